@@ -70,6 +70,12 @@ test('Docker does what a fault asks for; a partition leaves the clients their ne
   ]);
 });
 
+test('a partition that would cut no network fails', async () => {
+  describe({ 'kv-a': { ...node('0', '8080'), networks: { clients: null } } });
+  const { elsewhere } = await inContainers(manifest, directory);
+  await expect(elsewhere!.disconnect!(0)).rejects.toThrow(/kv-a is on no network with the label/);
+});
+
 test('what is missing is said: a system, a port, the daemon, Docker itself', async () => {
   describe({});
   await expect(inContainers(manifest, directory)).rejects.toThrow(/has no services with the labels/);

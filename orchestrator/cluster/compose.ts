@@ -57,10 +57,14 @@ export async function inContainers(manifest: SystemManifest, home: string): Prom
     async (index: number) =>
       void (await docker([...words, await containerOf(index)], home));
   const onNetworks = (verb: 'connect' | 'disconnect') => async (index: number) => {
-    const [, { networks: own = {} }] = all[index]!;
-    for (const [key, settings] of Object.entries(own)) {
+    const [name, { networks: own = {} }] = all[index]!;
+    const cut = Object.entries(own).filter(([key]) => networks[key]?.labels?.['gameday.partition'] === 'true');
+    if (cut.length === 0)
+      throw new ComposeError(
+        `${COMPOSE_FILE}: the service ${name} is on no network with the label \`gameday.partition: "true"\`, so it cannot be cut off`,
+      );
+    for (const [key, settings] of cut) {
       const network = networks[key]!;
-      if (network.labels?.['gameday.partition'] !== 'true') continue;
       const aliases = verb === 'connect' ? (settings?.aliases ?? []).flatMap((alias) => ['--alias', alias]) : [];
       await docker(['network', verb, ...aliases, network.name, await containerOf(index)], home);
     }
