@@ -1,6 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Criterion } from '../scenario/types.ts';
-import { judgeCriterion, type Observation, type RuleFacts, type RunFacts } from './evaluate.ts';
+import { judgeCriterion } from './evaluate.ts';
+import type { Observation, RuleFacts, RunFacts } from './inputs.ts';
 import type { Interval, Span } from './types.ts';
 
 const s = (seconds: number): number => seconds * 1000;

@@ -2,77 +2,14 @@
  * One criterion against what was observed of its rule: pass, fail or inconclusive, with one sentence of reason. Pure. The decision
  * table is in README.md; the order of the checks below is the order of its rows.
  */
-import type { Criterion, Objective } from '../scenario/types.ts';
+import type { Criterion } from '../scenario/types.ts';
 import { noticeMs } from '../scrape_times.ts';
-import type { Disagreement } from './agreement.ts';
-import type { AlertLife, Grid } from './alert-state.ts';
 import { formatDuration } from './duration.ts';
-import { type MachineSeries, machineReason } from './machine.ts';
+import type { FaultWindow, Observation, RuleFacts, RunFacts, Unobservable } from './inputs.ts';
+import { machineReason } from './machine.ts';
 import { activeFaults, at, describeFiring, describeMissing } from './sentence.ts';
 import { cutTo, intersect, lengthOf, longest, subtract, union } from './spans.ts';
 import type { CriterionResult, Interval, Result, Span } from './types.ts';
-
-/** A fault as far as alerts may show it: from the injection to the end of the recovery, but no later than the objective allows. */
-export interface FaultWindow extends Span {
-  readonly name: string;
-  /** What follows until the end is the recovery. */
-  readonly healedAt?: number;
-}
-
-/** What holds for the whole run. */
-export interface RunFacts {
-  /** From the start of the load to the end of settling. */
-  readonly window: Span;
-  readonly loading: Span;
-  readonly faults: readonly FaultWindow[];
-  /** The scenario's, which reasons name beside a value. */
-  readonly objectives: Readonly<Record<string, Objective>>;
-  /** Targets whose scrapes failed or are missing, with the stretch. */
-  readonly scrapeGaps: readonly (Span & { readonly target: string })[];
-  /** From one scrape of a node to the next. */
-  readonly scrapeIntervalMs: number;
-  /** A signal ended the run: what has not happened yet might have. */
-  readonly interrupted: boolean;
-  /** What the machine did; absent where nobody looked. */
-  readonly machine?: MachineSeries;
-}
-
-export interface RuleFacts {
-  readonly expr: string;
-  readonly forMs: number;
-  readonly keepFiringForMs: number;
-  /** How far back the rule looks, recording rules included. */
-  readonly spanMs: number;
-  readonly intervalMs: number;
-  readonly lowIsBad: boolean;
-  readonly labels: Readonly<Record<string, string>>;
-  readonly annotations: Readonly<Record<string, string>>;
-}
-
-/** What the stored data says of one rule. */
-export interface Observation {
-  readonly grid: Grid;
-  readonly life: AlertLife;
-  /** What `ALERTS` says; empty when there is nothing to compare with. */
-  readonly recorded: readonly Interval[];
-  readonly disagreement: Disagreement | null;
-  /** Required selectors that matched no series anywhere in the window. */
-  readonly missing: readonly string[];
-  /** For each thing the rule cannot be decided without, when it had a value. */
-  readonly evidence: readonly (readonly Span[])[];
-  readonly missedEvaluations: readonly Span[];
-  /** Of an existing system: selectors, required or not, that matched no series anywhere in the window. */
-  readonly unmatched?: readonly string[];
-  /** Those are all of its selectors. */
-  readonly matchesNothing?: boolean;
-}
-
-/** A rule that cannot be observed: unknown, or its expression fails. */
-export interface Unobservable {
-  readonly because: string;
-  /** It is a sound rule, and only this judgement failed. */
-  readonly mayHaveFired?: boolean;
-}
 
 /**
  * Longest stretch, beyond the rule's own reaction time, in which its inputs may be absent: k6 needs some seconds until its first samples are
@@ -225,6 +162,7 @@ class Judgement {
       this.#tooShort(scope) ??
       this.#undecidable(scope) ??
       this.#blind(scope) ??
+      this.#capped(scope) ??
       this.#unwatched() ??
       this.#pendingAtEnd(scope);
     return (
@@ -309,6 +247,7 @@ class Judgement {
       this.#missing() ??
       this.#noChance(target) ??
       this.#undecidable([allowed]) ??
+      this.#capped([allowed]) ??
       this.#unwatched() ??
       this.#pendingAtEnd([allowed]) ??
       (this.#run.interrupted ? inconclusive('did not fire before the run was interrupted') : null);
@@ -462,6 +401,17 @@ class Judgement {
     if (lengthOf(gap) <= this.#reactionMs + BLINDNESS_MS_MAX) return null;
     return inconclusive(
       `its expression had no value from ${at(gap.from, this.#run.loading)} to ${at(gap.to, this.#run.loading)}: a firing in these ${formatDuration(lengthOf(gap))} would have been hidden`,
+    );
+  }
+
+  /** With more buckets, the rule might have fired in the scope. */
+  #capped(scope: readonly Span[]): Conclusion | null {
+    const span = this.observed.capped?.find(
+      ({ from, to }) => intersect([{ from: from + this.#rule.forMs, to }], scope).length > 0,
+    );
+    if (span === undefined) return null;
+    return inconclusive(
+      `its quantile was beyond the largest bucket of the histogram for ${formatDuration(lengthOf(span))}, so the true value is unknown: add buckets above the limit`,
     );
   }
 

@@ -1,6 +1,6 @@
 /** What `run.json` says about a run, in the terms of the evaluator. Pure. */
 import type { RunRecord } from '../run/record.ts';
-import type { FaultWindow } from './evaluate.ts';
+import type { FaultWindow } from './inputs.ts';
 import type { Span } from './types.ts';
 
 /** The load as it was, and the judged window: load and settling. Null when the load never began. */

@@ -60,6 +60,23 @@ groups:
       - { alert: UnmatchedJoin, expr: 'signal > on (i) group_left () gameday_phase' }
       - { alert: ManyToMany, expr: 'signal > on (shard) signal' }
       - { alert: ShareOfNothing, expr: '(0 * signal) / (0 * signal) > 0.01' }
+  - name: buckets
+    rules:
+      - { record: 'path:wait:quantile', expr: 'histogram_quantile(0.99, wait_bucket)', labels: { quantile: '0.99' } }
+      - { record: 'path:wait:quantile', expr: 'histogram_quantile(0.1, wait_bucket)', labels: { quantile: '0.1' } }
+      - { alert: Capped, expr: 'histogram_quantile(0.99, sum by (le) (wait_bucket)) > 2' }
+      - { alert: CappedScaled, expr: '1000 < 1000 * max(histogram_quantile(0.99, wait_bucket))' }
+      - { alert: CappedRecorded, expr: 'path:wait:quantile{quantile="0.99"} > on () group_left () 2 * gameday_phase' }
+      - { alert: UncappedPath, expr: '(path:wait:quantile{path="fast"} or vector(0)) > 2' }
+      - { alert: UncappedQuantile, expr: 'path:wait:quantile{quantile="0.1"} > 2' }
+      - { alert: UncappedNative, expr: 'histogram_quantile(0.99, latency_seconds) > 1000' }
+      - { alert: UncappedLimit, expr: 'histogram_quantile(0.99, wait_bucket) > 0.5 and on () signal > 5' }
+`;
+/** Half of the slow requests are above the largest bucket. */
+const BUCKETS = `wait_bucket{path="slow",le="1"} 50
+wait_bucket{path="slow",le="+Inf"} 100
+wait_bucket{path="fast",le="1"} 100
+wait_bucket{path="fast",le="+Inf"} 100
 `;
 const ALERTS = [...new Set([...RULES.matchAll(/alert: (\w+)/g)].map((match) => match[1]!))];
 /** In the run it saw what was recorded two evaluations before, as alerts do that are evaluated before another group has stored its results. */
@@ -94,7 +111,7 @@ function randomSignals(random: Prng): () => string {
     steps += random.integer(0, 4);
     for (const i of levels.keys()) if (random.float() < 0.2) levels[i] = random.float();
     const lines = levels.map((level, i) => (random.float() < 0.05 ? '' : `signal{i="${i}",shard="s"} ${level}\n`));
-    return `${lines.join('')}# TYPE steps_total counter\nsteps_total ${steps}\n`;
+    return `${lines.join('')}${BUCKETS}# TYPE steps_total counter\nsteps_total ${steps}\n`;
   };
 }
 
@@ -210,6 +227,17 @@ test('every stretch of firing that Prometheus recorded is one that the judge com
     reason: expect.stringContaining('many-to-many'),
   });
   expect(result).toBe('fail');
+});
+
+test('a quantile at its largest bucket does not show that a higher limit was kept', async () => {
+  const { criteria } = await judge({ record, runDirectory: directory, tools: tools() });
+  for (const alert of ['Capped', 'CappedScaled', 'CappedRecorded'])
+    expect(find(criteria, alert)).toMatchObject({
+      result: 'inconclusive',
+      reason: expect.stringContaining('add buckets above the limit'),
+    });
+  for (const alert of ['UncappedPath', 'UncappedQuantile', 'UncappedNative', 'UncappedLimit'])
+    expect(find(criteria, alert)).toMatchObject({ alert, result: 'pass' });
 });
 
 test('an alert that saw recorded series late is judged all the same', async () => {

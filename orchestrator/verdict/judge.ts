@@ -12,7 +12,7 @@ import type { PromApi } from './api.ts';
 import { withCheckerReasons } from './checker-reasons.ts';
 import { type RunConfiguration, readConfiguration } from './configuration.ts';
 import { VerdictError, type VerdictErrorCode } from './errors.ts';
-import { judgeAlert, judgeCriterion, type ObservedRule, type RunFacts, type Unobservable } from './evaluate.ts';
+import { judgeAlert, judgeCriterion, type ObservedRule } from './evaluate.ts';
 import {
   EXIT_CODE_CALLED_FAILED,
   EXIT_CODE_THRESHOLDS,
@@ -22,6 +22,7 @@ import {
   runReasons,
 } from './facts.ts';
 import { readHeartbeats } from './heartbeat.ts';
+import type { RunFacts, Unobservable } from './inputs.ts';
 import { loadReasons, loadSeen } from './load_evidence.ts';
 import { type MachineSeries, machineSeries } from './machine.ts';
 import { materialise } from './materialise.ts';

@@ -3,7 +3,7 @@
 import { isDuration } from '../rule_text.ts';
 import type { PromApi } from './api.ts';
 import { formatDuration } from './duration.ts';
-import type { FaultWindow, RuleFacts } from './evaluate.ts';
+import type { FaultWindow, RuleFacts } from './inputs.ts';
 import { intersect } from './spans.ts';
 import type { Interval, Span } from './types.ts';
 

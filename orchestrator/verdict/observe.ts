@@ -3,14 +3,15 @@
 import { type Comparison, disagreement } from './agreement.ts';
 import { type AlertLife, alertLabels, alertLife, fixedLabels, type Grid } from './alert-state.ts';
 import type { MatrixSeries, PromApi } from './api.ts';
+import { cappedComparisons } from './capped.ts';
 import { VerdictError } from './errors.ts';
-import type { Observation, RuleFacts } from './evaluate.ts';
 import { lowIsBad } from './evidence.ts';
 import { parseExpression, type Selector } from './expression.ts';
 import { type Heartbeats, missedEvaluations } from './heartbeat.ts';
+import type { Observation, RuleFacts } from './inputs.ts';
 import { judgedExpression, refuseOverLimit } from './materialise.ts';
 import { type AlertingRule, definition, dependencies, needs, type RuleSet, recordingLag, ruleSpan } from './rules.ts';
-import { intersect, spansOfSamples } from './spans.ts';
+import { intersect, spansOfSamples, subtract } from './spans.ts';
 import type { Interval, Span } from './types.ts';
 
 /** The run as its own Prometheus saw it; null for a run that none watched live. */
@@ -63,10 +64,11 @@ export class Observer {
     // First and alone: when the rule itself is wrong, its own error is the one to show.
     const values = await this.#ask(judgedExpression(rule.expression, rules), grid);
     refuseOverLimit(rule, values);
-    const [missing, evidenceSpans, numbers, recorded] = await Promise.all([
+    const [missing, evidenceSpans, numbers, capped, recorded] = await Promise.all([
       this.#missing(selectors, grid),
       Promise.all(evidence.map(async (expr) => this.#spans(`count(${this.#judged(expr)})`, grid))),
       Promise.all(measured.map((expr) => this.#numbers(this.#judged(expr), grid))),
+      this.#capped(rule, grid),
       live === null ? [] : this.#recorded(live),
     ]);
     const life = isRenewedByValue(rule)
@@ -84,6 +86,7 @@ export class Observer {
             : this.#disagreement(live, { judged: values, recorded, rule: facts, grid }),
         missing,
         evidence: [...evidenceSpans, ...numbers.filter((spans) => spans.length === 0)],
+        capped,
         missedEvaluations: live === null ? [] : this.#missed(live),
       },
     };
@@ -132,6 +135,15 @@ export class Observer {
   /** When the expression had a value in the window that equals itself, as NaN does not. */
   async #numbers(expr: string, grid: Grid): Promise<Span[]> {
     return intersect(await this.#spans(`count((${expr}) == (${expr}))`, grid), [this.#o.window]);
+  }
+
+  async #capped(rule: AlertingRule, grid: Grid): Promise<Span[]> {
+    const when = (expr: string) => this.#spans(`count(${this.#judged(expr)})`, grid);
+    const each = cappedComparisons(rule, this.#o.rules).map(async ({ capped, exceeding }) => {
+      const spans = await when(capped);
+      return spans.length === 0 ? [] : subtract(spans, await when(exceeding));
+    });
+    return (await Promise.all(each)).flat();
   }
 
   /** Selectors that matched nothing at any evaluation in the window; what others are computed from comes first. */

@@ -5,8 +5,8 @@
 import type { MatrixSeries, PromApi } from './api.ts';
 import { slowestCadenceMs } from './cadence.ts';
 import { SCRAPES } from './copy.ts';
-import type { Observation, RunFacts } from './evaluate.ts';
 import { type Selector, selectorsOf } from './expression.ts';
+import type { Observation, RunFacts } from './inputs.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet } from './rules.ts';
 import { gaps, INTERVALS_MAX } from './scrapes.ts';
 import { shortRange } from './short_range.ts';

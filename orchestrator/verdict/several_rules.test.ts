@@ -1,6 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Criterion } from '../scenario/types.ts';
-import { judgeAlert, type Observation, type RuleFacts, type RunFacts } from './evaluate.ts';
+import { judgeAlert } from './evaluate.ts';
+import type { Observation, RuleFacts, RunFacts } from './inputs.ts';
 import type { Interval } from './types.ts';
 
 const s = (seconds: number): number => seconds * 1000;

@@ -2,7 +2,7 @@
 import { type LoadMetric, type LoadSummary, parseLoadSummary } from '../load_summary.ts';
 import { OTHERS } from '../other_alerts.ts';
 import type { AlertNotJudged, Criterion } from '../scenario/types.ts';
-import type { FaultWindow } from './evaluate.ts';
+import type { FaultWindow } from './inputs.ts';
 import { type MachineSeries, machineCause, starvation } from './machine.ts';
 import type { Span } from './types.ts';
 
