@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { parseDuration } from '../orchestrator/verdict/duration.ts';
+import { parseDuration } from '../orchestrator/duration.ts';
 import { SAMPLES_IN_RANGE_MIN } from '../orchestrator/verdict/short_range.ts';
 
 const root = join(import.meta.dirname, '..');

@@ -11,7 +11,7 @@ import { Prng } from '../kit/prng.ts';
 import { type History, historyOf } from '../orchestrator/checkers/history.ts';
 import { checkLinearizability, checkLinearizabilityAtOnce } from '../orchestrator/checkers/linearizability.ts';
 import { mutate, simulate, type Workload } from '../orchestrator/checkers/testing/simulated_register.ts';
-import type { Operation } from '../orchestrator/checkers/types.ts';
+import type { Operation } from '../orchestrator/model/checkers.ts';
 import { type BenchContext, beside, type Metric, median } from './bench.ts';
 import { buildPorcupine, PORCUPINE_VERSION, Porcupine } from './porcupine.ts';
 

@@ -153,11 +153,17 @@ const LAYERS: readonly Layer[] = [
     packages: /^node:worker_threads$/,
     why: 'the engine of the simulator knows no system',
   },
+  {
+    files: 'orchestrator/model/',
+    may: ['kit/system.ts'],
+    packages: /^$/,
+    why: 'all stages import the model, so it imports none of them',
+  },
   ...STAGES.map((stage, position) => ({
     files: `orchestrator/${stage}/`,
-    // Files beside the stages, and the record of a run, are what all stages share.
-    may: ['kit/', 'tools/', 'services/index.ts', 'orchestrator/<name>.ts', 'orchestrator/run/record.ts'],
-    mayTypes: ['orchestrator/run/', ...STAGES.slice(0, position).map((earlier) => `orchestrator/${earlier}/`)],
+    // Files beside the stages, and the model, are what all stages share.
+    may: ['kit/', 'tools/', 'services/index.ts', 'orchestrator/<name>.ts', 'orchestrator/model/'],
+    mayTypes: STAGES.slice(0, position).map((earlier) => `orchestrator/${earlier}/`),
     packages: 'all' as const,
     why: `a stage imports the types of earlier stages only (${STAGES.slice(0, position).join(', ') || 'none before it'})`,
   })),

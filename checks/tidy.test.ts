@@ -76,9 +76,10 @@ describe('imports', () => {
   test.each([
     ['kit/http.ts', '../services/kv/app.ts', 'the kit imports nothing of the project'],
     ['services/kv/app.ts', '../graph/app.ts', 'a service imports the kit and itself only'],
-    ['services/kv/app.ts', '../../orchestrator/run/record.ts', 'a service imports the kit and itself only'],
+    ['services/kv/app.ts', '../../orchestrator/model/record.ts', 'a service imports the kit and itself only'],
     ['services/index.ts', './kv/app.ts', 'the registry knows manifests only'],
     ['orchestrator/cli/main.ts', '../../services/kv/system.ts', 'knows a system through its manifest only'],
+    ['orchestrator/model/record.ts', '../verdict/rules.ts', 'so it imports none of them'],
     ['orchestrator/scenario/load.ts', '../cluster/ports.ts', 'types of earlier stages only (none before it)'],
     ['orchestrator/verdict/judge.ts', '../load/k6.ts', 'types of earlier stages only (scenario, cluster, load,'],
     [
@@ -107,8 +108,8 @@ describe('imports', () => {
     ['services/kv/app.ts', "import { createApp } from '../../kit/http.ts';"],
     ['orchestrator/cli/main.ts', "import { judge } from '../verdict/judge.ts';"],
     ['orchestrator/run/conductor.ts', "import { systems } from '../../services/index.ts';"],
-    ['orchestrator/verdict/judge.ts', "import type { Scenario } from '../scenario/types.ts';"],
-    ['orchestrator/verdict/judge.ts', "import type { RunRecord } from '../run/record.ts';"],
+    ['orchestrator/verdict/judge.ts', "import type { Cluster } from '../cluster/types.ts';"],
+    ['orchestrator/verdict/judge.ts', "import type { RunRecord } from '../model/record.ts';"],
     ['orchestrator/cli/bombarder/verify.ts', "import type { NodeStatus } from '../../../services/kv/api.ts';"],
     ['benchmarks/linearizability.ts', "import { historyOf } from '../orchestrator/checkers/history.ts';"],
     ['loadtests/kv/steady.ts', "import http from 'k6/http'; import { a } from '../lib/a.ts';"],
@@ -117,9 +118,9 @@ describe('imports', () => {
   });
 
   test('a later stage is closed even to types', () => {
-    const source = "import type { Verdict } from '../verdict/types.ts';";
+    const source = "import type { RuleSet } from '../verdict/rules.ts';";
     expect(complaint('orchestrator/load/k6.ts', source)).toContain(
-      'imports the types of orchestrator/verdict/types.ts',
+      'imports the types of orchestrator/verdict/rules.ts',
     );
   });
 });

@@ -8,7 +8,7 @@ onLinux('names the process that listens on a port, and nobody once it has stoppe
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as { port: number };
-  expect(await portOwner(port)).toEqual({ pid: process.pid, command: expect.stringMatching(/\S/) });
+  expect(portOwner(port)).toEqual({ pid: process.pid, command: expect.stringMatching(/\S/) });
   await new Promise((resolve) => server.close(resolve));
-  expect(await portOwner(port)).toBeNull();
+  expect(portOwner(port)).toBeUndefined();
 });

@@ -1,46 +1,80 @@
-import { readdir, readFile, readlink } from 'node:fs/promises';
+/** Who listens on a port: for the message that says that it is taken. */
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
 export interface PortOwner {
   readonly pid: number;
-  /** As `ps` shows it. */
   readonly command: string;
 }
 
-/**
- * Who listens on a TCP port of this machine, as far as the kernel tells this user: null when nobody does, when the process belongs
- * to somebody else, or where there is no /proc.
- */
-export async function portOwner(port: number): Promise<PortOwner | null> {
-  const sockets = new Set((await Promise.all(['tcp', 'tcp6'].map((table) => listeningInodes(table, port)))).flat());
-  if (sockets.size === 0) return null;
-  const processes = await readdir('/proc').catch(() => []);
-  for (const pid of processes.filter((name) => /^\d+$/.test(name))) {
-    if (await holdsSocket(pid, sockets)) return { pid: Number(pid), command: await commandOf(pid) };
-  }
-  return null;
+/** Undefined when it cannot be found out: another user's process, or no `lsof`. */
+export function portOwner(port: number): PortOwner | undefined {
+  const pid = process.platform === 'linux' ? holderLinux(port) : holderPosix(port);
+  return pid === undefined ? undefined : { pid, command: commandOf(pid) };
 }
 
-/** State of a listening socket in /proc/net/tcp (TCP_LISTEN in the kernel's tcp_states.h). */
-const LISTENING = '0A';
+const LISTEN = '0A';
 
-/** Columns of /proc/net/tcp: number, local address, remote address, state, queues, timer, retransmits, uid, timeout, inode. */
-async function listeningInodes(table: string, port: number): Promise<string[]> {
-  const text = await readFile(`/proc/net/${table}`, 'utf8').catch(() => '');
-  const rows = text
+function holderLinux(port: number): number | undefined {
+  const inodes = new Set(['/proc/net/tcp', '/proc/net/tcp6'].flatMap((table) => listeningInodes(table, port)));
+  if (inodes.size === 0) return undefined;
+  const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name));
+  return pids.map(Number).find((pid) => openSockets(pid).some((inode) => inodes.has(inode)));
+}
+
+function listeningInodes(table: string, port: number): string[] {
+  const hex = port.toString(16).toUpperCase().padStart(4, '0');
+  return readText(table)
     .split('\n')
-    .slice(1)
-    .map((line) => line.trim().split(/\s+/));
-  const suffix = `:${port.toString(16).toUpperCase().padStart(4, '0')}`;
-  return rows.filter((row) => row[1]?.endsWith(suffix) && row[3] === LISTENING).map((row) => `socket:[${row[9]}]`);
+    .map((line) => line.trim().split(/\s+/))
+    .filter((fields) => fields[1]?.endsWith(`:${hex}`) && fields[3] === LISTEN)
+    .map((fields) => fields[9]!);
 }
 
-async function holdsSocket(pid: string, sockets: ReadonlySet<string>): Promise<boolean> {
-  const descriptors = await readdir(`/proc/${pid}/fd`).catch(() => []);
-  const links = await Promise.all(descriptors.map((name) => readlink(`/proc/${pid}/fd/${name}`).catch(() => '')));
-  return links.some((link) => sockets.has(link));
+function openSockets(pid: number): string[] {
+  try {
+    return readdirSync(`/proc/${pid}/fd`).flatMap((fd) => {
+      const match = /^socket:\[(\d+)\]$/.exec(readLink(`/proc/${pid}/fd/${fd}`));
+      return match ? [match[1]!] : [];
+    });
+  } catch {
+    return [];
+  }
 }
 
-async function commandOf(pid: string): Promise<string> {
-  const text = await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '');
-  return text.replaceAll('\0', ' ').trim();
+function holderPosix(port: number): number | undefined {
+  const pid = Number(output('lsof', ['-nP', `-iTCP:${port}`, '-sTCP:LISTEN', '-t']).split('\n')[0]);
+  return pid > 0 ? pid : undefined;
+}
+
+function commandOf(pid: number): string {
+  const line =
+    process.platform === 'linux'
+      ? readText(`/proc/${pid}/cmdline`).replaceAll('\0', ' ')
+      : output('ps', ['-o', 'command=', '-p', String(pid)]);
+  return line.trim();
+}
+
+function output(command: string, words: readonly string[]): string {
+  try {
+    return execFileSync(command, words, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
+  } catch {
+    return '';
+  }
+}
+
+function readText(file: string): string {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
+function readLink(file: string): string {
+  try {
+    return readlinkSync(file);
+  } catch {
+    return '';
+  }
 }

@@ -70,7 +70,7 @@ async function run<Config extends ProgramConfig>(
   const lifecycle = new Lifecycle({ logger, timeoutMs: shutdownSeconds * 1000 });
   const giveUp = async (error: Error) => {
     const adviceOf = (port = 0) => portAdvice(port, config);
-    const message = await startFailure(error, (port) => adviceOf(port).flag, adviceOf().also);
+    const message = startFailure(error, (port) => adviceOf(port).flag, adviceOf().also);
     complain(command, message);
     logger.fatal({ err: error }, 'cannot go on');
     await lifecycle.stop(message, EXIT_COULD_NOT_RUN);

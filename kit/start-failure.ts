@@ -11,14 +11,14 @@ interface ListenError extends NodeJS.ErrnoException {
  * @param flagOf the flag that chose a port
  * @param consequence what else to change with it, e.g. ` and the same one in the other nodes' --peers`
  */
-export async function startFailure(error: Error, flagOf: (port: number) => string, consequence = ''): Promise<string> {
+export function startFailure(error: Error, flagOf: (port: number) => string, consequence = ''): string {
   const { code, syscall, address, port } = error as ListenError;
   if (syscall !== 'listen' || port === undefined) return error.message;
   const flag = flagOf(port);
   switch (code) {
     case 'EADDRINUSE': {
-      const owner = await portOwner(port);
-      const who = owner === null ? 'another process' : `process ${owner.pid} (${owner.command})`;
+      const owner = portOwner(port);
+      const who = owner === undefined ? 'another process' : `process ${owner.pid} (${owner.command})`;
       return `port ${port} is in use by ${who}: stop it, or choose another port with ${flag}${consequence}`;
     }
     case 'EACCES':

@@ -1,7 +1,7 @@
 /** One drill, as a person runs it: the shortest one. All of them: drill.full.test.ts. */
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { DrillOutcome } from './drill/outcome.ts';
-import type { RunRecord } from './run/record.ts';
+import type { RunRecord } from './model/record.ts';
 import { type Ended, Playground } from './testing/cli.ts';
 
 /** All that one scenario drills: a node that acknowledges writes and never makes them. */

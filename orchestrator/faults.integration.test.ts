@@ -8,11 +8,11 @@ import type { FaultKind } from '../kit/system.ts';
 import { obtain } from '../tools/obtain.ts';
 import { ProcessCluster } from './cluster/process_cluster.ts';
 import { ProcessRegistry } from './cluster/registry.ts';
-import type { FaultRecord } from './run/record.ts';
+import type { FaultRecord } from './model/record.ts';
+import type { FaultPlan } from './model/scenario.ts';
 import { RunFaults } from './run/run_faults.ts';
 import { Systems } from './run/systems.ts';
 import type { LoadedScenario } from './scenario/load.ts';
-import type { FaultPlan } from './scenario/types.ts';
 
 const root = join(import.meta.dirname, '..');
 

@@ -1,6 +1,6 @@
 /** Systems whose processes host many nodes each: how many processes that makes, and which numbers go together. */
 import type { SystemManifest } from '../kit/system.ts';
-import type { Scenario } from './scenario/types.ts';
+import type { Scenario } from './model/scenario.ts';
 
 type Size = Pick<Scenario, 'nodes' | 'hostNodes'>;
 

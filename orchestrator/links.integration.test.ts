@@ -15,8 +15,8 @@ import type { ClusterNode } from './cluster/types.ts';
 import { linkFaults } from './faults/links.ts';
 import { startToxiproxy, type ToxiproxyApi } from './faults/toxiproxy.ts';
 import type { Heal, Strike } from './faults/types.ts';
+import type { FaultParameters } from './model/scenario.ts';
 import { RunFaults, type RunFaultsOptions } from './run/run_faults.ts';
-import type { FaultParameters } from './scenario/types.ts';
 
 const SILENCE_MS = 1000;
 

@@ -1,7 +1,8 @@
 /** What an existing system was judged from, in sentences for people: the command line and the report use them. */
-import type { ObservedRecord } from './run/record.ts';
-import { formatDuration } from './verdict/duration.ts';
-import type { Span } from './verdict/types.ts';
+
+import { formatDuration } from './duration.ts';
+import type { ObservedRecord } from './model/record.ts';
+import type { Span } from './model/verdict.ts';
 
 /** The first is where and when; the others only where there is something to say. */
 export function observedText(observed: ObservedRecord, window: Span): string[] {

@@ -1,5 +1,5 @@
 /** The alerts that a scenario does not name. It is read before the rules are known, and a run may be judged again by other rules. */
-import type { Scenario } from './scenario/types.ts';
+import type { Scenario } from './model/scenario.ts';
 
 /** In the place of an alert's name: all alerts that have no criterion. */
 export const OTHERS = 'others';

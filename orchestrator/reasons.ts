@@ -2,7 +2,7 @@
  * Why a run has not passed, the gravest reason first: data that is lost or wrong, then unavailability, then latency, then the rest. Of equally
  * grave ones, what happened first comes first. Pure.
  */
-import type { CriterionResult, Result, Verdict } from './verdict/types.ts';
+import type { CriterionResult, Result, Verdict } from './model/verdict.ts';
 
 export interface Reason {
   readonly text: string;

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { obtain } from '../tools/obtain.ts';
+import { parseDuration } from './duration.ts';
 import { readRuleFile } from './rule_file.ts';
-import { parseDuration } from './verdict/duration.ts';
 import { startPrometheus } from './verdict/prometheus.ts';
 
 const TEXT = `

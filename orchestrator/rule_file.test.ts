@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
+import { formatProblem } from './problems.ts';
 import { readRuleFile, rulesYaml } from './rule_file.ts';
-import { formatProblem } from './scenario/problems.ts';
 
 const read = (text: string) => readRuleFile({ name: 'x.yml', text });
 const rule = (fields: string) =>

@@ -3,10 +3,10 @@
  * Kubernetes operator are read, too.
  */
 import { Document, isMap, isNode, isSeq, LineCounter, parseAllDocuments, visit } from 'yaml';
+import { parseDuration } from './duration.ts';
+import { formatProblem, type Problem } from './problems.ts';
 import type { EncodingError } from './read_text.ts';
-import { formatProblem, type Problem } from './scenario/problems.ts';
 import { syntaxProblems } from './scenario/yaml_text.ts';
-import { parseDuration } from './verdict/duration.ts';
 import { VerdictError } from './verdict/errors.ts';
 import { isEmpty, type Shape, YamlFields } from './yaml_fields.ts';
 

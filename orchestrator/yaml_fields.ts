@@ -3,7 +3,7 @@
  * merges, an empty value is none, and a field that nobody knows is a mistake.
  */
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type Node } from 'yaml';
-import { nearest, suggestion } from './scenario/problems.ts';
+import { nearest, suggestion } from './problems.ts';
 
 /** Reads one value; undefined when it is wrong. `what` is its name in messages. */
 export type Shape<T> = (node: Node, what: string) => T | undefined;

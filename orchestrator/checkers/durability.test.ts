@@ -1,11 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../kit/prng.ts';
+import type { Operation } from '../model/checkers.ts';
 import { checkDurability } from './durability.ts';
 import { historyOf } from './history.ts';
 import { isLinearizable } from './testing/brute_force.ts';
 import { operation as op } from './testing/operation.ts';
 import { simulate } from './testing/simulated_register.ts';
-import type { Operation } from './types.ts';
 
 /** The lost ones, when `k` holds the value in the end; nothing if it is null. */
 function lost(lines: readonly string[], found: string | null): Operation[] {

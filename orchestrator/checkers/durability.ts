@@ -1,6 +1,7 @@
 /** Whether every write that a client was told of is still there, or was replaced by one that may have come after it. */
+
+import type { DurabilityResult, LostWrite } from '../model/checkers.ts';
 import { ABSENT, CREATE, clockReason, DELETE, type History, NONE, OK, operationAt, READ } from './history.ts';
-import type { DurabilityResult, LostWrite } from './types.ts';
 
 /** Lost writes that are described; the others are counted. */
 const DESCRIBED_MAX = 20;

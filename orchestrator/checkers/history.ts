@@ -1,5 +1,5 @@
 /** A history in memory: columns of numbers, which workers share without a copy. A million operations take about 50 MB. */
-import { type ClockStep, OPERATION_KINDS, OPERATION_OUTCOMES, type Operation } from './types.ts';
+import { type ClockStep, OPERATION_KINDS, OPERATION_OUTCOMES, type Operation } from '../model/checkers.ts';
 
 export const CREATE = 0;
 export const UPDATE = 1;

@@ -1,12 +1,12 @@
 import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../kit/prng.ts';
+import type { Operation } from '../model/checkers.ts';
 import { historyOf } from './history.ts';
 import { checkLinearizability, checkLinearizabilityAtOnce } from './linearizability.ts';
 import { Search } from './search.ts';
 import { isLinearizable } from './testing/brute_force.ts';
 import { operation as op } from './testing/operation.ts';
 import { mutate, simulate, type Workload } from './testing/simulated_register.ts';
-import type { Operation } from './types.ts';
 import { UNDECIDED, Zones } from './zones.ts';
 
 const verdict = (operations: readonly Operation[]) => checkLinearizabilityAtOnce(historyOf(operations)).linearizable;

@@ -1,10 +1,10 @@
 /** Whether every register behaved like one copy that does one operation at a time. */
 import { availableParallelism } from 'node:os';
+import type { LinearizabilityResult, Violation } from '../model/checkers.ts';
 import type { History } from './history.ts';
 import { groupByKey, type RowsByKey } from './order.ts';
 import { Search, type SearchResult } from './search.ts';
 import { searchOnThreads } from './search_threads.ts';
-import type { LinearizabilityResult, Violation } from './types.ts';
 import { WindowFinder } from './window.ts';
 import { UNDECIDED, VIOLATED, Zones } from './zones.ts';
 

@@ -1,9 +1,9 @@
 import type { SystemCheckers } from '../../kit/system.ts';
+import type { DurabilityResult, ReadsResult } from '../model/checkers.ts';
 import { checkDurability } from './durability.ts';
 import type { History } from './history.ts';
 import { checkReplicated } from './replicated.ts';
 import { checkCounted, checkSums } from './sums.ts';
-import type { DurabilityResult, ReadsResult } from './types.ts';
 
 export interface Model {
   /** Null where reads are linearizable, which is judged instead. */

@@ -2,10 +2,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import type { Operation } from '../model/checkers.ts';
 import { type History, operationAt } from './history.ts';
 import { HistoryError, readHistory } from './read_history.ts';
 import { operation as op } from './testing/operation.ts';
-import type { Operation } from './types.ts';
 
 const HEADER = '{"header":{"version":1,"segment":0,"runId":"r"}}';
 const line = (operation: Operation) => JSON.stringify(operation);

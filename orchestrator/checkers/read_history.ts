@@ -1,7 +1,7 @@
 /** Reads `history/*.ndjson`: a header, then one operation a line. */
 import { open } from 'node:fs/promises';
+import type { ClockStep, Operation } from '../model/checkers.ts';
 import { type History, HistoryBuilder } from './history.ts';
-import type { ClockStep, Operation } from './types.ts';
 
 export const HISTORY_VERSION = 1;
 

@@ -1,6 +1,7 @@
 /** The frame of the checkers that judge each read by itself, beside everything else that was done to its key. */
+
+import type { ImpossibleRead, ReadsResult } from '../model/checkers.ts';
 import { clockReason, type History, NONE, operationAt, READ, UNKNOWN } from './history.ts';
-import type { ImpossibleRead, ReadsResult } from './types.ts';
 
 /** Impossible reads, or wrong values, that are described; the others are counted. */
 export const DESCRIBED_MAX = 20;

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { FINAL_READER } from '../run/record.ts';
+import type { Operation } from '../model/checkers.ts';
+import { FINAL_READER } from '../model/record.ts';
 import { historyOf } from './history.ts';
 import { checkReplicated } from './replicated.ts';
-import type { Operation } from './types.ts';
 
 const common = { process: 1, key: 'e', outcome: 'ok' } as const;
 const write = (value: string, start: number, end: number | null, node = 0): Operation => ({

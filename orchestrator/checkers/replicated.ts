@@ -2,10 +2,11 @@
  * Whether what clients saw of replicated entries can be explained. A read may be behind what other nodes have acknowledged; but it shows nothing that
  * nobody had asked for yet, and nothing older than what its own node has acknowledged.
  */
-import { FINAL_READER } from '../run/record.ts';
+
+import type { ReadsResult } from '../model/checkers.ts';
+import { FINAL_READER } from '../model/record.ts';
 import { ABSENT, DELETE, type History, NONE, OK, operationAt, READ } from './history.ts';
 import { checkReads } from './reads.ts';
-import type { ReadsResult } from './types.ts';
 
 /** Every value is written at most once to an entry. */
 export function checkReplicated(history: History): ReadsResult {

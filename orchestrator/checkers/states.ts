@@ -1,7 +1,7 @@
 /** Whether nodes that applied the same entries of the log hold the same data. */
 import { groupBy } from '../../kit/group-by.ts';
 import { listText } from '../../kit/list_text.ts';
-import type { NodeState, StateComparison } from './types.ts';
+import type { NodeState, StateComparison } from '../model/checkers.ts';
 
 /** Hashes say something only at one index: otherwise the answer is `not comparable`, and the nodes have to be asked again. */
 export function compareStates(states: readonly NodeState[]): StateComparison {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
-import { FINAL_READER } from '../run/record.ts';
+import type { Operation } from '../model/checkers.ts';
+import { FINAL_READER } from '../model/record.ts';
 import { historyOf } from './history.ts';
 import { checkCounted, checkSums } from './sums.ts';
-import type { Operation } from './types.ts';
 
 const common = { process: 1, key: 'c', outcome: 'ok' } as const;
 const add = (amount: number, start: number, end: number | null, node = 0): Operation => ({

@@ -3,10 +3,10 @@
  * acknowledged; but it shows all that its own node had acknowledged, and nothing that nobody had asked for yet.
  */
 import { groupBy } from '../../kit/group-by.ts';
-import { FINAL_READER } from '../run/record.ts';
+import type { DurabilityResult, LostWrite, ReadsResult } from '../model/checkers.ts';
+import { FINAL_READER } from '../model/record.ts';
 import { ADD, clockReason, type History, OK, operationAt } from './history.ts';
 import { checkReads, DESCRIBED_MAX, rowsByKey } from './reads.ts';
-import type { DurabilityResult, LostWrite, ReadsResult } from './types.ts';
 
 /** The least and the greatest that a counter can have shown. */
 interface Range {

@@ -1,6 +1,7 @@
 /** The results of the checkers, for people: a line each, and why one of them has no result. */
+
+import type { RunRecord } from '../model/record.ts';
 import { describeViolation } from '../report/violation.ts';
-import type { RunRecord } from '../run/record.ts';
 
 type Checkers = NonNullable<RunRecord['checkers']>;
 

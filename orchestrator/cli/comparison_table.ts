@@ -1,8 +1,8 @@
 /** Two runs side by side for a terminal. */
 import { wrap } from '../../kit/wrap.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Result } from '../model/verdict.ts';
 import type { ComparedFigure, Comparison } from '../report/comparison.ts';
-import type { RunRecord } from '../run/record.ts';
-import type { Result } from '../verdict/types.ts';
 import { type Colors, columns, resultPaints } from './terminal.ts';
 
 /** @param width of the terminal; infinite for a file */

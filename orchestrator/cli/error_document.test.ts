@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { CommanderError } from 'commander';
-import { ScenarioError } from '../scenario/problems.ts';
+import { ScenarioError } from '../problems.ts';
 import { errorDocument } from './error_document.ts';
 import { UsageError } from './exit_code.ts';
 

@@ -1,6 +1,6 @@
 /** What `--json` puts on stdout when a command could not do its work: still one document. */
 import { CommanderError } from 'commander';
-import { type Problem, ScenarioError } from '../scenario/problems.ts';
+import { type Problem, ScenarioError } from '../problems.ts';
 import type { ExitCode } from './exit_code.ts';
 
 export interface ErrorDocument {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 import { CommanderError } from 'commander';
-import { Interruption } from '../run/interruption.ts';
-import type { RunRecord } from '../run/record.ts';
-import { ScenarioError } from '../scenario/problems.ts';
-import type { Verdict } from '../verdict/types.ts';
+import { Interruption } from '../model/interruption.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Verdict } from '../model/verdict.ts';
+import { ScenarioError } from '../problems.ts';
 import { exitCodeOfError, exitCodeOfRun, exitCodeOfVerdict, UsageError, worstExitCode } from './exit_code.ts';
 
 const record = (change: object): RunRecord => change as unknown as RunRecord;

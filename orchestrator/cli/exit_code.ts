@@ -1,8 +1,8 @@
 /** Exit codes, the same for every command. */
 import { CommanderError } from 'commander';
-import { Interruption } from '../run/interruption.ts';
-import type { RunRecord } from '../run/record.ts';
-import type { Verdict } from '../verdict/types.ts';
+import { Interruption } from '../model/interruption.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Verdict } from '../model/verdict.ts';
 
 export const EXIT = {
   pass: 0,

@@ -4,8 +4,8 @@ import type { SystemManifest } from '../../kit/system.ts';
 import { reservePorts } from '../cluster/ports.ts';
 import type { UpOptions } from '../cluster/standing.ts';
 import { startToxiproxy, type ToxiproxyApi } from '../faults/toxiproxy.ts';
+import { hasLinks } from '../links.ts';
 import { newFaultToken } from '../run/run_faults.ts';
-import { hasWays } from '../ways.ts';
 import type { Context } from './context.ts';
 import { UsageError } from './exit_code.ts';
 import { obtainTools } from './obtain_tools.ts';
@@ -16,7 +16,7 @@ export async function prepareForFaults(
   flags: { readonly links: boolean; readonly faults: boolean },
 ): Promise<Pick<UpOptions, 'openLinks' | 'faultToken'>> {
   const { name, nodeFaults } = manifest;
-  if (flags.links && !hasWays(manifest))
+  if (flags.links && !hasLinks(manifest))
     throw new UsageError(`--links: ${name} does not support proxies between its nodes (its manifest has no \`links\`)`);
   if (flags.faults && nodeFaults === undefined)
     throw new UsageError(`--faults: the nodes of ${name} have no fault endpoints (its manifest has no \`nodeFaults\`)`);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import type { FaultRecord, RunRecord } from '../run/record.ts';
+import type { FaultRecord, RunRecord } from '../model/record.ts';
 import { RunProgress } from './progress.ts';
 import { createTerminal } from './terminal.ts';
 

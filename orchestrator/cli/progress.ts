@@ -4,11 +4,11 @@
  */
 
 import { createProgressRenderer, type ProgressRenderer } from '../../tools/progress.ts';
+import { describeFaultRecord, type FaultRecord, injectionName } from '../model/record.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { withShortValues } from '../report/checkers.ts';
 import type { RunEvent } from '../run/events.ts';
-import { describeFaultRecord, type FaultRecord, injectionName } from '../run/record.ts';
-import type { Scenario } from '../scenario/types.ts';
-import { formatDuration } from '../scenario/units.ts';
+import { durationLiteral } from '../scenario/units.ts';
 import { describeCheckers } from './checkers.ts';
 import { shorten, type Terminal, widthOf } from './terminal.ts';
 
@@ -100,12 +100,12 @@ export class RunProgress {
   #plan({ nodes, load, faults, criteria }: Scenario): void {
     this.#scenario = undefined;
     const rate = load.ratePerSecond > 0 ? `${load.ratePerSecond} operations/s` : 'operations';
-    const time = load.durationMs > 0 ? ` for ${formatDuration(load.durationMs)}` : '';
+    const time = load.durationMs > 0 ? ` for ${durationLiteral(load.durationMs)}` : '';
     this.#line('next', `k6 sends ${rate} to ${nodes} nodes${time}`);
     for (const { atMs, kind, target, healAfterMs, repeat } of faults) {
       const again = repeat ? `, ${repeat.count} times` : '';
-      const fault = `${kind} ${target}, healed after ${formatDuration(healAfterMs)}${again}`;
-      this.#line('next', `${formatDuration(atMs)} into the load: ${fault}`);
+      const fault = `${kind} ${target}, healed after ${durationLiteral(healAfterMs)}${again}`;
+      this.#line('next', `${durationLiteral(atMs)} into the load: ${fault}`);
     }
     this.#line('next', `${criteria.length} criteria decide whether the run passes`);
   }
@@ -124,10 +124,10 @@ export class RunProgress {
     if (phase === 'loading')
       this.#line(
         'load',
-        `${expectedMs === 0 ? 'as fast as the system answers' : `running for ${formatDuration(expectedMs)}`} ${this.#since()}`,
+        `${expectedMs === 0 ? 'as fast as the system answers' : `running for ${durationLiteral(expectedMs)}`} ${this.#since()}`,
       );
     if (phase === 'settling')
-      this.#line('settle', `waiting ${formatDuration(expectedMs)} for the last metrics and checks`);
+      this.#line('settle', `waiting ${durationLiteral(expectedMs)} for the last metrics and checks`);
     if (phase === 'stopping') this.#temporary('stop', 'stopping nodes, k6 and Prometheus');
     if (phase === 'judging') this.#line('judge', 'evaluating the alert rules on the stored metrics');
   }
@@ -202,7 +202,7 @@ export function readyText(ready: number, total: number): string {
 function describeFault(step: (RunEvent & { type: 'fault' })['step'], outcome: FaultRecord): string {
   const { injectedAt, healedAt, serviceRecoveredAt, recoveredAt, healthAfter } = outcome;
   const after = (from: number | undefined, to: number | undefined) =>
-    from === undefined || to === undefined ? '' : ` after ${formatDuration(to - from)}`;
+    from === undefined || to === undefined ? '' : ` after ${durationLiteral(to - from)}`;
   switch (step) {
     case 'injected':
       return describeFaultRecord(outcome);

@@ -1,12 +1,12 @@
 /** The flags of `run` for a Prometheus of the user: one to judge from, one to send a copy to. */
 import { type Command, InvalidArgumentError } from 'commander';
+import type { Span } from '../model/verdict.ts';
 import { parseEndpoint } from '../run/endpoint.ts';
 import { withoutFaults } from '../run/existing.ts';
 import type { ConductOptions } from '../run/options.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
 import type { LabelMatcher } from '../verdict/expression.ts';
 import { parseMatch } from '../verdict/foreign.ts';
-import type { Span } from '../verdict/types.ts';
 import { UsageError } from './exit_code.ts';
 import { duration } from './numbers.ts';
 

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { signalGroup } from '../cluster/child.ts';
 import { isRunning } from '../cluster/identity.ts';
 import { readRegistry } from '../cluster/registry.ts';
-import { INTERRUPTIONS, Interruption, type InterruptionSignal } from '../run/interruption.ts';
-import { RUN_FILES } from '../run/record.ts';
+import { INTERRUPTIONS, Interruption, type InterruptionSignal } from '../model/interruption.ts';
+import { RUN_FILES } from '../model/record.ts';
 import { EXIT } from './exit_code.ts';
 
 /** An interrupted run ends within seven seconds, whatever hangs. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { Interruption } from '../run/interruption.ts';
+import { Interruption } from '../model/interruption.ts';
 import { commandLine } from './testing/command_line.ts';
 
 const simulate = (words: readonly string[], signal?: AbortSignal) =>

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import pc from 'picocolors';
-import type { RunRecord } from '../run/record.ts';
-import type { CriterionResult } from '../verdict/types.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { widthOf } from './terminal.ts';
 import { verdictTable } from './verdict_table.ts';
 

@@ -3,9 +3,9 @@
  * line when they were silent.
  */
 import { wrap } from '../../kit/wrap.ts';
-import type { RunRecord } from '../run/record.ts';
-import { formatDuration } from '../scenario/units.ts';
-import type { CriterionResult, Result } from '../verdict/types.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult, Result } from '../model/verdict.ts';
+import { durationLiteral } from '../scenario/units.ts';
 import { type Colors, columns, resultPaints, shorten } from './terminal.ts';
 
 const SYMBOL: Readonly<Record<Result, string>> = { pass: '✔', fail: '✘', inconclusive: '?' };
@@ -51,7 +51,7 @@ export function expectation({ expect, during, outside, withinMs, stretch }: Crit
   const parts = [
     expect,
     ...(during === undefined ? [] : [`during ${during}`]),
-    ...(withinMs === undefined ? [] : [`within ${formatDuration(withinMs)}`]),
+    ...(withinMs === undefined ? [] : [`within ${durationLiteral(withinMs)}`]),
     ...(outside === undefined ? [] : [`outside ${outside}`]),
     ...(stretch === undefined ? [] : [`time × ${stretch}`]),
   ];

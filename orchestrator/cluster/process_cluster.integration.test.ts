@@ -3,9 +3,9 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { portOwner } from '../../kit/port-owner.ts';
 import type { SystemManifest } from '../../kit/system.ts';
 import { isRunning } from './identity.ts';
-import { holderOf } from './port_holder.ts';
 import { isPortFree, reservePorts } from './ports.ts';
 import { ProcessCluster } from './process_cluster.ts';
 import { ProcessRegistry, readRegistry } from './registry.ts';
@@ -221,9 +221,9 @@ describe('a port', () => {
     const server = createServer();
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const { port } = server.address() as { port: number };
-    expect(holderOf(port)).toMatchObject({ pid: process.pid, command: expect.stringContaining('node') });
+    expect(portOwner(port)).toMatchObject({ pid: process.pid, command: expect.stringContaining('node') });
     await new Promise((resolve) => server.close(resolve));
-    expect(holderOf(port)).toBeUndefined();
+    expect(portOwner(port)).toBeUndefined();
   });
 });
 

@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan, LinkPlan, NodePlace, PortPlan } from '../../kit/system.ts';
-import { waysOf } from '../ways.ts';
+import { dialledLinks } from '../links.ts';
 import { type PortReservation, reservePorts } from './ports.ts';
 import { ProcessNode } from './process_node.ts';
 import { ClusterStartError, waitUntilReady } from './readiness.ts';
@@ -82,7 +82,7 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
   const onUnexpectedExit: ClusterOptions['onUnexpectedExit'] = (...ended) => up && options.onUnexpectedExit(...ended);
   const ports = options.ports ?? portsByNode(reservation!, names);
   const places = planOf(options, ports, undefined);
-  const links = await options.openLinks?.(waysOf(options.manifest, places)).catch(async (error: unknown) => {
+  const links = await options.openLinks?.(dialledLinks(options.manifest, places)).catch(async (error: unknown) => {
     await reservation?.release();
     throw error;
   });

@@ -1,15 +1,15 @@
 /** Clusters that `up` leaves running, on the documented ports, until `down`: `.gameday/up/<system>/`. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { portOwner } from '../../kit/port-owner.ts';
 import type { LinkPlan, PortPlan, SystemManifest } from '../../kit/system.ts';
 import { makeFolder } from '../data_directory.ts';
+import type { DialledLink } from '../links.ts';
 import { replaceFile } from '../replace_file.ts';
-import type { Way } from '../ways.ts';
 import { AdoptedProcess } from './adopted.ts';
 import { Child, type ChildOptions } from './child.ts';
 import { isRunning } from './identity.ts';
 import { causeIn, tailOf } from './log_cause.ts';
-import { holderOf } from './port_holder.ts';
 import { isPortFree } from './ports.ts';
 import { ProcessCluster } from './process_cluster.ts';
 import { LOG_LINES, readyTimeoutMs } from './readiness.ts';
@@ -70,7 +70,7 @@ export interface UpOptions {
   readonly onMissing?: ClusterOptions['onMissing'];
   /** Starts what stands between the nodes, by `spawn`. */
   readonly openLinks?: (
-    ways: readonly Way[],
+    dialled: readonly DialledLink[],
     logDirectory: string,
     spawn: (child: ChildOptions) => Promise<Child>,
   ) => Promise<StandingLinks>;
@@ -171,8 +171,8 @@ export class StandingClusters {
       ...(openLinks === undefined
         ? {}
         : {
-            openLinks: async (ways) => {
-              links = await openLinks(ways, logDirectory, spawn);
+            openLinks: async (dialled) => {
+              links = await openLinks(dialled, logDirectory, spawn);
               return links.plan;
             },
           }),
@@ -320,7 +320,7 @@ export async function takenPorts(
   for (const [place, own] of ports.entries()) {
     for (const [name, port] of Object.entries(own ?? {})) {
       if (await isPortFree(port)) continue;
-      const holder = holderOf(port);
+      const holder = portOwner(port);
       const who = holder
         ? `held by process ${holder.pid} (${holder.command.slice(0, 120)})`
         : 'held by a process that cannot be seen from here';

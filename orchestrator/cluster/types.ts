@@ -1,6 +1,6 @@
 /** What a run needs of a cluster, wherever its nodes run. `places.ts` lists the places. */
 import type { ClusterPlan, LinkPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../kit/system.ts';
-import type { Way } from '../ways.ts';
+import type { DialledLink } from '../links.ts';
 import type { ProcessRegistry } from './registry.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
@@ -103,7 +103,7 @@ export interface ClusterOptions extends ReadyOptions {
   /** Ports by name, of the nodes and then of the backing servers; free ones are chosen when absent. */
   readonly ports?: readonly Readonly<Record<string, number>>[];
   /** Puts proxies on the connections between nodes. Called once all addresses are known, before anything starts. */
-  readonly openLinks?: (ways: readonly Way[]) => Promise<readonly LinkPlan[]>;
+  readonly openLinks?: (dialled: readonly DialledLink[]) => Promise<readonly LinkPlan[]>;
   /** See `ClusterPlan.faultToken`. */
   readonly faultToken?: string;
 }

@@ -1,8 +1,8 @@
 /** What a drill has shown of an alert: was it red under its fault, how fast, did it end, and was it green on a healthy run. */
-import type { FaultRecord, RunRecord } from '../run/record.ts';
-import { describeParameters } from '../scenario/fault_kinds.ts';
-import type { Scenario } from '../scenario/types.ts';
-import type { CriterionResult, Result, Span } from '../verdict/types.ts';
+import type { FaultRecord, RunRecord } from '../model/record.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { describeParameters } from '../model/scenario.ts';
+import type { CriterionResult, Result, Span } from '../model/verdict.ts';
 
 export interface DrillOutcome {
   readonly alert: string;

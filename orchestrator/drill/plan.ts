@@ -1,7 +1,7 @@
 /** Which drill scenarios prove the chosen alerts: each is run once, however many alerts it drills. */
 import { posix } from 'node:path';
-import { suggestion } from '../scenario/problems.ts';
-import type { Scenario } from '../scenario/types.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { suggestion } from '../problems.ts';
 import type { AlertingRule } from '../verdict/rules.ts';
 
 /** A name on the command line that is no alert, or an alert that nothing drills. */

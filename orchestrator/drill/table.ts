@@ -1,7 +1,7 @@
 /** Drills for people: alert × fault × expected × time to detect × time to resolve. */
 import { type Colors, columns } from '../cli/terminal.ts';
-import { formatDuration } from '../verdict/duration.ts';
-import type { Result } from '../verdict/types.ts';
+import { formatDuration } from '../duration.ts';
+import type { Result } from '../model/verdict.ts';
 import type { DrillOutcome } from './outcome.ts';
 
 const HEAD = ['alert', 'fault', 'expected', 'fired after', 'resolved after', 'without fault', 'result'];

@@ -1,6 +1,6 @@
 /** All faults, as far as this machine and this cluster support them. */
 import type { SystemManifest } from '../../kit/system.ts';
-import { hasWays } from '../ways.ts';
+import { hasLinks } from '../links.ts';
 import { disconnection } from './disconnection.ts';
 import { type LinkOptions, linkFaults } from './links.ts';
 import { type NetemOptions, netemAvailable, packetLoss } from './netem.ts';
@@ -42,7 +42,7 @@ export function createFaults({
     ...processFaults(desk),
     operate,
     silence: silence(silencers),
-    ...linkFaults(links, hasWays(manifest) ? remedy.links : `${name} does not support proxies between its nodes`),
+    ...linkFaults(links, hasLinks(manifest) ? remedy.links : `${name} does not support proxies between its nodes`),
     ...(canDisconnect ? { partition: disconnection } : {}),
     packet_loss: packetLoss(netem, () =>
       manifest.links ? netemAvailable() : `the manifest of ${name} has no \`links\``,

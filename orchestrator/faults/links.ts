@@ -1,5 +1,5 @@
 /**
- * Faults of links: what the proxies between the nodes do to the bytes. A way from A to B is two streams: what A sends on the connections
+ * Faults of links: what the proxies between the nodes do to the bytes. A link from A to B is two streams: what A sends on the connections
  * that it dialled, and what it answers on those that B dialled.
  */
 
@@ -7,8 +7,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { groupBy } from '../../kit/group-by.ts';
 import { Prng } from '../../kit/prng.ts';
 import type { LinkFaultKind } from '../../kit/system.ts';
-import { type Edge, edgesOf } from './edges.ts';
+import type { Link } from '../links.ts';
 import { NotInForceError } from './not_in_force.ts';
+import { struckLinks } from './struck_links.ts';
 import { proxyName, type Toxic, type ToxiproxyApi } from './toxiproxy.ts';
 import type { Fault, Heal, Strike } from './types.ts';
 
@@ -17,8 +18,8 @@ const STALL_MS = 200;
 
 export interface LinkOptions {
   readonly api: ToxiproxyApi;
-  /** Who dials whom: a proxy stands on each of these ways. */
-  readonly dialled: readonly Edge[];
+  /** Who dials whom: a proxy stands on each of these links. */
+  readonly dialled: readonly Link[];
   /** Notes the proxies of each strike by its name, for who looks later whether anything went through them. */
   readonly struck?: Map<string, readonly string[]>;
 }
@@ -55,15 +56,15 @@ interface Stream {
   readonly stream: Toxic['stream'];
 }
 
-function streamsOf({ from, to }: Edge, dialled: readonly Edge[]): Stream[] {
-  const isDialled = (one: number, other: number) => dialled.some((way) => way.from === one && way.to === other);
+function streamsOf({ from, to }: Link, dialled: readonly Link[]): Stream[] {
+  const isDialled = (one: number, other: number) => dialled.some((link) => link.from === one && link.to === other);
   const upstream: Stream = { proxy: proxyName({ from, to }), stream: 'upstream' };
   const downstream: Stream = { proxy: proxyName({ from: to, to: from }), stream: 'downstream' };
   return [...(isDialled(from, to) ? [upstream] : []), ...(isDialled(to, from) ? [downstream] : [])];
 }
 
 function struckStreams({ dialled, struck }: LinkOptions, strike: Strike): Stream[] {
-  const streams = edgesOf(strike, dialled).flatMap((edge) => streamsOf(edge, dialled));
+  const streams = struckLinks(strike, dialled).flatMap((link) => streamsOf(link, dialled));
   struck?.set(
     strike.name,
     streams.map(({ proxy }) => proxy),
@@ -138,8 +139,8 @@ function nameOn({ name }: Strike, { stream }: Stream): string {
 
 /**
  * A TCP proxy cannot lose a packet, but it can do what a lost packet does to a connection: everything waits, in order, until the
- * retransmission. Time is cut into pieces of one retransmission time-out. For each piece and each way between two nodes the seed
- * decides, with the probability, whether the way holds back whatever comes until the piece is over. So that share of evenly sent data
+ * retransmission. Time is cut into pieces of one retransmission time-out. For each piece and each link between two nodes the seed
+ * decides, with the probability, whether the link holds back whatever comes until the piece is over. So that share of evenly sent data
  * meets a connection at a standstill, and two pieces in a row (probability squared) are a time-out that was doubled.
  */
 class Stalls {
@@ -158,21 +159,21 @@ class Stalls {
 
   begin(): Heal {
     struckStreams(this.#links, this.#strike);
-    const edges = edgesOf(this.#strike, this.#links.dialled);
-    const ways = edges.map((edge) => this.#disturb(edge));
+    const struck = struckLinks(this.#strike, this.#links.dialled);
+    const disturbing = struck.map((link) => this.#disturb(link));
     return async () => {
       this.#end.abort();
-      await Promise.all(ways);
+      await Promise.all(disturbing);
       if (this.#error !== undefined) throw this.#error;
       if (this.#count === 0)
         throw new NotInForceError('no connection was stalled: make the fault longer or its probability higher');
     };
   }
 
-  async #disturb(edge: Edge): Promise<void> {
-    const random = new Prng(this.#strike.seed).fork(proxyName(edge));
+  async #disturb(link: Link): Promise<void> {
+    const random = new Prng(this.#strike.seed).fork(proxyName(link));
     const { api, dialled } = this.#links;
-    const streams = streamsOf(edge, dialled);
+    const streams = streamsOf(link, dialled);
     let held = false;
     const turn = async (hold: boolean) => {
       if (hold === held) return;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import type { NodeFaultKind, NodeFaultSet } from '../../kit/system.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import type { FaultParameters } from '../scenario/types.ts';
+import type { FaultParameters } from '../model/scenario.ts';
 import { mergeParts, NodeFaultDesk, nodeFaults, partOf } from './node_faults.ts';
 import { processFaults } from './process.ts';
 

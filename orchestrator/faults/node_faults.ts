@@ -5,7 +5,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { FSYNC_LIES, type NodeFaultKind, type NodeFaultSet } from '../../kit/system.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import type { FaultParameters } from '../scenario/types.ts';
+import type { FaultParameters } from '../model/scenario.ts';
 import { NotInForceError } from './not_in_force.ts';
 import { injectIntoEach } from './process.ts';
 import type { Fault, Strike } from './types.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../kit/prng.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import { edgesOf } from './edges.ts';
+import { struckLinks } from './struck_links.ts';
 import { chooseTargets, divide, type TargetNode } from './target.ts';
 import type { Strike } from './types.ts';
 
@@ -77,7 +77,9 @@ const PAIRS = [0, 1, 2].flatMap((from) => [0, 1, 2].filter((to) => to !== from).
 
 describe('the ways between nodes', () => {
   const ways = (strike: Partial<Strike>) =>
-    edgesOf({ nodes: [], parameters: {}, ...strike } as unknown as Strike, PAIRS).map(({ from, to }) => `${from}${to}`);
+    struckLinks({ nodes: [], parameters: {}, ...strike } as unknown as Strike, PAIRS).map(
+      ({ from, to }) => `${from}${to}`,
+    );
   const zero = [{ index: 0 } as ClusterNode];
 
   test.each([
@@ -91,7 +93,7 @@ describe('the ways between nodes', () => {
   test('where only one side dials, bytes still go both ways, and only there', () => {
     const dialled = [{ from: 0, to: 2 }];
     const strike = { nodes: [{ index: 2 }], parameters: {} } as unknown as Strike;
-    expect(edgesOf(strike, dialled)).toEqual([
+    expect(struckLinks(strike, dialled)).toEqual([
       { from: 0, to: 2 },
       { from: 2, to: 0 },
     ]);

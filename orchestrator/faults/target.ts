@@ -1,7 +1,7 @@
 /** Which nodes a fault's target is, at the moment of the injection. */
 import type { Prng } from '../../kit/prng.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import type { FaultGroup } from '../scenario/types.ts';
+import type { FaultGroup } from '../model/scenario.ts';
 
 export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'state' | 'hasRole'>;
 

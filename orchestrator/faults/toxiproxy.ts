@@ -2,8 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { LinkPlan } from '../../kit/system.ts';
 import type { Child, ChildOptions } from '../cluster/child.ts';
-import type { Way } from '../ways.ts';
-import type { Edge } from './edges.ts';
+import type { DialledLink, Link } from '../links.ts';
 
 /** What happens to one stream of a proxy: `upstream` from the one who dialled, `downstream` to it. */
 export interface Toxic {
@@ -64,7 +63,7 @@ export async function startToxiproxy(options: ToxiproxyOptions): Promise<{ child
 }
 
 /** The proxy through which `from` dials `to`. */
-export function proxyName({ from, to }: Edge): string {
+export function proxyName({ from, to }: Link): string {
   return `node_${from}-node_${to}`;
 }
 
@@ -82,11 +81,11 @@ export class ToxiproxyApi {
     );
   }
 
-  /** One proxy for each way. Replaces whatever there was. */
-  async openLinks(ways: readonly Way[]): Promise<LinkPlan[]> {
+  /** One proxy for each link. Replaces whatever there was. */
+  async openLinks(dialled: readonly DialledLink[]): Promise<LinkPlan[]> {
     for (const name of Object.keys(await this.proxies())) await this.#ask('DELETE', `/proxies/${name}`);
     return Promise.all(
-      ways.map(async ({ from, to, address: upstream }) => {
+      dialled.map(async ({ from, to, address: upstream }) => {
         const body = { name: proxyName({ from, to }), listen: `${HOST}:0`, upstream, enabled: true };
         const { listen } = (await this.#ask('POST', '/proxies', body)) as Proxy;
         return { from, to, host: HOST, port: Number(listen.split(':').at(-1)) };

@@ -1,6 +1,6 @@
 import type { FaultKind, Observer } from '../../kit/system.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import type { FaultParameters } from '../scenario/types.ts';
+import type { FaultParameters } from '../model/scenario.ts';
 
 /** Undoes a fault. Called once; resolves when the cause is gone, which is before the system has recovered. */
 export type Heal = () => Promise<void>;

@@ -2,7 +2,7 @@
  * What a load script is told, as environment variables: `GAMEDAY_LOAD` holds one JSON document of the type `LoadInput`, the rest
  * is k6's own configuration. Scripts under `loadtests/` read it as `JSON.parse(__ENV.GAMEDAY_LOAD)`.
  */
-import type { ClosedLoad, Objective, Scenario } from '../scenario/types.ts';
+import type { ClosedLoad, Objective, Scenario } from '../model/scenario.ts';
 
 export interface LoadInput {
   readonly runId: string;

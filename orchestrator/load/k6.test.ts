@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import type { Scenario } from '../scenario/types.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { loadEnvironment } from './environment.ts';
 import { foundWanting, LoadError } from './k6.ts';
 

@@ -1,6 +1,6 @@
 /** The checkers' results in one line each, for page and Markdown. */
-import type { RunRecord } from '../run/record.ts';
-import type { Result } from '../verdict/types.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Result } from '../model/verdict.ts';
 import { formatSeconds } from './format.ts';
 import { count } from './input.ts';
 

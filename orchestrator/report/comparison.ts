@@ -1,8 +1,8 @@
 /** Two runs side by side: what differs in how they were made, in what came out, and in their figures. */
 import { describeNodes } from '../hosting.ts';
-import { describeFaultRecord, injectionName, plannedInjections, type RunRecord } from '../run/record.ts';
-import type { Objective } from '../scenario/types.ts';
-import type { Result } from '../verdict/types.ts';
+import { describeFaultRecord, injectionName, plannedInjections, type RunRecord } from '../model/record.ts';
+import type { Objective } from '../model/scenario.ts';
+import type { Result } from '../model/verdict.ts';
 import { formatOffset, formatSeconds, formatValue } from './format.ts';
 import { expectationOf, type ReportInput, sortedCriteria } from './input.ts';
 import { formatLoad } from './load-sentence.ts';

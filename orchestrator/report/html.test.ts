@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { Script } from 'node:vm';
 import { beforeAll, describe, expect, test } from '@jest/globals';
 import { parseLoadSummary } from '../load_summary.ts';
-import type { CriterionResult } from '../verdict/types.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { loadDashboards } from './dashboards.ts';
 import { renderHtml } from './html.ts';
 import type { ReportInput } from './input.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { RunRecord } from '../run/record.ts';
+import type { RunRecord } from '../model/record.ts';
 import { renderJunit } from './junit.ts';
 import { interruptedRecord, syntheticRecord } from './testdata/synthetic.ts';
 

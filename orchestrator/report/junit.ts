@@ -2,8 +2,8 @@
  * `junit.xml`: a test case for each criterion, and one for each other reason for which the run has not passed, in the shape of `junit-10.xsd` of
  * Jenkins' xUnit plugin. There are failures exactly when the run failed, and no errors either when it passed.
  */
-import type { RunRecord } from '../run/record.ts';
-import type { CriterionResult, Verdict } from '../verdict/types.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import { endOf, expectationOf, reasonsOfRun, sentenceOf } from './input.ts';
 import { type Content, html, type Markup, trusted } from './markup.ts';
 

@@ -1,5 +1,5 @@
 /** The load of a scenario in a few words. */
-import type { LoadPlan } from '../scenario/types.ts';
+import type { LoadPlan } from '../model/scenario.ts';
 import { formatSeconds } from './format.ts';
 
 /** `150/s for 60 s`, `500 operations, 50 at a time`. */

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from '@jest/globals';
 import { Marked } from 'marked';
-import type { RunRecord } from '../run/record.ts';
+import type { RunRecord } from '../model/record.ts';
 import { loadDashboards } from './dashboards.ts';
 import { renderMarkdown } from './markdown.ts';
 import { tileText } from './page/tiles.ts';

@@ -1,9 +1,9 @@
 /** `report.md`: the verdict for a comment on a pull request. */
 
 import { describeNodes } from '../hosting.ts';
+import { describeFaultRecord, injectionName } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { observedText } from '../observed_text.ts';
-import { describeFaultRecord, injectionName } from '../run/record.ts';
-import type { CriterionResult } from '../verdict/types.ts';
 import { asCode, asWritten } from './as_written.ts';
 import { checkerRows } from './checkers.ts';
 import { formatInstant, formatOffset, formatSeconds } from './format.ts';

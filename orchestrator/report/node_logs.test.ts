@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import type { RunRecord } from '../run/record.ts';
-import type { CriterionResult } from '../verdict/types.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { readNodeLogs } from './node_logs.ts';
 import { START, syntheticRecord } from './testdata/synthetic.ts';
 

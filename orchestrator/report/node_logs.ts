@@ -1,8 +1,8 @@
 /** The last lines that a node logged, of those nodes that a failing criterion points to. */
 import { open } from 'node:fs/promises';
 import path from 'node:path';
-import type { RunRecord } from '../run/record.ts';
-import type { CriterionResult } from '../verdict/types.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { endOf, sortedCriteria } from './input.ts';
 
 /** What fits beside each other, and is read. */

@@ -3,7 +3,7 @@ import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { RUN_FILES } from '../run/record.ts';
+import { RUN_FILES } from '../model/record.ts';
 import { findGrafana } from './grafana.ts';
 import { type OpenedRun, type OpenOptions, openRun } from './open.ts';
 import { START, syntheticRecord } from './testdata/synthetic.ts';

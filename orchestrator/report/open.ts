@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import Fastify, { type FastifyInstance } from 'fastify';
 import { messageOf } from '../../kit/errors.ts';
-import { RUN_FILES, type RunRecord } from '../run/record.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { type Grafana, startGrafana } from './grafana.ts';
 import { shownWindowOf } from './input.ts';
 

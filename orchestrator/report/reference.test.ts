@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { CriterionResult, Result } from '../verdict/types.ts';
+import type { CriterionResult, Result } from '../model/verdict.ts';
 import type { PanelData, Panels } from './panels.ts';
 import { compareWithReference, type Reference } from './reference.ts';
 import { syntheticRecord } from './testdata/synthetic.ts';

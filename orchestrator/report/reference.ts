@@ -3,9 +3,9 @@
  * run did not judge says so.
  */
 import { readFile } from 'node:fs/promises';
-import type { RunRecord } from '../run/record.ts';
-import type { Objective } from '../scenario/types.ts';
-import type { CriterionResult, Result } from '../verdict/types.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Objective } from '../model/scenario.ts';
+import type { CriterionResult, Result } from '../model/verdict.ts';
 import { formatValue } from './format.ts';
 import { OUTCOMES, type ReportInput } from './input.ts';
 import { tileText, tileValue } from './page/tiles.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import type { RunRecord } from '../run/record.ts';
+import type { RunRecord } from '../model/record.ts';
 import { interruptedRecord, K6_SUMMARY, SyntheticQueries, syntheticRecord } from './testdata/synthetic.ts';
 import { writeReports } from './write.ts';
 

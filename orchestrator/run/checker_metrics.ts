@@ -3,8 +3,8 @@
  * before: silence of a rule on it would otherwise be taken for a proof.
  */
 import type { Metrics } from '../../kit/metrics.ts';
-import type { DurabilityResult, LinearizabilityResult, ReadsResult, StateComparison } from '../checkers/types.ts';
-import type { CheckerName } from './record.ts';
+import type { DurabilityResult, LinearizabilityResult, ReadsResult, StateComparison } from '../model/checkers.ts';
+import type { CheckerName } from '../model/record.ts';
 
 export interface CheckerMetrics {
   linearizability(result: LinearizabilityResult): void;

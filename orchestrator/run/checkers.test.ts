@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { createMetrics } from '../../kit/metrics.ts';
 import type { SystemCheckers } from '../../kit/system.ts';
+import { CHECKERS } from '../model/record.ts';
 import { createCheckerMetrics } from './checker_metrics.ts';
 import { type CheckersStageOptions, runCheckers } from './checkers.ts';
-import { CHECKERS } from './record.ts';
 
 let directory: string;
 beforeEach(() => {

@@ -16,7 +16,8 @@ import { checkLinearizability } from '../checkers/linearizability.ts';
 import { MODELS } from '../checkers/models.ts';
 import { readHistory } from '../checkers/read_history.ts';
 import { compareStates } from '../checkers/states.ts';
-import type { CheckersRecord, NodeState, StateComparison } from '../checkers/types.ts';
+import type { CheckersRecord, NodeState, StateComparison } from '../model/checkers.ts';
+import { type CheckerName, FINAL_READER, type RunRecord } from '../model/record.ts';
 import type { CheckerMetrics } from './checker_metrics.ts';
 import {
   FINAL_FILE,
@@ -27,7 +28,6 @@ import {
   writeFinalReads,
 } from './final_reads.ts';
 import { ManifestAnswerError } from './manifest_answer.ts';
-import { type CheckerName, FINAL_READER, type RunRecord } from './record.ts';
 
 export interface CheckersStageOptions {
   readonly checkers: SystemCheckers;

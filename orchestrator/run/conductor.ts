@@ -6,14 +6,14 @@ import { join } from 'node:path';
 import { obtain, type ToolName } from '../../tools/obtain.ts';
 import { ClusterStartError } from '../cluster/readiness.ts';
 import { ProcessRegistry } from '../cluster/registry.ts';
+import { Interruption } from '../model/interruption.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { lockDirectory, type RunDirectory } from './directory.ts';
 import { copyExisting } from './existing.ts';
-import { Interruption } from './interruption.ts';
 import { Journal, newRecord } from './journal.ts';
 import { observe } from './observation.ts';
 import type { ConductOptions, StageInput, Tools } from './options.ts';
 import { limitsOfSystem, projectVersion, rulesOf } from './project.ts';
-import { RUN_FILES, type RunRecord } from './record.ts';
 import { faultTools } from './run_faults.ts';
 import { systemTools } from './systems.ts';
 

@@ -1,10 +1,10 @@
 /** What the Prometheus of a run that is under way says of an alert. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { RUN_FILES } from '../model/record.ts';
 import { PromApi } from '../verdict/api.ts';
 import { listeningUrl } from '../verdict/prometheus.ts';
 import { type RunDirectories, type RunDirectory, readRecord } from './directory.ts';
-import { RUN_FILES } from './record.ts';
 
 /** Nobody waits longer to be told what a run says. */
 const ANSWER_TIMEOUT_MS = 2000;

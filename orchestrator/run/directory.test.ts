@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { DataDirectory } from '../data_directory.ts';
+import type { RunRecord } from '../model/record.ts';
 import { lockDirectory, RunDirectories, readRecord, runId, writeRecord } from './directory.ts';
-import type { RunRecord } from './record.ts';
 
 let root: string;
 let directories: RunDirectories;

@@ -4,9 +4,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, wri
 import { basename, join, resolve } from 'node:path';
 import { identify, isRunning, type ProcessIdentity } from '../cluster/identity.ts';
 import { DataDirectory, makeFolder } from '../data_directory.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { nearest } from '../problems.ts';
 import { replaceFile } from '../replace_file.ts';
-import { nearest } from '../scenario/problems.ts';
-import { RUN_FILES, type RunRecord } from './record.ts';
 
 /** A directory that is no run of Gameday, or not a whole one. */
 export class RunDirectoryError extends Error {

@@ -1,6 +1,6 @@
 /** What a run tells whoever shows it. */
 import type { ToolProgress } from '../../tools/obtain.ts';
-import type { FaultRecord, PhaseName, RunRecord } from './record.ts';
+import type { FaultRecord, PhaseName, RunRecord } from '../model/record.ts';
 
 export type RunEvent =
   | { readonly type: 'created'; readonly record: RunRecord; readonly directory: string }

@@ -9,9 +9,9 @@ import type { SystemCheckers } from '../../kit/system.ts';
 import { within } from '../../kit/within.ts';
 import { type History, operationAt } from '../checkers/history.ts';
 import { readHistory } from '../checkers/read_history.ts';
-import type { DurabilityResult, Operation } from '../checkers/types.ts';
+import type { DurabilityResult, Operation } from '../model/checkers.ts';
+import { FINAL_READER, RUN_FILES } from '../model/record.ts';
 import { ManifestAnswerError } from './manifest_answer.ts';
-import { FINAL_READER, RUN_FILES } from './record.ts';
 
 /** Relative to the run directory. */
 export const FINAL_FILE = join(RUN_FILES.history, 'final.ndjson');

@@ -1,9 +1,9 @@
 /** The rules of a home's systems. Each file is read once, and by Prometheus itself where it has been obtained. */
 import { isAbsolute, relative, sep } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
+import type { Problem } from '../problems.ts';
 import { type RuleFile, RuleFileError, readRuleFile } from '../rule_file.ts';
 import type { AlertShape } from '../scenario/check.ts';
-import type { Problem } from '../scenario/problems.ts';
 import { readExpression } from '../verdict/expression.ts';
 import { parseRules, type RuleSet, readRuleSources } from '../verdict/rules.ts';
 import { refusedByPrometheus } from './promtool.ts';

@@ -1,9 +1,9 @@
 /** Keeps `run.json` up to date: every change is on disk before the run goes on. */
 import { cpus, totalmem } from 'node:os';
+import { type PhaseName, plannedInjections, type RunRecord } from '../model/record.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
 import { scrapeTimes } from '../scrape_times.ts';
 import { type RunDirectory, writeRecord } from './directory.ts';
-import { type PhaseName, plannedInjections, type RunRecord } from './record.ts';
 
 export class Journal {
   readonly directory: RunDirectory;

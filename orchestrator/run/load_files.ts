@@ -1,8 +1,8 @@
 /** What the k6 processes of a load leave in the run directory. Paths are relative to it. */
 import { join } from 'node:path';
+import { type LoadRecord, RUN_FILES } from '../model/record.ts';
+import type { LoadPlan } from '../model/scenario.ts';
 import { segmentsOf } from '../scenario/load_plan.ts';
-import type { LoadPlan } from '../scenario/types.ts';
-import { type LoadRecord, RUN_FILES } from './record.ts';
 
 /** Of one k6 process: a long load is a chain of them. */
 export function historyFile(segment: number): string {

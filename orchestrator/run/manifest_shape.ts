@@ -14,8 +14,8 @@ import {
   type SystemManifest,
 } from '../../kit/system.ts';
 import { catalogue } from '../../tools/catalogue.ts';
+import { suggestion } from '../problems.ts';
 import { missingHooks } from '../scenario/fault_kinds.ts';
-import { suggestion } from '../scenario/problems.ts';
 import { parseExpression, selectorsOf } from '../verdict/expression.ts';
 import {
   callable,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
-import type { Scenario } from '../scenario/types.ts';
+import { CHECKERS, type FaultRecord } from '../model/record.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { createRunMetrics, MetricsServer, recoveringSeconds } from './metrics.ts';
-import { CHECKERS, type FaultRecord } from './record.ts';
 
 const scenario = {
   id: 'kv-x',

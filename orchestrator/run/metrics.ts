@@ -2,10 +2,10 @@
 
 import { createServer, type Server } from 'node:http';
 import { createMetrics, type Metrics } from '../../kit/metrics.ts';
-import type { Scenario } from '../scenario/types.ts';
+import { type CheckerName, type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { objectiveMetricName } from '../scenario/units.ts';
 import { type CheckerMetrics, createCheckerMetrics } from './checker_metrics.ts';
-import { type CheckerName, type FaultRecord, injectionName, plannedInjections } from './record.ts';
 
 export const METRIC_PHASES = ['starting', 'loading', 'settling'] as const;
 export type MetricPhase = (typeof METRIC_PHASES)[number];

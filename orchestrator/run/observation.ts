@@ -21,8 +21,16 @@ import { processesOf } from '../hosting.ts';
 import { loadEnvironment, loadInput } from '../load/environment.ts';
 import { foundWanting, K6, LoadError } from '../load/k6.ts';
 import { ignoredOptions } from '../load/k6_environment.ts';
+import {
+  CHECKERS,
+  type CheckerName,
+  type FaultRecord,
+  injectionName,
+  type PhaseName,
+  RUN_FILES,
+} from '../model/record.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { loadTimeMaxMs, segmentsOf } from '../scenario/load_plan.ts';
-import type { Scenario } from '../scenario/types.ts';
 import { type ScrapeTimes, scrapeTimes } from '../scrape_times.ts';
 import { trustForGo } from '../trust.ts';
 import { type Prometheus, startPrometheus } from '../verdict/prometheus.ts';
@@ -36,7 +44,6 @@ import { createRunMetrics, MetricsServer, type RunMetrics } from './metrics.ts';
 import type { ConductOptions, Tools } from './options.ts';
 import { watchProcessors } from './processors.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus_files.ts';
-import { CHECKERS, type CheckerName, type FaultRecord, injectionName, type PhaseName, RUN_FILES } from './record.ts';
 import { missingSamples, RemoteCopy } from './remote_copy.ts';
 import { RunFaults } from './run_faults.ts';
 import { delayRules, nodeTarget, slowPages, untilScraped } from './scrape.ts';

@@ -1,13 +1,13 @@
 /** What a run is given, and what it hands to its stages. */
 import type { ObtainedTool, ToolName } from '../../tools/obtain.ts';
 import type { ProcessRegistry } from '../cluster/registry.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Verdict } from '../model/verdict.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
-import type { Verdict } from '../verdict/types.ts';
 import type { RunDirectories, RunDirectory } from './directory.ts';
 import type { Endpoint } from './endpoint.ts';
 import type { RunEvent } from './events.ts';
 import type { ExistingSystem } from './existing.ts';
-import type { RunRecord } from './record.ts';
 import type { Systems } from './systems.ts';
 
 export type Tools = ReadonlyMap<ToolName, ObtainedTool>;

@@ -5,11 +5,11 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { type Document, parseDocument } from 'yaml';
+import { RUN_FILES } from '../model/record.ts';
 import { readText } from '../read_text.ts';
 import { replaceFile } from '../replace_file.ts';
 import { type RuleSource, readRuleFile } from '../rule_file.ts';
 import { withHeartbeats } from '../verdict/heartbeat.ts';
-import { RUN_FILES } from './record.ts';
 import { relabelNodes } from './taken_names.ts';
 
 const TEMPLATE = 'prometheus/prometheus.yml';

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { obtain } from '../../tools/obtain.ts';
+import { formatProblem } from '../problems.ts';
 import { readRuleFile } from '../rule_file.ts';
-import { formatProblem } from '../scenario/problems.ts';
 import { refusedByPrometheus } from './promtool.ts';
 
 let directory: string;

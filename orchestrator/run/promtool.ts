@@ -5,8 +5,8 @@
 import { execFile } from 'node:child_process';
 import { locate } from '../../tools/locate.ts';
 import { thisMachine } from '../../tools/surroundings.ts';
+import { type Problem, suggestion } from '../problems.ts';
 import { type FileGroup, type RuleFile, rulesYaml } from '../rule_file.ts';
-import { type Problem, suggestion } from '../scenario/problems.ts';
 
 /** `group "3", rule 2, "KvNoLeader": could not parse …`; groups are sent with their number as their name. */
 const REFUSAL = /group "(\d+)", rule (\d+), ".*?": (.*)$/gm;

@@ -8,9 +8,9 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { parseDocument } from 'yaml';
 import { until } from '../../kit/until.ts';
 import { obtain } from '../../tools/obtain.ts';
+import type { RemoteWriteRecord } from '../model/record.ts';
 import { judgeConfiguration, type Prometheus, startPrometheus } from '../verdict/prometheus.ts';
 import { parseEndpoint } from './endpoint.ts';
-import type { RemoteWriteRecord } from './record.ts';
 import { missingSamples, RemoteCopy } from './remote_copy.ts';
 
 let directory: string;

@@ -7,8 +7,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
+import { type RemoteWriteRecord, RUN_FILES } from '../model/record.ts';
 import type { Endpoint } from './endpoint.ts';
-import { type RemoteWriteRecord, RUN_FILES } from './record.ts';
 
 /** Of one request; as many may be under way, and nobody knows what becomes of them, when a run ends before the copy is out. */
 const SAMPLES_PER_SEND = 2000;

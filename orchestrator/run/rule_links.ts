@@ -1,9 +1,9 @@
 /** Where the annotations of alerts lead: a drill is a scenario of the home, a runbook a file in it or in the repository around it, unless it has a URL of its own. */
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { type Problem, suggestion } from '../problems.ts';
 import type { RuleFile } from '../rule_file.ts';
 import type { ScenarioCatalogue } from '../scenario/catalogue.ts';
-import { type Problem, suggestion } from '../scenario/problems.ts';
 
 /** Why there is no scenario of that name; undefined when there is one. */
 export type LostScenario = (name: string) => string | undefined;

@@ -14,12 +14,12 @@ import { createFaults } from '../faults/kinds.ts';
 import type { Silencers } from '../faults/observation.ts';
 import { brokenPromises, FaultScheduler, type Schedule } from '../faults/scheduler.ts';
 import { startToxiproxy, type ToxiproxyApi, ToxiproxyError } from '../faults/toxiproxy.ts';
+import type { DialledLink } from '../links.ts';
+import { type FaultRecord, RUN_FILES } from '../model/record.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { isLinkFault, isNodeFault } from '../scenario/fault_kinds.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
-import type { Scenario } from '../scenario/types.ts';
-import type { Way } from '../ways.ts';
 import type { Tools } from './options.ts';
-import { type FaultRecord, RUN_FILES } from './record.ts';
 
 export interface RunFaultsOptions {
   readonly loaded: LoadedScenario;
@@ -59,7 +59,7 @@ export class RunFaults {
   readonly #options: RunFaultsOptions;
   readonly #abort = new AbortController();
   #toxiproxy: { readonly child: Child; readonly api: ToxiproxyApi } | undefined;
-  #dialled: readonly Way[] = [];
+  #dialled: readonly DialledLink[] = [];
   readonly #struck = new Map<string, readonly string[]>();
   #scheduler: FaultScheduler | undefined;
   #running: Promise<void> = Promise.resolve();
@@ -70,12 +70,12 @@ export class RunFaults {
 
   /** What the cluster must be started with. */
   clusterOptions(): {
-    readonly openLinks?: (ways: readonly Way[]) => Promise<readonly LinkPlan[]>;
+    readonly openLinks?: (dialled: readonly DialledLink[]) => Promise<readonly LinkPlan[]>;
     readonly faultToken?: string;
   } {
     const { scenario } = this.#options.loaded;
     return {
-      ...(needsLinks(scenario) ? { openLinks: (ways) => this.#openLinks(ways) } : {}),
+      ...(needsLinks(scenario) ? { openLinks: (dialled) => this.#openLinks(dialled) } : {}),
       ...(needsObedience(scenario) ? { faultToken: newFaultToken() } : {}),
     };
   }
@@ -166,8 +166,8 @@ export class RunFaults {
   readonly #spawn = (child: Parameters<typeof Child.start>[0]) => Child.start(child, this.#options.registry);
 
   /** Called again when the nodes have to take other ports: the process stays, the links are made anew. */
-  async #openLinks(ways: readonly Way[]): Promise<readonly LinkPlan[]> {
-    this.#dialled = ways;
+  async #openLinks(dialled: readonly DialledLink[]): Promise<readonly LinkPlan[]> {
+    this.#dialled = dialled;
     const { root, runDirectory, tools } = this.#options;
     if (this.#toxiproxy === undefined) {
       const api = await reservePorts(1);
@@ -180,6 +180,6 @@ export class RunFaults {
         logFile: join(runDirectory, RUN_FILES.logs, 'toxiproxy.log'),
       });
     }
-    return this.#toxiproxy.api.openLinks(ways);
+    return this.#toxiproxy.api.openLinks(dialled);
   }
 }

@@ -2,9 +2,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
 import type { NodePlace, SystemMetrics } from '../../kit/system.ts';
+import { parseDuration } from '../duration.ts';
 import { SCRAPE_MS, type ScrapeTimes, scrapeTimes } from '../scrape_times.ts';
 import type { PromApi, ScrapeTarget } from '../verdict/api.ts';
-import { parseDuration } from '../verdict/duration.ts';
 import type { TargetGroup } from './prometheus_files.ts';
 
 const SCRAPED_TIMEOUT_MS = 12_000;

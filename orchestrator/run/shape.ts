@@ -1,5 +1,5 @@
 /** What a value from a file that somebody wrote should look like: every difference is one sentence with the field's path. */
-import { suggestion } from '../scenario/problems.ts';
+import { suggestion } from '../problems.ts';
 
 /** Sentences on what is wrong with the value at the path; none when it fits. */
 export interface Shape {

@@ -1,16 +1,16 @@
 /** The last two stages of a run, on what is in its directory: judgement and report. `recheck` and `report` begin here. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { RunRecord } from '../model/record.ts';
+import type { Verdict } from '../model/verdict.ts';
 import { type Comparison, compareRuns } from '../report/comparison.ts';
 import { collectInput, type ReportOptions, writeComparison, writeReports } from '../report/write.ts';
 import type { PromApi } from '../verdict/api.ts';
 import { judge } from '../verdict/judge.ts';
 import { inOrder } from '../verdict/order.ts';
 import { openStoredSeries, type StoredOptions, type StoredSeries, withStoredSeries } from '../verdict/stored.ts';
-import type { Verdict } from '../verdict/types.ts';
 import type { StageInput } from './options.ts';
 import { RUNBOOKS } from './project.ts';
-import type { RunRecord } from './record.ts';
 
 /** @param input `rulesFiles`, absolute, to judge by other rules than those that the run had */
 export async function judgeStage(input: StageInput & { readonly rulesFiles?: readonly string[] }): Promise<Verdict> {

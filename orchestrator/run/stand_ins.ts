@@ -1,5 +1,5 @@
 /** What a run exports about itself and a system that is only looked at has not: written into the copy of its series by what the scenario says. */
-import type { Scenario } from '../scenario/types.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { objectiveMetricName } from '../scenario/units.ts';
 
 export interface StandIn {

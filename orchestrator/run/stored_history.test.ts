@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import type { Verdict } from '../verdict/types.ts';
-import type { RunRecord } from './record.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Verdict } from '../model/verdict.ts';
 import { recheckHistory, withStoredHistory } from './stored_history.ts';
 
 const pass: Verdict = { result: 'pass', criteria: [], reasons: [], judgedAt: 1 };

@@ -5,10 +5,10 @@ import { globSync } from 'tinyglobby';
 import { checkLinearizability } from '../checkers/linearizability.ts';
 import { MODELS } from '../checkers/models.ts';
 import { readHistory } from '../checkers/read_history.ts';
-import type { DurabilityResult } from '../checkers/types.ts';
-import type { Verdict } from '../verdict/types.ts';
+import type { DurabilityResult } from '../model/checkers.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import type { Verdict } from '../model/verdict.ts';
 import { FINAL_FILE, storedFinalStates, worstDurability } from './final_reads.ts';
-import { RUN_FILES, type RunRecord } from './record.ts';
 
 export interface StoredHistoryResult {
   /** One sentence. */

@@ -5,7 +5,7 @@ import { globSync } from 'tinyglobby';
 import type { SystemManifest } from '../../kit/system.ts';
 import type { ObtainedTool, ToolName } from '../../tools/obtain.ts';
 import { inContainers } from '../cluster/compose.ts';
-import { suggestion } from '../scenario/problems.ts';
+import { suggestion } from '../problems.ts';
 import { loadManifestFile, ManifestError } from './manifest_file.ts';
 import { isBaseUrl, portOf, sameTwice, withoutPassword } from './manifest_shape.ts';
 

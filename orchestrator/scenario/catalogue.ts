@@ -7,8 +7,8 @@ import { existsSync } from 'node:fs';
 import { isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { listText } from '../../kit/list_text.ts';
+import { suggestion } from '../problems.ts';
 import { readText } from '../read_text.ts';
-import { suggestion } from './problems.ts';
 import { parseYamlText } from './yaml_text.ts';
 
 export interface CatalogueEntry {

@@ -4,12 +4,12 @@
  */
 import type { SystemManifest } from '../../kit/system.ts';
 import { describeNodes, hostingMistake, processesOf } from '../hosting.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { type Problem, suggestion } from '../problems.ts';
 import { CRITERION_CHECKS } from './check_criteria.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
 import type { Locator, Path, ScenarioSource } from './document.ts';
-import { type Problem, suggestion } from './problems.ts';
-import type { Scenario } from './types.ts';
-import { formatDuration, parseDuration, parseRate } from './units.ts';
+import { durationLiteral, parseDuration, parseRate } from './units.ts';
 
 /** What a criterion's check needs to know of an alerting rule. */
 export interface AlertShape {
@@ -109,7 +109,7 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
   if (paced && (durationMs <= 0 || durationMs > DURATION_MAX_MS))
     yield at.problem(
       path('duration'),
-      `the load lasts ${formatDuration(durationMs)}: expected more than 0s and at most 30d`,
+      `the load lasts ${durationLiteral(durationMs)}: expected more than 0s and at most 30d`,
     );
   else if ((paced && ratePerSecond <= 0) || ratePerSecond > RATE_MAX)
     yield at.problem(

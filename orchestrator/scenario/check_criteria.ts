@@ -1,14 +1,15 @@
 /** The checks of a scenario's criteria: that the alerts exist, and that the schedule and the objectives let them be judged. */
+
+import type { Criterion, Objective, Scenario } from '../model/scenario.ts';
 import { OTHERS } from '../other_alerts.ts';
+import { type Problem, suggestion } from '../problems.ts';
 import { lastingMs, noticeMs, scrapeTimes } from '../scrape_times.ts';
 import type { Check, CheckInput } from './check.ts';
 import { faultPath, plannedWindows } from './check_faults.ts';
 import { isJudgedByName } from './criteria.ts';
 import type { Path } from './document.ts';
 import { neverJudged } from './limits.ts';
-import { type Problem, suggestion } from './problems.ts';
-import type { Criterion, Objective, Scenario } from './types.ts';
-import { formatDuration, objectiveMetricName } from './units.ts';
+import { durationLiteral, objectiveMetricName } from './units.ts';
 
 export const CRITERION_CHECKS: readonly Check[] = [
   names,
@@ -166,7 +167,7 @@ function* faultLongEnough(input: CheckInput): Iterable<Problem> {
     if (fault.healAfterMs < needed) {
       yield at.problem(
         faultPath(source, scenario, index, 'heal_after'),
-        `fault "${fault.name}" lasts ${formatDuration(fault.healAfterMs)}${scaleNote(scenario)}: ${alert.name} needs at least ${formatDuration(needed)} to fire`,
+        `fault "${fault.name}" lasts ${durationLiteral(fault.healAfterMs)}${scaleNote(scenario)}: ${alert.name} needs at least ${durationLiteral(needed)} to fire`,
       );
     }
   }
@@ -191,7 +192,7 @@ function* conclusive(input: CheckInput): Iterable<Problem> {
         : 'of run time';
     yield at.problem(
       path,
-      `${alert.name} will be inconclusive${scaleNote(scenario)}: it needs ${formatDuration(span)} ${where}, but has ${formatDuration(window)}`,
+      `${alert.name} will be inconclusive${scaleNote(scenario)}: it needs ${durationLiteral(span)} ${where}, but has ${durationLiteral(window)}`,
       'warning',
     );
   }

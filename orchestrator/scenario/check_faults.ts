@@ -2,8 +2,10 @@
 import { listText } from '../../kit/list_text.ts';
 import { FSYNC_LIES, OBSERVERS, type SystemManifest } from '../../kit/system.ts';
 import { processesOf } from '../hosting.ts';
+import { injectionName, plannedInjections } from '../model/record.ts';
+import type { FaultGroup, FaultPlan, Scenario } from '../model/scenario.ts';
 import { withOthers } from '../other_alerts.ts';
-import { injectionName, plannedInjections } from '../run/record.ts';
+import { type Problem, suggestion } from '../problems.ts';
 import type { Check, CheckInput } from './check.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
 import {
@@ -16,9 +18,7 @@ import {
   PARAMETER_NAMES,
   type ParameterName,
 } from './fault_kinds.ts';
-import { type Problem, suggestion } from './problems.ts';
-import type { FaultGroup, FaultPlan, Scenario } from './types.ts';
-import { formatDuration } from './units.ts';
+import { durationLiteral } from './units.ts';
 
 const RECOVERY_OBJECTIVE = 'gameday_objective_recovery_seconds';
 
@@ -251,7 +251,7 @@ function* repetition({ scenario, source, at }: CheckInput): Iterable<Problem> {
     if (plan.repeat !== undefined && plan.repeat.count > 1 && plan.healAfterMs >= plan.repeat.everyMs) {
       yield at.problem(
         faultPath(source, scenario, index, 'every'),
-        `fault "${plan.name}" is injected every ${formatDuration(plan.repeat.everyMs)} but healed only after ${formatDuration(plan.healAfterMs)}: its injections would overlap`,
+        `fault "${plan.name}" is injected every ${durationLiteral(plan.repeat.everyMs)} but healed only after ${durationLiteral(plan.healAfterMs)}: its injections would overlap`,
       );
     }
   }
@@ -281,7 +281,7 @@ function* windows({ scenario, source, at }: CheckInput): Iterable<Problem> {
     const which = injectionsOf(fault) > 1 ? `the last injection of fault "${fault.name}"` : `fault "${fault.name}"`;
     yield at.problem(
       faultPath(source, scenario, index, 'at'),
-      `${which} ends at ${formatDuration(end)}, but the load lasts only ${formatDuration(scenario.load.durationMs)}: faults must end before the load does`,
+      `${which} ends at ${durationLiteral(end)}, but the load lasts only ${durationLiteral(scenario.load.durationMs)}: faults must end before the load does`,
     );
   }
 }
@@ -301,7 +301,7 @@ function* recoveries({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
     if (allowed <= judgedUntil || healed > scenario.load.durationMs) continue;
     yield at.problem(
       ['faults', index, 'at'],
-      `fault "${fault.name}" is healed at ${formatDuration(healed)} and has until ${formatDuration(allowed)} to recover, but the run is judged only until ${formatDuration(judgedUntil)}: a recovery that is too slow would be inconclusive, not a failure`,
+      `fault "${fault.name}" is healed at ${durationLiteral(healed)} and has until ${durationLiteral(allowed)} to recover, but the run is judged only until ${durationLiteral(judgedUntil)}: a recovery that is too slow would be inconclusive, not a failure`,
       'warning',
     );
   }

@@ -1,7 +1,8 @@
 /** What a scenario asks of each alert. Version 1 judges the alerts that it names; in version 2 all others must stay silent. */
+
+import type { AlertNotJudged, Criterion, OtherAlerts } from '../model/scenario.ts';
 import { type Asked, OTHERS } from '../other_alerts.ts';
 import type { CriterionSource, ScenarioSource } from './document.ts';
-import type { AlertNotJudged, Criterion, OtherAlerts } from './types.ts';
 import { parseDuration } from './units.ts';
 
 /** Not for an alert that is not judged, nor for all others. */

@@ -5,9 +5,9 @@
 import { Ajv2020, type DefinedError, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js';
 import { type Document, isMap, isNode, isPair, isScalar, type LineCounter, visit } from 'yaml';
 import type { FaultKind } from '../../kit/system.ts';
+import type { Problem } from '../problems.ts';
+import { nearest, suggestion } from '../problems.ts';
 import { Mender } from './mend.ts';
-import type { Problem } from './problems.ts';
-import { nearest, suggestion } from './problems.ts';
 import { parseYamlText } from './yaml_text.ts';
 
 /** A scenario file's content, durations and the like still as text. */

@@ -14,7 +14,6 @@ import {
   type ProcessFaultKind,
   type SystemManifest,
 } from '../../kit/system.ts';
-import type { FaultParameters } from './types.ts';
 
 export const FAULT_KINDS: readonly FaultKind[] = [
   ...PROCESS_FAULTS,
@@ -141,27 +140,6 @@ export function lackFor(kind: FaultKind, manifest: SystemManifest): string | und
 
 function all(needed: readonly string[]): string | undefined {
   return needed.length === 0 ? undefined : listText(needed);
-}
-
-/** For people: `5%, 200ms`; empty when there are none. */
-export function describeParameters(parameters: FaultParameters): string {
-  const { direction, delayMs, jitterMs, bytesPerSecond, probability, offsetMs, rate, as, share } = parameters;
-  return [
-    as,
-    share !== undefined && `${percent(share)} of the nodes`,
-    direction && direction !== 'both' && `${direction} only`,
-    probability !== undefined && percent(probability),
-    delayMs !== undefined && `${delayMs} ms${jitterMs ? ` ± ${jitterMs} ms` : ''}`,
-    bytesPerSecond !== undefined && `${bytesPerSecond / 1000} KB/s`,
-    offsetMs !== undefined && `${offsetMs > 0 ? '+' : ''}${offsetMs} ms`,
-    rate !== undefined && `× ${rate}`,
-  ]
-    .filter(Boolean)
-    .join(', ');
-}
-
-function percent(share: number): string {
-  return `${Number((share * 100).toPrecision(6))}%`;
 }
 
 /** How often a plan is injected in all. */

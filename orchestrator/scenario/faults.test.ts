@@ -1,7 +1,8 @@
 /** The language of faults: what may be said, what it means, and what is wrong with the rest. */
 import { describe, expect, test } from '@jest/globals';
 import { NODE_FAULTS, type SystemManifest } from '../../kit/system.ts';
-import { describeParameters, FAULT_KINDS, FAULT_SHAPES } from './fault_kinds.ts';
+import { describeParameters } from '../model/scenario.ts';
+import { FAULT_KINDS, FAULT_SHAPES } from './fault_kinds.ts';
 import type { ScenarioSurroundings } from './load.ts';
 import { parseLoneFault } from './lone_fault.ts';
 import type { ScenarioOptions } from './resolve.ts';

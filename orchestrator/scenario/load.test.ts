@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { formatProblem } from './problems.ts';
+import { formatProblem } from '../problems.ts';
 import type { ScenarioOptions } from './resolve.ts';
 import { load, manifest, mistakes, surroundings, VALID } from './testing/scenario.ts';
 

@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { withOthers } from '../other_alerts.ts';
+import { formatProblem, nearest, type Problem, ScenarioError, suggestion } from '../problems.ts';
 import { EncodingError, readText } from '../read_text.ts';
 import { type AlertShape, checkScenario } from './check.ts';
 import { type Locator, type ParsedDocument, ScenarioParser, type ScenarioSource } from './document.ts';
-import { formatProblem, nearest, type Problem, ScenarioError, suggestion } from './problems.ts';
 import { resolveScenario, type ScenarioOptions } from './resolve.ts';
-import type { Scenario } from './types.ts';
 
 /** What the loader asks of the rest of the project. */
 export interface ScenarioSurroundings {

@@ -1,6 +1,7 @@
 /** The load of a scenario: from its source to the plan, and how long it may take. */
+
+import type { ClosedLoad, LoadPlan } from '../model/scenario.ts';
 import type { LoadSource, OverlaySource } from './document.ts';
-import type { ClosedLoad, LoadPlan } from './types.ts';
 import { parseDuration, parsePercent, parseRate } from './units.ts';
 
 /** Clients of a closed load that names no number, as in `bombarder`'s `flood`. */

@@ -1,9 +1,9 @@
 /** One fault without a scenario, checked as if it stood in one. */
 import type { SystemManifest } from '../../kit/system.ts';
+import type { FaultPlan } from '../model/scenario.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
 import { ScenarioParser } from './document.ts';
 import { resolveScenario } from './resolve.ts';
-import type { FaultPlan } from './types.ts';
 
 export type LoneFault =
   | { readonly ok: true; readonly plan: FaultPlan }

@@ -3,7 +3,7 @@
  * that both readings have does not come from them.
  */
 import type { DefinedError, ValidateFunction } from 'ajv/dist/2020.js';
-import { nearest } from './problems.ts';
+import { nearest } from '../problems.ts';
 
 interface Schema {
   readonly $ref?: string;

@@ -1,11 +1,11 @@
 /** A scenario's source → the typed scenario, with the `ci` overlay, the time scale and the command line's node count applied. */
 import type { FaultKind } from '../../kit/system.ts';
 import { processesOf } from '../hosting.ts';
+import type { FaultGroup, FaultParameters, FaultPlan, Objective, Scenario } from '../model/scenario.ts';
 import { criteriaOf } from './criteria.ts';
 import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
 import { FAULT_KINDS } from './fault_kinds.ts';
 import { loadPlan } from './load_plan.ts';
-import type { FaultGroup, FaultParameters, FaultPlan, Objective, Scenario } from './types.ts';
 import { parseDataRate, parseDuration, parseObjective, parseOffset, parsePercent } from './units.ts';
 
 export interface ScenarioOptions {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import {
-  formatDuration,
+  durationLiteral,
   objectiveMetricName,
   parseDataRate,
   parseDuration,
@@ -34,7 +34,7 @@ describe('units', () => {
   );
 
   test.each([250, 1500, 60_000, 90_000, 3_661_000, 90_061_000])('%d ms are read as they are printed', (milliseconds) =>
-    expect(parseDuration(formatDuration(milliseconds))).toBe(milliseconds),
+    expect(parseDuration(durationLiteral(milliseconds))).toBe(milliseconds),
   );
 
   test('an offset has a sign', () => {
@@ -75,5 +75,5 @@ describe('units', () => {
     [60_000, '1m'],
     [90_000, '1m30s'],
     [3_661_000, '1h1m1s'],
-  ])('%d ms is written %s', (milliseconds, expected) => expect(formatDuration(milliseconds)).toBe(expected));
+  ])('%d ms is written %s', (milliseconds, expected) => expect(durationLiteral(milliseconds)).toBe(expected));
 });

@@ -1,5 +1,5 @@
 /** Durations, rates and percentages as people write them in a scenario, and back. Expected mistakes are `undefined`. */
-import type { Objective } from './types.ts';
+import type { Objective } from '../model/scenario.ts';
 
 const MILLISECONDS: Readonly<Record<string, number>> = {
   ...{ ns: 1e-6, us: 1e-3, µs: 1e-3, μs: 1e-3, ms: 1, s: 1000 },
@@ -68,8 +68,8 @@ export function objectiveMetricName(name: string, objective: Objective): string 
   return `gameday_objective_${name}_${objective.unit}`;
 }
 
-/** 90000 → `1m30s`, 1500 → `1.5s`, 250 → `250ms`. */
-export function formatDuration(milliseconds: number): string {
+/** As it is written in a scenario: 90000 → `1m30s`, 1500 → `1.5s`, 250 → `250ms`. */
+export function durationLiteral(milliseconds: number): string {
   const ms = Math.round(milliseconds);
   if (ms < 1000) return `${ms}ms`;
   if (ms < 60_000) return `${Number((ms / 1000).toFixed(1))}s`;

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { identify } from '../cluster/identity.ts';
 import { RUN_DIRECTORY_VARIABLE } from '../cluster/registry.ts';
-import type { RunRecord } from '../run/record.ts';
+import type { RunRecord } from '../model/record.ts';
 
 export const root = resolve(import.meta.dirname, '../..');
 

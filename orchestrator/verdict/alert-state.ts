@@ -3,8 +3,8 @@
  * `AlertingRule.Eval` in Prometheus' rules/alerting.go, one evaluation after the other.
  */
 
+import type { Interval } from '../model/verdict.ts';
 import { VerdictError } from './errors.ts';
-import type { Interval } from './types.ts';
 
 /** The moments of evaluation: `fromMs`, `fromMs + stepMs` … up to and including `toMs`. Epoch milliseconds. */
 export interface Grid {

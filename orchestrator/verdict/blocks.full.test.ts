@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { obtain } from '../../tools/obtain.ts';
-import type { FaultRecord } from '../run/record.ts';
-import type { Criterion } from '../scenario/types.ts';
+import type { FaultRecord } from '../model/record.ts';
+import type { Criterion } from '../model/scenario.ts';
 import { type JudgeOptions, judge } from './judge.ts';
 import { writeRecord, writeRunFiles } from './testing/game.ts';
 

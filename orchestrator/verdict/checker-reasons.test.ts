@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import type { RunRecord } from '../run/record.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { withCheckerReasons } from './checker-reasons.ts';
-import type { CriterionResult } from './types.ts';
 
 const criterion = (alert: string, result: CriterionResult['result'], expr: string) =>
   ({ alert, result, expr, reason: 'no series', firing: [] }) as unknown as CriterionResult;

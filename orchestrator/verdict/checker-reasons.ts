@@ -1,9 +1,9 @@
 /** The reason of a criterion that needs a checker's result: what the checker found and when that happened, or why there is no result. Pure. */
-import type { Operation, Violation } from '../checkers/types.ts';
-import { CHECKERS, type CheckerName, FINAL_READER, type RunRecord } from '../run/record.ts';
+import type { Operation, Violation } from '../model/checkers.ts';
+import { CHECKERS, type CheckerName, FINAL_READER, type RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { faultWindows } from './facts.ts';
 import { activeFaults, at, underFault } from './sentence.ts';
-import type { CriterionResult } from './types.ts';
 
 /** A rule that waits for a checker names it: `gameday_checker_pending{checker="linearizability"}`. */
 const waitsFor = (expr: string, checker: string) => expr.includes(`checker="${checker}"`);

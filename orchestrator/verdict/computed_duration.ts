@@ -1,6 +1,6 @@
 /** Ranges and offsets in PromQL, which may be computed: `[2 * 30s]`. A number without a unit is seconds. */
 import type { SyntaxNode } from '@lezer/common';
-import { parseDuration } from './duration.ts';
+import { parseDuration } from '../duration.ts';
 
 const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
   Add: (a, b) => a + b,

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
-import { parseDuration } from './duration.ts';
+import { parseDuration } from '../duration.ts';
 import { VerdictError } from './errors.ts';
 
 export interface RunConfiguration {

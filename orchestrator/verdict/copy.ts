@@ -2,15 +2,16 @@
  * Copies the raw series that rules read out of a Prometheus that is not ours, so that they can be judged as those of a run are: from a store
  * of our own, by the one evaluator. Everything goes through its query API, which Prometheus and what is compatible with it have.
  */
+
+import { formatDuration } from '../duration.ts';
+import type { Span } from '../model/verdict.ts';
 import type { MatrixSeries, NativeHistogram, PromApi } from './api.ts';
 import { cadenceMs } from './cadence.ts';
-import { formatDuration } from './duration.ts';
 import { VerdictError } from './errors.ts';
 import type { LabelMatcher, Selector } from './expression.ts';
 import { type ForeignSelector, foreignSelector } from './foreign.ts';
 import { type ExponentialHistogram, exponentialHistogram } from './histogram.ts';
 import type { WrittenSample, WrittenSeries } from './remote-write.ts';
-import type { Span } from './types.ts';
 
 /** About 100 bytes each while they are copied. */
 export const SAMPLES_MAX = 2_000_000;

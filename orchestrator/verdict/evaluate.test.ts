@@ -1,8 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
-import type { Criterion } from '../scenario/types.ts';
+import type { Criterion } from '../model/scenario.ts';
+import type { Interval, Span } from '../model/verdict.ts';
 import { judgeCriterion } from './evaluate.ts';
 import type { Observation, RuleFacts, RunFacts } from './inputs.ts';
-import type { Interval, Span } from './types.ts';
 
 const s = (seconds: number): number => seconds * 1000;
 

@@ -2,14 +2,15 @@
  * One criterion against what was observed of its rule: pass, fail or inconclusive, with one sentence of reason. Pure. The decision
  * table is in README.md; the order of the checks below is the order of its rows.
  */
-import type { Criterion } from '../scenario/types.ts';
+
+import { formatDuration } from '../duration.ts';
+import type { Criterion } from '../model/scenario.ts';
+import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
 import { noticeMs } from '../scrape_times.ts';
-import { formatDuration } from './duration.ts';
 import type { FaultWindow, Observation, RuleFacts, RunFacts, Unobservable } from './inputs.ts';
 import { machineReason } from './machine.ts';
 import { activeFaults, at, describeFiring, describeMissing } from './sentence.ts';
 import { cutTo, intersect, lengthOf, longest, subtract, union } from './spans.ts';
-import type { CriterionResult, Interval, Result, Span } from './types.ts';
 
 /**
  * Longest stretch, beyond the rule's own reaction time, in which its inputs may be absent: k6 needs some seconds until its first samples are

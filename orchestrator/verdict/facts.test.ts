@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
-import type { FaultRecord, RunRecord } from '../run/record.ts';
+import type { FaultRecord, RunRecord } from '../model/record.ts';
+import type { CriterionResult, Result } from '../model/verdict.ts';
 import { faultWindows, judgedPhases, runReasons } from './facts.ts';
 import { verdictOf } from './judge.ts';
 import type { CrossedThreshold } from './thresholds.ts';
-import type { CriterionResult, Result } from './types.ts';
 
 const fault = (changes: Partial<FaultRecord> = {}): FaultRecord => ({
   name: 'kill',

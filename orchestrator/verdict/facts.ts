@@ -1,7 +1,7 @@
 /** What `run.json` says about a run, in the terms of the evaluator. Pure. */
-import type { RunRecord } from '../run/record.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Span } from '../model/verdict.ts';
 import type { FaultWindow } from './inputs.ts';
-import type { Span } from './types.ts';
 
 /** The load as it was, and the judged window: load and settling. Null when the load never began. */
 export function judgedPhases(

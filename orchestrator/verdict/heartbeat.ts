@@ -3,11 +3,11 @@
  * which evaluations are missing; ALERTS cannot, since a silent alert leaves nothing behind.
  */
 
+import type { Span } from '../model/verdict.ts';
 import { readRuleFile, rulesYaml } from '../rule_file.ts';
 import type { PromApi } from './api.ts';
 import { groupKey } from './rules.ts';
 import { union } from './spans.ts';
-import type { Span } from './types.ts';
 
 const HEARTBEAT = 'gameday:rule_group_evaluation:timestamp';
 

@@ -1,9 +1,9 @@
 /** What a criterion is judged by: facts of the run, of the rule, and what the stored series show. */
-import type { Objective } from '../scenario/types.ts';
+import type { Objective } from '../model/scenario.ts';
+import type { Interval, Span } from '../model/verdict.ts';
 import type { Disagreement } from './agreement.ts';
 import type { AlertLife, Grid } from './alert-state.ts';
 import type { MachineSeries } from './machine.ts';
-import type { Interval, Span } from './types.ts';
 
 /** A fault as far as alerts may show it: from the injection to the end of the recovery, but no later than the objective allows. */
 export interface FaultWindow extends Span {

@@ -7,7 +7,8 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Prng } from '../../kit/prng.ts';
 import { until } from '../../kit/until.ts';
 import { obtain } from '../../tools/obtain.ts';
-import type { RunRecord } from '../run/record.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult, Interval } from '../model/verdict.ts';
 import { readHeartbeats } from './heartbeat.ts';
 import { judge } from './judge.ts';
 import { materialise } from './materialise.ts';
@@ -16,7 +17,6 @@ import { encodeWriteRequest } from './remote-write.ts';
 import { parseRules } from './rules.ts';
 import { withStoredSeries } from './stored.ts';
 import { startGame, writeRecord } from './testing/game.ts';
-import type { CriterionResult, Interval } from './types.ts';
 
 const INTERVAL_MS = 250;
 /** How far back the rules below look. */

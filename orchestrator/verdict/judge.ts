@@ -4,10 +4,11 @@
  */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import type { Criterion, Scenario } from '../model/scenario.ts';
+import type { CriterionResult, Span, Verdict } from '../model/verdict.ts';
 import { withOthers } from '../other_alerts.ts';
 import { sentenceOf } from '../reasons.ts';
-import { RUN_FILES, type RunRecord } from '../run/record.ts';
-import type { Criterion, Scenario } from '../scenario/types.ts';
 import type { PromApi } from './api.ts';
 import { withCheckerReasons } from './checker-reasons.ts';
 import { type RunConfiguration, readConfiguration } from './configuration.ts';
@@ -43,7 +44,6 @@ import { withSlowPages } from './slow_pages.ts';
 import { withStoredSeries } from './stored.ts';
 import { Stretch, stretchableSelectors, withStretchedSeries } from './stretch.ts';
 import { type CrossedThreshold, crossedThresholds, thresholdReasons, withMachine } from './thresholds.ts';
-import type { CriterionResult, Span, Verdict } from './types.ts';
 
 export interface JudgeOptions {
   readonly record: RunRecord;

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import type { FaultRecord, LoadRecord, RunRecord } from '../run/record.ts';
-import type { Scenario } from '../scenario/types.ts';
+import type { FaultRecord, LoadRecord, RunRecord } from '../model/record.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { loadReasons, loadSeen } from './load_evidence.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'load-evidence-'));

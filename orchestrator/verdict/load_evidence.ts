@@ -4,11 +4,11 @@
  */
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { formatDuration } from '../duration.ts';
 import { type LoadSummary, mergeLoadSummaries, parseLoadSummary } from '../load_summary.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { LoadPlan } from '../model/scenario.ts';
 import { OTHERS } from '../other_alerts.ts';
-import type { RunRecord } from '../run/record.ts';
-import type { LoadPlan } from '../scenario/types.ts';
-import { formatDuration } from './duration.ts';
 import { EXIT_CODE_THRESHOLDS, faultWindows } from './facts.ts';
 import { intersect, lengthOf } from './spans.ts';
 import { unseenThresholds } from './thresholds.ts';

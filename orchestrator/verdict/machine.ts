@@ -1,11 +1,11 @@
 /** Was it the machine? Says so where its own delays explain a slow answer, by what the run recorded of it (`run/machine_watch.ts`). */
 
+import { formatDuration } from '../duration.ts';
+import type { Interval, Span } from '../model/verdict.ts';
 import { isDuration } from '../rule_text.ts';
 import type { PromApi } from './api.ts';
-import { formatDuration } from './duration.ts';
 import type { FaultWindow, RuleFacts } from './inputs.ts';
 import { intersect } from './spans.ts';
-import type { Interval, Span } from './types.ts';
 
 type Point = readonly [timeMs: number, value: number];
 

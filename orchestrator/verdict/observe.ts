@@ -1,5 +1,6 @@
 /** Asks the judge's Prometheus everything the evaluator wants to know about one rule. */
 
+import type { Interval, Span } from '../model/verdict.ts';
 import { type Comparison, disagreement } from './agreement.ts';
 import { type AlertLife, alertLabels, alertLife, fixedLabels, type Grid } from './alert-state.ts';
 import type { MatrixSeries, PromApi } from './api.ts';
@@ -12,7 +13,6 @@ import type { Observation, RuleFacts } from './inputs.ts';
 import { judgedExpression, refuseOverLimit } from './materialise.ts';
 import { type AlertingRule, definition, dependencies, needs, type RuleSet, recordingLag, ruleSpan } from './rules.ts';
 import { intersect, spansOfSamples, subtract } from './spans.ts';
-import type { Interval, Span } from './types.ts';
 
 /** The run as its own Prometheus saw it; null for a run that none watched live. */
 export interface LiveRun {

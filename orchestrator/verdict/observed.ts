@@ -2,6 +2,8 @@
  * What must be asked besides when an existing system is judged, from its copied series (`copy.ts`). Its Prometheus scrapes as it likes, nobody
  * knows what it missed, and the labels may be others: whatever would then be taken for silence or for firing is found here.
  */
+
+import type { Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from './api.ts';
 import { slowestCadenceMs } from './cadence.ts';
 import { SCRAPES } from './copy.ts';
@@ -10,7 +12,6 @@ import type { Observation, RunFacts } from './inputs.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet } from './rules.ts';
 import { gaps, INTERVALS_MAX } from './scrapes.ts';
 import { shortRange } from './short_range.ts';
-import type { Span } from './types.ts';
 
 export interface ObservedOptions {
   readonly api: PromApi;

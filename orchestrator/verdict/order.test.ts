@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { parse } from 'yaml';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import { reasonsOf } from '../reasons.ts';
-import type { RunRecord } from '../run/record.ts';
 import { inOrder } from './order.ts';
-import type { CriterionResult, Verdict } from './types.ts';
 
 interface Rule {
   readonly alert?: string;

@@ -1,9 +1,10 @@
 /** Brings a verdict into the order and the words in which people read it. Pure. */
+
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 import { compareReasons, type Reason, reasonsOf, sentenceOf, thresholdMetric } from '../reasons.ts';
-import type { RunRecord } from '../run/record.ts';
 import { withCheckerReasons } from './checker-reasons.ts';
 import { isTwin } from './thresholds.ts';
-import type { CriterionResult } from './types.ts';
 
 /**
  * The record as people are to read it: criteria dated by what proves them, reasons in their order. The records of earlier versions become so,

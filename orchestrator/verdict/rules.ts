@@ -1,8 +1,8 @@
 /** The rules as the judge needs them: alerts, recording rules, and what each reads. */
 import { readFile } from 'node:fs/promises';
+import { parseDuration } from '../duration.ts';
 import { decodeText, EncodingError } from '../read_text.ts';
 import { type FileGroup, type RuleFile, type RuleSource, readRuleFile, refuseMistakes } from '../rule_file.ts';
-import { parseDuration } from './duration.ts';
 import { VerdictError } from './errors.ts';
 import { evidenceOf, measuredOf } from './evidence.ts';
 import { boundToOneQuery, type Expression, readExpression, type Selector, selectorsOf } from './expression.ts';

@@ -1,8 +1,8 @@
 /** Was every target looked at, all the time? `up` has a sample for each scrape, also for one that failed. */
-import type { NodeRecord } from '../run/record.ts';
+import type { NodeRecord } from '../model/record.ts';
+import type { Span } from '../model/verdict.ts';
 import type { PromApi } from './api.ts';
 import { union } from './spans.ts';
-import type { Span } from './types.ts';
 
 /** So many scrape intervals may pass between two samples: one lost scrape is bridged by windows of at least four. */
 export const INTERVALS_MAX = 3;

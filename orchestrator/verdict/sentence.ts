@@ -1,11 +1,11 @@
 /** The words of a reason: when, how long, how bad, and under which fault. */
 
 import { listText } from '../../kit/list_text.ts';
+import { formatDuration } from '../duration.ts';
+import type { Objective } from '../model/scenario.ts';
+import type { Interval, Span } from '../model/verdict.ts';
 import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../rule_text.ts';
-import type { Objective } from '../scenario/types.ts';
-import { formatDuration } from './duration.ts';
 import { intersect, lengthOf } from './spans.ts';
-import type { Interval, Span } from './types.ts';
 
 /** A fault until the system has recovered from it. */
 interface Named extends Span {

@@ -1,6 +1,7 @@
 /** Ranges that are too short for how often there is a sample: what happens between two of them would be missed. */
+
+import { formatDuration } from '../duration.ts';
 import { SCRAPE_MS } from '../scrape_times.ts';
-import { formatDuration } from './duration.ts';
 import { type Selector, selectorsOf } from './expression.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet } from './rules.ts';
 

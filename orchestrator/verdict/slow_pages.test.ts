@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
+import type { CriterionResult } from '../model/verdict.ts';
 import { withSlowPages } from './slow_pages.ts';
-import type { CriterionResult } from './types.ts';
 
 const fired = (expr: string, firing: readonly object[] = [{}]) =>
   ({ expect: 'silent', expr, firing, reason: 'fired for 8 s' }) as unknown as CriterionResult;

@@ -1,6 +1,6 @@
 /** To Prometheus, a node whose page of metrics takes too long is down: an alert that fired because of that says so. Pure. */
-import type { RunRecord } from '../run/record.ts';
-import type { CriterionResult } from './types.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult } from '../model/verdict.ts';
 
 export function withSlowPages(
   { slowPages = [] }: Pick<RunRecord, 'slowPages'>,

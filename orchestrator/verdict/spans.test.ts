@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
+import type { Span } from '../model/verdict.ts';
 import { missedEvaluations, withHeartbeats } from './heartbeat.ts';
 import { parseRules } from './rules.ts';
 import { gaps } from './scrapes.ts';
 import { intersect, longest, spansOfSamples, subtract, union } from './spans.ts';
-import type { Span } from './types.ts';
 
 const spans = (...pairs: [number, number][]): Span[] => pairs.map(([from, to]) => ({ from, to }));
 

@@ -1,5 +1,5 @@
 /** Sets of moments as ordered, disjoint stretches [from, to). */
-import type { Span } from './types.ts';
+import type { Span } from '../model/verdict.ts';
 
 export function lengthOf(span: Span): number {
   return Math.max(0, span.to - span.from);

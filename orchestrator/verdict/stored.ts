@@ -1,7 +1,7 @@
 /** Opens what a run has stored, for reading, without changing it. */
 import { rename, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { RUN_FILES } from '../run/record.ts';
+import { RUN_FILES } from '../model/record.ts';
 import type { PromApi } from './api.ts';
 import { judgeConfiguration, startPrometheus } from './prometheus.ts';
 import { checkStore, checkUndamaged, cloneStore } from './store.ts';

@@ -4,14 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { obtain } from '../../tools/obtain.ts';
-import type { Criterion } from '../scenario/types.ts';
+import type { Criterion } from '../model/scenario.ts';
+import type { Span } from '../model/verdict.ts';
 import type { PromApi } from './api.ts';
 import { judge } from './judge.ts';
 import { store } from './materialise.ts';
 import { judgeConfiguration, startPrometheus } from './prometheus.ts';
 import { Stretch, withStretchedSeries } from './stretch.ts';
 import { writeRecord, writeRunFiles } from './testing/game.ts';
-import type { Span } from './types.ts';
 
 /** A run of 40 s at 100 operations a second, of which all fail from 10 s to 14 s, with a sample each second. */
 const SECONDS = 40;

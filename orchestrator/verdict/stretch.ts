@@ -11,9 +11,10 @@
  */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { RUN_FILES } from '../run/record.ts';
+import { formatDuration } from '../duration.ts';
+import { RUN_FILES } from '../model/record.ts';
+import type { CriterionResult, Interval, Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from './api.ts';
-import { formatDuration } from './duration.ts';
 import { VerdictError } from './errors.ts';
 import { selectorsOf } from './expression.ts';
 import { exponentialHistogram } from './histogram.ts';
@@ -22,7 +23,6 @@ import { judgeConfiguration, startPrometheus } from './prometheus.ts';
 import type { WrittenSample, WrittenSeries } from './remote-write.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet } from './rules.ts';
 import type { StoredOptions } from './stored.ts';
-import type { CriterionResult, Interval, Span } from './types.ts';
 
 /** Between the run's time and virtual time; both in epoch milliseconds. */
 export class Stretch {

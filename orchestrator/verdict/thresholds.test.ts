@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import type { Criterion } from '../scenario/types.ts';
+import type { Criterion } from '../model/scenario.ts';
 import { crossedThresholds, thresholdReasons, withMachine } from './thresholds.ts';
 
 const SUMMARY = JSON.stringify({

@@ -1,10 +1,10 @@
 /** Which of k6's thresholds the load crossed. They are made of the same objectives as rules, their twins (`loadtests/lib/objectives.ts`). */
 import { type LoadMetric, type LoadSummary, parseLoadSummary } from '../load_summary.ts';
+import type { AlertNotJudged, Criterion } from '../model/scenario.ts';
+import type { Span } from '../model/verdict.ts';
 import { OTHERS } from '../other_alerts.ts';
-import type { AlertNotJudged, Criterion } from '../scenario/types.ts';
 import type { FaultWindow } from './inputs.ts';
 import { type MachineSeries, machineCause, starvation } from './machine.ts';
-import type { Span } from './types.ts';
 
 export interface CrossedThreshold {
   /** `operations{outcome:failed}` */

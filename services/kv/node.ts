@@ -23,13 +23,13 @@ import { ByteWriter } from './core/store/bytes.ts';
 import { type Command, encodeCommand } from './core/store/command.ts';
 import type { KvStore } from './core/store/store.ts';
 import type { ApplyResult } from './core/store/types.ts';
-import { ClusterNode, type ClusterNodeParts } from './driver/cluster-node.ts';
 import { type NodeClock, UNDECORATED } from './driver/decorators.ts';
 import { describeMembers } from './driver/members.ts';
+import { NodeDriver, type NodeDriverParts } from './driver/node-driver.ts';
 import { raftHealthOf } from './driver/views.ts';
 import { createKvMetrics, type KvMetrics } from './metrics.ts';
 
-export interface KvNodeParts extends Pick<ClusterNodeParts, 'disk' | 'diskReserveBytes' | 'decorators'> {
+export interface KvNodeParts extends Pick<NodeDriverParts, 'disk' | 'diskReserveBytes' | 'decorators'> {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly version: string;
@@ -48,7 +48,7 @@ const CATCH_UP_MS = 2000;
 
 /** A node of the key-value store: the requests of clients, on top of Raft. */
 export class KvNode implements KvNodeApi {
-  readonly #cluster: ClusterNode;
+  readonly #cluster: NodeDriver;
   readonly #config: KvConfig;
   readonly #metrics: KvMetrics;
   readonly #version: string;
@@ -57,7 +57,7 @@ export class KvNode implements KvNodeApi {
   readonly #writer = new ByteWriter();
   #caughtUp = false;
 
-  private constructor(cluster: ClusterNode, config: KvConfig, metrics: KvMetrics, parts: KvNodeParts) {
+  private constructor(cluster: NodeDriver, config: KvConfig, metrics: KvMetrics, parts: KvNodeParts) {
     this.#cluster = cluster;
     this.#config = config;
     this.#metrics = metrics;
@@ -72,7 +72,7 @@ export class KvNode implements KvNodeApi {
   static async open(config: KvConfig, parts: KvNodeParts): Promise<KvNode> {
     const { metrics: registry, version: _, ...rest } = parts;
     const metrics = createKvMetrics(registry);
-    const cluster = await ClusterNode.open(config, { ...rest, metrics });
+    const cluster = await NodeDriver.open(config, { ...rest, metrics });
     const node = new KvNode(cluster, config, metrics, parts);
     void node.#catchUp();
     return node;

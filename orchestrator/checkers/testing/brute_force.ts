@@ -1,5 +1,5 @@
 /** The definition, tried out: every order of every choice of the operations whose outcome is unknown. For at most eight. */
-import type { Operation } from '../types.ts';
+import type { Operation } from '../../model/checkers.ts';
 
 export function isLinearizable(operations: readonly Operation[]): boolean {
   const keys = new Set(operations.map(({ key }) => key));

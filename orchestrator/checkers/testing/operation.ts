@@ -1,5 +1,5 @@
 /** Operations as one line of text: `update b 11-14`, `read absent 5-6`, `delete ok 7-8`, `delete 7-?` (outcome unknown). */
-import type { Operation, OperationKind } from '../types.ts';
+import type { Operation, OperationKind } from '../../model/checkers.ts';
 
 /** By process 0 at node 0 on the key `k`. */
 export function operation(line: string): Operation {

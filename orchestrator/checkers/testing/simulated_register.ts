@@ -1,6 +1,6 @@
 /** Histories of a store that is linearizable by construction: each operation takes effect at one moment of its interval. */
 import type { Prng } from '../../../kit/prng.ts';
-import type { Operation, OperationKind } from '../types.ts';
+import type { Operation, OperationKind } from '../../model/checkers.ts';
 
 export interface Workload {
   readonly processes: number;

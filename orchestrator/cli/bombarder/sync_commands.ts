@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { FollowerSync, SyncStatus } from '../../../services/kv/api.ts';
-import { formatDuration } from '../../scenario/units.ts';
+import { durationLiteral } from '../../scenario/units.ts';
 import { note, pathWord, print, printJson } from '../context.ts';
 import { EXIT, type ExitCode } from '../exit_code.ts';
 import type { Colors } from '../terminal.ts';
@@ -71,7 +71,7 @@ function replicated(follower: FollowerSync): { index: string; lag: string } {
 function hintOf(follower: FollowerSync, leader: string): string | undefined {
   const { address, status, last_contact_ms, snapshot } = follower;
   if (status === 'desynced') {
-    const silent = last_contact_ms === null ? null : formatDuration(round(last_contact_ms));
+    const silent = last_contact_ms === null ? null : durationLiteral(round(last_contact_ms));
     const heard = isUnheard(follower) ? `has not answered this leader for ${silent}` : `was last heard ${silent} ago`;
     const since = silent === null ? 'was never heard' : heard;
     return `${address} ${since}. If it is down, start it: it catches up by itself. If it runs: \`bombarder cluster resync --leader ${leader} --target ${address}\``;

@@ -5,7 +5,7 @@ import { availableParallelism, totalmem } from 'node:os';
 import { extname, join, resolve } from 'node:path';
 import type { Bench, BenchContext, BenchResult, BenchSettings, Metric } from '../../../benchmarks/bench.ts';
 import { benches } from '../../../benchmarks/index.ts';
-import { suggestion } from '../../scenario/problems.ts';
+import { suggestion } from '../../problems.ts';
 import { type Context, note, print, printJson } from '../context.ts';
 import { EXIT, type ExitCode, UsageError } from '../exit_code.ts';
 import { columns } from '../terminal.ts';

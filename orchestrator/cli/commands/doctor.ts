@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism, freemem, release, totalmem, type } from 'node:os';
 import { freeBytes } from '../../../kit/free-bytes.ts';
+import { portOwner } from '../../../kit/port-owner.ts';
 import { survey } from '../../../tools/survey.ts';
-import { holderOf } from '../../cluster/port_holder.ts';
 import { isPortFree } from '../../cluster/ports.ts';
 import { netemAvailable } from '../../faults/netem.ts';
 import { type Context, note, print, printJson } from '../context.ts';
@@ -76,7 +76,7 @@ async function ports(context: Context): Promise<Finding[]> {
 }
 
 function holder(port: number): string {
-  const found = holderOf(port);
+  const found = portOwner(port);
   return found ? `process ${found.pid} (${found.command.slice(0, 60)})` : 'another process';
 }
 

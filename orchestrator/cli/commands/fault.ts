@@ -11,18 +11,12 @@ import { NodeFaultDesk } from '../../faults/node_faults.ts';
 import { chooseTargets } from '../../faults/target.ts';
 import { ToxiproxyApi } from '../../faults/toxiproxy.ts';
 import type { Faults, Heal } from '../../faults/types.ts';
-import {
-  describeParameters,
-  FAULT_KINDS,
-  FAULT_SHAPES,
-  lackFor,
-  PARAMETER_NAMES,
-  type ParameterName,
-} from '../../scenario/fault_kinds.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import { describeParameters } from '../../model/scenario.ts';
+import { suggestion } from '../../problems.ts';
+import { FAULT_KINDS, FAULT_SHAPES, lackFor, PARAMETER_NAMES, type ParameterName } from '../../scenario/fault_kinds.ts';
 import { parseLoneFault } from '../../scenario/lone_fault.ts';
-import { suggestion } from '../../scenario/problems.ts';
-import type { FaultPlan } from '../../scenario/types.ts';
-import { formatDuration } from '../../scenario/units.ts';
+import { durationLiteral } from '../../scenario/units.ts';
 import { type Context, commandFor, note, print, printJson, programName, standingClusters } from '../context.ts';
 import { EXIT, type ExitCode, UsageError } from '../exit_code.ts';
 import { standingSystem } from '../system_choice.ts';
@@ -227,6 +221,9 @@ async function inject(
   });
   const how = describeParameters(parameters);
   const targets = nodes.map(({ name }) => name).join(', ');
-  print(context, `${kind}${how && ` (${how})`} on ${targets}${isLasting ? '' : ` for ${formatDuration(healAfterMs)}`}`);
+  print(
+    context,
+    `${kind}${how && ` (${how})`} on ${targets}${isLasting ? '' : ` for ${durationLiteral(healAfterMs)}`}`,
+  );
   return heal;
 }

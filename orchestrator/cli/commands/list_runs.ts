@@ -1,7 +1,8 @@
 /** `list --runs`: which runs this project has, and what came out. */
+
+import { formatDuration } from '../../duration.ts';
+import type { RunRecord } from '../../model/record.ts';
 import { isLocked, type RunDirectory, readRecord } from '../../run/directory.ts';
-import type { RunRecord } from '../../run/record.ts';
-import { formatDuration } from '../../verdict/duration.ts';
 import { type Context, note, print, printJson, programName } from '../context.ts';
 import { EXIT, type ExitCode } from '../exit_code.ts';
 import { contextOf, type SystemFlags } from '../system_choice.ts';

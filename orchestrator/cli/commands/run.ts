@@ -2,15 +2,15 @@
 import { randomInt } from 'node:crypto';
 import { join, relative, resolve } from 'node:path';
 import { findLeftovers } from '../../cluster/leftovers.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { formatProblem } from '../../problems.ts';
 import { conduct, type RunResult } from '../../run/conductor.ts';
 import type { RunEvent } from '../../run/events.ts';
 import type { ConductOptions } from '../../run/options.ts';
 import { scenarioLoader } from '../../run/project.ts';
-import { RUN_FILES } from '../../run/record.ts';
 import { judgeStage, reportStage } from '../../run/stages.ts';
 import type { CatalogueEntry } from '../../scenario/catalogue.ts';
 import type { LoadedScenario } from '../../scenario/load.ts';
-import { formatProblem } from '../../scenario/problems.ts';
 import { pathFrom, shellWord } from '../../shell_word.ts';
 import { type Context, note, print, printJson, programName } from '../context.ts';
 import { type ExitCode, exitCodeOfRun, UsageError, worstExitCode } from '../exit_code.ts';

@@ -2,12 +2,12 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { findLeftovers } from '../../cluster/leftovers.ts';
+import { RUN_FILES, type RunRecord } from '../../model/record.ts';
 import { findGrafana } from '../../report/grafana.ts';
 import { runRegistry } from '../../run/conductor.ts';
 import { lockDirectory, type RunDirectory, RunDirectoryError, readRecord, writeRecord } from '../../run/directory.ts';
 import { HomeRules } from '../../run/home_rules.ts';
 import type { StageInput } from '../../run/options.ts';
-import { RUN_FILES, type RunRecord } from '../../run/record.ts';
 import { SERIES_FILE } from '../../run/series_rules.ts';
 import { compareStage, judgeStage, openSeries, reportStage } from '../../run/stages.ts';
 import { recheckHistory, withStoredHistory } from '../../run/stored_history.ts';

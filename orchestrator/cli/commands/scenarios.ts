@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { SystemManifest } from '../../../kit/system.ts';
+import { formatProblem, type Problem, ScenarioError } from '../../problems.ts';
 import { HomeRules } from '../../run/home_rules.ts';
 import { limitsOfSystem, scenarioLoader } from '../../run/project.ts';
 import { promtool } from '../../run/promtool.ts';
 import { type LostScenario, scenarioFinder } from '../../run/rule_links.ts';
 import type { CatalogueEntry } from '../../scenario/catalogue.ts';
-import { formatProblem, type Problem, ScenarioError } from '../../scenario/problems.ts';
 import { type Context, MANIFEST, note, print, printJson } from '../context.ts';
 import { EXIT, type ExitCode } from '../exit_code.ts';
 import { contextOf, type SystemFlags } from '../system_choice.ts';

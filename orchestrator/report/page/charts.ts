@@ -1,5 +1,5 @@
 /** The dashboards' panels: their frames here, their series as data for the page's script. */
-import { injectionName } from '../../run/record.ts';
+import { injectionName } from '../../model/record.ts';
 import { endOf, firingSpansOf, originOf, type ReportInput } from '../input.ts';
 import { html, json, type Markup } from '../markup.ts';
 import { type DashboardData, hasData, type PanelData, type Panels } from '../panels.ts';

@@ -1,5 +1,5 @@
 /** What the checkers found, and a drawing of every violation. */
-import type { RunRecord } from '../../run/record.ts';
+import type { RunRecord } from '../../model/record.ts';
 import { checkerRows } from '../checkers.ts';
 import { count, type ReportInput } from '../input.ts';
 import { html, type Markup } from '../markup.ts';

@@ -1,5 +1,5 @@
 /** The page of `report A --against B`: tables of what differs, and the charts of both runs over each other. */
-import type { Result } from '../../verdict/types.ts';
+import type { Result } from '../../model/verdict.ts';
 import type { ComparedFigure, Comparison } from '../comparison.ts';
 import { formatInstant } from '../format.ts';
 import { outcomeOf, type ReportInput } from '../input.ts';

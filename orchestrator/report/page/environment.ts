@@ -1,5 +1,5 @@
 /** Where and with what the run was made, and what to type next. */
-import type { RemoteWriteRecord, RunRecord } from '../../run/record.ts';
+import type { RemoteWriteRecord, RunRecord } from '../../model/record.ts';
 import { shellWord } from '../../shell_word.ts';
 import { formatInstant, formatValue } from '../format.ts';
 import { type ReportInput, startedFromText } from '../input.ts';

@@ -1,6 +1,6 @@
 /** What a stat panel says. */
-import type { RunRecord } from '../../run/record.ts';
-import type { Objective } from '../../scenario/types.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { Objective } from '../../model/scenario.ts';
 import { formatValue } from '../format.ts';
 import { outcomeOf } from '../input.ts';
 import { hasData, type PanelData, type Panels } from '../panels.ts';

@@ -1,7 +1,7 @@
 /** What happened when: phases, load, faults and alerts on one axis, and how long each recovery took. */
 import { groupBy } from '../../../kit/group-by.ts';
-import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../run/record.ts';
-import type { CriterionResult, Span } from '../../verdict/types.ts';
+import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
+import type { CriterionResult, Span } from '../../model/verdict.ts';
 import { formatClock, formatOffset, formatSeconds } from '../format.ts';
 import { endOf, originOf, type ReportInput, shownWindowOf, sortedCriteria, tookText } from '../input.ts';
 import { type Content, html, type Markup } from '../markup.ts';

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { SystemManifest } from '../../../kit/system.ts';
+import { ScenarioError } from '../../problems.ts';
 import type { AlertShape } from '../check.ts';
 import { ScenarioParser } from '../document.ts';
 import { type LoadedScenario, ScenarioLoader, type ScenarioSurroundings } from '../load.ts';
-import { ScenarioError } from '../problems.ts';
 import type { ScenarioOptions } from '../resolve.ts';
 
 const root = resolve(import.meta.dirname, '../../..');

@@ -3,11 +3,11 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import type { RunRecord } from '../../run/record.ts';
-import type { Criterion } from '../../scenario/types.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { Criterion } from '../../model/scenario.ts';
+import type { Span } from '../../model/verdict.ts';
 import { missedEvaluations, readHeartbeats, withHeartbeats } from '../heartbeat.ts';
 import { type Prometheus, startPrometheus } from '../prometheus.ts';
-import type { Span } from '../types.ts';
 
 export interface GameOptions {
   readonly binary: string;

@@ -1,5 +1,5 @@
 /** What changed between two looks, in sentences. */
-import { formatDuration } from '../../../scenario/units.ts';
+import { durationLiteral } from '../../../scenario/units.ts';
 import type { ClusterView, NodeView } from './observe.ts';
 
 export interface ClusterEvent {
@@ -67,7 +67,7 @@ export class EventLog {
     this.#silentSince.delete(node.url);
     if (silentSince !== undefined)
       return [
-        { at, severity: 'good', text: `${name} answers again, after ${formatDuration(seconds(at - silentSince))}` },
+        { at, severity: 'good', text: `${name} answers again, after ${durationLiteral(seconds(at - silentSince))}` },
       ];
     return [...restart(before, node, at), ...synchrony(before, node, at), ...divergence(before, node, at)];
   }

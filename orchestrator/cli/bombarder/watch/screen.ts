@@ -1,6 +1,6 @@
 /** The picture that `watch` shows: how the cluster is in one sentence, a line for each node, and what happened. Pure. */
 import { listText } from '../../../../kit/list_text.ts';
-import { formatDuration } from '../../../scenario/units.ts';
+import { durationLiteral } from '../../../scenario/units.ts';
 import { type Colors, shorten } from '../../terminal.ts';
 import { isUnheard } from '../sync_commands.ts';
 import { type ClusterEvent, type EventLog, nameOf } from './events.ts';
@@ -131,7 +131,7 @@ function silence(silent: readonly NodeView[]): string {
 
 /** Whole seconds: `0s`, `12s`, `1m30s`. */
 function age(milliseconds: number): string {
-  return formatDuration(Math.max(0, Math.floor(milliseconds / 1000)) * 1000).replace(/^0ms$/, '0s');
+  return durationLiteral(Math.max(0, Math.floor(milliseconds / 1000)) * 1000).replace(/^0ms$/, '0s');
 }
 
 const COLUMNS: readonly Column[] = [

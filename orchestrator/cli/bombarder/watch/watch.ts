@@ -1,6 +1,6 @@
 /** `watch`: on a terminal one screen that is drawn anew at each look; elsewhere a line a look. Until q or Ctrl-C. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { Interruption } from '../../../run/interruption.ts';
+import { Interruption } from '../../../model/interruption.ts';
 import { type Context, print, withProgramNames } from '../../context.ts';
 import { EXIT, type ExitCode } from '../../exit_code.ts';
 import type { OutputStream } from '../../terminal.ts';

@@ -1,10 +1,10 @@
 /** `run.json`: everything that is known of one run. Written again, atomically, whenever the run enters another phase. */
 import type { FaultKind, SystemManifest } from '../../kit/system.ts';
-import type { CheckersRecord } from '../checkers/types.ts';
-import { describeParameters } from '../scenario/fault_kinds.ts';
-import type { FaultParameters, FaultPlan, Scenario } from '../scenario/types.ts';
-import type { Verdict } from '../verdict/types.ts';
+import type { CheckersRecord } from './checkers.ts';
 import type { InterruptionSignal } from './interruption.ts';
+import type { FaultParameters, FaultPlan, Scenario } from './scenario.ts';
+import { describeParameters } from './scenario.ts';
+import type { Verdict } from './verdict.ts';
 
 /** Files of a run directory, by their path relative to it. */
 export const RUN_FILES = {

@@ -29,7 +29,7 @@ import { RaftJournal } from './raft-journal.ts';
 import { Rest } from './rest.ts';
 import { bestSuccessor } from './views.ts';
 
-export interface ClusterNodeParts {
+export interface NodeDriverParts {
   readonly logger: Logger;
   readonly metrics: KvMetrics;
   /** Called once when the node cannot go on. */
@@ -73,14 +73,14 @@ interface Opened {
  * A node with its directory, its listener for peers and, once it belongs to a cluster, its part in Raft. Time comes in here: one interval
  * drives everything.
  */
-export class ClusterNode {
+export class NodeDriver {
   readonly space: DiskSpace;
   readonly conditions = new Conditions(now, () => this.#rouse());
   readonly journal: RaftJournal;
   readonly calls: LeaderCalls;
   readonly transport: Transport;
   readonly #config: KvConfig;
-  readonly #parts: ClusterNodeParts;
+  readonly #parts: NodeDriverParts;
   readonly #decorators: Decorators;
   readonly #opened: Opened;
   readonly #admission: Admission;
@@ -99,7 +99,7 @@ export class ClusterNode {
 
   private constructor(
     config: KvConfig,
-    parts: ClusterNodeParts,
+    parts: NodeDriverParts,
     opened: Opened,
     space: DiskSpace,
     journal: RaftJournal,
@@ -141,7 +141,7 @@ export class ClusterNode {
    * Opens directory and listener; the node enters its cluster in the background.
    * @throws DataDirectoryError StorageCorruptError CertificateError, and listen errors
    */
-  static async open(config: KvConfig, parts: ClusterNodeParts): Promise<ClusterNode> {
+  static async open(config: KvConfig, parts: NodeDriverParts): Promise<NodeDriver> {
     const { dataDirectory, certificateDirectory, nodeId } = config;
     await mkdir(dataDirectory, { recursive: true, mode: 0o700 });
     await mkdir(dirname(certificateDirectory), { recursive: true });
@@ -158,7 +158,7 @@ export class ClusterNode {
       if (storage.tornBytes > 0)
         parts.logger.warn({ bytes: storage.tornBytes }, 'an unfinished last write was cut off');
       // Peers may call before the node exists: until then it knows nothing.
-      const late: { node: ClusterNode | null } = { node: null };
+      const late: { node: NodeDriver | null } = { node: null };
       const desk = createDesk(config, parts, storage, late);
       const { host, peerPort, dial } = config;
       const { instanceId } = storage.identity;
@@ -166,7 +166,7 @@ export class ClusterNode {
       const transport = decorators.transport(await TlsTransport.listen(transportOptions, decorators.peerEvents(desk)));
       const space = new DiskSpace(disk, dataDirectory, parts.diskReserveBytes ?? DISK_RESERVE_BYTES);
       const journal = new RaftJournal(parts.metrics, parts.logger);
-      const node = new ClusterNode(config, parts, { lock, disk, storage, transport }, space, journal);
+      const node = new NodeDriver(config, parts, { lock, disk, storage, transport }, space, journal);
       late.node = node;
       node.#enter();
       return node;
@@ -392,7 +392,7 @@ export class ClusterNode {
   }
 
   /** The answer to the call `hello`. */
-  static hello(config: KvConfig, storage: Storage, node: ClusterNode | null) {
+  static hello(config: KvConfig, storage: Storage, node: NodeDriver | null) {
     const { nodeId, members } = config;
     const identity = node === null ? storage.identity : node.#identity;
     const membership = node?.member?.membership;
@@ -429,13 +429,13 @@ function createDisk({ wal }: KvMetrics, decorators: Decorators): Disk {
 
 function createDesk(
   config: KvConfig,
-  { metrics, logger }: ClusterNodeParts,
+  { metrics, logger }: NodeDriverParts,
   storage: Storage,
-  late: { readonly node: ClusterNode | null },
+  late: { readonly node: NodeDriver | null },
 ): PeerDesk {
   return new PeerDesk({
     member: () => late.node?.member ?? null,
-    hello: () => ClusterNode.hello(config, storage, late.node),
+    hello: () => NodeDriver.hello(config, storage, late.node),
     calls: () => {
       if (late.node === null) throw new ServiceError('NO_QUORUM', 'this node is starting');
       return late.node.calls;

@@ -140,3 +140,24 @@ export interface Criterion {
   /** The file does not name the alert: a rule that cannot fire in the run leaves it open, and the run may pass. */
   readonly byDefault?: true;
 }
+
+/** For people: `5%, 200ms`; empty when there are none. */
+export function describeParameters(parameters: FaultParameters): string {
+  const { direction, delayMs, jitterMs, bytesPerSecond, probability, offsetMs, rate, as, share } = parameters;
+  return [
+    as,
+    share !== undefined && `${percent(share)} of the nodes`,
+    direction && direction !== 'both' && `${direction} only`,
+    probability !== undefined && percent(probability),
+    delayMs !== undefined && `${delayMs} ms${jitterMs ? ` ± ${jitterMs} ms` : ''}`,
+    bytesPerSecond !== undefined && `${bytesPerSecond / 1000} KB/s`,
+    offsetMs !== undefined && `${offsetMs > 0 ? '+' : ''}${offsetMs} ms`,
+    rate !== undefined && `× ${rate}`,
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+function percent(share: number): string {
+  return `${Number((share * 100).toPrecision(6))}%`;
+}

@@ -1,21 +1,17 @@
-/** Which ways between nodes a fault of links is about. */
-import type { Strike } from './types.ts';
+/** Which links a fault strikes. */
 
-/** Bytes that one node sends to another, on whichever connection. */
-export interface Edge {
-  readonly from: number;
-  readonly to: number;
-}
+import type { Link } from '../links.ts';
+import type { Strike } from './types.ts';
 
 /**
  * Between groups all; otherwise those from (`out`), to (`in`) or both between the targets and everybody else.
  * @param dialled who dials whom: bytes go both ways on a connection
  */
-export function edgesOf({ nodes, groups, parameters }: Strike, dialled: readonly Edge[]): Edge[] {
+export function struckLinks({ nodes, groups, parameters }: Strike, dialled: readonly Link[]): Link[] {
   const { direction = 'both' } = parameters;
   const targets = new Set(nodes.map((node) => node.index));
   const groupOf = (node: number) => groups?.findIndex((group) => group.includes(node));
-  const isMeant = ({ from, to }: Edge) =>
+  const isMeant = ({ from, to }: Link) =>
     groups
       ? groupOf(from) !== groupOf(to)
       : (direction !== 'in' && targets.has(from)) || (direction !== 'out' && targets.has(to));

@@ -1,5 +1,5 @@
 /** What the judge concludes about a run, and why. All times are epoch milliseconds, all lengths of time milliseconds. */
-import type { AlertNotJudged } from '../scenario/types.ts';
+import type { AlertNotJudged } from './scenario.ts';
 
 export type Result = 'pass' | 'fail' | 'inconclusive';
 

@@ -1,16 +1,20 @@
-/** Who dials whom in a cluster, by its manifest: the ways on which something can stand. */
-import type { ClusterPlan, NodePlace, SystemManifest } from '../kit/system.ts';
+/** Who dials whom in a cluster, by its manifest. */
+import type { ClusterPlan, LinkPlan, NodePlace, SystemManifest } from '../kit/system.ts';
 
 /** From one position in the cluster to another: nodes first, then backing servers. */
-export interface Way {
-  readonly from: number;
-  readonly to: number;
+export type Link = Pick<LinkPlan, 'from' | 'to'>;
+
+/** A link on which `from` opens the connection. */
+export interface DialledLink extends Link {
   /** Where the one at `to` listens for it. */
   readonly address: string;
 }
 
 /** One for each ordered pair of which the first dials the second. */
-export function waysOf({ links, backing }: SystemManifest, plan: Pick<ClusterPlan, 'nodes' | 'backing'>): Way[] {
+export function dialledLinks(
+  { links, backing }: SystemManifest,
+  plan: Pick<ClusterPlan, 'nodes' | 'backing'>,
+): DialledLink[] {
   const nodes = plan.nodes.map((place, position) => ({ place, position }));
   const servers = (plan.backing ?? []).map((place, index) => ({ place, position: nodes.length + index }));
   return [
@@ -25,7 +29,7 @@ interface Placed {
   readonly position: number;
 }
 
-function between(dialling: readonly Placed[], listening: readonly Placed[], port: string | undefined): Way[] {
+function between(dialling: readonly Placed[], listening: readonly Placed[], port: string | undefined): DialledLink[] {
   if (port === undefined) return [];
   return dialling.flatMap(({ position: from }) =>
     listening
@@ -34,7 +38,7 @@ function between(dialling: readonly Placed[], listening: readonly Placed[], port
   );
 }
 
-/** Whether anything can stand between the parts of the system. */
-export function hasWays({ links, backing }: SystemManifest): boolean {
+/** Whether proxies can stand between the parts of the system. */
+export function hasLinks({ links, backing }: SystemManifest): boolean {
   return links !== undefined || backing?.links !== undefined;
 }
