@@ -12,7 +12,7 @@ import { ProcessRegistry } from '../orchestrator/cluster/registry.ts';
 import { chooseTargets } from '../orchestrator/faults/target.ts';
 import { systems } from '../services/index.ts';
 import { type BenchContext, median } from './bench.ts';
-import { startCluster } from './start-cluster.ts';
+import { startCluster } from './start_cluster.ts';
 
 export interface LeaderRecovery {
   /** Seconds, one for each kill. */

@@ -125,7 +125,7 @@ const LAYERS: readonly Layer[] = [
       'kit/errors.ts',
       'simulator/',
       'services/kv/core/',
-      ...['errors', 'restore', 'wal-record', 'wal-replay', 'wal-segment'].map(
+      ...['errors', 'restore', 'wal_record', 'wal_replay', 'wal_segment'].map(
         (name) => `services/kv/storage/${name}.ts`,
       ),
       // The tables of those who wait are pure, too: time is handed to them.
@@ -202,7 +202,7 @@ const ONE_PLACE: readonly { readonly specifier: string; readonly place: string }
 /** Files of the simulator that use the machine's clock or threads, each with its reason. */
 const IMPURE_FILES: Readonly<Record<string, string>> = {
   'simulator/fleet.ts': 'runs seeds on all cores; what a seed does does not depend on it',
-  'simulator/seed-worker.ts': 'the thread that the fleet starts',
+  'simulator/seed_worker.ts': 'the thread that the fleet starts',
   'simulator/kv/measure.ts': 'measures the simulator by the clock',
 };
 
@@ -216,9 +216,13 @@ const VAGUE_NAME = /^(utils?|helpers?|common|managers?)$/i;
 /** Everything that is wrong with a file: one sentence each, which names the file and says what to do. */
 export function violations(path: string, source: string): string[] {
   const facts = path.endsWith('.ts') ? readFacts(source) : { imports: [], uses: new Set<string>() };
-  return [...vagueNames(path), ...tooLong(path, source), ...impure(path, facts), ...forbiddenImports(path, facts)].map(
-    (problem) => `${path}: ${problem}`,
-  );
+  return [
+    ...vagueNames(path),
+    ...dashedName(path),
+    ...tooLong(path, source),
+    ...impure(path, facts),
+    ...forbiddenImports(path, facts),
+  ].map((problem) => `${path}: ${problem}`);
 }
 
 function vagueNames(path: string): string[] {
@@ -226,6 +230,11 @@ function vagueNames(path: string): string[] {
   return words
     .filter((word) => VAGUE_NAME.test(word))
     .map((word) => `"${word}" says nothing about its subject: name it after what it holds`);
+}
+
+/** Declarations are named after their package, tests of pages after the page, and example scripts as users type them. */
+function dashedName(path: string): string[] {
+  return /^(?!types\/|docs\/|tests\/).*-[^/]*\.ts$/.test(path) ? ['write its name in snake_case'] : [];
 }
 
 function tooLong(path: string, source: string): string[] {

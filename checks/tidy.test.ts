@@ -126,12 +126,16 @@ describe('imports', () => {
 });
 
 describe('names and sizes', () => {
-  test.each(['kit/utils.ts', 'services/kv/helpers/a.ts', 'kit/http-common.ts', 'kit/runManager.ts', 'alerts/util.yml'])(
+  test.each(['kit/utils.ts', 'services/kv/helpers/a.ts', 'kit/http_common.ts', 'kit/runManager.ts', 'alerts/util.yml'])(
     '%s says nothing',
     (path) => {
       expect(complaint(path, '')).toContain('says nothing about its subject');
     },
   );
+
+  test('source files are named in snake_case', () => {
+    expect(complaint('kit/two-words.ts', '')).toContain('snake_case');
+  });
 
   test('a file has at most 500 lines', () => {
     expect(violations('kit/long.ts', '\n'.repeat(500))).toEqual([]);

@@ -3,7 +3,7 @@
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { staleReads, violations } from './correctness.ts';
 import { dashboard } from './dashboard.ts';
-import { consensus, storage } from './kv-own.ts';
+import { consensus, storage } from './kv_own.ts';
 import { NODES, stat, timeSinceStart, timeseries } from './panels.ts';
 import { bucketQuantile, orZeroOf } from './queries.ts';
 

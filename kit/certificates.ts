@@ -4,7 +4,7 @@ import { randomBytes, randomUUID, webcrypto } from 'node:crypto';
 import { mkdir, readFile, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import * as x509 from '@peculiar/x509';
-import { syncDirectory, writeDurably } from './durable-files.ts';
+import { syncDirectory, writeDurably } from './durable_files.ts';
 
 /** What a node needs to speak TLS with its peers. */
 export interface NodeCertificates {

@@ -1,10 +1,10 @@
 import { Ajv } from 'ajv';
 import Fastify, { type FastifyInstance, type FastifyPluginCallback } from 'fastify';
 import { ServiceError } from './errors.ts';
-import { answerUnparsable, schemaError, sendError, toServiceError } from './http-errors.ts';
+import { answerUnparsable, schemaError, sendError, toServiceError } from './http_errors.ts';
 import type { Logger } from './logger.ts';
 import type { HttpMetrics, Metrics } from './metrics.ts';
-import { RouteTable } from './route-table.ts';
+import { RouteTable } from './route_table.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {

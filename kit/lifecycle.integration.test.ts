@@ -10,7 +10,7 @@ afterEach(() => {
 });
 
 async function start(timeoutMs = 5000) {
-  const program = join(import.meta.dirname, 'testing/slow-server.ts');
+  const program = join(import.meta.dirname, 'testing/slow_server.ts');
   const child = spawn(process.execPath, ['--no-warnings', program, String(timeoutMs)]);
   children.push(child);
   const lines: Record<string, unknown>[] = [];

@@ -2,7 +2,7 @@
 import module from 'node:module';
 import { Lifecycle } from './lifecycle.ts';
 import { createLogger, type Logger, type LogLevel } from './logger.ts';
-import { startFailure } from './start-failure.ts';
+import { startFailure } from './start_failure.ts';
 
 const EXIT_USAGE = 2;
 /** As everywhere in Gameday: a port, a directory or a file stood in the way. */

@@ -19,7 +19,7 @@ import { Playground } from './testing/cli.ts';
 import { parseMatch } from './verdict/foreign.ts';
 import { store } from './verdict/materialise.ts';
 import { judgeConfiguration, type Prometheus, startPrometheus } from './verdict/prometheus.ts';
-import type { WrittenSeries } from './verdict/remote-write.ts';
+import type { WrittenSeries } from './verdict/remote_write.ts';
 
 const STEP_MS = 15_000;
 const now = Math.floor(Date.now() / STEP_MS) * STEP_MS;

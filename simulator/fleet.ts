@@ -2,7 +2,7 @@ import { Worker } from 'node:worker_threads';
 import type { Failure } from './types.ts';
 
 /** Beside this file, with the same ending. */
-const WORKER = new URL(import.meta.url.replace(/fleet(?=\.\w+$)/, 'seed-worker'));
+const WORKER = new URL(import.meta.url.replace(/fleet(?=\.\w+$)/, 'seed_worker'));
 
 /** A seed whose run failed. */
 export interface Found {

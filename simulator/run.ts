@@ -1,5 +1,5 @@
 import { AssertionError } from '../kit/assert.ts';
-import type { Event } from './event-queue.ts';
+import type { Event } from './event_queue.ts';
 import { Faults } from './faults.ts';
 import { Trace } from './trace.ts';
 import {

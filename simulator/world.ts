@@ -2,7 +2,7 @@ import { Prng } from '../kit/prng.ts';
 import { NodeClock } from './clock.ts';
 import { NodeDisk } from './disk.ts';
 import { Sampler } from './distribution.ts';
-import { type Event, EventQueue } from './event-queue.ts';
+import { type Event, EventQueue } from './event_queue.ts';
 import { Network, NODES_MAX } from './network.ts';
 import type { Micros, NodeNumber, Weather } from './types.ts';
 

@@ -7,7 +7,7 @@ import { ProcessRegistry } from '../../orchestrator/cluster/registry.ts';
 import { systems } from '../../services/index.ts';
 import type { Findings } from '../avalanche.ts';
 import { alone, type BenchContext } from '../bench.ts';
-import { startCluster } from '../start-cluster.ts';
+import { startCluster } from '../start_cluster.ts';
 
 export const MEMORY_METRICS = ['memory_at_rest_bytes_per_node', 'memory_bytes_per_node'];
 

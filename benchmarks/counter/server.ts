@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { ProcessCluster } from '../../orchestrator/cluster/process_cluster.ts';
 import type { CounterPlan } from '../counter.ts';
-import { startCluster } from '../start-cluster.ts';
+import { startCluster } from '../start_cluster.ts';
 
 const STOP_MS = 10_000;
 let started = 0;

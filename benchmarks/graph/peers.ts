@@ -11,7 +11,7 @@ export function peerManifest(peer: Peer): SystemManifest {
     command: process.execPath,
     arguments: [
       '--no-warnings',
-      join(import.meta.dirname, 'peer-process.ts'),
+      join(import.meta.dirname, 'peer_process.ts'),
       peer,
       role,
       String(port),

@@ -4,7 +4,7 @@ import type { SystemManifest } from '../../kit/system.ts';
 import type { ProcessCluster } from '../../orchestrator/cluster/process_cluster.ts';
 import type { ClusterOptions } from '../../orchestrator/cluster/types.ts';
 import type { GraphPlan } from '../graph.ts';
-import { startCluster } from '../start-cluster.ts';
+import { startCluster } from '../start_cluster.ts';
 import { Writers } from './writers.ts';
 
 const STOP_MS = 10_000;

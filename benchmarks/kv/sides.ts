@@ -5,7 +5,7 @@ import type { SystemManifest } from '../../kit/system.ts';
 import type { ProcessCluster } from '../../orchestrator/cluster/process_cluster.ts';
 import type { ProcessRegistry } from '../../orchestrator/cluster/registry.ts';
 import type { BenchContext } from '../bench.ts';
-import { startCluster } from '../start-cluster.ts';
+import { startCluster } from '../start_cluster.ts';
 import { type Api, apis } from './api.ts';
 import { BulkClient } from './bulk.ts';
 

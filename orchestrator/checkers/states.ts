@@ -1,5 +1,5 @@
 /** Whether nodes that applied the same entries of the log hold the same data. */
-import { groupBy } from '../../kit/group-by.ts';
+import { groupBy } from '../../kit/group_by.ts';
 import { listText } from '../../kit/list_text.ts';
 import type { NodeState, StateComparison } from '../model/checkers.ts';
 

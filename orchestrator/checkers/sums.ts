@@ -2,7 +2,7 @@
  * Whether what clients saw of counters can be explained by what was counted. A read may be behind, so it need not show everything that was
  * acknowledged; but it shows all that its own node had acknowledged, and nothing that nobody had asked for yet.
  */
-import { groupBy } from '../../kit/group-by.ts';
+import { groupBy } from '../../kit/group_by.ts';
 import type { DurabilityResult, LostWrite, ReadsResult } from '../model/checkers.ts';
 import { FINAL_READER } from '../model/record.ts';
 import { ADD, clockReason, type History, OK, operationAt } from './history.ts';

@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { portOwner } from '../../kit/port-owner.ts';
+import { portOwner } from '../../kit/port_owner.ts';
 import type { SystemManifest } from '../../kit/system.ts';
 import { isRunning } from './identity.ts';
 import { isPortFree, reservePorts } from './ports.ts';

@@ -1,7 +1,7 @@
 /** Clusters that `up` leaves running, on the documented ports, until `down`: `.gameday/up/<system>/`. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { portOwner } from '../../kit/port-owner.ts';
+import { portOwner } from '../../kit/port_owner.ts';
 import type { LinkPlan, PortPlan, SystemManifest } from '../../kit/system.ts';
 import { makeFolder } from '../data_directory.ts';
 import type { DialledLink } from '../links.ts';

@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { groupBy } from '../../kit/group-by.ts';
+import { groupBy } from '../../kit/group_by.ts';
 import { Prng } from '../../kit/prng.ts';
 import type { LinkFaultKind } from '../../kit/system.ts';
 import type { Link } from '../links.ts';

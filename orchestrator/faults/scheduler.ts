@@ -7,7 +7,7 @@
  */
 
 import { messageOf } from '../../kit/errors.ts';
-import { groupBy } from '../../kit/group-by.ts';
+import { groupBy } from '../../kit/group_by.ts';
 import type { Prng } from '../../kit/prng.ts';
 import { OBSERVERS } from '../../kit/system.ts';
 import type { ClusterNode } from '../cluster/types.ts';

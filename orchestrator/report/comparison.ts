@@ -5,7 +5,7 @@ import type { Objective } from '../model/scenario.ts';
 import type { Result } from '../model/verdict.ts';
 import { formatOffset, formatSeconds, formatValue } from './format.ts';
 import { expectationOf, type ReportInput, sortedCriteria } from './input.ts';
-import { formatLoad } from './load-sentence.ts';
+import { formatLoad } from './load_sentence.ts';
 import { objectiveOf, type TileValue, tileText, tileValue } from './page/tiles.ts';
 import { hasData, type PanelData } from './panels.ts';
 

@@ -24,7 +24,7 @@ import {
   startedFromText,
   tookText,
 } from './input.ts';
-import { formatLoad } from './load-sentence.ts';
+import { formatLoad } from './load_sentence.ts';
 import { nodesText } from './page/evidence.ts';
 import { tileName, tilesOf, tileText } from './page/tiles.ts';
 import { compareWithReference, REFERENCE_COLUMNS } from './reference.ts';

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from '@jest/globals';
 import { parser } from '@prometheus-io/lezer-promql';
-import type { Grid } from '../verdict/alert-state.ts';
+import type { Grid } from '../verdict/alert_state.ts';
 import type { MatrixSeries } from '../verdict/api.ts';
 import { loadDashboards, parseDashboard } from './dashboards.ts';
 import { KNOWN_UNITS } from './format.ts';

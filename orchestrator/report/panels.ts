@@ -1,5 +1,5 @@
 /** Turns the dashboards' queries into plain series for one run's window, by range queries on the run's stored data. */
-import type { Grid } from '../verdict/alert-state.ts';
+import type { Grid } from '../verdict/alert_state.ts';
 import type { MatrixSeries, PromApi } from '../verdict/api.ts';
 import type { DashboardModel, PanelModel, Target } from './dashboards.ts';
 import { interpolate, legendLabels, legendOf, type QueryWindow } from './interpolate.ts';

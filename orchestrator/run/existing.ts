@@ -16,7 +16,7 @@ import { VerdictError } from '../verdict/errors.ts';
 import { type LabelMatcher, type Selector, selectorsOf } from '../verdict/expression.ts';
 import { store } from '../verdict/materialise.ts';
 import { judgeConfiguration, startPrometheus } from '../verdict/prometheus.ts';
-import type { WrittenSeries } from '../verdict/remote-write.ts';
+import type { WrittenSeries } from '../verdict/remote_write.ts';
 import { type AlertingRule, dependencies, type RuleSet, reactionTime } from '../verdict/rules.ts';
 import { authorization, type Endpoint } from './endpoint.ts';
 import type { Journal } from './journal.ts';

@@ -1,7 +1,7 @@
 /** Prometheus' HTTP API, as far as the orchestrator uses it. https://prometheus.io/docs/prometheus/latest/querying/api/ */
 import { Agent, request } from 'undici';
 import { tlsMistake } from '../trust.ts';
-import type { Grid } from './alert-state.ts';
+import type { Grid } from './alert_state.ts';
 import { VerdictError } from './errors.ts';
 
 /** A bucket of a native histogram: which ends are included (0 `(]`, 1 `[)`, 2 `()`, 3 `[]`), its edges and its count. */

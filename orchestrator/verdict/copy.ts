@@ -11,7 +11,7 @@ import { VerdictError } from './errors.ts';
 import type { LabelMatcher, Selector } from './expression.ts';
 import { type ForeignSelector, foreignSelector } from './foreign.ts';
 import { type ExponentialHistogram, exponentialHistogram } from './histogram.ts';
-import type { WrittenSample, WrittenSeries } from './remote-write.ts';
+import type { WrittenSample, WrittenSeries } from './remote_write.ts';
 
 /** About 100 bytes each while they are copied. */
 export const SAMPLES_MAX = 2_000_000;

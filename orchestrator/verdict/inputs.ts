@@ -2,7 +2,7 @@
 import type { Objective } from '../model/scenario.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { Disagreement } from './agreement.ts';
-import type { AlertLife, Grid } from './alert-state.ts';
+import type { AlertLife, Grid } from './alert_state.ts';
 import type { MachineSeries } from './machine.ts';
 
 /** A fault as far as alerts may show it: from the injection to the end of the recovery, but no later than the objective allows. */

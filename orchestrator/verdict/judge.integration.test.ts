@@ -13,7 +13,7 @@ import { readHeartbeats } from './heartbeat.ts';
 import { judge } from './judge.ts';
 import { materialise } from './materialise.ts';
 import type { Prometheus } from './prometheus.ts';
-import { encodeWriteRequest } from './remote-write.ts';
+import { encodeWriteRequest } from './remote_write.ts';
 import { parseRules } from './rules.ts';
 import { withStoredSeries } from './stored.ts';
 import { startGame, writeRecord } from './testing/game.ts';

@@ -10,7 +10,7 @@ import type { CriterionResult, Span, Verdict } from '../model/verdict.ts';
 import { withOthers } from '../other_alerts.ts';
 import { sentenceOf } from '../reasons.ts';
 import type { PromApi } from './api.ts';
-import { withCheckerReasons } from './checker-reasons.ts';
+import { withCheckerReasons } from './checker_reasons.ts';
 import { type RunConfiguration, readConfiguration } from './configuration.ts';
 import { VerdictError, type VerdictErrorCode } from './errors.ts';
 import { judgeAlert, judgeCriterion, type ObservedRule } from './evaluate.ts';

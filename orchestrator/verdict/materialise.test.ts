@@ -3,7 +3,7 @@ import protobuf from 'protobufjs';
 import { uncompress } from 'snappyjs';
 import { exponentialHistogram } from './histogram.ts';
 import { judgedExpression, recorded, refuseOverLimit } from './materialise.ts';
-import { encodeWriteRequest } from './remote-write.ts';
+import { encodeWriteRequest } from './remote_write.ts';
 import { parseRules } from './rules.ts';
 
 const rules = parseRules(

@@ -2,7 +2,7 @@
 
 import type { Interval, Span } from '../model/verdict.ts';
 import { type Comparison, disagreement } from './agreement.ts';
-import { type AlertLife, alertLabels, alertLife, fixedLabels, type Grid } from './alert-state.ts';
+import { type AlertLife, alertLabels, alertLife, fixedLabels, type Grid } from './alert_state.ts';
 import type { MatrixSeries, PromApi } from './api.ts';
 import { cappedComparisons } from './capped.ts';
 import { VerdictError } from './errors.ts';

@@ -3,7 +3,7 @@
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { compareReasons, type Reason, reasonsOf, sentenceOf, thresholdMetric } from '../reasons.ts';
-import { withCheckerReasons } from './checker-reasons.ts';
+import { withCheckerReasons } from './checker_reasons.ts';
 import { isTwin } from './thresholds.ts';
 
 /**

@@ -20,7 +20,7 @@ import { selectorsOf } from './expression.ts';
 import { exponentialHistogram } from './histogram.ts';
 import { store } from './materialise.ts';
 import { judgeConfiguration, startPrometheus } from './prometheus.ts';
-import type { WrittenSample, WrittenSeries } from './remote-write.ts';
+import type { WrittenSample, WrittenSeries } from './remote_write.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet } from './rules.ts';
 import type { StoredOptions } from './stored.ts';
 

@@ -1,14 +1,14 @@
 import type { FastifyInstance, FastifyPluginCallback } from 'fastify';
-import { addFaultRoutes } from '../../kit/admin-routes.ts';
+import { addFaultRoutes } from '../../kit/admin_routes.ts';
 import { errorBody, ServiceError } from '../../kit/errors.ts';
 import { createApp } from '../../kit/http.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
 import type { AvalancheNodeApi, BatchItem, Submission, TransactionBody } from './api.ts';
 import type { AvalancheConfig } from './config.ts';
-import type { AvalancheFaults } from './faults/avalanche-faults.ts';
-import { faultSetSchema } from './faults/fault-set.ts';
-import { misbehaving } from './faults/misbehaving-node.ts';
+import type { AvalancheFaults } from './faults/avalanche_faults.ts';
+import { faultSetSchema } from './faults/fault_set.ts';
+import { misbehaving } from './faults/misbehaving_node.ts';
 import * as schemas from './schemas.ts';
 
 export interface AvalancheAppOptions {

@@ -7,7 +7,7 @@ import { startTelemetry } from '../../kit/telemetry.ts';
 import { VERSION } from '../../kit/version.ts';
 import { createAvalancheApp } from './app.ts';
 import { type AvalancheConfig, parseAvalancheConfig } from './config.ts';
-import { AvalancheFaults } from './faults/avalanche-faults.ts';
+import { AvalancheFaults } from './faults/avalanche_faults.ts';
 import { AvalancheNode } from './node.ts';
 
 await runProgram({

@@ -1,4 +1,4 @@
-import { DirectoryLock } from '../../kit/directory-lock.ts';
+import { DirectoryLock } from '../../kit/directory_lock.ts';
 import { ServiceError } from '../../kit/errors.ts';
 import type { Readiness } from '../../kit/http.ts';
 import type { Logger } from '../../kit/logger.ts';
@@ -18,23 +18,23 @@ import type { AvalancheConfig } from './config.ts';
 import { isVoid } from './core/resolve.ts';
 import { consensusRules } from './core/rules.ts';
 import type { Evidence, Id } from './core/types.ts';
-import type { Culprit, NodeDecorators } from './faults/avalanche-faults.ts';
-import { corruptRecord } from './faults/corrupt-record.ts';
+import type { Culprit, NodeDecorators } from './faults/avalanche_faults.ts';
+import { corruptRecord } from './faults/corrupt_record.ts';
 import { Clients } from './host/clients.ts';
 import { Host } from './host/host.ts';
 import type { Nodes } from './host/nodes.ts';
 import { Outbox } from './host/outbox.ts';
 import { type Parameters as ConsensusParameters, parametersFor } from './host/parameters.ts';
 import { type Recovered, recover } from './host/recovery.ts';
-import { TolerantArchive } from './host/tolerant-archive.ts';
+import { TolerantArchive } from './host/tolerant_archive.ts';
 import { Transactions } from './host/transactions.ts';
 import { type AvalancheMetrics, createAvalancheMetrics, type MessageRefusal } from './metrics.ts';
 import { Observation } from './observation.ts';
-import { ThreadShare } from './signatures/thread-share.ts';
+import { ThreadShare } from './signatures/thread_share.ts';
 import { openValidators, type Validators } from './signatures/validators.ts';
 import { Verifier } from './signatures/verifier.ts';
 import { Archive } from './storage/archive.ts';
-import { openTlsTransport, type Transport } from './transport/tls-transport.ts';
+import { openTlsTransport, type Transport } from './transport/tls_transport.ts';
 
 export interface NodeParts {
   readonly logger: Logger;

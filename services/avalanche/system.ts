@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { faultsByHttp } from '../../kit/admin-routes.ts';
-import { nodeCommand } from '../../kit/node-command.ts';
+import { faultsByHttp } from '../../kit/admin_routes.ts';
+import { nodeCommand } from '../../kit/node_command.ts';
 import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../kit/system.ts';
-import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault-set.ts';
-import { prepareLoad } from './load-command.ts';
+import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
+import { prepareLoad } from './load_command.ts';
 import { ROCKSDB_VARIABLE } from './storage/rocksdb.ts';
 
 /** Twelve nodes are in four processes: less than a third of the stake dies with one. */

@@ -6,7 +6,7 @@
  * SHUTTING_DOWN. `definite` is true only when the operation certainly never counts.
  */
 import type { Readiness } from '../../kit/http.ts';
-import type { RequestOptions } from '../../kit/request-options.ts';
+import type { RequestOptions } from '../../kit/request_options.ts';
 
 export interface CounterValue {
   readonly name: string;

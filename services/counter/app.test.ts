@@ -3,7 +3,7 @@ import type { FastifyInstance } from 'fastify';
 import { ServiceError } from '../../kit/errors.ts';
 import { createLogger } from '../../kit/logger.ts';
 import { createMetrics } from '../../kit/metrics.ts';
-import type { RequestOptions } from '../../kit/request-options.ts';
+import type { RequestOptions } from '../../kit/request_options.ts';
 import type { CounterNodeApi } from './api.ts';
 import { createCounterApp } from './app.ts';
 

@@ -1,14 +1,14 @@
 import type { FastifyInstance, FastifyPluginCallback } from 'fastify';
-import { addFaultRoutes } from '../../kit/admin-routes.ts';
+import { addFaultRoutes } from '../../kit/admin_routes.ts';
 import { createApp } from '../../kit/http.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
-import { requestOptions } from '../../kit/request-options.ts';
+import { requestOptions } from '../../kit/request_options.ts';
 import type { CounterNodeApi } from './api.ts';
 import type { CounterConfig } from './config.ts';
-import type { CounterFaults } from './faults/counter-faults.ts';
-import { faultSetSchema } from './faults/fault-set.ts';
-import { misbehaving } from './faults/misbehaving-node.ts';
+import type { CounterFaults } from './faults/counter_faults.ts';
+import { faultSetSchema } from './faults/fault_set.ts';
+import { misbehaving } from './faults/misbehaving_node.ts';
 import * as schemas from './schemas.ts';
 
 export interface CounterAppOptions {

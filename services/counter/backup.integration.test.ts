@@ -4,8 +4,8 @@ import { Objm } from '@nats-io/obj';
 import { connect } from '@nats-io/transport-node';
 import { until } from '../../kit/until.ts';
 import { backUp, restore } from './testing/backup.ts';
-import { CounterCluster } from './testing/counter-cluster.ts';
-import type { CounterProcess } from './testing/counter-process.ts';
+import { CounterCluster } from './testing/counter_cluster.ts';
+import type { CounterProcess } from './testing/counter_process.ts';
 
 const cluster = await CounterCluster.start(20);
 const at = { client: cluster.client, manager: await jetstreamManager(cluster.client) };

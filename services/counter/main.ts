@@ -8,7 +8,7 @@ import { startTelemetry } from '../../kit/telemetry.ts';
 import { VERSION } from '../../kit/version.ts';
 import { createCounterApp } from './app.ts';
 import { type CounterConfig, parseCounterConfig } from './config.ts';
-import { CounterFaults } from './faults/counter-faults.ts';
+import { CounterFaults } from './faults/counter_faults.ts';
 import { CounterNode } from './node.ts';
 
 await runProgram({

@@ -1,5 +1,5 @@
 import type { Metrics } from '../../kit/metrics.ts';
-import { PnCounter } from './core/pn-counter.ts';
+import { PnCounter } from './core/pn_counter.ts';
 
 const MEASURED = 100_000;
 const SECONDS = [

@@ -6,8 +6,8 @@ import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { Objm } from '@nats-io/obj';
 import { until } from '../../kit/until.ts';
 import { encodeMessage } from './core/messages.ts';
-import { CounterCluster } from './testing/counter-cluster.ts';
-import type { CounterProcess } from './testing/counter-process.ts';
+import { CounterCluster } from './testing/counter_cluster.ts';
+import type { CounterProcess } from './testing/counter_process.ts';
 
 const cluster = await CounterCluster.start(80);
 const { client, directory } = cluster;

@@ -1,6 +1,6 @@
 import { deferred } from '../../kit/deferred.ts';
 import { ServiceError } from '../../kit/errors.ts';
-import type { RequestOptions } from '../../kit/request-options.ts';
+import type { RequestOptions } from '../../kit/request_options.ts';
 import type { CounterAnswer } from './api.ts';
 import type { Operation, Outcome } from './core/author.ts';
 

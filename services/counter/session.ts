@@ -3,7 +3,7 @@ import type { Logger } from '../../kit/logger.ts';
 import type { CounterConfig } from './config.ts';
 import type { Publication, Reply } from './core/author.ts';
 import { encodeMessage } from './core/messages.ts';
-import { DeltaStream, type Extent } from './jetstream/delta-stream.ts';
+import { DeltaStream, type Extent } from './jetstream/delta_stream.ts';
 import { explain, StreamError } from './jetstream/errors.ts';
 import { Lease } from './jetstream/lease.ts';
 import { Snapshots } from './jetstream/snapshots.ts';

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { faultsByHttp } from '../../kit/admin-routes.ts';
-import { nodeCommand } from '../../kit/node-command.ts';
+import { faultsByHttp } from '../../kit/admin_routes.ts';
+import { nodeCommand } from '../../kit/node_command.ts';
 import { makeSyncedDirectory } from '../../kit/synced_directory.ts';
 import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../kit/system.ts';
 import { checkers } from './checked.ts';
-import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault-set.ts';
+import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
 
 /** NATS servers in the order in which a node tries them: the one of its region first. */
 function serversFor(node: NodePlace, { backing = [], nodes, links }: ClusterPlan): string {

@@ -4,9 +4,9 @@ import { afterAll, describe, expect, test } from '@jest/globals';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { until } from '../../kit/until.ts';
-import { DeltaStream } from './jetstream/delta-stream.ts';
-import { CounterCluster } from './testing/counter-cluster.ts';
-import type { CounterProcess } from './testing/counter-process.ts';
+import { DeltaStream } from './jetstream/delta_stream.ts';
+import { CounterCluster } from './testing/counter_cluster.ts';
+import type { CounterProcess } from './testing/counter_process.ts';
 
 const cluster = await CounterCluster.start(40);
 const { client } = cluster;

@@ -1,6 +1,6 @@
 /** What the HTTP interface needs of a node, and the shapes of its answers. */
 import type { Readiness } from '../../kit/http.ts';
-import type { RequestOptions } from '../../kit/request-options.ts';
+import type { RequestOptions } from '../../kit/request_options.ts';
 import type { ChangeRequest } from './core/author.ts';
 import type { ElementKind, Properties } from './core/operation.ts';
 import type { ListQuery } from './core/replica.ts';

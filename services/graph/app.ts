@@ -1,18 +1,18 @@
 import { createHash, randomUUID } from 'node:crypto';
 import type { FastifyInstance, FastifyPluginCallback, FastifyRequest } from 'fastify';
-import { addFaultRoutes } from '../../kit/admin-routes.ts';
+import { addFaultRoutes } from '../../kit/admin_routes.ts';
 import { ServiceError } from '../../kit/errors.ts';
 import { createApp } from '../../kit/http.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
-import { requestOptions } from '../../kit/request-options.ts';
+import { requestOptions } from '../../kit/request_options.ts';
 import type { ChangeRequestOptions, GraphNodeApi } from './api.ts';
 import type { GraphConfig } from './config.ts';
 import { type Action, type ElementKind, isPropertyValue, type PropertyValue } from './core/operation.ts';
 import type { ListQuery } from './core/replica.ts';
-import { faultSetSchema } from './faults/fault-set.ts';
-import type { GraphFaults } from './faults/graph-faults.ts';
-import { misbehaving } from './faults/misbehaving-node.ts';
+import { faultSetSchema } from './faults/fault_set.ts';
+import type { GraphFaults } from './faults/graph_faults.ts';
+import { misbehaving } from './faults/misbehaving_node.ts';
 import * as schemas from './schemas.ts';
 
 export interface GraphAppOptions {

@@ -8,7 +8,7 @@ import { startTelemetry } from '../../kit/telemetry.ts';
 import { VERSION } from '../../kit/version.ts';
 import { createGraphApp } from './app.ts';
 import { type GraphConfig, parseGraphConfig } from './config.ts';
-import { GraphFaults } from './faults/graph-faults.ts';
+import { GraphFaults } from './faults/graph_faults.ts';
 import { greeted } from './gun/greeting.ts';
 
 await runProgram({

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { DirectoryLock } from '../../kit/directory-lock.ts';
+import { DirectoryLock } from '../../kit/directory_lock.ts';
 import { ServiceError } from '../../kit/errors.ts';
 import type { Readiness } from '../../kit/http.ts';
 import type { Logger } from '../../kit/logger.ts';
@@ -22,7 +22,7 @@ import type { ElementKind, Entry } from './core/operation.ts';
 import type { ListQuery } from './core/replica.ts';
 import { type Change, History } from './history.ts';
 import { createGraphMetrics, type GraphMetrics } from './metrics.ts';
-import { StoredReplica } from './storage/stored-replica.ts';
+import { StoredReplica } from './storage/stored_replica.ts';
 import { type SyncDecorators, Synchroniser } from './synchroniser.ts';
 import { Writer } from './writer.ts';
 

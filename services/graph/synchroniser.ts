@@ -1,13 +1,13 @@
 import type { Logger } from '../../kit/logger.ts';
 import { Exchange, inMessages } from './core/exchange.ts';
-import { EMPTY_ROOT } from './core/hash-tree.ts';
+import { EMPTY_ROOT } from './core/hash_tree.ts';
 import { forgettable, mayBringBack } from './core/memory.ts';
 import { type Letter, type Message, readLetter } from './core/messages.ts';
 import { type Entry, type HashText, unseal } from './core/operation.ts';
 import { Mesh } from './gun/mesh.ts';
-import { RelayLink } from './gun/relay-link.ts';
+import { RelayLink } from './gun/relay_link.ts';
 import type { GraphMetrics } from './metrics.ts';
-import type { StoredReplica } from './storage/stored-replica.ts';
+import type { StoredReplica } from './storage/stored_replica.ts';
 
 export interface SynchroniserOptions {
   /** Name of this node. */

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { faultsByHttp } from '../../kit/admin-routes.ts';
-import { nodeCommand, programCommand } from '../../kit/node-command.ts';
+import { faultsByHttp } from '../../kit/admin_routes.ts';
+import { nodeCommand, programCommand } from '../../kit/node_command.ts';
 import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../kit/system.ts';
 import { checkers } from './checked.ts';
-import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault-set.ts';
+import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
 
 /** Where a node finds every relay, through whatever stands between them. */
 function relaysFor(node: NodePlace, { backing = [], nodes, links }: ClusterPlan): string {

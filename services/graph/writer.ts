@@ -1,8 +1,8 @@
 import { ServiceError } from '../../kit/errors.ts';
-import type { RequestOptions } from '../../kit/request-options.ts';
+import type { RequestOptions } from '../../kit/request_options.ts';
 import type { ChangeRequest, Proposal } from './core/author.ts';
 import { type Entry, LIMITS } from './core/operation.ts';
-import { StoreRefusedError } from './storage/operation-store.ts';
+import { StoreRefusedError } from './storage/operation_store.ts';
 
 export interface WriterParts {
   /** What a request means now. */

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from '@jest/globals';
 import type { FastifyInstance, InjectOptions } from 'fastify';
 import { type ErrorCode, ServiceError } from '../../kit/errors.ts';
 import { appOverFake } from './testing/app.ts';
-import type { FakeNode } from './testing/fake-node.ts';
+import type { FakeNode } from './testing/fake_node.ts';
 
 const UNKNOWN = '01900000-0000-7000-8000-ffffffffffff';
 

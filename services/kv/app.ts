@@ -1,16 +1,16 @@
 import type { FastifyInstance, FastifyPluginCallback } from 'fastify';
-import { addFaultRoutes } from '../../kit/admin-routes.ts';
+import { addFaultRoutes } from '../../kit/admin_routes.ts';
 import { ServiceError } from '../../kit/errors.ts';
 import { createApp } from '../../kit/http.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
-import { requestOptions } from '../../kit/request-options.ts';
+import { requestOptions } from '../../kit/request_options.ts';
 import type { Consistency, KvNodeApi, ListQuery } from './api.ts';
-import { addAdminRoutes, addClusterRoutes } from './cluster-routes.ts';
+import { addAdminRoutes, addClusterRoutes } from './cluster_routes.ts';
 import type { KvConfig } from './config.ts';
-import { faultSetSchema } from './faults/fault-set.ts';
-import type { FaultSwitches } from './faults/fault-switches.ts';
-import { misbehaving } from './faults/misbehaving-node.ts';
+import { faultSetSchema } from './faults/fault_set.ts';
+import type { FaultSwitches } from './faults/fault_switches.ts';
+import { misbehaving } from './faults/misbehaving_node.ts';
 import * as schemas from './schemas.ts';
 
 export interface KvAppOptions {

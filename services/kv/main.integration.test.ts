@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { freePorts } from '../../kit/testing/ports.ts';
 import { until } from '../../kit/until.ts';
 import type { KVEntry, SyncStatus } from './api.ts';
-import { StressNode } from './testing/stress-node.ts';
+import { StressNode } from './testing/stress_node.ts';
 
 const run = promisify(execFile);
 const JSON_TYPE = { 'content-type': 'application/json' };

@@ -10,7 +10,7 @@ import { startTelemetry } from '../../kit/telemetry.ts';
 import { VERSION } from '../../kit/version.ts';
 import { createKvApp } from './app.ts';
 import { type KvConfig, parseKvConfig } from './config.ts';
-import { FaultSwitches } from './faults/fault-switches.ts';
+import { FaultSwitches } from './faults/fault_switches.ts';
 import { KvNode } from './node.ts';
 
 /** What to change beside a port. */

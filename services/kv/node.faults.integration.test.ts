@@ -5,8 +5,8 @@ import { Prng } from '../../kit/prng.ts';
 import type { NodeFaultSet } from '../../kit/system.ts';
 import { LocalCluster, type LocalNode, metric } from './driver/testing/nodes.ts';
 import { until } from './driver/testing/processes.ts';
-import { FaultSwitches } from './faults/fault-switches.ts';
-import { misbehaving } from './faults/misbehaving-node.ts';
+import { FaultSwitches } from './faults/fault_switches.ts';
+import { misbehaving } from './faults/misbehaving_node.ts';
 
 const within = (ms: number) => ({ deadlineMs: performance.now() + ms });
 

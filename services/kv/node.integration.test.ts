@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from '@jest/globals';
-import { FaultyDisk } from './driver/testing/faulty-disk.ts';
+import { FaultyDisk } from './driver/testing/faulty_disk.ts';
 import { LocalCluster, type LocalNode, metric } from './driver/testing/nodes.ts';
 import { until } from './driver/testing/processes.ts';
 

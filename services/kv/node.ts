@@ -2,7 +2,7 @@ import { v7 as uuidV7 } from 'uuid';
 import { ServiceError } from '../../kit/errors.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
-import type { RequestOptions } from '../../kit/request-options.ts';
+import type { RequestOptions } from '../../kit/request_options.ts';
 import type {
   Consistency,
   EntryPage,
@@ -25,7 +25,7 @@ import type { KvStore } from './core/store/store.ts';
 import type { ApplyResult } from './core/store/types.ts';
 import { type NodeClock, UNDECORATED } from './driver/decorators.ts';
 import { describeMembers } from './driver/members.ts';
-import { NodeDriver, type NodeDriverParts } from './driver/node-driver.ts';
+import { NodeDriver, type NodeDriverParts } from './driver/node_driver.ts';
 import { raftHealthOf } from './driver/views.ts';
 import { createKvMetrics, type KvMetrics } from './metrics.ts';
 

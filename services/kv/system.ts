@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { faultsByHttp } from '../../kit/admin-routes.ts';
-import { nodeCommand } from '../../kit/node-command.ts';
+import { faultsByHttp } from '../../kit/admin_routes.ts';
+import { nodeCommand } from '../../kit/node_command.ts';
 import {
   type ClusterPlan,
   type LinkPlan,
@@ -11,7 +11,7 @@ import {
 } from '../../kit/system.ts';
 import type { RaftHealth } from './api.ts';
 import { checkers } from './checked.ts';
-import { MISBEHAVIOURS } from './faults/fault-set.ts';
+import { MISBEHAVIOURS } from './faults/fault_set.ts';
 import { storedNodeId } from './storage/identity.ts';
 
 /** The first configuration, the same text for every node: `ID@HOST:PORT/PEERPORT,…`. */

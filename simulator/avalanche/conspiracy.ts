@@ -13,7 +13,7 @@ import type {
 import { happens } from '../distribution.ts';
 import type { Micros, NodeNumber } from '../types.ts';
 import type { World } from '../world.ts';
-import { AdaptiveVoter } from './adaptive-voter.ts';
+import { AdaptiveVoter } from './adaptive_voter.ts';
 import { simulatedDigest } from './digest.ts';
 import { Hostile } from './hostile.ts';
 import { Insight } from './insight.ts';

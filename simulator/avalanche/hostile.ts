@@ -15,7 +15,7 @@ import type {
 } from '../../services/avalanche/core/types.ts';
 import { simulatedDigest } from './digest.ts';
 import type { Insight, SeenReport } from './insight.ts';
-import { VertexAttacks } from './vertex-attacks.ts';
+import { VertexAttacks } from './vertex_attacks.ts';
 
 /** Of its own statements so many are remembered. */
 const SAID_MAX = 4096;

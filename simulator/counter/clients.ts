@@ -1,6 +1,6 @@
 import { hash64 } from '../../kit/hash.ts';
 import type { Outcome } from '../../services/counter/core/author.ts';
-import type { KeyWords } from '../../services/counter/core/key-table.ts';
+import type { KeyWords } from '../../services/counter/core/key_table.ts';
 import { happens } from '../distribution.ts';
 import { StarClients, type StarRequest } from '../star/clients.ts';
 import type { NodeNumber, Target } from '../types.ts';

@@ -18,8 +18,8 @@ import { Reads } from '../../services/kv/driver/reads.ts';
 import { Writes } from '../../services/kv/driver/writes.ts';
 import type { Machine, World } from '../world.ts';
 import { LOG_FILE, SimulatedPersister, SNAPSHOT_FILE } from './persister.ts';
-import { StoredLog, type StoredSnapshot } from './stored-log.ts';
-import { TermTable } from './term-table.ts';
+import { StoredLog, type StoredSnapshot } from './stored_log.ts';
+import { TermTable } from './term_table.ts';
 import type { Core, KvSetup, KvVariation, Store } from './types.ts';
 
 /** The timers of a node. */

@@ -8,7 +8,7 @@ import type { KvAction } from './types.ts';
 
 /** How often the operator looks after the cluster. */
 const ROUND_US = 100_000;
-/** A learner that lacks no more than this is fit to vote, as in services/kv/driver/leader-duties.ts. */
+/** A learner that lacks no more than this is fit to vote, as in services/kv/driver/leader_duties.ts. */
 const PROMOTION_LAG_MAX = 64;
 /** Fewer voters are never left. */
 const VOTERS_MIN = 3;

@@ -1,7 +1,7 @@
 import type { Message, Persist } from '../../services/kv/core/raft/types.ts';
 import type { NodeNumber } from '../types.ts';
 import type { World } from '../world.ts';
-import type { LogRecord, StoredLog } from './stored-log.ts';
+import type { LogRecord, StoredLog } from './stored_log.ts';
 
 /** The files of a node, as the world counts them. */
 export const LOG_FILE = 0;

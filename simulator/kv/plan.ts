@@ -1,7 +1,7 @@
 import { Prng } from '../../kit/prng.ts';
 import type { Micros, Target } from '../types.ts';
 import { generateWeather } from '../weather.ts';
-import { generateFaults } from './fault-schedules.ts';
+import { generateFaults } from './fault_schedules.ts';
 import type { KvOperation, KvPlan, KvSetup } from './types.ts';
 
 export interface KvPlanOptions {

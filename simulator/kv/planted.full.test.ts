@@ -4,7 +4,7 @@ import { shrink } from '../shrink.ts';
 import { firstCatch, testPlantedBugs } from '../testing/seeds.ts';
 import { generateKvPlan } from './plan.ts';
 import { plantedBugs } from './planted/catalogue.ts';
-import { staleRead } from './planted/stale-read.ts';
+import { staleRead } from './planted/stale_read.ts';
 import { runKv } from './run.ts';
 import type { KvPlan } from './types.ts';
 

@@ -3,7 +3,7 @@ import { isSoonNoticed } from '../planted.ts';
 import { testPlantedBugs } from '../testing/seeds.ts';
 import { generateKvPlan } from './plan.ts';
 import { plantedBugs } from './planted/catalogue.ts';
-import { leaseRead } from './planted/lease-read.ts';
+import { leaseRead } from './planted/lease_read.ts';
 import { runKv } from './run.ts';
 
 testPlantedBugs('kv', plantedBugs.filter(isSoonNoticed));

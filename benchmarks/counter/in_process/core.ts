@@ -1,5 +1,5 @@
 /** The counters' core in memory: increments, merges, three replicas that agree, and what its bytes cost. */
-import { PnCounter } from '../../../services/counter/core/pn-counter.ts';
+import { PnCounter } from '../../../services/counter/core/pn_counter.ts';
 import { Replica } from '../../../services/counter/core/replica.ts';
 import { decodeSnapshot, encodeSnapshot } from '../../../services/counter/core/snapshot.ts';
 import { median } from '../../bench.ts';

@@ -3,7 +3,7 @@
  * a moment later; so what is seen is remembered, until one index was seen at every node. Beside the present state a node tells the hash
  * at its last checkpoint, an index that all nodes share: under constant writes that is where they meet.
  */
-import { groupBy } from '../../../kit/group-by.ts';
+import { groupBy } from '../../../kit/group_by.ts';
 
 /** The state of a node after applying `index`. */
 export interface Sighting {

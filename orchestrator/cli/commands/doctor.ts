@@ -1,8 +1,8 @@
 /** `doctor`: what this machine has, and what is missing. */
 import { readFileSync } from 'node:fs';
 import { availableParallelism, freemem, release, totalmem, type } from 'node:os';
-import { freeBytes } from '../../../kit/free-bytes.ts';
-import { portOwner } from '../../../kit/port-owner.ts';
+import { freeBytes } from '../../../kit/free_bytes.ts';
+import { portOwner } from '../../../kit/port_owner.ts';
 import { survey } from '../../../tools/survey.ts';
 import { isPortFree } from '../../cluster/ports.ts';
 import { netemAvailable } from '../../faults/netem.ts';

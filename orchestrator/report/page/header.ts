@@ -18,7 +18,7 @@ import {
   startedFromText,
   unaskedAlertsOf,
 } from '../input.ts';
-import { formatLoad } from '../load-sentence.ts';
+import { formatLoad } from '../load_sentence.ts';
 import { html, type Markup } from '../markup.ts';
 import type { PanelData } from '../panels.ts';
 import { renderSentence } from './sentence.ts';

@@ -1,5 +1,5 @@
 /** What happened when: phases, load, faults and alerts on one axis, and how long each recovery took. */
-import { groupBy } from '../../../kit/group-by.ts';
+import { groupBy } from '../../../kit/group_by.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
 import { formatClock, formatOffset, formatSeconds } from '../format.ts';

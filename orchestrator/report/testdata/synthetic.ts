@@ -4,7 +4,7 @@
  */
 import type { RunRecord } from '../../model/record.ts';
 import type { CriterionResult, Interval, Result } from '../../model/verdict.ts';
-import type { Grid } from '../../verdict/alert-state.ts';
+import type { Grid } from '../../verdict/alert_state.ts';
 import type { MatrixSeries } from '../../verdict/api.ts';
 import type { RangeQueries } from '../panels.ts';
 

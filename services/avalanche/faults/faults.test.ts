@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { AvalancheNodeApi, Submission } from '../api.ts';
-import { isAmong } from './fault-set.ts';
-import { misbehaving } from './misbehaving-node.ts';
+import { isAmong } from './fault_set.ts';
+import { misbehaving } from './misbehaving_node.ts';
 
 test.each([
   [100, 0.33, 33],

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Certificate, Height, Id } from '../core/types.ts';
 import type { Certificates } from './certificates.ts';
-import type { Content, ContentCache } from './content-cache.ts';
+import type { Content, ContentCache } from './content_cache.ts';
 import type { Outbox } from './outbox.ts';
-import type { TolerantArchive } from './tolerant-archive.ts';
+import type { TolerantArchive } from './tolerant_archive.ts';
 
 /** In one answer. */
 const IDS_MAX = 64;

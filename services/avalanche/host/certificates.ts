@@ -1,7 +1,7 @@
 import { type Certificate, type Height, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 import type { Checks } from './checks.ts';
 import type { Outbox } from './outbox.ts';
-import type { TolerantArchive } from './tolerant-archive.ts';
+import type { TolerantArchive } from './tolerant_archive.ts';
 
 /** In one read. Nodes ignore vertices that are further ahead. */
 const CERTIFICATES_MAX = VERTEX_HEIGHTS_MAX;

@@ -1,9 +1,9 @@
 import { heightOf } from '../core/statements.ts';
 import type { Ballot, Height, Message, NodeIndex, Statement } from '../core/types.ts';
 import type { Validators } from '../signatures/validators.ts';
-import type { InputScheduler } from './input-scheduler.ts';
+import type { InputScheduler } from './input_scheduler.ts';
 import type { Outbox } from './outbox.ts';
-import { type RepeatableStatement, RepeatFilter, type Standing } from './repeat-filter.ts';
+import { type RepeatableStatement, RepeatFilter, type Standing } from './repeat_filter.ts';
 
 export interface DeliveryParts {
   readonly validators: Validators;

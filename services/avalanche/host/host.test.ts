@@ -13,7 +13,7 @@ import { Host } from './host.ts';
 import { envelopesIn, Outbox } from './outbox.ts';
 import { parametersFor } from './parameters.ts';
 import { readTransaction } from './submission.ts';
-import { TolerantArchive } from './tolerant-archive.ts';
+import { TolerantArchive } from './tolerant_archive.ts';
 
 let root: string;
 let archive: Archive;

@@ -12,25 +12,25 @@ import type {
   TransactionEvent,
   Vertex,
 } from '../core/types.ts';
-import type { NodeDecorators } from '../faults/avalanche-faults.ts';
+import type { NodeDecorators } from '../faults/avalanche_faults.ts';
 import type { MessageRefusal, Refusal } from '../metrics.ts';
 import type { Verifier } from '../signatures/verifier.ts';
 import type { Archive } from '../storage/archive.ts';
 import { Answers } from './answers.ts';
-import { ArchiveReader } from './archive-reader.ts';
+import { ArchiveReader } from './archive_reader.ts';
 import { Certificates, type CertificatesParts } from './certificates.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { Checks } from './checks.ts';
-import { ContentCache } from './content-cache.ts';
-import { ContradictionDetector } from './contradiction-detector.ts';
+import { ContentCache } from './content_cache.ts';
+import { ContradictionDetector } from './contradiction_detector.ts';
 import { Delivery } from './delivery.ts';
 import { Incoming } from './incoming.ts';
-import { InputScheduler } from './input-scheduler.ts';
+import { InputScheduler } from './input_scheduler.ts';
 import { Nodes, type NodesParts } from './nodes.ts';
 import type { Outbox } from './outbox.ts';
-import { PeerRequests } from './peer-requests.ts';
+import { PeerRequests } from './peer_requests.ts';
 import { Statements } from './statements.ts';
-import type { TolerantArchive } from './tolerant-archive.ts';
+import type { TolerantArchive } from './tolerant_archive.ts';
 import { Vertices } from './vertices.ts';
 
 const TICK_MS = 10;

@@ -1,6 +1,6 @@
 import { MalformedError } from '../../../kit/binary.ts';
 import type { Evidence, Message, NodeIndex, Report, Statement } from '../core/types.ts';
-import type { NodeDecorators } from '../faults/avalanche-faults.ts';
+import type { NodeDecorators } from '../faults/avalanche_faults.ts';
 import type { MessageRefusal } from '../metrics.ts';
 import type { Validators } from '../signatures/validators.ts';
 import type { Archive } from '../storage/archive.ts';
@@ -8,14 +8,14 @@ import { decodeEnvelope, type Envelope } from '../wire/envelope.ts';
 import type { Answers } from './answers.ts';
 import type { Certificates } from './certificates.ts';
 import type { Checks } from './checks.ts';
-import type { ContentCache } from './content-cache.ts';
-import type { ContradictionDetector } from './contradiction-detector.ts';
+import type { ContentCache } from './content_cache.ts';
+import type { ContradictionDetector } from './contradiction_detector.ts';
 import type { Delivery } from './delivery.ts';
-import type { InputScheduler } from './input-scheduler.ts';
+import type { InputScheduler } from './input_scheduler.ts';
 import { envelopesIn } from './outbox.ts';
-import type { PeerRequests } from './peer-requests.ts';
+import type { PeerRequests } from './peer_requests.ts';
 import { Quotas } from './quotas.ts';
-import type { RepeatableStatement } from './repeat-filter.ts';
+import type { RepeatableStatement } from './repeat_filter.ts';
 import type { Vertices } from './vertices.ts';
 
 /**

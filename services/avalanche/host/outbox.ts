@@ -1,6 +1,6 @@
 import { BinaryReader, BinaryWriter, MalformedError } from '../../../kit/binary.ts';
-import type { NodeDecorators } from '../faults/avalanche-faults.ts';
-import type { Transport } from '../transport/tls-transport.ts';
+import type { NodeDecorators } from '../faults/avalanche_faults.ts';
+import type { Transport } from '../transport/tls_transport.ts';
 import { type Envelope, encodeEnvelope } from '../wire/envelope.ts';
 
 /** Bytes after which a frame is sent without waiting for more. */

@@ -1,8 +1,8 @@
 import { expect, jest, test } from '@jest/globals';
 import { type Id, TRANSACTIONS_MAX, type Transaction, type Vertex } from '../core/types.ts';
-import { GroupCommit } from '../storage/group-commit.ts';
-import { ContentCache } from './content-cache.ts';
-import { PeerRequests } from './peer-requests.ts';
+import { GroupCommit } from '../storage/group_commit.ts';
+import { ContentCache } from './content_cache.ts';
+import { PeerRequests } from './peer_requests.ts';
 import { Vertices } from './vertices.ts';
 
 const vertex = (id: Id, ...parents: Id[]): Vertex => ({

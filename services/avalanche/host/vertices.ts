@@ -10,8 +10,8 @@ import {
 import type { Refusal } from '../metrics.ts';
 import type { Archive } from '../storage/archive.ts';
 import type { Checks } from './checks.ts';
-import type { ContentCache } from './content-cache.ts';
-import type { PeerRequests } from './peer-requests.ts';
+import type { ContentCache } from './content_cache.ts';
+import type { PeerRequests } from './peer_requests.ts';
 import { Quotas } from './quotas.ts';
 
 /** Transactions taken from one issuer between two checkpoints: 20 MB. Further ones are taken only when a node needs them. */

@@ -2,7 +2,7 @@ import { createPrivateKey, createPublicKey, type KeyObject, randomBytes, sign } 
 import { assert } from '../../../kit/assert.ts';
 import type { Id } from '../core/types.ts';
 import { ALGORITHM, CONTEXT } from './algorithm.ts';
-import { ThreadShare } from './thread-share.ts';
+import { ThreadShare } from './thread_share.ts';
 
 /** What signs: a validator's statements, or a client's transactions. */
 export interface ValidatorKeys {

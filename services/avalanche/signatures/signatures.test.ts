@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from './algorithm.ts';
 import { SigningKeys } from './keys.ts';
-import { ThreadShare } from './thread-share.ts';
+import { ThreadShare } from './thread_share.ts';
 import { openValidators, type Validators } from './validators.ts';
 import { Verifier } from './verifier.ts';
 

@@ -1,13 +1,13 @@
 import { hkdfSync, randomBytes } from 'node:crypto';
 import { dirname } from 'node:path';
-import { replaceFile } from '../../../kit/durable-files.ts';
+import { replaceFile } from '../../../kit/durable_files.ts';
 import { makeSyncedDirectory } from '../../../kit/synced_directory.ts';
 import { until } from '../../../kit/until.ts';
 import type { NodeIndex } from '../core/types.ts';
 import { PUBLIC_KEY_BYTES } from './algorithm.ts';
 import { readText, refuseOldArchive, refuseOtherValidators, ValidatorsError } from './continuity.ts';
 import { SEED_BYTES, SigningKeys, type ValidatorKeys } from './keys.ts';
-import { ThreadShare } from './thread-share.ts';
+import { ThreadShare } from './thread_share.ts';
 
 /** All validators by their index. Process p hosts those from p·V to p·V + V − 1. */
 export interface Validators {

@@ -1,7 +1,7 @@
 import { hash, type KeyObject, verify } from 'node:crypto';
 import type { Id } from '../core/types.ts';
 import { CONTEXT, importPublicKey } from './algorithm.ts';
-import { ThreadShare, type Urgency } from './thread-share.ts';
+import { ThreadShare, type Urgency } from './thread_share.ts';
 
 export interface VerifierOptions {
   readonly share?: ThreadShare;

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { until } from '../../../kit/until.ts';
 import { type Statement, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 import { Archive, type ArchiveOptions } from './archive.ts';
-import type { Datasync } from './log-sync.ts';
+import type { Datasync } from './log_sync.ts';
 import { type Era, History } from './testing/history.ts';
 
 let root: string;

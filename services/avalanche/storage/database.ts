@@ -4,8 +4,8 @@ import type RocksDB from 'rocksdb-native';
 import type { IteratorOptions } from 'rocksdb-native';
 import { makeSyncedDirectory } from '../../../kit/synced_directory.ts';
 import { ArchiveDamagedError, explain } from './errors.ts';
-import { findLogDamage } from './log-damage.ts';
-import { type Datasync, LogSync } from './log-sync.ts';
+import { findLogDamage } from './log_damage.ts';
+import { type Datasync, LogSync } from './log_sync.ts';
 import { loadRocksDB } from './rocksdb.ts';
 
 export type Operation =

@@ -1,6 +1,6 @@
 import type { Height, Id } from '../core/types.ts';
 import type { Database, Operation } from './database.ts';
-import { GroupCommit } from './group-commit.ts';
+import { GroupCommit } from './group_commit.ts';
 import { type ArrivalTable, contentKey, indexKey, memoryKey, placeOf, readNumber, writeNumber } from './keys.ts';
 
 /** Something whose order of arrival is kept. */

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NodeFaultSet } from '../../../kit/system.ts';
-import { NodeProcess } from '../../../kit/testing/node-process.ts';
+import { NodeProcess } from '../../../kit/testing/node_process.ts';
 import { freePorts } from '../../../kit/testing/ports.ts';
 import { AvalancheClient } from '../client/client.ts';
 

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { Author, type Operation, type Publication } from './author.ts';
-import type { KeyWords } from './key-table.ts';
+import type { KeyWords } from './key_table.ts';
 import { decodeMessage, type Message } from './messages.ts';
 import { Replica } from './replica.ts';
 

@@ -6,9 +6,9 @@
  * acknowledgement was lost may be sent again without harm, and whether it was stored is known for certain as soon as the stream was read
  * up to whatever stands in its place.
  */
-import { idOfKey, type KeyWords } from './key-table.ts';
+import { idOfKey, type KeyWords } from './key_table.ts';
 import { type Delta, encodeMessage, type JournalPlace, type KeyedOperation, type Message } from './messages.ts';
-import { PnCounter } from './pn-counter.ts';
+import { PnCounter } from './pn_counter.ts';
 import { Promises } from './promises.ts';
 import type { Applied, Member, Replica } from './replica.ts';
 import { RunningCount } from './totals.ts';

@@ -3,7 +3,7 @@
  */
 import { BinaryReader, BinaryWriter, MalformedError } from '../../../kit/binary.ts';
 import { hash64 } from '../../../kit/hash.ts';
-import type { KeyWords } from './key-table.ts';
+import type { KeyWords } from './key_table.ts';
 import type { Count } from './totals.ts';
 
 /** Of messages and snapshots. A node refuses a greater one, whose meaning it cannot know. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import type { KeyWords } from './key-table.ts';
+import type { KeyWords } from './key_table.ts';
 import { Promises } from './promises.ts';
 
 const key = (number: number): KeyWords => [number, 0, 0, 0];

@@ -1,5 +1,5 @@
 import type { Operation } from './author.ts';
-import { idOfKey, type KeyWords } from './key-table.ts';
+import { idOfKey, type KeyWords } from './key_table.ts';
 import type { JournalPlace } from './messages.ts';
 
 /** Sums of the operations that a node has acknowledged and that are not in the stream yet. Reads include them. */

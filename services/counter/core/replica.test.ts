@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { Inbox } from './inbox.ts';
-import { KeyTable, type KeyWords } from './key-table.ts';
+import { KeyTable, type KeyWords } from './key_table.ts';
 import { type Change, type Delta, decodeMessage, encodeMessage, FORMAT_VERSION, type Message } from './messages.ts';
 import { Replica } from './replica.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.ts';

@@ -4,9 +4,9 @@
  * away exactly once, and that an operation whose key was seen before is taken back everywhere.
  */
 import { type Hash64, HashSum, hash64, hashToHex } from '../../../kit/hash.ts';
-import { KeyTable } from './key-table.ts';
+import { KeyTable } from './key_table.ts';
 import type { Delta, Join, JournalPlace, KeyedOperation, Message } from './messages.ts';
-import { PnCounter } from './pn-counter.ts';
+import { PnCounter } from './pn_counter.ts';
 
 /** A node, and the actor that it is or was last. */
 export interface Member {

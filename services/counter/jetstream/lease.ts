@@ -3,7 +3,7 @@ import { JetStreamApiCodes, type JetStreamApiError, type JetStreamClient, jetstr
 import { nanos } from '@nats-io/transport-node';
 import { messageOf } from '../../../kit/errors.ts';
 import type { CounterConfig } from '../config.ts';
-import type { DeltaStream } from './delta-stream.ts';
+import type { DeltaStream } from './delta_stream.ts';
 import { StreamError } from './errors.ts';
 
 interface Holder {

@@ -3,8 +3,8 @@ import type { Logger } from '../../../kit/logger.ts';
 import { within } from '../../../kit/within.ts';
 import type { Replica } from '../core/replica.ts';
 import { decodeSnapshot } from '../core/snapshot.ts';
-import type { DeltaStream, Extent } from './delta-stream.ts';
-import { describeSnapshot, type ListedSnapshot, listSnapshots } from './snapshot-list.ts';
+import type { DeltaStream, Extent } from './delta_stream.ts';
+import { describeSnapshot, type ListedSnapshot, listSnapshots } from './snapshot_list.ts';
 
 /** The newest snapshot, and the one before it in case that the newest cannot be read. */
 const KEPT = 2;

@@ -1,4 +1,4 @@
-import { childrenOf, type HashTree, isLeaf, isPrefix } from './hash-tree.ts';
+import { childrenOf, type HashTree, isLeaf, isPrefix } from './hash_tree.ts';
 import type { Memory } from './memory.ts';
 import type { Letter, Message } from './messages.ts';
 

@@ -1,8 +1,8 @@
 import { HashSum, hash64 } from '../../../kit/hash.ts';
 import { HybridClock } from './clock.ts';
 import { Element, type ElementState } from './element.ts';
-import { ElementIndex, type Filter } from './element-index.ts';
-import { HashTree } from './hash-tree.ts';
+import { ElementIndex, type Filter } from './element_index.ts';
+import { HashTree } from './hash_tree.ts';
 import type { ElementKind, Entry, PutAction } from './operation.ts';
 
 /** What an operation did here. */

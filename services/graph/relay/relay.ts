@@ -2,14 +2,14 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { authorized } from '../../../kit/admin-routes.ts';
+import { authorized } from '../../../kit/admin_routes.ts';
 import { createApp } from '../../../kit/http.ts';
 import type { Logger } from '../../../kit/logger.ts';
 import type { Metrics } from '../../../kit/metrics.ts';
 import type { RelayConfig } from '../config.ts';
 import { Mesh } from '../gun/mesh.ts';
-import { watch } from '../gun/relay-link.ts';
-import { limitRate } from './rate-limit.ts';
+import { watch } from '../gun/relay_link.ts';
+import { limitRate } from './rate_limit.ts';
 
 export interface RelayOptions {
   readonly config: Pick<RelayConfig, 'token' | 'messageBytesMax' | 'messagesPerSecond' | 'connectionsMax'>;

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { NodeProcess } from '../../../kit/testing/node-process.ts';
+import { NodeProcess } from '../../../kit/testing/node_process.ts';
 import { freePorts } from '../../../kit/testing/ports.ts';
 import { GraphClient } from '../client.ts';
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '../core/raft/types.ts';
-import type { PeerPlace } from '../transport/peer-stream.ts';
+import type { PeerPlace } from '../transport/peer_stream.ts';
 import type { Transport } from '../transport/transport.ts';
 
 /**

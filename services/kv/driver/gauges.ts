@@ -1,5 +1,5 @@
 import { type KvMetrics, showRole } from '../metrics.ts';
-import type { DiskSpace } from './disk-space.ts';
+import type { DiskSpace } from './disk_space.ts';
 import type { Member } from './member.ts';
 
 /** Copies what is known into the gauges. */

@@ -2,12 +2,12 @@ import { expect, test } from '@jest/globals';
 import { createLogger } from '../../../kit/logger.ts';
 import { createMetrics } from '../../../kit/metrics.ts';
 import { createKvMetrics } from '../metrics.ts';
-import { MemoryDisk } from '../storage/memory-disk.ts';
+import { MemoryDisk } from '../storage/memory_disk.ts';
 import { openStorage } from '../storage/storage.ts';
 import { UNDECORATED } from './decorators.ts';
-import { DiskSpace } from './disk-space.ts';
+import { DiskSpace } from './disk_space.ts';
 import { Member } from './member.ts';
-import { RaftJournal } from './raft-journal.ts';
+import { RaftJournal } from './raft_journal.ts';
 
 async function start(raft: { electionTicks: number; heartbeatTicks: number }, rested: () => number) {
   const disk = new MemoryDisk();

@@ -2,7 +2,7 @@ import { type Deferred, deferred } from '../../../kit/deferred.ts';
 import { type ErrorCode, ServiceError } from '../../../kit/errors.ts';
 import type { Logger } from '../../../kit/logger.ts';
 import { Prng } from '../../../kit/prng.ts';
-import type { RequestOptions } from '../../../kit/request-options.ts';
+import type { RequestOptions } from '../../../kit/request_options.ts';
 
 import { Raft } from '../core/raft/raft.ts';
 import type {
@@ -27,13 +27,13 @@ import type { Transport } from '../transport/transport.ts';
 import { Applier } from './applier.ts';
 import { Checkpoints } from './checkpoints.ts';
 import type { Decorators } from './decorators.ts';
-import type { DiskSpace } from './disk-space.ts';
-import { DurabilityAudit } from './durability-audit.ts';
+import type { DiskSpace } from './disk_space.ts';
+import { DurabilityAudit } from './durability_audit.ts';
 import { Engine } from './engine.ts';
 import { Persister } from './persister.ts';
-import type { RaftJournal } from './raft-journal.ts';
+import type { RaftJournal } from './raft_journal.ts';
 import { Reads } from './reads.ts';
-import { ReplicatedStore } from './replicated-store.ts';
+import { ReplicatedStore } from './replicated_store.ts';
 import { Snapshotting } from './snapshotting.ts';
 import { Writes } from './writes.ts';
 

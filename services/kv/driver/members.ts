@@ -1,7 +1,7 @@
 import { clientAddress, formatAddress, type MemberAddress, parseAddress } from '../addresses.ts';
 import type { Member } from '../api.ts';
 import type { Membership, NodeId } from '../core/raft/types.ts';
-import type { PeerPlace } from '../transport/peer-stream.ts';
+import type { PeerPlace } from '../transport/peer_stream.ts';
 
 /**
  * What Raft's membership carries for a member: `HOST:PORT/PEERPORT#INSTANCE`. The instance is the id that the member's data directory

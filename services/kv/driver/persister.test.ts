@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from '@jest/globals';
 import type { Entry, Message, Persist } from '../core/raft/types.ts';
-import { MemoryDisk } from '../storage/memory-disk.ts';
+import { MemoryDisk } from '../storage/memory_disk.ts';
 import { openStorage, type Storage } from '../storage/storage.ts';
 import { Persister } from './persister.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Entry } from '../core/raft/types.ts';
-import { FakeNode } from '../testing/fake-node.ts';
+import { FakeNode } from '../testing/fake_node.ts';
 import type { TransportEvents } from '../transport/transport.ts';
-import type { Misbehaviour } from './fault-set.ts';
-import { misbehaving } from './misbehaving-node.ts';
+import type { Misbehaviour } from './fault_set.ts';
+import { misbehaving } from './misbehaving_node.ts';
 import { EarlyLog, ForgetfulState, SKIPPED_COMMANDS, uncounted, withoutCheckpoints } from './misbehaviours.ts';
 
 const turn = () => new Promise((resolve) => setImmediate(resolve));

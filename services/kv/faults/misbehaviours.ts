@@ -2,7 +2,7 @@ import type { Entry, SnapshotMeta } from '../core/raft/types.ts';
 import type { StateMachine } from '../driver/applier.ts';
 import type { LogWriter } from '../driver/decorators.ts';
 import type { WriteEvents } from '../driver/writes.ts';
-import type { LogWrite } from '../storage/wal-record.ts';
+import type { LogWrite } from '../storage/wal_record.ts';
 import type { TransportEvents } from '../transport/transport.ts';
 
 /** Whether the misbehaviour in question is in force. */

@@ -1,7 +1,7 @@
 import type { Entry, LogIndex, Restored, SnapshotMeta, Term } from '../core/raft/types.ts';
 import { StorageCorruptError } from './errors.ts';
-import type { LogWrite } from './wal-record.ts';
-import type { ReplayedLog } from './wal-replay.ts';
+import type { LogWrite } from './wal_record.ts';
+import type { ReplayedLog } from './wal_replay.ts';
 
 /** What a node starts from, and how its log must be mended before it does. */
 export interface Restoration {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import type { SnapshotMeta } from '../core/raft/types.ts';
 import { DiskFullError, StorageCorruptError } from './errors.ts';
-import { MemoryDisk } from './memory-disk.ts';
+import { MemoryDisk } from './memory_disk.ts';
 import { SnapshotStore } from './snapshots.ts';
 
 const DIRECTORY = '/node/snapshots';

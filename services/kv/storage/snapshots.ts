@@ -1,7 +1,7 @@
 import { assert } from '../../../kit/assert.ts';
 import type { LogIndex, SnapshotMeta } from '../core/raft/types.ts';
 import type { Disk } from './disk.ts';
-import { SnapshotReader, SnapshotWriter } from './snapshot-file.ts';
+import { SnapshotReader, SnapshotWriter } from './snapshot_file.ts';
 
 /** Beside the newest one, so that a transfer that is under way can be finished. */
 const SNAPSHOTS_KEPT = 2;

@@ -3,9 +3,9 @@ import { BinaryWriter } from '../../../kit/binary.ts';
 import type { HardState, LogIndex } from '../core/raft/types.ts';
 import { type Disk, type DiskFile, replaceFile } from './disk.ts';
 import { DiskFullError, isDiskFull } from './errors.ts';
-import { type LogWrite, RECORD_BYTES_MAX, writeRecord } from './wal-record.ts';
-import { type ReplayedLog, replay } from './wal-replay.ts';
-import { encodeSegmentHeader, segmentName } from './wal-segment.ts';
+import { type LogWrite, RECORD_BYTES_MAX, writeRecord } from './wal_record.ts';
+import { type ReplayedLog, replay } from './wal_replay.ts';
+import { encodeSegmentHeader, segmentName } from './wal_segment.ts';
 
 export interface WalOptions {
   readonly clusterId: string;

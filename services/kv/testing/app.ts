@@ -1,7 +1,7 @@
 import { createLogger } from '../../../kit/logger.ts';
 import { createMetrics } from '../../../kit/metrics.ts';
 import { createKvApp, type KvAppOptions } from '../app.ts';
-import { FakeNode } from './fake-node.ts';
+import { FakeNode } from './fake_node.ts';
 
 export const ADMIN_TOKEN = '0123456789abcdef';
 

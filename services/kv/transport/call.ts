@@ -1,7 +1,7 @@
 import { request } from 'node:https';
 import type { NodeCertificates } from '../../../kit/certificates.ts';
 import type { NodeId } from '../core/raft/types.ts';
-import { peerTls } from './peer-stream.ts';
+import { peerTls } from './peer_stream.ts';
 import { PROTOCOL_HEADERS } from './protocol.ts';
 
 /** Where a call goes; `node` null when only the address is known, as for a node that joins. */

@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
 import { type NodeCertificates, obtainCertificates } from '../../../kit/certificates.ts';
 import { ServiceError } from '../../../kit/errors.ts';
 import { freePorts } from '../../../kit/testing/ports.ts';
-import { withUncheckedTls } from '../../../kit/testing/unchecked-tls.ts';
+import { withUncheckedTls } from '../../../kit/testing/unchecked_tls.ts';
 import type { Message } from '../core/raft/types.ts';
 import { Relay } from '../driver/testing/relay.ts';
 import type { Frame } from './frame.ts';

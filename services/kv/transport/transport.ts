@@ -4,7 +4,7 @@ import type { Message, NodeId } from '../core/raft/types.ts';
 import { type CallTarget, callPeer } from './call.ts';
 import { type SenderState, writeFrame } from './frame.ts';
 import { PeerListener, type PeerRequests } from './listener.ts';
-import { type PeerPlace, PeerStream } from './peer-stream.ts';
+import { type PeerPlace, PeerStream } from './peer_stream.ts';
 import { PROTOCOL_HEADERS } from './protocol.ts';
 
 /** The wire between members, as the driver sees it. Messages may be lost, never changed; those of one stream arrive in order. */

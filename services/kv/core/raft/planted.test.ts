@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { Raft } from './raft.ts';
 import { type Rules, raftRules } from './rules.ts';
 import type { ClusterOptions, MakeCore } from './testing/cluster.ts';
-import { RandomRun } from './testing/random-run.ts';
+import { RandomRun } from './testing/random_run.ts';
 import type { Output } from './types.ts';
 
 /** A rule of Raft replaced by a wrong one. */

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { describeRun, RandomRun } from './testing/random-run.ts';
+import { describeRun, RandomRun } from './testing/random_run.ts';
 
 const SEEDS = Number(process.env.RAFT_SEEDS ?? 200);
 const STEPS = Number(process.env.RAFT_STEPS ?? 2000);

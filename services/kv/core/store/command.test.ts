@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { ByteReader, ByteWriter } from './bytes.ts';
 import { type Command, decodeCommand, encodeCommand } from './command.ts';
-import { CommandView } from './command-view.ts';
+import { CommandView } from './command_view.ts';
 
 const request = { requestId: '7-1', timestampMs: 1_790_000_000_000, sourceNode: 2 };
 const id = '0198c2f4-0000-7abc-8def-0123456789ab';

@@ -1,5 +1,5 @@
 import { assert } from '../../../../kit/assert.ts';
-import { HashTable } from './hash-table.ts';
+import { HashTable } from './hash_table.ts';
 
 /** In place of an entry's number: there is none. */
 export const NO_ENTRY = 0;

@@ -1,9 +1,9 @@
 import { type Hash64, hash64 } from '../../../../kit/hash.ts';
 import type { ByteWriter } from './bytes.ts';
-import type { CommandView } from './command-view.ts';
-import { HashTable } from './hash-table.ts';
-import type { KeyedHash } from './keyed-hash.ts';
-import { RowHeap } from './row-heap.ts';
+import type { CommandView } from './command_view.ts';
+import { HashTable } from './hash_table.ts';
+import type { KeyedHash } from './keyed_hash.ts';
+import { RowHeap } from './row_heap.ts';
 import { keyEndOfResult, type Result, readResult, writeResult } from './rows.ts';
 import type { Outcome } from './types.ts';
 

@@ -1,7 +1,7 @@
 import { assert } from '../../../../kit/assert.ts';
 import type { Hash64 } from '../../../../kit/hash.ts';
 import { ByteReader, type ByteWriter } from './bytes.ts';
-import type { CommandView } from './command-view.ts';
+import type { CommandView } from './command_view.ts';
 import type { KVEntry, Outcome } from './types.ts';
 
 /**

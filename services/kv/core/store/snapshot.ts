@@ -1,7 +1,7 @@
 import { assert } from '../../../../kit/assert.ts';
 import { ByteReader, ByteWriter } from './bytes.ts';
 import type { FrozenResults } from './results.ts';
-import type { FrozenRows } from './row-heap.ts';
+import type { FrozenRows } from './row_heap.ts';
 
 /**
  * A snapshot is a sequence of frames, each a length (u32, big-endian) and as many bytes: one header (format, index, hash, number of

@@ -1,13 +1,13 @@
 import { assert } from '../../../../kit/assert.ts';
 import { type Hash64, HashSum, hash64 } from '../../../../kit/hash.ts';
 import { ByteWriter, isUuid } from './bytes.ts';
-import { CommandView } from './command-view.ts';
+import { CommandView } from './command_view.ts';
 import { Entries, NO_ENTRY } from './entries.ts';
-import { KeyIndex } from './key-index.ts';
-import { type HashKey, KeyedHash } from './keyed-hash.ts';
-import { OrderedEntries } from './ordered-entries.ts';
+import { KeyIndex } from './key_index.ts';
+import { type HashKey, KeyedHash } from './keyed_hash.ts';
+import { OrderedEntries } from './ordered_entries.ts';
 import { type ResultChange, Results } from './results.ts';
-import { RowHeap } from './row-heap.ts';
+import { RowHeap } from './row_heap.ts';
 import { idOf, KEY_AT, keyEndOf, readEntry, writeCreated, writeUpdated } from './rows.ts';
 import { encodeSnapshot, SnapshotReader } from './snapshot.ts';
 import type { ApplyResult, EntryPage, KVEntry, ListQuery, Outcome } from './types.ts';

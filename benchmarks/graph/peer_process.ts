@@ -1,0 +1,102 @@
+/**
+ * One process of a peer: `peer_process.ts gun|yjs node|server PORT SERVER-PORT DIRECTORY`. A node answers as ours does, as far as the benchmark asks: `POST /nodes`
+ * writes an element that bears the time, `GET /stats` counts them, `GET /history` says when those of others came.
+ */
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { WebSocket } from 'ws';
+
+interface Written {
+  readonly writtenAt: number;
+  readonly by: string;
+}
+
+/** What a peer does with its data. */
+interface Store {
+  write(id: string, written: Written): void;
+}
+
+interface GunSet {
+  get(key: string): GunSet;
+  put(element: object): void;
+  map(): { on(listen: (element: Written, id: string) => void): void };
+}
+
+type OnElement = (id: string, written: Written) => void;
+
+const [, , peer, role, port = '', server = '', directory = ''] = process.argv;
+const HOST = '127.0.0.1';
+
+async function gunNode(onElement: OnElement): Promise<Store> {
+  const { default: Gun } = await import('gun/gun.js');
+  const options = { peers: [`http://${HOST}:${server}/gun`], WebSocket, localStorage: false };
+  // The library's types know no sets of elements that nobody has described.
+  const elements = (Gun as unknown as (options: object) => GunSet)(options).get('nodes');
+  elements.map().on((element: Written, id: string) => onElement(id, element));
+  return { write: (id, written) => elements.get(id).put(written) };
+}
+
+async function yjsNode(onElement: OnElement): Promise<Store> {
+  const { Doc } = await import('yjs');
+  const { WebsocketProvider } = await import('y-websocket');
+  const doc = new Doc();
+  const elements = doc.getMap<Written>('nodes');
+  new WebsocketProvider(`ws://${HOST}:${server}`, 'bench', doc, {
+    WebSocketPolyfill: WebSocket as never,
+    disableBc: true,
+  });
+  elements.observe(({ keysChanged }) => {
+    for (const id of keysChanged) onElement(id, elements.get(id)!);
+  });
+  return { write: (id, written) => elements.set(id, written) };
+}
+
+async function serveNode(): Promise<void> {
+  const seen = new Set<string>();
+  const history: object[] = [];
+  const store = await (peer === 'gun' ? gunNode : yjsNode)((id, { writtenAt, by }) => {
+    if (seen.has(id)) return;
+    seen.add(id);
+    if (by !== port)
+      history.push({ heardAt: new Date().toISOString(), writtenAt: new Date(writtenAt).toISOString(), by });
+  });
+  const answer = async (request: IncomingMessage): Promise<object> => {
+    if (request.method === 'POST') {
+      let body = '';
+      for await (const piece of request) body += piece;
+      store.write((JSON.parse(body) as { id: string }).id, { writtenAt: Date.now(), by: port });
+      return { success: true };
+    }
+    return request.url!.startsWith('/history')
+      ? { history: history.slice(-10_000) }
+      : { nodeId: port, stats: { nodes: seen.size } };
+  };
+  const respond = async (request: IncomingMessage, response: ServerResponse) => {
+    response.setHeader('content-type', 'application/json');
+    response.end(JSON.stringify(await answer(request)));
+  };
+  createServer((request, response) => void respond(request, response)).listen(Number(port), HOST);
+}
+
+async function serveGun(): Promise<void> {
+  const { default: Gun } = await import('gun');
+  const web = createServer((_request, response) => response.end('ok')).listen(Number(port), HOST);
+  (Gun as unknown as (options: object) => void)({
+    web,
+    // Without storage GUN waits nine seconds before it believes that something is new.
+    file: directory,
+    localStorage: false,
+    multicast: false,
+    axe: false,
+  });
+}
+
+async function serveYjs(): Promise<void> {
+  // @ts-expect-error: the package has no types for its server.
+  const { setupWSConnection } = await import('y-websocket/bin/utils');
+  const { WebSocketServer } = await import('ws');
+  const web = createServer((_request, response) => response.end('ok')).listen(Number(port), HOST);
+  new WebSocketServer({ server: web }).on('connection', setupWSConnection);
+}
+
+if (role === 'node') await serveNode();
+else await (peer === 'gun' ? serveGun : serveYjs)();

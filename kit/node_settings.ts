@@ -1,0 +1,72 @@
+import type { Setting } from './configuration.ts';
+import { LOG_LEVELS } from './logger.ts';
+
+/** Settings that every node has, for `ConfigurationSchema.settings`: what `http.ts` and `telemetry.ts` are to be told. */
+export const REQUESTS_MAX = {
+  type: 'integer',
+  minimum: 1,
+  default: 2_000,
+  placeholder: 'N',
+  description: 'Maximum number of concurrent requests; further ones are refused with OVERLOADED',
+} as const satisfies Setting;
+
+export const TRACE_SETTINGS = {
+  otlpEndpoint: {
+    type: 'string',
+    minLength: 1,
+    environment: ['OTEL_EXPORTER_OTLP_ENDPOINT'],
+    placeholder: 'URL',
+    description: 'OTLP/HTTP endpoint for traces (default: no traces)',
+  },
+  traceRatio: {
+    type: 'number',
+    minimum: 0,
+    maximum: 1,
+    default: 0.05,
+    environment: ['OTEL_TRACES_SAMPLER_ARG'],
+    // With other samplers it is a list, such as `endpoint=http://localhost:14250,pollingIntervalMs=5000`.
+    ofStandard: true,
+    placeholder: 'R',
+    description: 'Share of requests to trace, from 0 to 1; requests that already have a trace are always traced',
+  },
+} as const satisfies Readonly<Record<string, Setting>>;
+
+/** What `program.ts` is to be told. */
+export const PROGRAM_SETTINGS = {
+  host: {
+    type: 'string',
+    minLength: 1,
+    default: '127.0.0.1',
+    placeholder: 'HOST',
+    description: 'Address to listen on',
+  },
+  logLevel: {
+    type: 'string',
+    enum: LOG_LEVELS,
+    default: 'info',
+    environment: ['LOG_LEVEL'],
+    placeholder: 'LEVEL',
+    description: 'Log level',
+  },
+  shutdownSeconds: {
+    type: 'number',
+    minimum: 0.1,
+    maximum: 300,
+    default: 5,
+    placeholder: 'S',
+    description: 'Maximum time for a clean shutdown',
+  },
+} as const satisfies Readonly<Record<string, Setting>>;
+
+/** What `admin_routes.ts` is to be told. */
+export const FAULT_SETTINGS = {
+  faults: { type: 'boolean', default: false, description: 'Enable the admin endpoint /_gameday/faults' },
+  adminToken: {
+    type: 'string',
+    minLength: 16,
+    secret: true,
+    environment: ['GAMEDAY_ADMIN_TOKEN'],
+    placeholder: 'TOKEN',
+    description: 'Token for the admin endpoints; use the variable, since anyone can see flags with `ps`',
+  },
+} as const satisfies Readonly<Record<string, Setting>>;

@@ -1,0 +1,62 @@
+import { FaultSwitches, type FaultSwitchesParts } from '../../../kit/fault_switches.ts';
+import type { NodeFaultSet } from '../../../kit/system.ts';
+import type { Attacks } from '../core/byzantine/misbehave.ts';
+import type { NodeIndex } from '../core/types.ts';
+import type { Envelope } from '../wire/envelope.ts';
+import { attacksIn, isAmong, MISBEHAVIOURS, type Misbehaviour } from './fault_set.ts';
+
+const GARBLE_EVERY = 10;
+const DAWDLE_MS = 5;
+
+/** What a process does to obey the game day. */
+export interface NodeDecorators {
+  /** Of other processes. */
+  readonly deliver: (envelope: Envelope, next: (envelope: Envelope) => void) => void;
+  readonly garble: (frame: Uint8Array) => Uint8Array;
+  /** Comes before each input of a hosted node. */
+  readonly hinder: () => void;
+}
+
+/** What the fault plane changes at once. */
+export interface Culprit {
+  misbehave(attacksOf: (index: NodeIndex) => Attacks | null): void;
+  /** Spoils a record of the archive, reads it, and puts it right. */
+  corruptRecord(): Promise<void>;
+}
+
+/** The faults of this process and of the nodes that it hosts. */
+export class AvalancheFaults extends FaultSwitches<Misbehaviour> {
+  #frames = 0;
+  #culprit: Culprit | null = null;
+
+  constructor(parts: FaultSwitchesParts) {
+    super(parts, MISBEHAVIOURS);
+  }
+
+  readonly decorators: NodeDecorators = {
+    deliver: (envelope, next) => this.deliver(envelope, next),
+    garble: (frame) => {
+      if (!this.misbehaves('garble')) return frame;
+      this.#frames += 1;
+      // The first byte is a length, so the rest of the frame cannot be read either.
+      return this.#frames % GARBLE_EVERY === 0 ? frame.with(0, frame[0]! ^ 0x80) : frame;
+    },
+    hinder: () => {
+      if (!this.misbehaves('dawdle')) return;
+      const endMs = performance.now() + DAWDLE_MS;
+      while (performance.now() < endMs) {}
+    },
+  };
+
+  rule(culprit: Culprit): void {
+    this.#culprit = culprit;
+  }
+
+  override async apply(set: NodeFaultSet): Promise<void> {
+    await super.apply(set);
+    const attacks = attacksIn(set.misbehaviour ?? []);
+    const share = set.hosting?.misbehaving_share ?? 1;
+    this.#culprit?.misbehave((index) => (isAmong(index, share) ? attacks : null));
+    if (this.misbehaves('corrupt_record')) await this.#culprit?.corruptRecord();
+  }
+}

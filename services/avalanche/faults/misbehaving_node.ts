@@ -1,0 +1,21 @@
+import type { AvalancheNodeApi, TransactionView } from '../api.ts';
+import type { Misbehaviour } from './fault_set.ts';
+
+/** A process that treats its clients badly; all else is the real one's. */
+export function misbehaving(node: AvalancheNodeApi, misbehaves: (how: Misbehaviour) => boolean): AvalancheNodeApi {
+  const shown = (transaction: TransactionView): TransactionView =>
+    misbehaves('claim_final') ? { ...transaction, status: 'final' } : transaction;
+  return {
+    admit: () => node.admit(),
+    submit: async (body) => {
+      const { repeated, transaction } = await node.submit(body);
+      return { repeated, transaction: shown(transaction) };
+    },
+    refuse: (reason) => node.refuse(reason),
+    transaction: (id) => shown(node.transaction(id)),
+    vertex: (id) => node.vertex(id),
+    status: () => node.status(),
+    peers: () => node.peers(),
+    ready: () => node.ready(),
+  };
+}

@@ -1,0 +1,72 @@
+import { type FileHandle, open, readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import type RocksDB from 'rocksdb-native';
+import { syncDirectory } from '../../../kit/durable_files.ts';
+
+/** Returns when all that was written to the file survives a power cut. */
+export type Datasync = (file: FileHandle, path: string) => Promise<void>;
+
+/**
+ * Makes RocksDB's write-ahead log durable. A write resolves when the operating system has it; to have the log synced as well is an option of
+ * RocksDB that rocksdb-native does not pass on. But the log is a file like any other, and fdatasync(2) syncs it, whichever thread wrote to it.
+ */
+export class LogSync {
+  readonly #database: RocksDB;
+  readonly #directory: string;
+  readonly #datasync: Datasync;
+  #file: FileHandle | null = null;
+  #path = '';
+  /** Of the newest log that is open here. */
+  #number = 0;
+
+  constructor(database: RocksDB, directory: string, datasync: Datasync = (file) => file.datasync()) {
+    this.#database = database;
+    this.#directory = directory;
+    this.#datasync = datasync;
+  }
+
+  /** Resolves when every write that has resolved is durable. One call at a time. */
+  async sync(): Promise<void> {
+    const [{ number }] = await Promise.all([
+      this.#database.currentWalFile(),
+      this.#file === null ? null : this.#datasync(this.#file, this.#path),
+    ]);
+    // Otherwise the memory was full, and what was written is in the log after it.
+    if (number !== this.#number) await this.#syncLater();
+  }
+
+  async close(): Promise<void> {
+    await this.#file?.close();
+    this.#file = null;
+  }
+
+  async #syncLater(): Promise<void> {
+    const later = (await logsIn(this.#directory)).filter(({ number }) => number > this.#number);
+    for (const { path, number } of later) {
+      const file = await openIfThere(path);
+      // It was removed: all of it is in sorted files, which RocksDB has synced before.
+      if (file === null) continue;
+      await this.#file?.close();
+      [this.#file, this.#path, this.#number] = [file, path, number];
+      await this.#datasync(file, path);
+    }
+    await syncDirectory(this.#directory);
+  }
+}
+
+/** RocksDB's write-ahead logs, oldest first. */
+export async function logsIn(directory: string): Promise<{ readonly path: string; readonly number: number }[]> {
+  return (await readdir(directory))
+    .filter((name) => /^\d+\.log$/.test(name))
+    .map((name) => ({ path: join(directory, name), number: Number.parseInt(name, 10) }))
+    .sort((a, b) => a.number - b.number);
+}
+
+async function openIfThere(path: string): Promise<FileHandle | null> {
+  try {
+    return await open(path, 'r+');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
+    throw error;
+  }
+}

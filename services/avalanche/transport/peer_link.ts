@@ -1,0 +1,163 @@
+import { connect, type TLSSocket } from 'node:tls';
+import type { NodeCertificates } from '../../../kit/certificates.ts';
+import { FRAME_BYTES_MAX, groupOf, NOTHING, processOf, tlsOptions } from './protocol.ts';
+import { WriteQueue } from './write_queue.ts';
+
+export interface PeerPlace {
+  readonly process: number;
+  readonly host: string;
+  readonly port: number;
+}
+
+export interface PeerLinkOptions {
+  readonly certificates: NodeCertificates;
+  /** Between two looks at whether the peer is still there. */
+  readonly checkMs: number;
+  /** Called on every transition; `reason` says why a connection was lost or could not be made. */
+  readonly onState: (isOpen: boolean, reason: string | null) => void;
+}
+
+/** More unsent bytes than this, and frames are dropped: what they say is old when they arrive, and memory does not come back. */
+export const QUEUE_BYTES_MAX = 2 * FRAME_BYTES_MAX;
+const BACKOFF_MS_MIN = 50;
+const BACKOFF_MS_MAX = 1000;
+/** A connection is closed after this number of checks without a sign of life. TCP would wait much longer. */
+const SILENT_CHECKS_MAX = 5;
+const CLOSE_MS_MAX = 500;
+
+/**
+ * One direction to one peer. It dials by itself, and again after 50 ms to 1 s; meanwhile what is sent is dropped. The other direction is a
+ * connection of its own, so that the two sides need not agree which of two connections to keep.
+ */
+export class PeerLink {
+  readonly place: PeerPlace;
+  readonly #options: PeerLinkOptions;
+  readonly #queue = new WriteQueue();
+  #socket: TLSSocket | null = null;
+  /** The peer has answered: a handshake may seem complete here and be refused there. */
+  #isOpen = false;
+  #isClosed = false;
+  #isFlushScheduled = false;
+  #redial: NodeJS.Timeout | null = null;
+  #backoffMs = BACKOFF_MS_MIN;
+
+  constructor(place: PeerPlace, options: PeerLinkOptions) {
+    this.place = place;
+    this.#options = options;
+    this.#dial();
+  }
+
+  get isOpen(): boolean {
+    return this.#isOpen;
+  }
+
+  /** What the two sides agreed on; null while there is no connection. */
+  get group(): string | null {
+    return this.#isOpen ? groupOf(this.#socket!) : null;
+  }
+
+  get protocol(): string | null {
+    return this.#isOpen ? this.#socket!.getProtocol() : null;
+  }
+
+  /** @param frame is not to be changed afterwards. @returns false when it was dropped */
+  send(frame: Uint8Array): boolean {
+    const waiting = this.#queue.bytes + (this.#socket?.writableLength ?? 0);
+    if (!this.#isOpen || frame.length > FRAME_BYTES_MAX || waiting + frame.length > QUEUE_BYTES_MAX) return false;
+    this.#queue.push(frame);
+    if (!this.#isFlushScheduled) {
+      this.#isFlushScheduled = true;
+      process.nextTick(() => {
+        this.#isFlushScheduled = false;
+        this.#flush();
+      });
+    }
+    return true;
+  }
+
+  /** The peer has just been heard from: no reason to wait any longer. */
+  dialNow(): void {
+    if (this.#redial === null || this.#isClosed) return;
+    clearTimeout(this.#redial);
+    this.#dial();
+  }
+
+  /** Resolves when the peer has closed its side too, or takes too long. What has not been written by now is dropped. */
+  close(): Promise<void> {
+    this.#isClosed = true;
+    this.#isOpen = false;
+    if (this.#redial !== null) clearTimeout(this.#redial);
+    const socket = this.#socket;
+    if (socket === null) return Promise.resolve();
+    return new Promise((resolve) => {
+      const patience = setTimeout(() => socket.destroy(), CLOSE_MS_MAX);
+      socket.once('close', () => {
+        clearTimeout(patience);
+        resolve();
+      });
+      if (socket.connecting) socket.destroy();
+      else socket.end();
+    });
+  }
+
+  /** One write for all that was sent since the last one, so that it takes few TLS records. The next waits until this one is done. */
+  #flush(): void {
+    const socket = this.#socket;
+    if (!this.#isOpen || socket === null || socket.writableLength > 0 || this.#queue.bytes === 0) return;
+    socket.write(this.#queue.take(), () => {
+      if (socket === this.#socket) this.#flush();
+    });
+  }
+
+  #dial(): void {
+    this.#redial = null;
+    const { certificates, checkMs, onState } = this.#options;
+    const { process: expected, host, port } = this.place;
+    const socket = connect({
+      ...tlsOptions(certificates),
+      host,
+      port,
+      // Certificates name processes, not hosts.
+      checkServerIdentity: (_host, { subjectaltname }) => {
+        const found = processOf(subjectaltname, certificates.clusterId);
+        if (found === expected) return undefined;
+        return new Error(typeof found === 'string' ? found : `it is process ${found}, not process ${expected}`);
+      },
+    });
+    this.#socket = socket;
+    socket.setNoDelay(true);
+    let reason = 'it closed the connection';
+    let silentChecks = 0;
+    let checks = 0;
+    const timer = setInterval(() => {
+      checks += 1;
+      // Counted, not timed: a process that was stopped itself does not take its peers for silent.
+      silentChecks += 1;
+      if (silentChecks > SILENT_CHECKS_MAX) socket.destroy(new Error(`no sign of life in ${SILENT_CHECKS_MAX} checks`));
+      else if (this.#isOpen) this.send(NOTHING);
+    }, checkMs);
+    socket.on('data', () => {
+      silentChecks = 0;
+      if (this.#isOpen || this.#isClosed) return;
+      this.#isOpen = true;
+      onState(true, null);
+    });
+    socket.on('error', (error) => {
+      reason = error.message;
+    });
+    socket.on('close', () => {
+      clearInterval(timer);
+      if (this.#isClosed) this.#socket = null;
+      else this.#lost(reason, checks > 0);
+    });
+  }
+
+  #lost(reason: string, hasLasted: boolean): void {
+    this.#backoffMs = this.#isOpen && hasLasted ? BACKOFF_MS_MIN : Math.min(BACKOFF_MS_MAX, this.#backoffMs * 2);
+    this.#socket = null;
+    this.#isOpen = false;
+    this.#queue.clear();
+    this.#redial = setTimeout(() => this.#dial(), this.#backoffMs);
+    this.#options.onState(false, reason);
+  }
+}

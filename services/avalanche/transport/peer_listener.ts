@@ -1,0 +1,125 @@
+import { createServer, type Server, type TLSSocket } from 'node:tls';
+import { MalformedError } from '../../../kit/binary.ts';
+import type { NodeCertificates } from '../../../kit/certificates.ts';
+import { FrameSplitter } from '../../../kit/frame_splitter.ts';
+import { PeerSockets } from '../../../kit/peer_sockets.ts';
+import { ANSWER, FRAME_BYTES_MAX, PROTOCOL, processOf, tlsOptions } from './protocol.ts';
+
+export interface PeerListenerEvents {
+  /** A peer has connected; false refuses it: no such process exists. */
+  connected(process: number): boolean;
+  /** A `MalformedError` ends the connection. @returns what is to be waited for before more is read from this process */
+  frame(process: number, frame: Uint8Array): Promise<void> | null;
+  /** A connection was refused; for the log. */
+  refused(address: string, reason: string): void;
+}
+
+/** Twice what the side that has dialled waits for: it is the first to notice. */
+const SILENT_CHECKS_MAX = 10;
+/** More than there are processes: one that starts again may come before its old connection is known to be gone. */
+const CONNECTIONS_MAX = 2048;
+
+/** Takes in what peers send. Who speaks is what the certificate says. */
+export class PeerListener {
+  readonly #server: Server;
+  readonly #sockets: PeerSockets;
+  readonly #clusterId: string;
+  readonly #checkMs: number;
+  readonly #events: PeerListenerEvents;
+  readonly #peers = new Map<number, TLSSocket>();
+
+  /** @param checkMs between two signs of life of a peer */
+  constructor(certificates: NodeCertificates, checkMs: number, events: PeerListenerEvents) {
+    this.#checkMs = checkMs;
+    this.#clusterId = certificates.clusterId;
+    this.#events = events;
+    this.#server = createServer({
+      ...tlsOptions(certificates),
+      requestCert: true,
+      handshakeTimeout: 5000,
+    });
+    this.#sockets = new PeerSockets(this.#server, CONNECTIONS_MAX, (address, reason) =>
+      events.refused(address, reason),
+    );
+    this.#server.on('secureConnection', (socket) => this.#accept(socket));
+  }
+
+  /** @throws when the port is taken */
+  listen(host: string, port: number): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#server.once('error', reject);
+      this.#server.listen(port, host, () => {
+        this.#server.off('error', reject);
+        // From now on it is a connection that could not be accepted (no more file descriptors); the next one may be.
+        this.#server.on('error', (error) => this.#events.refused('?', error.message));
+        resolve();
+      });
+    });
+  }
+
+  close(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#server.close(() => resolve());
+      this.#sockets.destroy();
+    });
+  }
+
+  #accept(socket: TLSSocket): void {
+    const address = socket.remoteAddress ?? '?';
+    const refuse = (reason: string) => {
+      this.#events.refused(address, reason);
+      socket.destroy();
+    };
+    socket.on('error', () => {});
+    const process = this.#identify(socket);
+    if (typeof process === 'string') {
+      refuse(process);
+      return;
+    }
+    // A peer has one connection: it has given up the old one, whatever TCP knows of that.
+    this.#peers.get(process)?.destroy();
+    this.#peers.set(process, socket);
+    socket.on('close', () => {
+      if (this.#peers.get(process) === socket) this.#peers.delete(process);
+    });
+    socket.setNoDelay(true);
+    socket.setTimeout(SILENT_CHECKS_MAX * this.#checkMs, () => socket.destroy());
+    const splitter = new FrameSplitter(FRAME_BYTES_MAX);
+    let answeredMs = 0;
+    const answer = () => {
+      const nowMs = performance.now();
+      if (nowMs - answeredMs < this.#checkMs / 2 || socket.writableLength > 0) return;
+      answeredMs = nowMs;
+      socket.write(ANSWER);
+    };
+    // A peer that is not being read from has to see that this side is alive.
+    const whilePaused = setInterval(() => socket.isPaused() && answer(), this.#checkMs);
+    socket.on('close', () => clearInterval(whilePaused));
+    socket.on('data', (chunk: Buffer) => {
+      // Not only when a frame is complete: over a slow link that takes longer than the other side waits.
+      answer();
+      try {
+        for (const frame of splitter.push(chunk)) if (frame.length > 0) this.#read(process, frame, socket);
+      } catch (error) {
+        if (!(error instanceof MalformedError)) throw error;
+        refuse(`process ${process}: ${error.message}`);
+      }
+    });
+    socket.write(ANSWER);
+  }
+
+  #read(process: number, frame: Uint8Array, socket: TLSSocket): void {
+    const room = this.#events.frame(process, frame);
+    if (room === null) return;
+    socket.pause();
+    void room.then(() => socket.resume());
+  }
+
+  /** @returns the process, or why it is refused */
+  #identify(socket: TLSSocket): number | string {
+    const process = processOf(socket.getPeerX509Certificate()?.subjectAltName, this.#clusterId);
+    if (typeof process === 'string') return process;
+    if (socket.alpnProtocol !== PROTOCOL) return `process ${process} does not speak ${PROTOCOL}`;
+    return this.#events.connected(process) ? process : `there is no process ${process}`;
+  }
+}

@@ -1,0 +1,269 @@
+import { once } from 'node:events';
+import { mkdtemp, readdir, rm, stat } from 'node:fs/promises';
+import { createServer as createRelay, connect as dialTcp } from 'node:net';
+import { tmpdir } from 'node:os';
+import { Transform } from 'node:stream';
+import { type ConnectionOptions, connect, createServer, type TLSSocket } from 'node:tls';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
+import { BinaryReader } from '../../../kit/binary.ts';
+import { type NodeCertificates, obtainCertificates } from '../../../kit/certificates.ts';
+import { Prng } from '../../../kit/prng.ts';
+import { freePorts } from '../../../kit/testing/ports.ts';
+import { withUncheckedTls } from '../../../kit/testing/unchecked_tls.ts';
+import { until } from '../../../kit/until.ts';
+import { QUEUE_BYTES_MAX } from './peer_link.ts';
+import { ANSWER, FRAME_BYTES_MAX, tlsOptions } from './protocol.ts';
+import { openTlsTransport, type TlsTransportOptions, type Transport } from './tls_transport.ts';
+
+let base: string;
+/** Of processes 0 to 2, and of a process 0 elsewhere. */
+let certificates: NodeCertificates[];
+let foreign: NodeCertificates;
+const open: { close(): unknown }[] = [];
+
+beforeAll(async () => {
+  base = await mkdtemp(`${tmpdir()}/gameday-avalanche-`);
+  certificates = await Promise.all([0, 1, 2].map((it) => obtainCertificates(`${base}/ca`, it, 'ML-DSA-65')));
+  foreign = await obtainCertificates(`${base}/elsewhere`, 0, 'ML-DSA-65');
+});
+afterEach(async () => {
+  await Promise.all(open.splice(0).map((it) => it.close()));
+});
+afterAll(() => rm(base, { recursive: true }));
+
+interface Process {
+  readonly transport: Transport;
+  readonly port: number;
+  /** What came, with the number of the sender. */
+  readonly frames: [number, Buffer][];
+  /** Reasons, as logged. */
+  readonly reasons: string[];
+  readonly states: boolean[];
+}
+
+async function start(
+  process: number,
+  port: number,
+  peers: readonly [process: number, port: number][],
+  changes: Partial<TlsTransportOptions> = {},
+): Promise<Process> {
+  const frames: [number, Buffer][] = [];
+  const reasons: string[] = [];
+  const states: boolean[] = [];
+  const transport = await openTlsTransport({
+    process,
+    host: '127.0.0.1',
+    port,
+    peers: peers.map(([peer, at]) => ({ process: peer, address: `127.0.0.1:${at}` })),
+    directory: `${base}/ca`,
+    logger: { info: () => {}, warn: ({ reason }: { reason: string }) => reasons.push(reason) } as never,
+    onFrame: (from, frame) => {
+      frames.push([from, Buffer.from(frame)]);
+      return null;
+    },
+    onPeer: (_, connected) => states.push(connected),
+    ...changes,
+  });
+  open.push(transport);
+  return { transport, port, frames, reasons, states };
+}
+
+const isConnected = ({ transport }: Process) => transport.peers()[0]!.connected;
+
+/** Processes 0 and 1, connected. */
+async function pair(changes: Partial<TlsTransportOptions> = {}): Promise<[Process, Process]> {
+  const [a, b] = (await freePorts(2)) as [number, number];
+  const processes: [Process, Process] = [await start(0, a, [[1, b]], changes), await start(1, b, [[0, a]], changes)];
+  await until(() => processes.every(isConnected), { what: 'a connection both ways' });
+  return processes;
+}
+
+/** Somebody who is not a `Transport`. @returns what became of it: an answer, or the reason of the end */
+function dial(port: number, options: ConnectionOptions): Promise<string> {
+  const socket = connect({ host: '127.0.0.1', port, checkServerIdentity: () => undefined, ...options });
+  open.push({ close: () => socket.destroy() });
+  return new Promise((resolve) => {
+    socket.on('data', () => resolve('answered'));
+    socket.on('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));
+    socket.on('close', () => resolve('closed'));
+  });
+}
+
+/** A peer by its certificate that says this, and nothing more. Resolves when its connection is closed. */
+async function say(port: number, bytes: Uint8Array): Promise<void> {
+  const socket = connect({
+    host: '127.0.0.1',
+    port,
+    checkServerIdentity: () => undefined,
+    ...tlsOptions(certificates[1]!),
+  });
+  open.push({ close: () => socket.destroy() });
+  socket.on('error', () => {}).resume();
+  socket.write(bytes);
+  await new Promise((resolve) => socket.on('close', resolve));
+}
+
+test('processes that start at once agree on one authority; its key is private', async () => {
+  expect(new Set(certificates.map((it) => it.authority)).size).toBe(1);
+  expect((await readdir(base)).sort()).toEqual(['ca', 'elsewhere']);
+  expect((await stat(`${base}/ca`)).mode & 0o777).toBe(0o700);
+  expect((await stat(`${base}/ca/ca.key`)).mode & 0o777).toBe(0o600);
+});
+
+test('frames of any length arrive whole and in order, over TLS 1.3 with X25519MLKEM768', async () => {
+  const [a, b] = await pair();
+  const random = new Prng(3);
+  const lengths = [1, 2, 70_000, FRAME_BYTES_MAX, ...Array.from({ length: 500 }, () => random.integer(1, 300))];
+  const sent = lengths.map((length, i) => Buffer.alloc(length, i));
+  for (const frame of sent) expect(a.transport.send(1, frame)).toBe(true);
+  expect(b.transport.send(0, Buffer.from('the other way'))).toBe(true);
+  await until(() => b.frames.length === sent.length && a.frames.length === 1);
+  expect(b.frames.every(([from, frame], i) => from === 0 && frame.equals(sent[i]!))).toBe(true);
+  expect(a.frames).toEqual([[1, Buffer.from('the other way')]]);
+  expect(a.transport.peers()).toEqual([
+    {
+      process: 1,
+      address: `127.0.0.1:${b.port}`,
+      connected: true,
+      group: 'X25519MLKEM768',
+      protocol: 'TLSv1.3',
+    },
+  ]);
+  expect(a.transport.send(1, Buffer.alloc(FRAME_BYTES_MAX + 1))).toBe(false);
+  expect(a.transport.send(5, Buffer.alloc(1))).toBe(false);
+});
+
+test('who may speak: TLS 1.3, the one group, a certificate of the one authority, the one protocol', async () => {
+  const [{ port, reasons }] = await pair();
+  const right = tlsOptions(certificates[1]!);
+  expect(await dial(port, right)).toBe('answered');
+  expect(await dial(port, { ...right, ecdhCurve: 'X25519:P-256' })).toBe('ERR_SSL_SSL/TLS_ALERT_HANDSHAKE_FAILURE');
+  expect(await dial(port, { ...right, minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' })).not.toBe('answered');
+  expect(await dial(port, { ...right, cert: undefined, key: undefined })).toMatch(/CERTIFICATE_REQUIRED/);
+  const { cert, key } = tlsOptions(foreign);
+  expect(await dial(port, { ...right, cert, key })).not.toBe('answered');
+  expect(await dial(port, { ...right, ALPNProtocols: ['gameday-avalanche/2'] })).toMatch(/NO_APPLICATION_PROTOCOL/);
+  expect(await dial(port, { ...right, ALPNProtocols: undefined as never })).toBe('closed');
+  expect(await dial(port, tlsOptions(certificates[2]!))).toBe('closed');
+  expect(reasons.slice(-2)).toEqual(['process 1 does not speak gameday-avalanche/1', 'there is no process 2']);
+});
+
+test('a listener that offers less, is of another authority or is another process is not spoken to, whatever NODE_TLS_REJECT_UNAUTHORIZED says', async () => {
+  const [port] = (await freePorts(1)) as [number];
+  const listen = async (options: object) => {
+    const server = createServer({ requestCert: true, ...options }, (socket) =>
+      socket.on('error', () => {}).write(ANSWER),
+    );
+    server.listen(port, '127.0.0.1');
+    await once(server, 'listening');
+    return server;
+  };
+  const right = tlsOptions(certificates[2]!);
+  for (const [options, reason] of [
+    [{ ...right, ecdhCurve: 'X25519' }, /handshake failure/],
+    [tlsOptions(foreign), /self.signed/],
+    [right, /^it is process 2, not process 1$/],
+  ] as const) {
+    const server = await listen(options);
+    const [own] = (await freePorts(1)) as [number];
+    const { transport, reasons, states } = await withUncheckedTls(() => start(0, own, [[1, port]]));
+    await until(() => reasons.length > 0);
+    expect(reasons[0]).toMatch(reason);
+    expect([transport.send(1, ANSWER), states]).toEqual([false, []]);
+    await transport.close();
+    await new Promise((resolve) => server.close(resolve));
+  }
+});
+
+test('a peer that starts again is found again', async () => {
+  const [a, b] = await pair();
+  await b.transport.close();
+  await until(() => !isConnected(a));
+  expect(a.transport.send(1, ANSWER)).toBe(false);
+  const again = await start(1, b.port, [[0, a.port]]);
+  await until(() => isConnected(a));
+  a.transport.send(1, ANSWER);
+  await until(() => again.frames.length === 1);
+  expect(a.states).toEqual([true, false, true]);
+});
+
+describe('a peer that', () => {
+  /** Process 1, under the control of a test: it accepts, and answers once. */
+  async function puppet(): Promise<{ readonly port: number; readonly sockets: TLSSocket[] }> {
+    const sockets: TLSSocket[] = [];
+    const server = createServer({ ...tlsOptions(certificates[1]!), requestCert: true }, (socket) => {
+      socket.on('error', () => {}).write(ANSWER);
+      sockets.push(socket);
+    });
+    const [port] = (await freePorts(1)) as [number];
+    server.listen(port, '127.0.0.1');
+    await once(server, 'listening');
+    open.push({
+      close: () => {
+        for (const socket of sockets) socket.destroy();
+        return new Promise((resolve) => server.close(resolve));
+      },
+    });
+    return { port, sockets };
+  }
+
+  test('reads nothing costs a bounded queue, and is given up', async () => {
+    const { port, sockets } = await puppet();
+    const a = await start(0, (await freePorts(1))[0]!, [[1, port]], { checkMs: 50 });
+    await until(() => isConnected(a));
+    sockets[0]!.pause();
+    const frame = new Uint8Array(1024 * 1024);
+    let taken = 0;
+    for (let i = 0; i < 64; i++) if (a.transport.send(1, frame)) taken += frame.length;
+    expect(taken).toBeGreaterThan(QUEUE_BYTES_MAX / 2);
+    expect(taken).toBeLessThanOrEqual(QUEUE_BYTES_MAX);
+    await until(() => a.reasons.length > 0);
+    expect(a.reasons[0]).toBe('no sign of life in 5 checks');
+    await until(() => sockets.length === 2, { what: 'another attempt' });
+  });
+
+  test('is behind a slow link is waited for', async () => {
+    const [a, b, between] = (await freePorts(3)) as [number, number, number];
+    const relay = createRelay((from) => {
+      const to = dialTcp(b, '127.0.0.1').on('error', () => from.destroy());
+      from.on('error', () => to.destroy());
+      to.pipe(from);
+      from.pipe(new Transform({ transform: (chunk, _, done) => setTimeout(done, 30, null, chunk) })).pipe(to);
+    });
+    relay.listen(between, '127.0.0.1');
+    open.push(relay);
+    const to = await start(1, b, [[0, a]], { checkMs: 200 });
+    // Given up after 1.2 s of silence, which no busy machine makes.
+    const from = await start(0, a, [[1, between]], { checkMs: 200 });
+    await until(() => isConnected(from));
+    const started = performance.now();
+    from.transport.send(1, new Uint8Array(FRAME_BYTES_MAX / 2));
+    await until(() => to.frames.length === 1);
+    expect(performance.now() - started).toBeGreaterThan(1200);
+    expect(from.states).toEqual([true]);
+  });
+
+  test('says nothing more is forgotten by the listener', async () => {
+    const [port, away] = (await freePorts(2)) as [number, number];
+    await start(0, port, [[1, away]], { checkMs: 20 });
+    await say(port, new Uint8Array(2));
+  });
+
+  test('sends what is no frame loses its connection, and nobody else does', async () => {
+    const seen: number[] = [];
+    const onFrame = (_: number, frame: Uint8Array) => {
+      const reader = new BinaryReader(frame);
+      seen.push(reader.varint());
+      reader.end();
+      return null;
+    };
+    const [a, b] = await pair({ onFrame });
+    await say(a.port, Buffer.from('ffffffff', 'hex'));
+    expect(a.reasons.at(-1)).toBe('process 1: a frame of 4294967295 bytes is too long');
+    await say(a.port, Buffer.from('000000020505', 'hex'));
+    expect(a.reasons.at(-1)).toBe('process 1: 1 bytes follow the end');
+    await until(() => isConnected(b));
+    expect(b.transport.send(0, Buffer.from([77]))).toBe(true);
+    await until(() => seen.includes(77));
+  });
+});

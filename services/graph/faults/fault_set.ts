@@ -1,0 +1,29 @@
+import { clockSkew, messages, misbehaviour, object } from '../../../kit/fault_schema.ts';
+
+/**
+ * What a node can be told to do wrong, one for each thing that an alert watches and no fault from outside can bring about.
+ *
+ * | misbehaviour | what the node does |
+ * |---|---|
+ * | `lose-writes` | answers one creation in three with success, and does not make it |
+ * | `withhold` | tells the others what it has, and sends them nothing of it |
+ * | `garble` | sends one letter in ten with a wrong character |
+ * | `miscopy` | puts one operation in ten of other nodes into its graph with other properties |
+ */
+export const MISBEHAVIOURS = ['lose-writes', 'withhold', 'garble', 'miscopy'] as const;
+export type Misbehaviour = (typeof MISBEHAVIOURS)[number];
+
+export const NODE_FAULT_KINDS = [
+  'message_loss',
+  'message_duplication',
+  'message_reordering',
+  'clock_skew',
+  'misbehave',
+] as const;
+
+/** JSON Schema of the `NodeFaultSet`s that this node takes: its messages are those that come through the relay. */
+export const faultSetSchema = object({
+  messages: object(messages),
+  clock: object({ skew_ms: clockSkew }),
+  misbehaviour: misbehaviour(MISBEHAVIOURS),
+});
