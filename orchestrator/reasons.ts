@@ -22,7 +22,7 @@ export function reasonsOf({ result, reasons, criteria, failures }: Verdict): Rea
       text,
       // What failed in a run that was interrupted has not made it fail.
       result: result === 'fail' && place < failing ? 'fail' : 'inconclusive',
-      ...(criterion === undefined ? {} : { criterion }),
+      criterion,
     };
   });
 }

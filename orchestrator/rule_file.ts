@@ -89,7 +89,7 @@ export function readRuleFile({ name: file, text: saved, path, encoding }: RuleSo
     report(0, `the file has no rules${areResources ? ': its resources are no PrometheusRules' : ''}`, 'warning');
   return {
     name: file,
-    ...(path === undefined ? {} : { path }),
+    path,
     groups: areResources ? withDistinctNames(groups) : groups,
     areResources,
     problems,

@@ -141,11 +141,11 @@ function planOf(
   const { backing } = manifest;
   return {
     nodes: placesOf(dataDirectory, 'node', ports.slice(0, count)),
-    ...(hostNodes === undefined ? {} : { hostNodes }),
+    hostNodes,
     ...(backing ? { backing: placesOf(dataDirectory, backing.name, ports.slice(count)) } : {}),
     ...{ sharedDirectory: dataDirectory, tools },
     ...(links ? { links } : {}),
-    ...(faultToken === undefined ? {} : { faultToken }),
+    faultToken,
   };
 }
 

@@ -165,9 +165,9 @@ export class StandingClusters {
       signal: options.signal,
       onReady: options.onReady,
       onUnexpectedExit: () => undefined,
-      ...(onMissing === undefined ? {} : { onMissing }),
-      ...(tools === undefined ? {} : { tools }),
-      ...(faultToken === undefined ? {} : { faultToken }),
+      onMissing,
+      tools,
+      faultToken,
       ...(openLinks === undefined
         ? {}
         : {
@@ -187,8 +187,8 @@ export class StandingClusters {
       ...hosting,
       ...(cluster.backing.length === 0 ? {} : { backing: cluster.backing.map(standingNode) }),
       ...(links ? { links } : {}),
-      ...(manifestFile === undefined ? {} : { manifestFile }),
-      ...(tools === undefined ? {} : { tools }),
+      manifestFile,
+      tools,
     };
     rmSync(this.#tokenFile(manifest.name), { force: true });
     if (faultToken !== undefined) writeFileSync(this.#tokenFile(manifest.name), faultToken, { mode: 0o600 });
@@ -214,8 +214,8 @@ export class StandingClusters {
     const cluster = ProcessCluster.of(
       {
         ...{ manifest, registry, home, ...token, count: standing.nodes.length },
-        ...(standing.tools === undefined ? {} : { tools: standing.tools }),
-        ...(standing.hostNodes === undefined ? {} : { hostNodes: standing.hostNodes }),
+        tools: standing.tools,
+        hostNodes: standing.hostNodes,
         dataDirectory: join(directory, 'nodes'),
         logDirectory: join(directory, 'logs'),
         onUnexpectedExit: () => undefined,

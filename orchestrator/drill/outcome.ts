@@ -44,8 +44,8 @@ export function drillOutcome(alert: string, scenario: string, run: RunRecord, he
   const verdict = judged(criterion, times.stays && because === undefined, common.healthy, alert, healthy);
   return {
     ...{ ...common, ...verdict, ...times },
-    ...(because === undefined ? {} : { staysBecause: because }),
-    ...(criterion.stretch === undefined ? {} : { stretch: criterion.stretch }),
+    staysBecause: because,
+    stretch: criterion.stretch,
   };
 }
 

@@ -56,7 +56,7 @@ export function loadInput(options: LoadEnvironmentOptions): LoadInput {
     ratePerSecond: scenario.load.ratePerSecond,
     durationSeconds: scenario.load.durationMs / 1000,
     ...(closed === undefined ? {} : { closed: closedInput(closed) }),
-    ...(readShare === undefined ? {} : { readShare }),
+    readShare,
     history: scenario.load.history,
     deadlineSeconds: scenario.load.deadlineMs / 1000,
     faultsPlanned: scenario.faults.length > 0,

@@ -101,7 +101,7 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
   const checkers = record.checkers && { checkers: withShortValues(record.checkers, record.id) };
   return {
     record: { ...record, ...checkers },
-    ...(program === undefined ? {} : { program }),
+    program,
     panels,
     logs: await readNodeLogs(record, runDirectory),
     // A Prometheus that has ended by now has said so in the panels.

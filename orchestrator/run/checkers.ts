@@ -99,7 +99,7 @@ export async function runCheckers(options: CheckersStageOptions): Promise<Checke
     return result;
   });
   const results = { linearizability, durability, states, problems: stage.problems };
-  return { model, history: origin(history), ...results, ...(reads === undefined ? {} : { reads }) };
+  return { model, history: origin(history), ...results, reads };
 }
 
 /** The scenario asks for nothing that the checker could judge. */

@@ -135,7 +135,7 @@ async function copied(
     );
     return await copySeries({
       ...{ source, selectors, data, onProgress, matchers: match, system: scenario.system },
-      ...(samplesMax === undefined ? {} : { samplesMax }),
+      samplesMax,
     });
   } catch (error) {
     signal.throwIfAborted();

@@ -57,7 +57,7 @@ export function newRecord({
     system: scenario.system,
     home: loaded.home,
     files: loaded.manifest.files,
-    ...(manifestFile === undefined ? {} : { manifestFile }),
+    manifestFile,
     ...(loaded.manifest.metrics && { scrapeIntervalMs: scrapeTimes(loaded.manifest.metrics).intervalMs }),
     seed,
     gamedayVersion,

@@ -297,8 +297,8 @@ class Observation {
       ...{ manifest, home, onReady, tools: toolPaths(manifest, this.#tools) },
       ...(await this.#earlier()),
       count: processesOf(loaded.scenario),
-      ...(loaded.scenario.hostNodes === undefined ? {} : { hostNodes: loaded.scenario.hostNodes }),
-      ...(loaded.scenario.backing === undefined ? {} : { backing: loaded.scenario.backing }),
+      hostNodes: loaded.scenario.hostNodes,
+      backing: loaded.scenario.backing,
       registry: this.#registry,
       dataDirectory: join(path, RUN_FILES.nodes),
       logDirectory: join(path, RUN_FILES.logs),
@@ -435,7 +435,7 @@ class Observation {
     const isScraped = this.#options.loaded.manifest.metrics !== undefined;
     const nodes = this.#cluster?.nodes.map((node) => ({
       ...{ index: node.index, url: node.url, ports: node.place.ports },
-      ...(node.pid === undefined ? {} : { pid: node.pid }),
+      pid: node.pid,
       ...(node.logFile === undefined ? {} : { log: relative(this.#journal.directory.path, node.logFile) }),
       ...(isScraped ? {} : { scraped: false as const }),
     }));

@@ -33,7 +33,7 @@ export function alertShapes(rules: RuleSet): AlertShape[] {
     const [quickest] = shapes.toSorted((a, b) => a.forMs + a.rangeMs - b.forMs - b.rangeMs);
     const [unjudged] = shapes.flatMap((shape) => shape.unjudged ?? []);
     const metrics = [...new Set(shapes.flatMap((shape) => shape.metrics))];
-    return { name, ...quickest!, metrics, ...(unjudged === undefined ? {} : { unjudged }) };
+    return { name, ...quickest!, metrics, unjudged };
   });
 }
 

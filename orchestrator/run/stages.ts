@@ -18,7 +18,7 @@ export async function judgeStage(input: StageInput & { readonly rulesFiles?: rea
   const prometheus = tools.get('prometheus');
   const verdict = await judge({
     ...{ record, signal, onProgress },
-    ...(rulesFiles === undefined ? {} : { rulesFiles }),
+    rulesFiles,
     runDirectory: directory.path,
     tools: prometheus ? new Map([['prometheus' as const, prometheus]]) : new Map(),
     environment: registry.environment(),
@@ -55,7 +55,7 @@ async function withSeries<T>(input: StageInput, work: (options: ReportOptions) =
         ? {}
         : { reference: join(record.home ?? root, record.files.reference) }),
       ...(prometheus ? { prometheus } : {}),
-      ...(program === undefined ? {} : { program }),
+      program,
       scrapeIntervalMs: record.observed?.intervalMs ?? record.scrapeIntervalMs ?? 1000,
     });
   try {

@@ -262,7 +262,7 @@ function timing(source: ScenarioSource, scenario: Scenario, index: number): Pick
   const own = source.faults![index]!;
   const change = scenario.overlay === 'ci' ? source.ci?.faults?.find(({ name }) => name === own.name) : undefined;
   const [every, count] = [change?.every ?? own.every, change?.count ?? own.count];
-  return { ...(every === undefined ? {} : { every }), ...(count === undefined ? {} : { count }) };
+  return { every, count };
 }
 
 function* windows({ scenario, source, at }: CheckInput): Iterable<Problem> {

@@ -19,23 +19,23 @@ export function criteriaOf(source: ScenarioSource): Asked {
   const others = version === 1 || notJudged.some(({ alert }) => alert === OTHERS) ? undefined : othersOf(criteria);
   return {
     criteria: criteria.filter((each) => isJudgedByName(each, source)).map(criterion),
-    ...(others === undefined ? {} : { others }),
+    others,
     ...(notJudged.length === 0 ? {} : { notJudged }),
   };
 }
 
 function othersOf(criteria: readonly CriterionSource[]): OtherAlerts {
   const outside = criteria.find(({ alert }) => alert === OTHERS)?.outside;
-  return { expect: 'silent', ...(outside === undefined ? {} : { outside }) };
+  return { expect: 'silent', outside };
 }
 
 function criterion({ alert, expect, during, outside, within, stretch }: CriterionSource): Criterion {
   return {
     alert,
     expect: expect!,
-    ...(during === undefined ? {} : { during }),
-    ...(outside === undefined ? {} : { outside }),
+    during,
+    outside,
     ...(within === undefined ? {} : { withinMs: parseDuration(within)! }),
-    ...(stretch === undefined ? {} : { stretch }),
+    stretch,
   };
 }

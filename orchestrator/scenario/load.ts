@@ -100,7 +100,7 @@ export class ScenarioLoader {
     const addresses = manifest.elsewhere?.targets.length;
     const scenario = resolveScenario(source, options, {
       nodes: addresses === undefined ? manifest.nodes.default : addresses * (hostNodes ?? 1),
-      ...(hostNodes === undefined ? {} : { hostNodes }),
+      hostNodes,
     });
     const problems = checkScenario({
       ...{ source, scenario, at, manifest, alerts },

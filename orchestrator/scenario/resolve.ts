@@ -30,7 +30,7 @@ export function resolveScenario(
   const overlay: OverlaySource = (options.ci ? source.ci : undefined) ?? {};
   const nodes = options.nodes ?? overlay.nodes ?? source.nodes ?? defaults.nodes;
   const hostNodes = options.hostNodes ?? source.host_nodes ?? defaults.hostNodes;
-  const size = { nodes, ...(hostNodes === undefined ? {} : { hostNodes }) };
+  const size = { nodes, hostNodes };
   const scaled = (text: string) => Math.round(duration(text) * options.timeScale);
   return {
     version: source.version,
@@ -38,8 +38,8 @@ export function resolveScenario(
     title: source.title,
     system: source.system,
     ...size,
-    ...(source.backing === undefined ? {} : { backing: source.backing }),
-    ...(source.start_from === undefined ? {} : { startFrom: source.start_from }),
+    backing: source.backing,
+    startFrom: source.start_from,
     load: loadPlan(source.load, overlay.load, options.timeScale),
     objectives: objectives(source),
     faults: (source.faults ?? []).map((fault) => faultPlan(fault, overlay, scaled, processesOf(size))),

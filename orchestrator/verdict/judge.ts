@@ -236,7 +236,7 @@ async function asItWas(
   return {
     ...{ api, rules, live, data, run },
     ...(observed && { observed: new ObservedSystem({ api, rules, data, window, standIns: observed.standIns }) }),
-    ...(onProgress === undefined ? {} : { onProgress }),
+    onProgress,
   };
 }
 

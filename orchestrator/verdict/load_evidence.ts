@@ -99,7 +99,7 @@ async function exceptionsIn(logFiles: readonly string[]): Promise<Pick<LoadSeen,
       before = line;
     }
   }
-  return { thrown, ...(exception === undefined ? {} : { exception }) };
+  return { thrown, exception };
 }
 
 /** Reasons for which the load as a whole proves nothing; none where it is the one of the scenario. */

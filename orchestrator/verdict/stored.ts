@@ -40,9 +40,9 @@ export async function openStoredSeries(options: StoredOptions): Promise<StoredSe
     await writeFile(configFile, judgeConfiguration());
     const prometheus = await startPrometheus({
       ...{ binary, configFile, logFile, mode: 'judge' as const, directory: join(clone.path, 'tsdb') },
-      ...(signal === undefined ? {} : { signal }),
-      ...(environment === undefined ? {} : { environment }),
-      ...(onProcess === undefined ? {} : { onProcess }),
+      signal,
+      environment,
+      onProcess,
     });
     const stop = async (): Promise<void> => {
       await prometheus.stop(0);

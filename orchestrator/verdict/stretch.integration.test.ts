@@ -91,7 +91,7 @@ const burn = (expect: 'firing' | 'silent', during?: string): Criterion[] =>
     ErrorBudgetBurn6h: 360,
     ErrorBudgetBurn1d: 1440,
     ErrorBudgetBurn3d: 4320,
-  }).map(([alert, stretch]) => ({ alert, expect, stretch, ...(during === undefined ? {} : { during }) }));
+  }).map(([alert, stretch]) => ({ alert, expect, stretch, during }));
 
 async function verdict(criteria: Criterion[]) {
   const healthy = { name: 'outage', kind: 'pause' as const, target: 'all' };

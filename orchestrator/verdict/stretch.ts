@@ -115,9 +115,9 @@ export async function withStretchedSeries<T>(
     const prometheus = await startPrometheus({
       ...{ binary: options.binary, configFile, directory: join(directory, 'tsdb'), mode: 'judge' as const },
       logFile: join(options.runDirectory, RUN_FILES.logs, `${options.name}-${stretch.factor}.log`),
-      ...(options.signal === undefined ? {} : { signal: options.signal }),
-      ...(options.environment === undefined ? {} : { environment: options.environment }),
-      ...(options.onProcess === undefined ? {} : { onProcess: options.onProcess }),
+      signal: options.signal,
+      environment: options.environment,
+      onProcess: options.onProcess,
     });
     try {
       await store(stretch.series([...found.values()]), prometheus.api);

@@ -186,7 +186,7 @@ function addStorm(program: Command, run: (name: 'storm', flags: LoadFlags) => Pr
       const { nodes, json, count, concurrency, readPct, killInterval } = flags;
       return run('storm', {
         ...{ json, count, concurrency, readShare: readPct / 100 },
-        ...(nodes === undefined ? {} : { nodes }),
+        nodes,
         ...(flags.chaos ? { chaos: { intervalSeconds: killInterval, kills: flags.kills } } : {}),
       });
     });
@@ -207,7 +207,7 @@ function burstFlags(flags: {
       concurrency: Math.min(size, BURST_CONCURRENCY_MAX),
       burst: { size, pauseSeconds: pause / 1000 },
     },
-    ...(nodes === undefined ? {} : { nodes }),
+    nodes,
   };
 }
 

@@ -40,7 +40,7 @@ export async function upCommand(command: Context, word: string | undefined, flag
   const { min, max } = manifest.nodes;
   if (nodes < min || nodes > max) throw new UsageError(`--nodes ${nodes}: ${system} can have ${min} to ${max} nodes`);
   const hostNodes = flags.hostNodes ?? manifest.hosting?.default;
-  const size = { nodes, ...(hostNodes === undefined ? {} : { hostNodes }) };
+  const size = { nodes, hostNodes };
   const mistake = hostingMistake(size, manifest);
   if (mistake !== undefined) throw new UsageError(`--host-nodes ${hostNodes}: ${mistake}`);
   const prepared = await prepareForFaults(context, manifest, flags);
@@ -49,10 +49,10 @@ export async function upCommand(command: Context, word: string | undefined, flag
   const missing: string[] = [];
   const standing = await standingClusters(context).up({
     ...{ home, manifest, signal: context.signals.signal, count: processesOf(size) },
-    ...(hostNodes === undefined ? {} : { hostNodes }),
-    ...(manifestFile === undefined ? {} : { manifestFile }),
+    hostNodes,
+    manifestFile,
     tools: toolPaths(manifest, await obtainTools(context, systemTools(manifest))),
-    ...(flags.port === undefined ? {} : { firstPort: flags.port }),
+    firstPort: flags.port,
     ...prepared,
     onReady: (ready, total) => note(context, readyText(ready, total)),
     onMissing: (node, reason) => missing.push(reason, ...replacementOf(context, manifest, node)),
@@ -219,7 +219,7 @@ async function statusOf(command: Context, word: string): Promise<SeenSystem> {
     const pid = running.find(({ name }) => name === `node ${index}`)?.pid ?? null;
     if (pid === null) {
       const cause = running.length === 0 ? undefined : clusters.causeOf(system, index);
-      return { node: index, url, pid, ready: false, roles: [], ...(cause === undefined ? {} : { cause }) };
+      return { node: index, url, pid, ready: false, roles: [], cause };
     }
     const client = new NodeClient(manifest, url);
     const ready = await client.isReady();

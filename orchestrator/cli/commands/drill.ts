@@ -158,7 +158,7 @@ async function runAll(
   const { seed, keep } = flags;
   for (const loaded of scenarios) {
     if (context.signals.signal.aborted) break;
-    const { record } = await runOne(context, loaded, { keep, ...(seed === undefined ? {} : { seed }) });
+    const { record } = await runOne(context, loaded, { keep, seed });
     records.set(nameOf(loaded), record);
   }
   return records;

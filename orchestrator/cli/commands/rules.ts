@@ -88,8 +88,8 @@ export async function exportCommand(command: Context, flags: ExportFlags): Promi
     sources,
     {
       objectives,
-      ...(runbookBase === undefined ? {} : { runbookBase }),
-      ...(dashboardBase === undefined ? {} : { dashboardBase }),
+      runbookBase,
+      dashboardBase,
     },
     seriesRules(manifest),
   );

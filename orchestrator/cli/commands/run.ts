@@ -81,7 +81,7 @@ async function loadAll(
 ): Promise<LoadedScenario[]> {
   const loader = scenarioLoader(context.root, context.systems);
   const { ci, timeScale, nodes, hostNodes } = flags;
-  const size = { ...(nodes === undefined ? {} : { nodes }), ...(hostNodes === undefined ? {} : { hostNodes }) };
+  const size = { nodes, hostNodes };
   const scenarios: LoadedScenario[] = [];
   for (const entry of entries) {
     const withoutLoad = flags.prometheus !== undefined;

@@ -117,7 +117,7 @@ export async function openCommand(
       signal: input.signal,
       grafana: findGrafana(process.env),
       openData: () => openSeries(input),
-      ...(flags.port === undefined ? {} : { port: flags.port }),
+      port: flags.port,
     });
     for (const line of opened.lines) print(context, line);
     note(context, 'Press Ctrl-C to stop.');

@@ -17,9 +17,9 @@ function chartOf(panel: PanelData): ChartData {
     unit: panel.unit,
     stacked: panel.stacked,
     steps: panel.steps,
-    ...(panel.decimals === undefined ? {} : { decimals: panel.decimals }),
-    ...(panel.min === undefined ? {} : { min: panel.min }),
-    ...(panel.max === undefined ? {} : { max: panel.max }),
+    decimals: panel.decimals,
+    min: panel.min,
+    max: panel.max,
     series: panel.series.map(({ name, values }) => ({ name, values: values.map(short) })),
   };
 }

@@ -27,8 +27,8 @@ export function k6Input(request: LoadRequest, run: { readonly id: string; readon
   return {
     ...{ runId: run.id, segment: 0, seed: run.seed, targets, profile: 'count', ratePerSecond: 0 },
     durationSeconds: paceSeconds,
-    closed: { count, concurrency, ...(burst === undefined ? {} : { burst }) },
-    ...(readShare === undefined ? {} : { readShare }),
+    closed: { count, concurrency, burst },
+    readShare,
     history: true,
     summaryByOutcome: true,
     deadlineSeconds: chaos ? DEADLINE_SECONDS_CHAOS : DEADLINE_SECONDS,

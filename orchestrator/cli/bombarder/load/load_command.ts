@@ -76,8 +76,8 @@ function requestOf(name: LoadName, flags: LoadFlags, cluster: LocalCluster): Loa
     );
   return {
     ...{ name, targets: nodes ?? local, count, concurrency: Math.min(concurrency, count) },
-    ...(burst === undefined ? {} : { burst }),
-    ...(readShare === undefined ? {} : { readShare }),
+    burst,
+    readShare,
     paceSeconds: chaos === undefined ? 0 : paceForKills(chaos.kills, chaos.intervalSeconds),
     chaos: chaos !== undefined,
   };
