@@ -19,7 +19,7 @@ export function criteriaOf(source: ScenarioSource): Asked {
   const others = version === 1 || notJudged.some(({ alert }) => alert === OTHERS) ? undefined : othersOf(criteria);
   return {
     criteria: criteria.filter((each) => isJudgedByName(each, source)).map(criterion),
-    others,
+    ...(others === undefined ? {} : { others }),
     ...(notJudged.length === 0 ? {} : { notJudged }),
   };
 }

@@ -1,75 +1,19 @@
 import { describe, expect, test } from '@jest/globals';
-import type { Criterion } from '../model/scenario.ts';
-import type { Interval, Span } from '../model/verdict.ts';
 import { judgeCriterion } from './evaluate.ts';
-import type { Observation, RuleFacts, RunFacts } from './inputs.ts';
-
-const s = (seconds: number): number => seconds * 1000;
-
-/** A load of 60 s, settling for 10 s, a fault from 20 s to 30 s; one evaluation a second. Times below are in seconds. */
-const RUN: RunFacts = {
-  window: { from: 0, to: s(70) },
-  loading: { from: 0, to: s(60) },
-  faults: [{ name: 'kill', from: s(20), to: s(30) }],
-  objectives: { p99: { unit: 'seconds' as const, value: 0.25 } },
-  ...{ scrapeGaps: [], scrapeIntervalMs: 1000, interrupted: false },
-};
-
-/** Reacts after 5 s of range + 3 s of `for` + 2 evaluations = 10 s, so the fault's shadow is 20 s to 40 s. */
-const RULE: RuleFacts = {
-  expr: 'x > 1',
-  forMs: s(3),
-  keepFiringForMs: 0,
-  spanMs: s(5),
-  intervalMs: s(1),
-  lowIsBad: false,
-  labels: { severity: 'critical' },
-  annotations: { summary: 'x is high' },
-};
-
-const during = (from: number, to: number, peak: number | null = 7): Interval => ({
-  from: s(from),
-  to: s(to),
-  labels: { i: 'a' },
-  peak,
-});
-
-const QUIET: Observation = {
-  grid: { fromMs: s(-5), toMs: s(70), stepMs: s(1) },
-  life: { pending: [], firing: [] },
-  recorded: [],
-  disagreement: null,
-  missing: [],
-  evidence: [[{ from: s(-5), to: s(71) }]],
-  missedEvaluations: [],
-};
-
-interface Case {
-  readonly firing?: Interval[];
-  readonly pending?: Interval[];
-  readonly observed?: Partial<Observation>;
-  readonly rule?: Partial<RuleFacts>;
-  readonly run?: Partial<RunFacts>;
-}
-
-function conclude(criterion: Omit<Criterion, 'alert'>, c: Case = {}) {
-  const life = { pending: c.pending ?? [], firing: c.firing ?? [] };
-  return judgeCriterion(
-    { alert: 'A', ...criterion },
-    { ...RULE, ...c.rule },
-    { ...QUIET, life, ...c.observed },
-    { ...RUN, ...c.run },
-  );
-}
-
-const SILENT = { expect: 'silent' } as const;
-const OUTSIDE = { expect: 'silent', outside: 'faults' } as const;
-const SILENT_DURING = { expect: 'silent', during: 'kill' } as const;
-const FIRING = { expect: 'firing' } as const;
-const FIRING_DURING = { expect: 'firing', during: 'kill' } as const;
-const gap = (from: number, to: number): Span => ({ from: s(from), to: s(to) });
-
-type Row = [what: string, criterion: Omit<Criterion, 'alert'>, c: Case, result: string, reason: string];
+import {
+  conclude,
+  during,
+  FIRING,
+  FIRING_DURING,
+  gap,
+  OUTSIDE,
+  QUIET,
+  type Row,
+  RUN,
+  SILENT,
+  SILENT_DURING,
+  s,
+} from './testing/judgement.ts';
 
 describe('silent', () => {
   test.each<Row>([
@@ -498,4 +442,12 @@ describe('an existing system, whose labels may be others', () => {
   ])('%s', (_, criterion, c, result, reason) => {
     expect(conclude(criterion, c)).toMatchObject({ result, reason: expect.stringContaining(reason) });
   });
+});
+
+test('a quantile beyond its buckets counts where the rule might have fired', () => {
+  const capped = (from: number, to: number) => ({ observed: { capped: [gap(from, to)] } });
+  expect(conclude(SILENT, capped(22, 30)).result).toBe('inconclusive');
+  expect(conclude(FIRING_DURING, capped(22, 30)).result).toBe('inconclusive');
+  expect(conclude(OUTSIDE, capped(22, 30)).result).toBe('pass');
+  expect(conclude(SILENT, capped(22, 25)).result).toBe('pass');
 });
