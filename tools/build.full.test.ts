@@ -28,6 +28,8 @@ test('every tool builds from its pinned module, and calls itself by its version'
       'toxiproxy-server 2.12.0 built',
       'etcd 3.6.8 built',
       'nats-server 2.15.2 built',
+      'alertmanager 0.31.0 built',
+      'amtool 0.31.0 built',
     ]);
   } finally {
     await rm(XDG_CACHE_HOME, { recursive: true });

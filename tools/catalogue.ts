@@ -8,6 +8,8 @@ export type ToolName =
   | 'toxiproxy-server'
   | 'etcd'
   | 'nats-server'
+  | 'alertmanager'
+  | 'amtool'
   | 'node'
   | 'rocksdb';
 
@@ -194,6 +196,38 @@ export const catalogue: readonly Distribution[] = [
       },
     },
     build: { module: 'nats', tags: [], ldflags: '-s -w' },
+  },
+  {
+    name: 'alertmanager',
+    version: '0.31.0',
+    accepts: '>=0.31.0 <1',
+    tools: {
+      alertmanager: {
+        versionArguments: ['--version'],
+        versionPattern: /^alertmanager, version (\S+)/,
+        goPackage: 'github.com/prometheus/alertmanager/cmd/alertmanager',
+      },
+      amtool: {
+        versionArguments: ['--version'],
+        versionPattern: /^amtool, version (\S+)/,
+        goPackage: 'github.com/prometheus/alertmanager/cmd/amtool',
+      },
+    },
+    release: {
+      path: 'prometheus/alertmanager/releases/download/v0.31.0',
+      checksums: 'sha256sums.txt',
+      archives: {
+        'linux-x64': 'alertmanager-0.31.0.linux-amd64.tar.gz',
+        'linux-arm64': 'alertmanager-0.31.0.linux-arm64.tar.gz',
+        'darwin-x64': 'alertmanager-0.31.0.darwin-amd64.tar.gz',
+        'darwin-arm64': 'alertmanager-0.31.0.darwin-arm64.tar.gz',
+      },
+    },
+    build: {
+      module: 'alertmanager',
+      tags: [],
+      ldflags: '-s -w -X github.com/prometheus/common/version.Version=0.31.0',
+    },
   },
   {
     name: 'node',

@@ -15,7 +15,8 @@ import { survey } from './survey.ts';
 import { serveRelease } from './testing/release_server.ts';
 import { selfSigned } from './testing/self_signed.ts';
 
-const everyTool = catalogue.flatMap(toolNames);
+/** Only long tests need Alertmanager, and they build it. */
+const everyTool = catalogue.filter(({ name }) => name !== 'alertmanager').flatMap(toolNames);
 
 let home: string;
 beforeAll(async () => {
@@ -25,7 +26,7 @@ afterAll(() => rm(home, { recursive: true }));
 
 test('the real tools are found or obtained, and the survey agrees', async () => {
   const tools = await obtain(everyTool);
-  const rows = await survey();
+  const rows = (await survey()).filter(({ name }) => everyTool.includes(name));
   expect([...tools.keys()].sort()).toEqual([...everyTool].sort());
   for (const { name, found } of rows) expect(found).toMatchObject({ path: tools.get(name)?.path, inRange: true });
   const { stdout } = await promisify(execFile)(tools.get('prometheus')?.path ?? '', ['--version']);

@@ -115,6 +115,8 @@ describe('what the machine has', () => {
       'toxiproxy-server',
       'etcd',
       'nats-server',
+      'alertmanager',
+      'amtool',
       'node',
       'rocksdb',
     ]);
@@ -132,7 +134,7 @@ describe('what the machine has', () => {
   test('the survey tells a tool that nothing can get from one that is to be obtained', async () => {
     const PATH = home;
     const named = await survey(machine({ PATH, GAMEDAY_K6: join(home, 'nowhere') }));
-    expect(named.map(({ obtainable }) => obtainable)).toEqual([false, true, true, true, true, true, false, false]);
+    expect(named.filter(({ obtainable }) => !obtainable).map(({ name }) => name)).toEqual(['k6', 'node', 'rocksdb']);
     const strange = await survey(machine({ PATH }, 'sunos-sparc'));
     expect(strange.map(({ obtainable }) => obtainable)).not.toContain(true);
     await executable(join(home, 'npm'), '');

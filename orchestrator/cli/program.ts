@@ -234,12 +234,16 @@ function addAlertCommands(program: Command, context: Context, done: Done): void 
     .option('--all', 'Drill every alert', false)
     .option('--list', 'List alerts with the fault that makes them fire, and run nothing', false)
     .option('--no-healthy', 'Skip the run without a fault')
+    .option('--page', 'Send the alerts through Alertmanager to this terminal; nobody else is notified', false)
+    .addOption(
+      new Option('--routes <file>', 'Like --page, with your own Alertmanager configuration').implies({ page: true }),
+    )
     .option('--seed <number>', SEED, integerFrom(0))
     .option('--json', JSON_ONLY, false)
     .option('--keep', 'Never delete these runs', false)
     .addHelpText(
       'after',
-      `${EXIT_CODES}\n${examples('gameday drill KvNoLeader', 'gameday drill --all', 'gameday drill --list')}`,
+      `${EXIT_CODES}\n${examples('gameday drill KvNoLeader', 'gameday drill KvNoLeader --page', 'gameday drill --all', 'gameday drill --list')}`,
     )
     .action(async (alerts: string[], flags: DrillFlags) => done(await drillCommand(context, alerts, flags)));
   withSystem(program.command('explain'))

@@ -23,6 +23,7 @@ export class RunProgress {
   #scenario: Scenario | undefined;
   #runId = '';
   #startedAt = 0;
+  #loadStartedAt = Number.POSITIVE_INFINITY;
   #live = false;
   #obtaining = false;
   #lastLoadLineMs = 0;
@@ -55,6 +56,12 @@ export class RunProgress {
         break;
       case 'prometheus':
         this.#line('prometheus', `ready ${this.#since()}`);
+        break;
+      case 'alertmanager':
+        this.#line('paging', `Alertmanager is at ${event.url}`);
+        break;
+      case 'notified':
+        this.#notified(event);
         break;
       case 'load':
         this.#load(event);
@@ -121,6 +128,7 @@ export class RunProgress {
 
   #phase({ phase, expectedMs }: RunEvent & { type: 'phase' }): void {
     this.#endTools();
+    if (phase === 'loading') this.#loadStartedAt = this.#now();
     if (phase === 'loading')
       this.#line(
         'load',
@@ -155,6 +163,24 @@ export class RunProgress {
     const text = `${at} ${injectionName(outcome)}: ${describeFault(step, outcome)}`;
     const paint = step === 'injected' || step === 'failed' ? errColors.yellow : errColors.green;
     this.#line('fault', paint(text));
+  }
+
+  #notified({ notification }: RunEvent & { type: 'notified' }): void {
+    const { receiver, alert, status, since, labels, annotations } = notification;
+    // Metrics are missing while nodes start, which is no part of the drill.
+    if (since < this.#loadStartedAt) return;
+    const { red, green } = this.#terminal.errColors;
+    const name = labels.node === undefined ? alert : `${alert} (node ${labels.node})`;
+    const began = `${name} is firing since ${new Date(since).toISOString().slice(11, 19)} UTC`;
+    this.#line(receiver, status === 'firing' ? red(began) : green(`${name} is resolved`));
+    if (status === 'resolved') return;
+    const { summary, description, dashboard_url: dashboard, runbook_url: runbook } = annotations;
+    for (const text of [
+      summary ?? description,
+      dashboard && `dashboard: ${dashboard}`,
+      runbook && `runbook: ${runbook}`,
+    ])
+      if (text) this.#line('', text.trim().replaceAll(/[\s\p{Cc}]+/gu, ' '));
   }
 
   #check(text: string, good: boolean): void {

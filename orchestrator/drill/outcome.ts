@@ -22,6 +22,8 @@ export interface DrillOutcome {
   /** Why it does not end by itself, from the rule's annotation `stays`. */
   readonly staysBecause?: string;
   readonly stretch?: number;
+  /** With `--page`: the receivers that were told, and the alerts or time intervals that held it back. */
+  readonly paged?: { readonly notified: readonly string[]; readonly heldBackBy: readonly string[] };
   /** What the healthy run said; null when there was none. */
   readonly healthy: Result | null;
   /** Epoch milliseconds at which the drill was begun. */

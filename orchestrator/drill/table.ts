@@ -4,11 +4,13 @@ import { formatDuration } from '../duration.ts';
 import type { Result } from '../model/verdict.ts';
 import type { DrillOutcome } from './outcome.ts';
 
-const HEAD = ['alert', 'fault', 'expected', 'fired after', 'resolved after', 'without fault', 'result'];
+const HEAD = ['alert', 'fault', 'expected', 'fired after', 'resolved after', 'without fault'];
 const SYMBOL: Readonly<Record<Result, string>> = { pass: '✔', fail: '✘', inconclusive: '?' };
 
 export function drillTable(outcomes: readonly DrillOutcome[], colors: Colors): string {
   const paints = { pass: colors.green, fail: colors.red, inconclusive: colors.yellow };
+  const isPaged = outcomes.some(({ paged }) => paged !== undefined);
+  const head = [...HEAD, ...(isPaged ? ['notified'] : []), 'result'];
   const rows = outcomes.map((outcome) => [
     outcome.alert,
     outcome.fault || '–',
@@ -16,11 +18,12 @@ export function drillTable(outcomes: readonly DrillOutcome[], colors: Colors): s
     outcome.detectMs === null ? 'never' : withStretch(outcome.detectMs, outcome),
     resolved(outcome),
     outcome.healthy === null ? 'not run' : outcome.healthy === 'pass' ? 'silent' : outcome.healthy,
+    ...(isPaged ? [notified(outcome)] : []),
     `${SYMBOL[outcome.result]} ${outcome.result}`,
   ]);
-  const table = columns([HEAD, ...rows], (cell, column, row) => {
+  const table = columns([head, ...rows], (cell, column, row) => {
     if (row === 0) return colors.dim(cell);
-    return column === HEAD.length - 1 ? paints[outcomes[row - 1]!.result](cell) : cell;
+    return column === head.length - 1 ? paints[outcomes[row - 1]!.result](cell) : cell;
   });
   const notes = [
     ...outcomes.filter(({ result }) => result !== 'pass').map(({ alert, reason }) => `  ${alert}: ${reason}`),
@@ -29,6 +32,12 @@ export function drillTable(outcomes: readonly DrillOutcome[], colors: Colors): s
       : []),
   ];
   return [table, ...(notes.length > 0 ? ['', ...notes] : [])].join('\n');
+}
+
+function notified({ paged }: DrillOutcome): string {
+  if (paged === undefined) return 'not tried';
+  if (paged.notified.length > 0) return paged.notified.join(', ');
+  return paged.heldBackBy.length > 0 ? `held back by ${paged.heldBackBy.join(', ')}` : 'nobody';
 }
 
 export function resolved({ detectMs, resolveMs, staysBecause, ...outcome }: DrillOutcome): string {

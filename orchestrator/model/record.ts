@@ -2,6 +2,7 @@
 import type { FaultKind, SystemManifest } from '../../kit/system.ts';
 import type { CheckersRecord } from './checkers.ts';
 import type { InterruptionSignal } from './interruption.ts';
+import type { PagingRecord } from './paging.ts';
 import type { FaultParameters, FaultPlan, Scenario } from './scenario.ts';
 import { describeParameters } from './scenario.ts';
 import type { Verdict } from './verdict.ts';
@@ -17,6 +18,8 @@ export const RUN_FILES = {
   logs: 'logs',
   /** Prometheus' configuration, its targets and copies of the rules that judged the run. */
   prometheus: 'prometheus',
+  /** Configuration and data of the Alertmanager of `drill --page`. */
+  alertmanager: 'alertmanager',
   nodes: 'nodes',
   /** What the manifest's `prepareLoad` made for the load scripts. */
   load: 'load',
@@ -117,6 +120,8 @@ export interface RunRecord {
   /** Present when an existing system was judged; then `startedAt` is the beginning of the window. */
   readonly observed?: ObservedRecord;
   readonly remoteWrite?: RemoteWriteRecord;
+  /** Present when the alerts were sent through Alertmanager. */
+  readonly paging?: PagingRecord;
   /** Reasons for which nothing can be concluded, found while the run went on: a fault that was promised and not seen … */
   readonly inconclusive: readonly string[];
   /** What the checkers found once the load was over; absent when they did not run. */

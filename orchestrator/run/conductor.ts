@@ -52,6 +52,7 @@ async function perform(options: ConductOptions, journal: Journal, registry: Proc
     const { loaded, existing } = options;
     if (existing === undefined) await sayLimits(options, journal);
     const started: ToolName[] = [...TOOLS, ...faultTools(loaded), ...systemTools(loaded.manifest)];
+    if (options.routes !== undefined) started.push('alertmanager');
     tools = await obtain(existing === undefined ? started : ['prometheus'], {
       signal: options.signal,
       onProgress: (progress) => options.emit({ type: 'tool', progress }),

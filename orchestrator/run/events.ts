@@ -1,5 +1,6 @@
 /** What a run tells whoever shows it. */
 import type { ToolProgress } from '../../tools/obtain.ts';
+import type { Notification } from '../model/paging.ts';
 import type { FaultRecord, PhaseName, RunRecord } from '../model/record.ts';
 
 export type RunEvent =
@@ -10,6 +11,7 @@ export type RunEvent =
   | { readonly type: 'phase'; readonly phase: PhaseName; readonly expectedMs: number }
   | { readonly type: 'nodes'; readonly ready: number; readonly total: number }
   | { readonly type: 'prometheus'; readonly url: string }
+  | { readonly type: 'alertmanager'; readonly url: string }
   | {
       readonly type: 'load';
       readonly elapsedMs: number;
@@ -19,6 +21,7 @@ export type RunEvent =
       readonly ratePerSecond: number;
     }
   | { readonly type: 'fault'; readonly step: FaultStep; readonly outcome: FaultRecord; readonly loadStartedAt: number }
+  | { readonly type: 'notified'; readonly notification: Notification }
   | { readonly type: 'nodeEnded'; readonly name: string; readonly how: string }
   | { readonly type: 'checking'; readonly what: string }
   | { readonly type: 'checked'; readonly checkers: NonNullable<RunRecord['checkers']> }

@@ -30,6 +30,7 @@ import {
   RUN_FILES,
 } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
+import { Rehearsal } from '../paging/rehearsal.ts';
 import { loadTimeMaxMs, segmentsOf } from '../scenario/load_plan.ts';
 import { type ScrapeTimes, scrapeTimes } from '../scrape_times.ts';
 import { trustForGo } from '../trust.ts';
@@ -92,6 +93,7 @@ class Observation {
   readonly #machine: MachineWatch;
   /** Where everything is sent as well. */
   readonly #copy: RemoteCopy | undefined;
+  readonly #rehearsal: Rehearsal | undefined;
   #server: MetricsServer | undefined;
   #cluster: Cluster | undefined;
   #prometheus: Prometheus | undefined;
@@ -107,6 +109,12 @@ class Observation {
     this.#tools = tools;
     this.#registry = registry;
     this.#copy = options.remoteWrite && new RemoteCopy(options.remoteWrite, journal.directory);
+    this.#rehearsal =
+      options.routes &&
+      new Rehearsal({
+        ...{ binary: tools.get('alertmanager')!.path, routes: options.routes, registry, signal: options.signal },
+        onNotification: (notification) => options.emit({ type: 'notified', notification }),
+      });
     this.#metrics = createRunMetrics({
       runId: journal.directory.id,
       version: journal.record.gamedayVersion,
@@ -141,11 +149,13 @@ class Observation {
     options.emit({ type: 'phase', phase: 'starting', expectedMs: 0 });
     this.#server = await MetricsServer.start(this.#metrics);
     await this.#machine.start();
+    if (this.#rehearsal) options.emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
     const { home, manifest } = options.loaded;
     const files = ruleFiles(options.root, home, manifest.files.rules);
     const { configFile } = writePrometheusFiles(options.root, path, files, seriesRules(manifest), (document) => {
       delayRules(document, manifest.metrics);
       this.#copy?.configure(document);
+      this.#rehearsal?.configure(document);
     });
     const [cluster, prometheus] = await Promise.allSettled([this.#startCluster(), this.#startPrometheus(configFile)]);
     if (cluster.status === 'fulfilled') this.#cluster = cluster.value;
@@ -208,6 +218,7 @@ class Observation {
     if (this.#prometheus?.hasEnded())
       broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
     else await this.#noteSlowPages(times);
+    if (this.#rehearsal) this.#journal.update({ paging: await this.#rehearsal.finish() });
     broken.push(...this.#clock.stop());
     this.#journal.update({ inconclusive: [...this.#journal.record.inconclusive, ...broken] });
   }
@@ -243,7 +254,8 @@ class Observation {
       () => this.#faults.heal(),
       () => this.#noteNodes(),
       () => this.#drain(),
-      () => Promise.all([this.#k6?.stop(graceMs), this.#cluster?.stop(graceMs), this.#prometheus?.stop(graceMs)]),
+      () =>
+        Promise.all([this.#k6, this.#cluster, this.#prometheus, this.#rehearsal].map((part) => part?.stop(graceMs))),
       () => this.#noteIdleFaults(),
       () => this.#faults.stop(graceMs),
       () => this.#server?.stop(),

@@ -3,6 +3,7 @@ import type { ObtainedTool, ToolName } from '../../tools/obtain.ts';
 import type { ProcessRegistry } from '../cluster/registry.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Verdict } from '../model/verdict.ts';
+import type { Routes } from '../paging/routes.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
 import type { RunDirectories, RunDirectory } from './directory.ts';
 import type { Endpoint } from './endpoint.ts';
@@ -37,6 +38,8 @@ export interface ConductOptions {
   readonly existing?: ExistingSystem;
   /** Where a copy of every sample is sent as well. */
   readonly remoteWrite?: Endpoint;
+  /** Send the alerts through an Alertmanager with these routes. */
+  readonly routes?: Routes;
   /** Its reason is an `Interruption` when a signal ended the run. */
   readonly signal: AbortSignal;
   readonly emit: (event: RunEvent) => void;

@@ -1,11 +1,14 @@
 /** `drill`: proves alerts red under their faults and green on a healthy run. */
 
+import { join, resolve } from 'node:path';
 import { DrillLedger } from '../../drill/ledger.ts';
 import { causeOf, type DrillOutcome, describeFault, drillOutcome } from '../../drill/outcome.ts';
+import { withPaging } from '../../drill/paged.ts';
 import { type Drill, expectedMs, healthyBeside, planDrills } from '../../drill/plan.ts';
 import { drillTable } from '../../drill/table.ts';
 import { formatDuration } from '../../duration.ts';
 import type { RunRecord } from '../../model/record.ts';
+import { type Routes, readRoutes } from '../../paging/routes.ts';
 import { scenarioLoader } from '../../run/project.ts';
 import { readRules } from '../../run/rules.ts';
 import { seriesRules } from '../../run/series_rules.ts';
@@ -24,6 +27,9 @@ export interface DrillFlags extends SystemFlags {
   readonly json: boolean;
   /** False with `--no-healthy`: red only. */
   readonly healthy: boolean;
+  readonly page: boolean;
+  /** An Alertmanager configuration to use instead of Gameday's. */
+  readonly routes?: string;
   readonly seed?: number;
   readonly keep: boolean;
 }
@@ -51,13 +57,16 @@ export async function drillCommand(command: Context, names: readonly string[], f
     return EXIT.inconclusive;
   }
   const healthy = flags.healthy ? await loadHealthy(context, drills) : [];
+  const routes = flags.page ? routesOf(context, flags) : undefined;
   showPlan(context, drills, healthy);
-  const runs = await runAll(context, [...healthy, ...drills.map(({ loaded }) => loaded)], flags);
+  const runs = await runAll(context, [...healthy, ...drills.map(({ loaded }) => loaded)], flags, routes);
   const outcomes = drills.flatMap(({ scenario, alerts }) => {
     const run = runs.get(scenario);
     return run === undefined
       ? []
-      : alerts.map((alert) => drillOutcome(alert, scenario, run, runs.get(healthyBeside(scenario))));
+      : alerts.map((alert) =>
+          withPaging(drillOutcome(alert, scenario, run, runs.get(healthyBeside(scenario))), run.paging),
+        );
   });
   new DrillLedger(context.directories.data.own).note(outcomes);
   const exitCode = exitCodeOf(outcomes, [...runs.values()]);
@@ -65,6 +74,10 @@ export async function drillCommand(command: Context, names: readonly string[], f
   else if (outcomes.length > 0) print(context, `\n${drillTable(outcomes, context.terminal.outColors)}`);
   if (context.signals.signal.aborted && !flags.json) note(context, 'interrupted: not all drills have run');
   return exitCode;
+}
+
+function routesOf({ root, workingDirectory }: Context, { routes }: DrillFlags): Routes {
+  return readRoutes(resolve(workingDirectory, routes ?? join(root, 'alerts/alertmanager.yml')));
 }
 
 /** The alerting rules of every system, by name. */
@@ -153,12 +166,15 @@ async function runAll(
   context: Context,
   scenarios: readonly LoadedScenario[],
   flags: DrillFlags,
+  routes: Routes | undefined,
 ): Promise<Map<string, RunRecord>> {
   const records = new Map<string, RunRecord>();
   const { seed, keep } = flags;
   for (const loaded of scenarios) {
     if (context.signals.signal.aborted) break;
-    const { record } = await runOne(context, loaded, { keep, seed });
+    const { record } = await runOne(context, loaded, { keep, seed }, { routes });
+    // All other runs would end the same way.
+    if (record.error?.code === 'ROUTES_INVALID') throw new UsageError(record.error.message);
     records.set(nameOf(loaded), record);
   }
   return records;

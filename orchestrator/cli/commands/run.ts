@@ -108,7 +108,7 @@ export async function runOne(
   context: Context,
   loaded: LoadedScenario,
   flags: Pick<RunFlags, 'seed' | 'keep'>,
-  elsewhere: Pick<ConductOptions, 'existing' | 'remoteWrite'> = {},
+  elsewhere: Pick<ConductOptions, 'existing' | 'remoteWrite' | 'routes'> = {},
 ): Promise<RunResult> {
   const progress = new RunProgress(context.terminal);
   const emit = (event: RunEvent) => {

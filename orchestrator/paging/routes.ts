@@ -1,0 +1,64 @@
+/** An Alertmanager configuration, and its form for a rehearsal, in which nobody is notified but a receiver on this machine. */
+import { parse, stringify } from 'yaml';
+import { messageOf } from '../../kit/errors.ts';
+import { readText } from '../read_text.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export interface Routes {
+  /** For messages. */
+  readonly file: string;
+  readonly configuration: Fields & { readonly route: Fields; readonly receivers: readonly Fields[] };
+}
+
+export class RoutesError extends Error {
+  readonly code = 'ROUTES_INVALID';
+  constructor(file: string, reason: string) {
+    super(`${file}: ${reason}`);
+    this.name = 'RoutesError';
+  }
+}
+
+/** Only what a rehearsal changes is checked here; Alertmanager checks the rest. @throws RoutesError */
+export function readRoutes(file: string): Routes {
+  let found: unknown;
+  try {
+    // Labels are text as written: `release: 1.10` is no number.
+    found = parse(readText(file), { merge: true, schema: 'failsafe', customTags: ['null'], maxAliasCount: 10_000 });
+  } catch (error) {
+    const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT';
+    // The lines after the first quote the file, which may hold secrets.
+    throw new RoutesError(file, isMissing ? 'no such file' : messageOf(error).replace(/:?\n[\s\S]*/, ''));
+  }
+  if (!isFields(found) || !isFields(found.route) || !Array.isArray(found.receivers) || !found.receivers.every(isFields))
+    throw new RoutesError(file, 'expected an Alertmanager configuration with `route` and `receivers`');
+  return { file, configuration: { ...found, route: found.route, receivers: found.receivers } };
+}
+
+const KEPT = new Set(['inhibit_rules', 'time_intervals', 'mute_time_intervals']);
+
+/** The same routes, groups and inhibitions without waiting times, addresses or credentials. @returns YAML */
+export function rehearsalOf({ configuration }: Routes, url: string): string {
+  const { route, receivers } = configuration;
+  // Other sections are emptied, not removed, so that Alertmanager still refuses a misspelt one.
+  const sections = Object.entries(configuration).map(([name, value]) => [name, KEPT.has(name) ? value : null]);
+  const local = receivers.map(({ name, ...integrations }) =>
+    // A receiver without integrations drops its alerts, and does so here, too.
+    Object.values(integrations).some((each) => Array.isArray(each) && each.length > 0)
+      ? { name, webhook_configs: [{ url }] }
+      : { name },
+  );
+  const rehearsed = { ...Object.fromEntries(sections), route: withoutWaiting(route), receivers: local };
+  return stringify(rehearsed, { schema: 'failsafe', customTags: ['null'], aliasDuplicateObjects: false });
+}
+
+/** The faults of a drill last seconds. */
+function withoutWaiting(route: unknown): unknown {
+  if (!isFields(route)) return route;
+  const routes = Array.isArray(route.routes) ? route.routes.map(withoutWaiting) : route.routes;
+  return { ...route, group_wait: '0s', group_interval: '500ms', routes };
+}
+
+function isFields(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
