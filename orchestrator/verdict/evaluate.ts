@@ -407,12 +407,10 @@ class Judgement {
 
   /** With more buckets, the rule might have fired in the scope. */
   #capped(scope: readonly Span[]): Conclusion | null {
-    const span = this.observed.capped?.find(
-      ({ from, to }) => intersect([{ from: from + this.#rule.forMs, to }], scope).length > 0,
-    );
+    const [span] = intersect(this.observed.capped ?? [], scope);
     if (span === undefined) return null;
     return inconclusive(
-      `its quantile was beyond the largest bucket of the histogram for ${formatDuration(lengthOf(span))}, so the true value is unknown: add buckets above the limit`,
+      `its quantile was beyond the largest bucket of the histogram at ${at(span.from, this.#run.loading)}, so the true value is unknown: add buckets above the limit`,
     );
   }
 

@@ -53,7 +53,7 @@ export interface Observation {
   readonly missing: readonly string[];
   /** For each thing the rule cannot be decided without, when it had a value. */
   readonly evidence: readonly (readonly Span[])[];
-  /** When a quantile was at its largest bucket and that was within the limit; see capped.ts. */
+  /** When it did not fire, but might have if its histograms had larger buckets; see capped.ts. */
   readonly capped?: readonly Span[];
   readonly missedEvaluations: readonly Span[];
   /** Of an existing system: selectors, required or not, that matched no series anywhere in the window. */

@@ -67,10 +67,13 @@ groups:
       - { alert: Capped, expr: 'histogram_quantile(0.99, sum by (le) (wait_bucket)) > 2' }
       - { alert: CappedScaled, expr: '1000 < 1000 * max(histogram_quantile(0.99, wait_bucket))' }
       - { alert: CappedRecorded, expr: 'path:wait:quantile{quantile="0.99"} > on () group_left () 2 * gameday_phase' }
+      - { alert: CappedInside, expr: 'count(histogram_quantile(0.99, wait_bucket) > 2) > 0' }
+      - { alert: CappedOverTime, expr: 'avg(max_over_time(path:wait:quantile[1s])) > 0.9' }
+      - { alert: UncappedMaximum, expr: 'histogram_quantile(1, wait_bucket{path="fast"}) > 2' }
       - { alert: UncappedPath, expr: '(path:wait:quantile{path="fast"} or vector(0)) > 2' }
       - { alert: UncappedQuantile, expr: 'path:wait:quantile{quantile="0.1"} > 2' }
       - { alert: UncappedNative, expr: 'histogram_quantile(0.99, latency_seconds) > 1000' }
-      - { alert: UncappedLimit, expr: 'histogram_quantile(0.99, wait_bucket) > 0.5 and on () signal > 5' }
+      - { alert: UncappedGuarded, expr: 'histogram_quantile(0.99, wait_bucket) > 2 and on () signal > 5' }
 `;
 /** Half of the slow requests are above the largest bucket. */
 const BUCKETS = `wait_bucket{path="slow",le="1"} 50
@@ -231,12 +234,12 @@ test('every stretch of firing that Prometheus recorded is one that the judge com
 
 test('a quantile at its largest bucket does not show that a higher limit was kept', async () => {
   const { criteria } = await judge({ record, runDirectory: directory, tools: tools() });
-  for (const alert of ['Capped', 'CappedScaled', 'CappedRecorded'])
+  for (const alert of ALERTS.filter((name) => name.startsWith('Capped')))
     expect(find(criteria, alert)).toMatchObject({
       result: 'inconclusive',
       reason: expect.stringContaining('add buckets above the limit'),
     });
-  for (const alert of ['UncappedPath', 'UncappedQuantile', 'UncappedNative', 'UncappedLimit'])
+  for (const alert of ALERTS.filter((name) => name.startsWith('Uncapped')))
     expect(find(criteria, alert)).toMatchObject({ alert, result: 'pass' });
 });
 

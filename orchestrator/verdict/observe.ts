@@ -4,14 +4,23 @@ import type { Interval, Span } from '../model/verdict.ts';
 import { type Comparison, disagreement } from './agreement.ts';
 import { type AlertLife, alertLabels, alertLife, fixedLabels, type Grid } from './alert_state.ts';
 import type { MatrixSeries, PromApi } from './api.ts';
-import { cappedComparisons } from './capped.ts';
+import { uncapped } from './capped.ts';
 import { VerdictError } from './errors.ts';
 import { lowIsBad } from './evidence.ts';
 import { parseExpression, type Selector } from './expression.ts';
 import { type Heartbeats, missedEvaluations } from './heartbeat.ts';
 import type { Observation, RuleFacts } from './inputs.ts';
-import { judgedExpression, refuseOverLimit } from './materialise.ts';
-import { type AlertingRule, definition, dependencies, needs, type RuleSet, recordingLag, ruleSpan } from './rules.ts';
+import { judgedExpression, materialise, refuseOverLimit } from './materialise.ts';
+import {
+  type AlertingRule,
+  definition,
+  dependencies,
+  needs,
+  type RecordingRule,
+  type RuleSet,
+  recordingLag,
+  ruleSpan,
+} from './rules.ts';
 import { intersect, spansOfSamples, subtract } from './spans.ts';
 
 /** The run as its own Prometheus saw it; null for a run that none watched live. */
@@ -34,6 +43,7 @@ export class Observer {
   readonly #o: ObserverOptions;
   /** Several rules need the same inputs; each is asked for once. */
   readonly #asked = new Map<string, Promise<MatrixSeries[]>>();
+  readonly #uncapped = new Map<RecordingRule, Promise<void>>();
 
   constructor(options: ObserverOptions) {
     this.#o = options;
@@ -64,16 +74,15 @@ export class Observer {
     // First and alone: when the rule itself is wrong, its own error is the one to show.
     const values = await this.#ask(judgedExpression(rule.expression, rules), grid);
     refuseOverLimit(rule, values);
-    const [missing, evidenceSpans, numbers, capped, recorded] = await Promise.all([
+    const [missing, evidenceSpans, numbers, firingUncapped, recorded] = await Promise.all([
       this.#missing(selectors, grid),
       Promise.all(evidence.map(async (expr) => this.#spans(`count(${this.#judged(expr)})`, grid))),
       Promise.all(measured.map((expr) => this.#numbers(this.#judged(expr), grid))),
-      this.#capped(rule, grid),
+      this.#firingUncapped(rule, facts, grid),
       live === null ? [] : this.#recorded(live),
     ]);
-    const life = isRenewedByValue(rule)
-      ? await this.#recordedLife(live, recorded, alertLife(values, facts, grid))
-      : alertLife(values, facts, grid);
+    const computed = alertLife(values, facts, grid);
+    const life = isRenewedByValue(rule) ? await this.#recordedLife(live, recorded, computed) : computed;
     return {
       facts,
       observation: {
@@ -86,7 +95,7 @@ export class Observer {
             : this.#disagreement(live, { judged: values, recorded, rule: facts, grid }),
         missing,
         evidence: [...evidenceSpans, ...numbers.filter((spans) => spans.length === 0)],
-        capped,
+        capped: subtract(firingUncapped, computed.firing),
         missedEvaluations: live === null ? [] : this.#missed(live),
       },
     };
@@ -137,13 +146,18 @@ export class Observer {
     return intersect(await this.#spans(`count((${expr}) == (${expr}))`, grid), [this.#o.window]);
   }
 
-  async #capped(rule: AlertingRule, grid: Grid): Promise<Span[]> {
-    const when = (expr: string) => this.#spans(`count(${this.#judged(expr)})`, grid);
-    const each = cappedComparisons(rule, this.#o.rules).map(async ({ capped, exceeding }) => {
-      const spans = await when(capped);
-      return spans.length === 0 ? [] : subtract(spans, await when(exceeding));
-    });
-    return (await Promise.all(each)).flat();
+  /** When the rule would have fired if its histograms had larger buckets. */
+  async #firingUncapped(rule: AlertingRule, facts: RuleFacts, grid: Grid): Promise<readonly Span[]> {
+    const { rules, api } = this.#o;
+    const found = uncapped(rule, rules);
+    if (found === null) return [];
+    for (const [original, recording] of found.recordings) {
+      const { key, intervalMs } = recording.group;
+      if (!this.#uncapped.has(original))
+        this.#uncapped.set(original, materialise(recording, rules, this.grid(key, intervalMs), api));
+      await this.#uncapped.get(original);
+    }
+    return alertLife(await this.#ask(judgedExpression(found.expression, rules), grid), facts, grid).firing;
   }
 
   /** Selectors that matched nothing at any evaluation in the window; what others are computed from comes first. */
