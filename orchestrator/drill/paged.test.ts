@@ -12,7 +12,12 @@ test.each([
   ['inhibited', { routed: routed('Down') }, 'pass', 'fired'],
   ['dropped', { notifications: [{ alert: 'B', receiver: 'pager' }], routed: routed() }, 'fail', 'ends at "void"'],
   ['never sent', {}, 'inconclusive', 'did not reach Alertmanager'],
-  ['Alertmanager gone', { routed: routed(), problem: 'it stopped' }, 'inconclusive', 'it stopped'],
+  [
+    'Alertmanager gone',
+    { notifications: [{ alert: 'A', receiver: 'pager' }], problem: 'it stopped' },
+    'inconclusive',
+    'it stopped',
+  ],
 ])('%s', (_, change, result, reason) => {
   expect(withPaging(passed, paging(change))).toMatchObject({ result, reason: expect.stringContaining(reason) });
 });

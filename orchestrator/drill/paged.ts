@@ -9,7 +9,8 @@ export function withPaging(outcome: DrillOutcome, paging: PagingRecord | undefin
   const told = paging.notifications.filter(({ alert }) => alert === outcome.alert);
   const routing = paging.routed[outcome.alert];
   const paged = { notified: [...new Set(told.map(({ receiver }) => receiver))], heldBackBy: routing?.heldBackBy ?? [] };
-  if (outcome.result !== 'pass' || told.length + paged.heldBackBy.length > 0) return { ...outcome, paged };
+  const isProven = paging.problem === undefined && told.length + paged.heldBackBy.length > 0;
+  if (outcome.result !== 'pass' || isProven) return { ...outcome, paged };
   if (paging.problem !== undefined || routing === undefined) {
     const reason = paging.problem ?? 'it fired, but did not reach Alertmanager: see logs/prometheus.log';
     return { ...outcome, paged, result: 'inconclusive', reason };

@@ -101,6 +101,7 @@ route:
     - { match: { release: 1.10 }, receiver: team.a, group_wait: 1h, continue: yes }
     - { match: { release: 1.10 }, receiver: team.a }
     - { matchers: [alertname=Muted], receiver: team.a, mute_time_intervals: [always] }
+inhibit_rules: [{ source_matchers: [alertname=Routed], target_matchers: [alertname=Dropped] }]
 time_intervals: [{ name: always, time_intervals: [{ weekdays: ['sunday:saturday'] }] }]
 receivers:
   - name: "null"
@@ -120,6 +121,8 @@ test.each([
   ['route: {a: [secret}', /own.yml: .* at line 1, column \d+$/],
   ['route: { receiver: pagr }\nreceivers: [{ name: pager }]', /own.yml: .*undefined receiver "pagr"/],
   ['route: { receiver: a, rutes: [] }\nreceivers: [{ name: a }]', /own.yml: .*field rutes not found/],
+  ['route: { receiver: a }\nreceivers: [{ name: a, slack_config: [{}] }]', /field slack_config not found/],
+  ['route: { receiver: a }\nreceivers: [{ name: a, slack_configs: {} }]', /must be a list/],
 ])('%j is refused', async (text, message) => {
   await expect(start(written(text))).rejects.toThrow(message);
 });

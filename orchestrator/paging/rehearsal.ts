@@ -10,7 +10,7 @@ import type { Notification, PagingRecord, Routing } from '../model/paging.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { listeningUrl } from '../verdict/prometheus.ts';
 import { type Receiver, startReceiver } from './receiver.ts';
-import { type Routes, RoutesError, rehearsalOf } from './routes.ts';
+import { dropsAlerts, type Routes, RoutesError, rehearsalOf } from './routes.ts';
 
 export interface RehearsalOptions {
   readonly binary: string;
@@ -87,6 +87,7 @@ export class Rehearsal {
   async finish(): Promise<PagingRecord> {
     const deadline = performance.now() + ANSWER_MS;
     await this.#look();
+    this.#options.signal.throwIfAborted();
     const isDue = ([name, { heldBackBy }]: [string, Routing]) =>
       heldBackBy.length === 0 && !this.#notifications.some(({ alert }) => alert === name);
     while ([...this.#routed].some(isDue) && performance.now() < deadline)
@@ -137,13 +138,16 @@ export class Rehearsal {
 
   #note(groups: readonly AlertGroup[]): void {
     const alerts = groups.flatMap(({ receiver, alerts }) => alerts.map((alert) => ({ ...alert, receiver })));
+    const dropping = this.#options.routes.configuration.receivers.filter(dropsAlerts);
     const names = new Map(alerts.map(({ fingerprint, labels }) => [fingerprint, labels.alertname]));
     for (const { labels, receiver, status } of alerts) {
       const { receivers = [], heldBackBy = [] } = this.#routed.get(labels.alertname) ?? {};
       const inhibitors = status.inhibitedBy.flatMap((fingerprint) => names.get(fingerprint) ?? []);
+      // Nothing is held back from a receiver that would drop it.
+      const holding = dropping.some(({ name }) => name === receiver.name) ? [] : [...inhibitors, ...status.mutedBy];
       this.#routed.set(labels.alertname, {
         receivers: [...new Set([...receivers, receiver.name])],
-        heldBackBy: [...new Set([...heldBackBy, ...inhibitors, ...status.mutedBy])],
+        heldBackBy: [...new Set([...heldBackBy, ...holding])],
       });
     }
   }

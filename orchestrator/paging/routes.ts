@@ -23,8 +23,14 @@ export class RoutesError extends Error {
 export function readRoutes(file: string): Routes {
   let found: unknown;
   try {
-    // Labels are text as written: `release: 1.10` is no number.
-    found = parse(readText(file), { merge: true, schema: 'failsafe', customTags: ['null'], maxAliasCount: 10_000 });
+    // Labels are text as written: `release: 1.10` is no number. Warnings would quote the file.
+    found = parse(readText(file), {
+      merge: true,
+      schema: 'failsafe',
+      customTags: ['null'],
+      maxAliasCount: 10_000,
+      logLevel: 'error',
+    });
   } catch (error) {
     const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT';
     // The lines after the first quote the file, which may hold secrets.
@@ -32,24 +38,34 @@ export function readRoutes(file: string): Routes {
   }
   if (!isFields(found) || !isFields(found.route) || !Array.isArray(found.receivers) || !found.receivers.every(isFields))
     throw new RoutesError(file, 'expected an Alertmanager configuration with `route` and `receivers`');
+  for (const { name, ...integrations } of found.receivers)
+    for (const [field, value] of Object.entries(integrations))
+      if (field.endsWith('_configs') && value !== null && !Array.isArray(value))
+        throw new RoutesError(file, `\`${field}\` of the receiver "${name}" must be a list`);
   return { file, configuration: { ...found, route: found.route, receivers: found.receivers } };
 }
 
-const KEPT = new Set(['inhibit_rules', 'time_intervals', 'mute_time_intervals']);
+const KEPT = ['inhibit_rules', 'time_intervals', 'mute_time_intervals'];
 
 /** The same routes, groups and inhibitions without waiting times, addresses or credentials. @returns YAML */
 export function rehearsalOf({ configuration }: Routes, url: string): string {
   const { route, receivers } = configuration;
-  // Other sections are emptied, not removed, so that Alertmanager still refuses a misspelt one.
-  const sections = Object.entries(configuration).map(([name, value]) => [name, KEPT.has(name) ? value : null]);
-  const local = receivers.map(({ name, ...integrations }) =>
-    // A receiver without integrations drops its alerts, and does so here, too.
-    Object.values(integrations).some((each) => Array.isArray(each) && each.length > 0)
-      ? { name, webhook_configs: [{ url }] }
-      : { name },
-  );
-  const rehearsed = { ...Object.fromEntries(sections), route: withoutWaiting(route), receivers: local };
+  const local = receivers.map((receiver) => ({
+    ...emptied(receiver, ['name']),
+    webhook_configs: dropsAlerts(receiver) ? [] : [{ url }],
+  }));
+  const rehearsed = { ...emptied(configuration, KEPT), route: withoutWaiting(route), receivers: local };
   return stringify(rehearsed, { schema: 'failsafe', customTags: ['null'], aliasDuplicateObjects: false });
+}
+
+/** Whether the receiver has no integration. */
+export function dropsAlerts(receiver: Fields): boolean {
+  return !Object.values(receiver).some((each) => Array.isArray(each) && each.length > 0);
+}
+
+/** The other fields keep their names, so that Alertmanager still refuses a misspelt one. */
+function emptied(fields: Fields, kept: readonly string[]): Fields {
+  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, kept.includes(name) ? value : null]));
 }
 
 /** The faults of a drill last seconds. */
