@@ -92,6 +92,7 @@ describe('commands that only look', () => {
     expect(stdout).toContain('kv/leader-kill');
   });
 
+  let bash: ReturnType<typeof gameday> | undefined;
   test.each([
     ['run', '', ['all', 'kv', 'kv/smoke', '--seed'], ['bash']],
     ['run', 'kv/l', ['kv/leader-kill', 'kv/leader-pause'], ['kv/smoke']],
@@ -103,7 +104,8 @@ describe('commands that only look', () => {
     ['explain', 'KvDi', ['KvDiskFull'], ['KvNoLeader']],
     ['bench', '', ['check', 'kv'], ['storm']],
   ])('bash completes `gameday %s %s`', async (command, word, some, none) => {
-    const { stdout } = await gameday('completion', 'bash');
+    bash ??= gameday('completion', 'bash');
+    const { stdout } = await bash;
     const ask = `${stdout}\nCOMP_WORDS=(gameday ${command} "${word}") COMP_CWORD=2\n_gameday\nprintf '%s\\n' "\${COMPREPLY[@]}"`;
     const answers = spawnSync('bash', ['-c', ask], { encoding: 'utf8' }).stdout.trim().split('\n');
     expect(answers).toEqual(expect.arrayContaining(some));

@@ -1,4 +1,5 @@
-import { expect, test } from '@jest/globals';
+import { deepStrictEqual, strictEqual } from 'node:assert';
+import { test } from '@jest/globals';
 import { Prng } from '../../../../kit/prng.ts';
 import { HashTable } from './hash_table.ts';
 
@@ -43,8 +44,9 @@ test.each([20, 400])(
           size -= 1;
         }
       }
-      expect(table.size).toBe(size);
-      if (step % 50 === 0) for (const [each, set] of expected) expect(valuesOf(table, each)).toEqual(set);
+      // Jest's `expect` takes seconds for so many calls.
+      strictEqual(table.size, size);
+      if (step % 50 === 0) for (const [each, set] of expected) deepStrictEqual(valuesOf(table, each), set);
     }
   },
 );
