@@ -40,7 +40,7 @@ test('every query of the dashboard has data', async () => {
 
 test("the example of a test of one's own passes against the nodes that are up", async () => {
   // With what it says, should it fail.
-  const { code, stderr } = await playground.run('up', 'graph', '--port', String(portForUp()));
+  const { code, stderr } = await playground.run('up', 'graph', '--port', String(portForUp('graph')));
   expect({ code, said: code === 0 ? '' : stderr }).toEqual({ code: 0, said: '' });
   const example = join(root, 'tests/distributed/custom-test.ts');
   const passes = /^3 nodes saw both agents and the edge after \d+ ms\nchanged and removed everywhere\n$/;

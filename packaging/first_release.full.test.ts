@@ -58,7 +58,7 @@ describe('data of the first release', () => {
   test.each(Object.keys(STORES))(
     '%s: a cluster that it started is seen and ended, and its data open whole',
     async (system) => {
-      const up = ['up', system, '--port', String(portForUp())];
+      const up = ['up', system, '--port', String(portForUp(system))];
       const started = await first(...up);
       expect(started).toMatchObject({ code: 0 });
       const [one, two] = [...started.stdout.matchAll(/http:\/\/\S+/g)].map(([url]) => url);

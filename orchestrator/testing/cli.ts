@@ -14,8 +14,10 @@ export const root = resolve(import.meta.dirname, '../..');
  * First port of a cluster that `gameday up` starts in a test. Its nodes take the next ones and, of the key-value store, those 1000 higher: above what runs
  * reserve (20000 to 30000), below what outgoing connections get (from 32768), and apart for each of Jest's workers.
  */
-export function portForUp(): number {
-  return 30_000 + 100 * (Number(process.env.JEST_WORKER_ID ?? 0) % 8) + 10 * randomInt(10);
+export function portForUp(system = 'kv'): number {
+  // The graph's relay is 5764 above its nodes, where an outgoing connection could hold its port.
+  const first = system === 'graph' ? 30_000 - 5764 : 30_000;
+  return first + 100 * (Number(process.env.JEST_WORKER_ID ?? 0) % 8) + 10 * randomInt(10);
 }
 
 export interface Ended {
