@@ -185,7 +185,7 @@ export function recordingLag(rule: Rule, rules: RuleSet): number {
   return Math.max(0, ...lags);
 }
 
-/** Shortest time in which a new condition can make the alert fire, and longest after which an ended one lets it rest. DESIGN: verdicts. */
+/** Shortest time in which a new condition can make the alert fire, and longest after which an ended one lets it rest. */
 export function reactionTime(rule: AlertingRule, rules: RuleSet): number {
   return ruleSpan(rule, rules) + rule.forMs + 2 * rule.group.intervalMs;
 }
