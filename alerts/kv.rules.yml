@@ -126,10 +126,12 @@ groups:
 
       - alert: KvFsyncImplausible
         # A call on libuv's thread pool and back took 5 µs at the very least and 43 µs in the median, in memory (tmpfs), where
-        # nothing is written at all; the mean of what was not called is far below 1 µs.
+        # nothing is written at all. On a busy machine a single interruption spoils the mean, but not the median. The mean is for nodes of
+        # earlier releases, which have no bucket at 5 µs.
         expr: |
           rate(kv_wal_fsync_duration_seconds_sum{job="kv"}[10s]) / rate(kv_wal_fsync_duration_seconds_count{job="kv"}[10s])
             < 0.000005
+          or histogram_quantile(0.5, rate(kv_wal_fsync_duration_seconds_bucket{job="kv"}[10s])) < 0.000005
         for: 5s
         labels: { severity: critical, route: page, system: kv }
         annotations:

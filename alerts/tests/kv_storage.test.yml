@@ -151,6 +151,24 @@ tests:
               drill: kv/drills/lying-fsync
       - { alertname: KvFsyncImplausible, eval_time: 55s, exp_alerts: [] }
 
+  - name: KvFsyncImplausible, b loses the processor for 4 ms in one of 100 claimed fsyncs; a has the same mean and is healthy
+    interval: 1s
+    input_series:
+      - { series: 'kv_wal_fsync_duration_seconds_sum{job="kv", instance="a", node="0"}', values: "0+0.004x20" }
+      - { series: 'kv_wal_fsync_duration_seconds_count{job="kv", instance="a", node="0"}', values: "0+100x20" }
+      - { series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="a", node="0", le="5e-06"}', values: "0+0x20" }
+      - { series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="a", node="0", le="0.005"}', values: "0+100x20" }
+      - { series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="a", node="0", le="+Inf"}', values: "0+100x20" }
+      - { series: 'kv_wal_fsync_duration_seconds_sum{job="kv", instance="b", node="1"}', values: "0+0.004x20" }
+      - { series: 'kv_wal_fsync_duration_seconds_count{job="kv", instance="b", node="1"}', values: "0+100x20" }
+      - { series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="b", node="1", le="5e-06"}', values: "0+99x20" }
+      - { series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="b", node="1", le="0.005"}', values: "0+100x20" }
+      - { series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="b", node="1", le="+Inf"}', values: "0+100x20" }
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="KvFsyncImplausible", alertstate="firing"})
+        eval_time: 20s
+        exp_samples: [{ labels: '{instance="b"}', value: 1 }]
+
   - name: KvAcknowledgedBeforeSync, once at 21 s, until the node is restarted
     interval: 1s
     input_series:

@@ -10,8 +10,8 @@ const COMMIT_BUCKETS = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5,
 /** Seconds. A read waits for one round trip and no disk. */
 const READ_BUCKETS = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5];
 
-/** Seconds. From an NVMe disk with a write cache that survives power loss (0.1 ms) to a disk that is about to fail (1 s). */
-const FSYNC_BUCKETS = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1];
+/** Seconds. From an NVMe disk with a write cache that survives power loss (0.1 ms) to a disk that is about to fail (1 s). No real call takes less than 5 µs. */
+const FSYNC_BUCKETS = [0.000005, 0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1];
 
 /** How many of Raft's writes one fdatasync covers: 1 is no group commit at all. */
 const RECORDS_BUCKETS = [1, 2, 4, 8, 16, 32, 64, 128];
