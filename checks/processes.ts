@@ -25,7 +25,13 @@ export class Processes {
   /** Runs a command to its end. Each line of output is also given to `onLine`. */
   async run(command: string, parameters: readonly string[], onLine: (line: string) => void = () => {}): Promise<Ended> {
     const env = { ...process.env, NODE_COMPILE_CACHE: COMPILE_CACHE };
-    const child = spawn(command, parameters, { cwd: this.#directory, env, stdio: ['ignore', 'pipe', 'pipe'] });
+    // Ctrl-C must not reach it: once it has ended, `endAll` no longer finds what it started.
+    const child = spawn(command, parameters, {
+      cwd: this.#directory,
+      env,
+      detached: true,
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
     this.#running.add(child);
     const lines: string[] = [];
     for (const stream of [child.stdout, child.stderr]) {

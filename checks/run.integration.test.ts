@@ -61,6 +61,11 @@ test('SIGINT ends with 130 and leaves no process behind', async () => {
   }
 });
 
+test("a stage is out of reach of the terminal's Ctrl-C", async () => {
+  const { output } = await new Processes(root).run('sh', ['-c', 'ps -o pid=,pgid= -p $$']);
+  expect(output.trim()).toMatch(/^(\d+) +\1$/);
+});
+
 test('ending ends what was started in a process group of its own, and what ignores SIGTERM', async () => {
   const processes = new Processes(root);
   const script = `

@@ -117,7 +117,9 @@ async function main(): Promise<number> {
     ['SIGTERM', 143],
     ['SIGHUP', 129],
   ] as const) {
-    process.once(signal, () => {
+    process.on(signal, () => {
+      // Ctrl-C comes twice: from the terminal, and passed on by npm.
+      if (controller.signal.aborted) return;
       controller.abort(new Error(signal));
       console.error(`\n${signal}: ending what is running …`);
       processes.endAll().finally(() => process.exit(code));
