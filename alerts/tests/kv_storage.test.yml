@@ -156,14 +156,32 @@ tests:
     input_series:
       - { series: 'kv_wal_fsync_duration_seconds_sum{job="kv", instance="a", node="0"}', values: "0+0.004x20" }
       - { series: 'kv_wal_fsync_duration_seconds_count{job="kv", instance="a", node="0"}', values: "0+100x20" }
-      - { series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="a", node="0", le="5e-06"}', values: "0+0x20" }
-      - { series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="a", node="0", le="0.005"}', values: "0+100x20" }
-      - { series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="a", node="0", le="+Inf"}', values: "0+100x20" }
+      - {
+          series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="a", node="0", le="5e-06"}',
+          values: "0+0x20",
+        }
+      - {
+          series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="a", node="0", le="0.005"}',
+          values: "0+100x20",
+        }
+      - {
+          series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="a", node="0", le="+Inf"}',
+          values: "0+100x20",
+        }
       - { series: 'kv_wal_fsync_duration_seconds_sum{job="kv", instance="b", node="1"}', values: "0+0.004x20" }
       - { series: 'kv_wal_fsync_duration_seconds_count{job="kv", instance="b", node="1"}', values: "0+100x20" }
-      - { series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="b", node="1", le="5e-06"}', values: "0+99x20" }
-      - { series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="b", node="1", le="0.005"}', values: "0+100x20" }
-      - { series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="b", node="1", le="+Inf"}', values: "0+100x20" }
+      - {
+          series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="b", node="1", le="5e-06"}',
+          values: "0+99x20",
+        }
+      - {
+          series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="b", node="1", le="0.005"}',
+          values: "0+100x20",
+        }
+      - {
+          series: 'kv_wal_fsync_duration_seconds_bucket{job="kv", instance="b", node="1", le="+Inf"}',
+          values: "0+100x20",
+        }
     promql_expr_test:
       - expr: count by (instance) (ALERTS{alertname="KvFsyncImplausible", alertstate="firing"})
         eval_time: 20s
