@@ -1,5 +1,5 @@
 /**
- * `npm test`, `npm run check` and their kind: runs the stages of a mode and ends with a table.
+ * `npm test`, `npm run check` and their kind: runs the stages of a mode one after the other and ends with a table.
  * Exit codes: 0 all passed, 1 a stage failed, 2 usage, 130 and 143 interrupted.
  */
 import { existsSync } from 'node:fs';
@@ -8,7 +8,6 @@ import { parseArgs } from 'node:util';
 import { closest } from 'fastest-levenshtein';
 import pc from 'picocolors';
 import { systems } from '../services/index.ts';
-import { inLanes } from './lanes.ts';
 import { Processes } from './processes.ts';
 import type { Selection } from './selection.ts';
 import { describeTally, everything, modes, type Stage, type StageResult } from './stages.ts';
@@ -67,12 +66,7 @@ function known(kind: string, name: string, names: readonly string[]): string {
   );
 }
 
-/** @param running how far each running stage is: on a terminal they share one line */
-async function runStage(
-  stage: Stage,
-  context: Omit<Parameters<Stage['run']>[0], 'onStep'>,
-  running: Map<Stage, string>,
-): Promise<Outcome> {
+async function runStage(stage: Stage, context: Omit<Parameters<Stage['run']>[0], 'onStep'>): Promise<Outcome> {
   const started = performance.now();
   const seconds = () => (performance.now() - started) / 1000;
   const live = process.stdout.isTTY;
@@ -82,10 +76,7 @@ async function runStage(
   };
   const show = () => {
     const text = `  ${stage.name} ${seconds().toFixed(0)} s ${step}`;
-    running.set(stage, text);
-    const width = Math.floor((process.stdout.columns - 1) / running.size);
-    const shared = [...running.values()].map((each) => each.padEnd(width).slice(0, width)).join('');
-    process.stdout.write(live ? `\r\u001b[2K${colour.dim(shared)}` : `${text}\n`);
+    process.stdout.write(live ? `\r\u001b[2K${colour.dim(text.slice(0, process.stdout.columns - 1))}` : `${text}\n`);
   };
   if (live) show();
   else console.log(`  ${stage.name} …`);
@@ -98,7 +89,6 @@ async function runStage(
     return { ok: false, summary: 'could not run', output, name: stage.name, seconds: seconds() };
   } finally {
     clearInterval(timer);
-    running.delete(stage);
     if (live) process.stdout.write('\r\u001b[2K');
   }
 }
@@ -126,18 +116,17 @@ async function main(): Promise<number> {
     });
   }
 
-  const started = performance.now();
-  const running = new Map<Stage, string>();
-  const outcomes = await inLanes(stages, async (stage) => {
-    const outcome = await runStage(stage, { root, processes, selection, signal: controller.signal }, running);
+  const outcomes: Outcome[] = [];
+  for (const stage of stages) {
+    const outcome = await runStage(stage, { root, processes, selection, signal: controller.signal });
     // The handler of the signal is about to end this process; a stage that was cut short has no result.
     if (controller.signal.aborted) await new Promise(() => {});
     if (!outcome.ok) console.log(`${outcome.output.trim()}\n`);
     console.log(line(outcome));
-    return outcome;
-  });
+    outcomes.push(outcome);
+  }
 
-  const total = (performance.now() - started) / 1000;
+  const total = outcomes.reduce((sum, { seconds }) => sum + seconds, 0);
   console.log(`\n${outcomes.map(line).join('\n')}\n${''.padEnd(23)}${`${total.toFixed(1)} s`.padStart(8)}`);
   const tally = { passed: 0, failed: 0, skipped: 0 };
   for (const { tally: counted } of outcomes) {

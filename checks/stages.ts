@@ -33,8 +33,6 @@ export interface StageContext {
 
 export interface Stage {
   readonly name: string;
-  /** Stages of different lanes run side by side. One without a lane runs alone. */
-  readonly lane?: 'computing' | 'waiting';
   /** The test files that it would run. */
   files?(root: string, selection: Selection): string[];
   run(context: StageContext): Promise<StageResult>;
@@ -42,14 +40,13 @@ export interface Stage {
 
 const types: Stage = {
   name: 'types',
-  lane: 'computing',
   async run({ root, processes, onStep }) {
     const projects = projectFiles(root, 'tsconfig.json', '*/tsconfig*.json', 'examples/*/loadtests/tsconfig.json');
     const outputs: string[] = [];
     for (const project of projects) {
       onStep(project);
       // Each further checker repeats much of the work.
-      const { code, output } = await processes.run(bin(root, 'tsc'), ['--noEmit', '--checkers', '1', '-p', project]);
+      const { code, output } = await processes.run(bin(root, 'tsc'), ['--noEmit', '--checkers', '2', '-p', project]);
       if (code !== 0) outputs.push(output);
     }
     return { ok: outputs.length === 0, summary: counted(projects.length, 'project'), output: outputs.join('\n') };
@@ -58,7 +55,6 @@ const types: Stage = {
 
 const lint: Stage = {
   name: 'lint',
-  lane: 'computing',
   async run({ root, processes }) {
     const { code, output } = await processes.run(bin(root, 'biome'), ['check', '--error-on-warnings', '.']);
     return { ok: code === 0, summary: /Checked (\d+ files)/.exec(output)?.[1] ?? '', output };
@@ -86,7 +82,6 @@ const tools: Stage = {
 
 const rules: Stage = {
   name: 'rules',
-  lane: 'computing',
   async run(context) {
     const { root, processes, selection, onStep } = context;
     // Alerts and recording rules without a system are needed by every system.
@@ -114,29 +109,24 @@ const rules: Stage = {
   },
 };
 
-const unit: Stage = {
-  lane: 'computing',
-  ...jest(
-    'unit',
-    [`--maxWorkers=${availableParallelism()}`],
-    (path) => !/\.(integration|timed|full)\.test\.ts$/.test(path),
-  ),
-};
+// One more than there are cores: some wait for a moment.
+const unit = jest(
+  'unit',
+  [`--maxWorkers=${availableParallelism() + 1}`],
+  (path) => !/\.(integration|timed|full)\.test\.ts$/.test(path),
+);
 // They wait for processes most of the time: more at once than there are cores.
-const integration: Stage = {
-  lane: 'waiting',
-  ...jest('integration', ['--maxWorkers=3'], (path) => path.endsWith('.integration.test.ts')),
-};
+const integration = jest('integration', ['--maxWorkers=3'], (path) => path.endsWith('.integration.test.ts'));
 /** They judge how fast something is, which another test beside them would spoil. */
 const timed = jest('timed', ['--runInBand'], (path) => path.endsWith('.timed.test.ts'));
 const full = jest('full', ['--maxWorkers=2'], (path) => path.endsWith('.full.test.ts'));
 
-export const everything: readonly Stage[] = [tools, types, lint, unit, rules, integration, timed, full];
+export const everything: readonly Stage[] = [types, lint, unit, tools, rules, integration, timed, full];
 
 /** What each command runs, in order. */
 export const modes: Readonly<Record<string, readonly Stage[]>> = {
   check: [types, lint, unit],
-  test: [tools, types, lint, unit, rules, integration],
+  test: [types, lint, unit, tools, rules, integration],
   timed: [tools, timed],
   full: everything,
 };
