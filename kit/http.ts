@@ -1,15 +1,20 @@
 import { Ajv } from 'ajv';
-import Fastify, { type FastifyInstance, type FastifyPluginCallback } from 'fastify';
+import Fastify, { type FastifyInstance } from 'fastify';
 import { ServiceError } from './errors.ts';
 import { answerUnparsable, schemaError, sendError, toServiceError } from './http_errors.ts';
 import type { Logger } from './logger.ts';
 import type { HttpMetrics, Metrics } from './metrics.ts';
+import type { RequestTracing } from './request_spans.ts';
 import { RouteTable } from './route_table.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
     /** Answered even when the node is overloaded or shutting down: what watches a node must not lose sight of it. */
     vital?: boolean;
+  }
+  interface FastifyRequest {
+    /** Set when the request is traced. */
+    traceId: string | undefined;
   }
 }
 
@@ -34,7 +39,7 @@ export interface AppOptions {
   /** What the server's listener for `upgrade` speaks, such as `websocket`. Offers of other protocols are ignored (RFC 9110, section 7.8). */
   readonly upgradeTo?: string;
   /** From `startTelemetry`; null when off. */
-  readonly tracing?: FastifyPluginCallback | null;
+  readonly tracing?: RequestTracing | null;
 }
 
 const REQUEST_TIMEOUT_MS = 30_000;
@@ -56,7 +61,8 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     clientErrorHandler: answerUnparsable(),
     frameworkErrors: (error, _request, reply) => void sendError(reply, toServiceError(error, bodyBytesMax)),
   });
-  if (options.tracing) await app.register(options.tracing);
+  app.decorateRequest('traceId', undefined);
+  if (options.tracing) app.addHook('onRequest', options.tracing);
   const shutdown = admitRequests(app, options.metrics.http, options.requestsMax ?? 2_000);
   acceptEmptyBodies(app);
   validateStrictly(app);
@@ -100,7 +106,7 @@ function admitRequests(app: FastifyInstance, metrics: HttpMetrics, requestsMax: 
       const status = reply.raw.writableEnded ? String(reply.raw.statusCode) : STATUS_CLIENT_GONE;
       if (isAdmitted) admitted--;
       metrics.inFlight.dec();
-      metrics.duration.observe({ method, route }, (performance.now() - startMs) / 1000);
+      metrics.duration.observe({ method, route }, (performance.now() - startMs) / 1000, request.traceId);
       metrics.requests.inc({ method, route, status });
     });
     if (refusal === null) done();
@@ -171,7 +177,7 @@ function addVitalRoutes(
   { metrics, ready, health = () => ({ status: 'ok' }) }: AppOptions,
   shutdown: ShutdownState,
 ): void {
-  const config = { vital: true, otel: false };
+  const config = { vital: true };
   app.get('/health', { config }, health);
   app.get('/ready', { config }, (_request, reply) => {
     const readiness = shutdown.closing ? { ready: false, reason: 'shutting down' } : ready();

@@ -2,7 +2,10 @@
  * The only file that imports prom-client (the project has moved to `@prometheus-io/client`, which is not at 1.0 yet), so that
  * changing the library changes this file.
  */
+
+import { totalmem } from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { getHeapStatistics } from 'node:v8';
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
 
 export type { Counter, Gauge, Histogram } from 'prom-client';
@@ -40,7 +43,8 @@ export interface Metrics {
 /** What every HTTP application measures. `route` is the pattern (`/api/kv/:id`), so its values are bounded. */
 export interface HttpMetrics {
   readonly requests: Counter<'method' | 'route' | 'status'>;
-  readonly duration: Histogram<'method' | 'route'>;
+  /** The trace becomes the exemplar of its bucket. */
+  readonly duration: { observe(labels: Record<'method' | 'route', string>, seconds: number, traceId?: string): void };
   readonly inFlight: Gauge<never>;
 }
 
@@ -90,13 +94,14 @@ export function createMetrics(options: MetricsOptions): Metrics {
     labels: ['system', 'node', 'version'],
   }).set(options.info, 1);
   if (runtime) createEventLoopMetrics(gauge);
+  if (runtime) createLimitMetrics(gauge);
 
   const shows: (() => void)[] = [];
   return {
     counter,
     gauge,
     histogram,
-    http: createHttpMetrics({ counter, gauge, histogram }),
+    http: createHttpMetrics({ counter, gauge, histogram }, options.exemplars === true),
     beforeScrape: (show) => {
       shows.push(show);
     },
@@ -123,6 +128,17 @@ function collectRuntimeMetrics(registry: Registry): void {
   for (const { name } of registry.getMetricsAsArray()) {
     if (name.startsWith('nodejs_eventloop_lag_')) registry.removeSingleMetric(name);
   }
+}
+
+function createLimitMetrics(gauge: Metrics['gauge']): void {
+  // Without a limit it is 0, or the largest number.
+  const memory = Math.min(process.constrainedMemory() || totalmem(), totalmem());
+  gauge({ name: 'gameday_node_memory_limit_bytes', help: 'Memory of the container, or else of the machine.' }).set(
+    memory,
+  );
+  gauge({ name: 'gameday_node_heap_limit_bytes', help: 'Size at which the JavaScript heap is full.' }).set(
+    getHeapStatistics().heap_size_limit,
+  );
 }
 
 /** Under prom-client's names, but of each turn of the loop: how long it kept what became due meanwhile waiting. */
@@ -156,23 +172,29 @@ function createEventLoopMetrics(gauge: Metrics['gauge']): void {
   });
 }
 
-function createHttpMetrics({
-  counter,
-  gauge,
-  histogram,
-}: Pick<Metrics, 'counter' | 'gauge' | 'histogram'>): HttpMetrics {
+function createHttpMetrics(
+  { counter, gauge, histogram }: Pick<Metrics, 'counter' | 'gauge' | 'histogram'>,
+  exemplars: boolean,
+): HttpMetrics {
+  const duration = histogram({
+    name: 'http_request_duration_seconds',
+    help: 'Time from the arrival of a request to the end of its answer.',
+    labels: ['method', 'route'],
+    buckets: HTTP_DURATION_BUCKETS,
+    exemplars,
+  });
   return {
     requests: counter({
       name: 'http_requests_total',
       help: 'HTTP requests answered, by method, route pattern and status code.',
       labels: ['method', 'route', 'status'],
     }),
-    duration: histogram({
-      name: 'http_request_duration_seconds',
-      help: 'Time from the arrival of a request to the end of its answer.',
-      labels: ['method', 'route'],
-      buckets: HTTP_DURATION_BUCKETS,
-    }),
+    duration: {
+      // prom-client takes other arguments with exemplars.
+      observe: exemplars
+        ? (labels, value, id) => duration.observe({ labels, value, exemplarLabels: id && { trace_id: id } } as never)
+        : (labels, value) => duration.observe(labels, value),
+    },
     inFlight: gauge({ name: 'http_requests_in_flight', help: 'HTTP requests being worked on.' }),
   };
 }

@@ -33,7 +33,7 @@ export function nodeCommand(
   flags: Readonly<Record<string, string | number>>,
   plan: ClusterPlan,
 ): NodeCommand {
-  const { otlpEndpoint, faultToken } = plan;
+  const { otlpEndpoint, traceRatio, faultToken } = plan;
   const { command, arguments: words, environment } = programCommand(program, flags, plan);
   return {
     command,
@@ -41,6 +41,7 @@ export function nodeCommand(
     environment: {
       ...environment,
       ...(otlpEndpoint === undefined ? {} : { OTEL_EXPORTER_OTLP_ENDPOINT: otlpEndpoint }),
+      ...(traceRatio === undefined ? {} : { OTEL_TRACES_SAMPLER_ARG: String(traceRatio) }),
       // Not a flag: anybody on the machine can read those.
       ...(faultToken === undefined ? {} : { GAMEDAY_ADMIN_TOKEN: faultToken }),
     },

@@ -31,6 +31,8 @@ export interface ClusterPlan {
   readonly sharedDirectory: string;
   /** OTLP/HTTP endpoint, when traces are wanted. */
   readonly otlpEndpoint?: string;
+  /** Share of the requests without a `traceparent` that are to start a trace; absent when the nodes decide. */
+  readonly traceRatio?: number;
   /** When links can be disturbed: where each must dial each other instead of its own address. One for each way that the manifest names. */
   readonly links?: readonly LinkPlan[];
   /** When nodes can be told to misbehave: the secret by which their fault endpoints know the orchestrator. */
@@ -237,6 +239,8 @@ export interface SystemMetrics {
    * `{ raft_has_leader: 'etcd_server_has_leader' }`. They are recording rules of the run's Prometheus.
    */
   readonly series?: Readonly<Record<string, string>>;
+  /** PromQL for how far each node is behind, with the label `node`, in any unit. `gameday watch` shows it. */
+  readonly lag?: string;
 }
 
 export interface SystemRelease {

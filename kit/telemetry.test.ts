@@ -75,7 +75,11 @@ describe('with an endpoint', () => {
       stream: { write: (line) => void lines.push(JSON.parse(line)) },
     });
     telemetry = await startTelemetry({ endpoint: receiver.endpoint, ratio: 1, service, logger });
-    const metrics = createMetrics({ info: { system: 'demo', node: '2', version: '0.1.0' }, runtime: false });
+    const metrics = createMetrics({
+      info: { system: 'demo', node: '2', version: '0.1.0' },
+      runtime: false,
+      exemplars: true,
+    });
     app = await createApp({ logger, metrics, ready: () => ({ ready: true }), tracing: telemetry.tracing });
     app.post('/things/:id', async () => {
       await new Promise((resolve) => setImmediate(resolve));
@@ -115,6 +119,12 @@ describe('with an endpoint', () => {
     });
   });
 
+  test('the trace is the exemplar of the duration of its request', async () => {
+    expect((await app.inject('/metrics')).body).toMatch(
+      new RegExp(`_bucket\\{.*/things/:id.* # \\{trace_id="${PARENT}"`),
+    );
+  });
+
   test('nothing secret is sent: no header, no query, no body, no command line', () => {
     const sent = bodies.join();
     expect(sent).toContain('"gameday-demo"');
@@ -130,7 +140,7 @@ describe('with an endpoint', () => {
 });
 
 describe('without an endpoint', () => {
-  test('neither the SDK nor the instrumentation is loaded', async () => {
+  test('the SDK is not loaded', async () => {
     const script = `
       import { registerHooks } from 'node:module';
       const loaded = [];
@@ -143,7 +153,7 @@ describe('without an endpoint', () => {
       const { tracing, stop } = await startTelemetry({ endpoint: process.argv[1] || null, ratio: 1, service, logger });
       trace.getTracer('test').startSpan('lost').end();
       await stop();
-      console.log(JSON.stringify({ tracing: tracing !== null, sdk: loaded.some((url) => /@opentelemetry.sdk|@fastify.otel/.test(url)) }));
+      console.log(JSON.stringify({ tracing: tracing !== null, sdk: loaded.some((url) => /@opentelemetry.sdk/.test(url)) }));
       process.exit(0);`;
     const run = async (endpoint: string) => {
       const node = ['--no-warnings', '--input-type=module', '--eval', script, '--', endpoint];

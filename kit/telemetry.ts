@@ -1,5 +1,5 @@
-import type { FastifyPluginCallback } from 'fastify';
 import type { Logger } from './logger.ts';
+import { type RequestTracing, traceRequests } from './request_spans.ts';
 
 export interface TelemetryOptions {
   /** Base URL of an OTLP/HTTP receiver, e.g. `http://127.0.0.1:4318`; null turns tracing off. */
@@ -12,18 +12,17 @@ export interface TelemetryOptions {
 
 export interface Telemetry {
   /** For `createApp`; null when off. */
-  readonly tracing: FastifyPluginCallback | null;
+  readonly tracing: RequestTracing | null;
   /** Sends what is still waiting; what cannot be sent within two seconds is given up. */
   stop(): Promise<void>;
 }
 
 /** No answer from a receiver may hold up the end of the process for longer. */
 const EXPORT_TIMEOUT_MS = 2000;
+/** A node that is killed loses the spans of at most this time. */
+const EXPORT_EVERY_MS = 1000;
 
-/**
- * Tracing by OpenTelemetry, W3C context. When off, neither the SDK nor the instrumentation is even imported: together they cost
- * hundreds of milliseconds at start-up. When on, one span for each HTTP request and none inside consensus.
- */
+/** Tracing by OpenTelemetry, with W3C context. When it is off the SDK is not even imported, which shortens the start. */
 export async function startTelemetry(options: TelemetryOptions): Promise<Telemetry> {
   const { endpoint, logger } = options;
   try {
@@ -37,7 +36,7 @@ export async function startTelemetry(options: TelemetryOptions): Promise<Telemet
 
 async function sendTo(endpoint: string, { ratio, service, logger }: TelemetryOptions): Promise<Telemetry> {
   const [
-    { BatchSpanProcessor, NodeTracerProvider, ParentBasedSampler, TraceIdRatioBasedSampler },
+    { BatchSpanProcessor, NodeTracerProvider, ParentBasedSampler, AlwaysOnSampler },
     { OTLPTraceExporter },
     { resourceFromAttributes },
   ] = await Promise.all([
@@ -50,8 +49,9 @@ async function sendTo(endpoint: string, { ratio, service, logger }: TelemetryOpt
     timeoutMillis: EXPORT_TIMEOUT_MS,
   });
   const provider = new NodeTracerProvider({
-    spanProcessors: [new BatchSpanProcessor(exporter)],
-    sampler: new ParentBasedSampler({ root: new TraceIdRatioBasedSampler(ratio) }),
+    spanProcessors: [new BatchSpanProcessor(exporter, { scheduledDelayMillis: EXPORT_EVERY_MS })],
+    // `traceRequests` has drawn the sample.
+    sampler: new ParentBasedSampler({ root: new AlwaysOnSampler() }),
     resource: resourceFromAttributes({
       'service.name': service.name,
       'service.instance.id': service.instance,
@@ -60,21 +60,5 @@ async function sendTo(endpoint: string, { ratio, service, logger }: TelemetryOpt
   });
   provider.register();
   const lost = (error: unknown) => logger.warn({ err: error }, 'the last spans could not be sent');
-  return { tracing: await fastifyTracing(), stop: () => provider.shutdown().catch(lost) };
-}
-
-async function fastifyTracing(): Promise<FastifyPluginCallback> {
-  const { FastifyOtelInstrumentation } = await import('@fastify/otel');
-  const instrumentation = new FastifyOtelInstrumentation({
-    instrumentHooks: false,
-    instrumentHandler: false,
-    recordExceptions: false,
-    requestHook: (span, request) => {
-      const route = request.routeOptions.url;
-      span.updateName(route === undefined ? request.method : `${request.method} ${route}`);
-      // The instrumentation puts the query in as well, which may hold what users store.
-      span.setAttribute('url.path', request.url.split('?', 1)[0]!);
-    },
-  });
-  return instrumentation.plugin();
+  return { tracing: traceRequests(ratio), stop: () => provider.shutdown().catch(lost) };
 }

@@ -35,11 +35,17 @@ export function signedTransactions(variable: string): readonly SignedTransaction
   );
 }
 
-export function submit(url: string, transaction: SignedTransaction, timeoutSeconds: number): TransactionReply {
+export function submit(
+  url: string,
+  transaction: SignedTransaction,
+  timeoutSeconds: number,
+  traceparent?: string,
+): TransactionReply {
   return send(
     url,
     { method: 'POST', path: '/transactions', name: 'POST /transactions', body: transaction },
     timeoutSeconds,
+    traceparent,
   );
 }
 
@@ -52,10 +58,11 @@ export function settle(
   transaction: SignedTransaction,
   wanted: readonly TransactionState['status'][],
   timeoutSeconds: number,
+  traceparent?: string,
 ): TransactionReply {
   const begin = Date.now();
   const left = () => timeoutSeconds - (Date.now() - begin) / 1000;
-  let reply = submit(url, transaction, timeoutSeconds);
+  let reply = submit(url, transaction, timeoutSeconds, traceparent);
   for (let wait = LOOK_SECONDS_MIN; reply.body !== null; wait = Math.min(wait * 2, LOOK_SECONDS_MAX)) {
     const { id, status } = reply.body;
     const seconds = (Date.now() - begin) / 1000;

@@ -17,8 +17,8 @@ export class AvalancheUser extends VirtualUser {
   /** Submits a transaction to any process, and waits until it is accepted. */
   spend(transactions: readonly SignedTransaction[]): void {
     const transaction = next(transactions);
-    const { ok, seconds } = this.#operations.run(({ node, timeoutSeconds }) =>
-      settle(this.input.targets[node]!, transaction, ['accepted', 'final'], timeoutSeconds),
+    const { ok, seconds } = this.#operations.run(({ node, timeoutSeconds, traceparent }) =>
+      settle(this.input.targets[node]!, transaction, ['accepted', 'final'], timeoutSeconds, traceparent),
     );
     this.metrics.operation('write', ok, seconds);
   }

@@ -57,7 +57,8 @@ export class CounterClient {
     } as const;
     const perform = () =>
       this.#operations.run(
-        ({ node: at, timeoutSeconds }) => send<CounterValue>(this.#targets[at]!, call, timeoutSeconds),
+        ({ node: at, timeoutSeconds, traceparent }) =>
+          send<CounterValue>(this.#targets[at]!, call, timeoutSeconds, traceparent),
         node,
       );
     if (this.#history === null) return perform();
@@ -77,7 +78,8 @@ export class CounterClient {
       idempotencyKey,
     };
     return this.#operations.run(
-      ({ node: at, timeoutSeconds }) => send<CounterValue>(this.#targets[at]!, call, timeoutSeconds),
+      ({ node: at, timeoutSeconds, traceparent }) =>
+        send<CounterValue>(this.#targets[at]!, call, timeoutSeconds, traceparent),
       node,
     );
   }

@@ -106,7 +106,8 @@ export class GraphClient {
 
   #ask(call: Call, node?: number): GraphResult {
     return this.#operations.run(
-      ({ node: at, timeoutSeconds }) => send<Answer>(this.#targets[at]!, call, timeoutSeconds),
+      ({ node: at, timeoutSeconds, traceparent }) =>
+        send<Answer>(this.#targets[at]!, call, timeoutSeconds, traceparent),
       node,
     );
   }

@@ -84,7 +84,7 @@ export class KvClient implements StoreClient {
   #call<T>(call: KvCall, observe: Observe<T>): KvResult<T> {
     const perform = () =>
       this.#operations.run(
-        ({ node, timeoutSeconds }) => send<T>(this.#targets[node]!, call, timeoutSeconds),
+        ({ node, timeoutSeconds, traceparent }) => send<T>(this.#targets[node]!, call, timeoutSeconds, traceparent),
         call.node,
       );
     return this.#history === null ? perform() : this.#history.run(perform, observe);

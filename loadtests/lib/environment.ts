@@ -28,6 +28,8 @@ export interface LoadInput {
   readonly readShare: number;
   /** Whether every operation is written to the console, for the checkers (see history.ts). Costs k6 60 to 80 µs of CPU each. */
   readonly history: boolean;
+  /** Share of the operations that are traced, in [0, 1]; none when absent. */
+  readonly traceShare?: number;
   /** Whether k6's own summary counts operations and attempts by outcome (see options.ts): for callers that have no Prometheus to ask. */
   readonly summaryByOutcome: boolean;
   readonly objectives: Readonly<Record<string, Objective>>;
@@ -145,6 +147,7 @@ export function readLoadInput(
     durationSeconds: counted ? number(document, 'durationSeconds', 0, 0) : number(document, 'durationSeconds', 1),
     ...(counted ? { closed: closedLoad(document, defaults) } : {}),
     readShare: share(document, 'readShare', defaults.readShare ?? READ_SHARE_DEFAULT),
+    traceShare: document.traceShare === undefined ? undefined : share(document, 'traceShare', 0),
     history: document.history !== false,
     summaryByOutcome: document.summaryByOutcome === true,
     objectives: objectives(document),

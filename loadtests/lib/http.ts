@@ -22,11 +22,12 @@ export interface JsonReply<T> extends Reply {
 }
 
 /** @param url base URL of the node */
-export function send<T>(url: string, call: Call, timeoutSeconds: number): JsonReply<T> {
+export function send<T>(url: string, call: Call, timeoutSeconds: number, traceparent?: string): JsonReply<T> {
   const headers: Record<string, string> = { ...call.headers, 'Request-Timeout': timeoutSeconds.toFixed(3) };
   const body = call.body === undefined ? null : JSON.stringify(call.body);
   if (body !== null) headers['Content-Type'] = 'application/json';
   if (call.idempotencyKey !== undefined) headers['Idempotency-Key'] = call.idempotencyKey;
+  if (traceparent !== undefined) headers.traceparent = traceparent;
   const response = http.request(call.method, `${url}${call.path}`, body, {
     headers,
     // The node gives up at `Request-Timeout` and says so; the client waits a little longer, to hear it.

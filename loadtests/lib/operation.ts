@@ -2,6 +2,7 @@
  * One client operation: attempts at several nodes until one succeeds, the request is refused for good, or the deadline passes.
  * Pure: time, sleeping, randomness and the request itself are given, so that it is tested without k6.
  */
+import { type TracedAttempt, type Tracer, traceparentOf } from './tracing.ts';
 
 /** What came back from one attempt; `status` 0 means no response, and `errorCode` is k6's reason. */
 export interface Reply {
@@ -52,6 +53,8 @@ export interface Attempt {
   /** Index of the node to ask. */
   readonly node: number;
   readonly timeoutSeconds: number;
+  /** For the header of that name, when the operation is traced. */
+  readonly traceparent?: string;
 }
 
 export interface OperationResult<R extends Reply> {
@@ -76,6 +79,8 @@ export interface OperationOptions {
   readonly random: { float(): number; below(limit: number): number };
   /** Told of every attempt, for the metrics. */
   readonly onAttempt: (node: number, outcome: AttemptOutcome) => void;
+  /** With it, `now` has to count from the epoch. */
+  readonly tracer?: Tracer;
 }
 
 /** First wait between two attempts; doubles up to the maximum, each with jitter over its upper half. */
@@ -106,13 +111,16 @@ export class Operations {
    * @param preferred index of the node to ask first; any when absent
    */
   run<R extends Reply>(send: (attempt: Attempt) => R, preferred?: number): OperationResult<R> {
-    const { deadlineSeconds, attemptTimeoutSeconds, now, sleep, random, nodes, onAttempt } = this.#options;
+    const { deadlineSeconds, attemptTimeoutSeconds, now, sleep, random, nodes, onAttempt, tracer } = this.#options;
     const start = now();
     let node = this.#healthy(preferred ?? random.below(nodes));
     let uncertain = false;
+    const trace = tracer?.sample();
+    const traced: TracedAttempt[] = [];
     for (let attempts = 1; ; attempts += 1) {
-      const timeoutSeconds = Math.min(attemptTimeoutSeconds, deadlineSeconds - (now() - start));
-      const reply = send({ node, timeoutSeconds });
+      const sent = now();
+      const timeoutSeconds = Math.min(attemptTimeoutSeconds, deadlineSeconds - (sent - start));
+      const reply = send({ node, timeoutSeconds, traceparent: trace && traceparentOf(trace, attempts) });
       const outcome = attemptOutcome(reply);
       onAttempt(node, outcome);
       this.#suspectUntil[node] = ['refused', 'timeout', 'broken'].includes(outcome) ? now() + 1 : 0;
@@ -123,6 +131,10 @@ export class Operations {
       const final =
         outcome === 'ok' || outcome === 'rejected' || seconds + wait + ATTEMPT_SECONDS_MIN > deadlineSeconds;
       if (!ok) uncertain ||= outcome !== 'refused' && outcome !== 'rejected' && reply.definite !== true;
+      const error = outcome === 'ok' || outcome === 'rejected' ? undefined : outcome;
+      if (trace !== undefined || error !== undefined || attempts > 1)
+        traced.push({ node, from: sent * 1000, to: (sent + reply.seconds) * 1000, error });
+      if (final && traced.length > 0) tracer?.record(trace, traced);
       if (final) return { ok, reply, node, seconds: attempts === 1 ? reply.seconds : seconds, attempts, uncertain };
       sleep(wait);
       node = this.#healthy((node + 1) % nodes);

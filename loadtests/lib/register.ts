@@ -8,7 +8,7 @@
 import type { LoadInput } from './environment.ts';
 import type { History } from './history.ts';
 import { readObservation, writeObservation } from './history.ts';
-import type { OperationResult, Operations, Reply } from './operation.ts';
+import type { Attempt, OperationResult, Operations, Reply } from './operation.ts';
 import type { StoreClient, StoredEntry, StoreReply, StoreResult } from './user.ts';
 import { StoreUser } from './user.ts';
 
@@ -19,6 +19,8 @@ export interface RegisterRequest {
   readonly key: string;
   /** When to give up, as k6 takes it: `2000ms`. */
   readonly timeout: string;
+  /** For the header of that name, when the operation is traced. */
+  readonly traceparent?: string;
 }
 
 /** What an operation's requests are answered with: 2xx it is done, 404 there is no such register, 5xx another node may do it. */
@@ -94,8 +96,8 @@ class RegisterStore implements StoreClient {
     return this.#recorded(perform, (result) => writeObservation(operation, key, value, result));
   }
 
-  #request(key: string, { node, timeoutSeconds }: { node: number; timeoutSeconds: number }): RegisterRequest {
-    return { url: this.#targets[node] ?? '', key, timeout: `${Math.round(timeoutSeconds * 1000)}ms` };
+  #request(key: string, { node, timeoutSeconds, traceparent }: Attempt): RegisterRequest {
+    return { url: this.#targets[node] ?? '', key, timeout: `${Math.round(timeoutSeconds * 1000)}ms`, traceparent };
   }
 
   #recorded(

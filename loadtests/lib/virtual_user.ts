@@ -9,6 +9,7 @@ import type { AttemptOutcome } from './operation.ts';
 import { Operations } from './operation.ts';
 import { Pace } from './pace.ts';
 import { Random } from './random.ts';
+import { Tracer } from './tracing.ts';
 
 /** k6's: goes to the file of `--console-output`. */
 declare const console: { log(line: string): void };
@@ -60,10 +61,11 @@ export class VirtualUser {
   protected newOperations(
     onAttempt: (node: number, outcome: AttemptOutcome) => void = (node, outcome) => this.metrics.attempt(node, outcome),
   ): Operations {
-    const { targets, deadlineSeconds, attemptTimeoutSeconds } = this.input;
+    const { targets, deadlineSeconds, attemptTimeoutSeconds, traceShare } = this.input;
+    const tracer = traceShare ? new Tracer(traceShare, (line) => console.log(line)) : undefined;
     const now = () => Date.now() / 1000;
     const times = { deadlineSeconds, attemptTimeoutSeconds, now, sleep };
-    return new Operations({ ...times, nodes: targets.length, random: this.random, onAttempt });
+    return new Operations({ ...times, nodes: targets.length, random: this.random, onAttempt, tracer });
   }
 
   /** An idempotency key that nobody has used. */

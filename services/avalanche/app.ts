@@ -1,9 +1,10 @@
-import type { FastifyInstance, FastifyPluginCallback } from 'fastify';
+import type { FastifyInstance } from 'fastify';
 import { addFaultRoutes } from '../../kit/admin_routes.ts';
 import { errorBody, ServiceError } from '../../kit/errors.ts';
 import { createApp } from '../../kit/http.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
+import type { RequestTracing } from '../../kit/request_spans.ts';
 import type { AvalancheNodeApi, BatchItem, Submission, TransactionBody } from './api.ts';
 import type { AvalancheConfig } from './config.ts';
 import type { AvalancheFaults } from './faults/avalanche_faults.ts';
@@ -16,7 +17,7 @@ export interface AvalancheAppOptions {
   readonly node: AvalancheNodeApi;
   readonly logger: Logger;
   readonly metrics: Metrics;
-  readonly tracing?: FastifyPluginCallback | null;
+  readonly tracing?: RequestTracing | null;
   /** Only with `--faults`. */
   readonly faults?: Pick<AvalancheFaults, 'set' | 'apply' | 'misbehaves'> | null;
 }

@@ -52,7 +52,11 @@ export default {
   tools: ['node', 'rocksdb'],
   // All nodes are alike.
   roles: {},
-  metrics: { path: '/metrics' },
+  metrics: {
+    path: '/metrics',
+    // Checkpoints that a process is behind.
+    lag: 'scalar(max(avalanche_checkpoint_height{job="avalanche"})) - avalanche_checkpoint_height{job="avalanche"}',
+  },
   faults: ['kill', 'pause', 'restart'],
   links: { port: 'peer' },
   nodeFaults: faultsByHttp(NODE_FAULT_KINDS, MISBEHAVIOURS),

@@ -26,7 +26,10 @@ async function open(config: CounterConfig, { version, logger, lifecycle, onFailu
     service: { name: 'gameday-counter', instance, version },
   });
   lifecycle.opened('telemetry', () => telemetry.stop());
-  const metrics = createMetrics({ info: { system: 'counter', node: instance, version } });
+  const metrics = createMetrics({
+    info: { system: 'counter', node: instance, version },
+    exemplars: telemetry.tracing !== null,
+  });
   const faults = config.adminToken === null ? null : createFaults(logger, metrics);
   const node = await CounterNode.open(config, {
     ...{ logger, metrics, version, onFailure },

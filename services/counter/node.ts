@@ -8,6 +8,7 @@ import type { Readiness } from '../../kit/http.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
 import type { RequestOptions } from '../../kit/request_options.ts';
+import { recordSpan } from '../../kit/spans.ts';
 import type { CounterAnswer, CounterNodeApi, CounterNodeStatus, CounterPage, CounterValue } from './api.ts';
 import type { CounterConfig } from './config.ts';
 import { Author, type Operation, type Publication } from './core/author.ts';
@@ -83,7 +84,7 @@ export class CounterNode implements CounterNodeApi {
       snapshotMessages: config.snapshotMessages,
       onApplied: () => this.#schedule(),
       onSnapshot: (...snapshot) => this.#session?.storeSnapshot(...snapshot),
-      ...(parts.decorators === undefined ? {} : { decorators: parts.decorators }),
+      decorators: parts.decorators,
     });
     for (const operation of opened.operations) this.#author.submit(operation);
     parts.metrics.beforeScrape(() => this.#show());
@@ -277,7 +278,9 @@ export class CounterNode implements CounterNodeApi {
     const begin = performance.now();
     this.#metrics.batchSize.observe(this.#author.underWay.length);
     const garbled = this.#parts.decorators?.garble(publication.bytes) ?? publication.bytes;
-    const reply = await session.publish({ ...publication, bytes: garbled }, traceHeaders(this.#author.underWay));
+    const traced = this.#author.underWay.filter(({ trace }) => trace !== undefined);
+    const reply = await session.publish({ ...publication, bytes: garbled }, traceHeaders(traced));
+    for (const { trace } of traced) recordSpan('publish to NATS', trace!.traceparent, begin);
     if (reply === null) {
       await delay(AGAIN_MS);
       this.#author.lost(publication);

@@ -37,7 +37,7 @@ export function awaitOutcome(
   }, patienceMs);
   const pending: PendingOperation = {
     ...operation,
-    ...(trace === undefined ? {} : { trace }),
+    trace,
     settle: (outcome) => {
       clearTimeout(timer);
       if (outcome === 'reused') reject(keyReused());

@@ -97,7 +97,11 @@ export default {
   paths: { health: '/health', ready: '/ready', probe: '/ready' },
   // All nodes are alike.
   roles: {},
-  metrics: { path: '/metrics' },
+  metrics: {
+    path: '/metrics',
+    // Messages of the stream that a node has not applied.
+    lag: 'clamp_min(scalar(max(counter_stream_last_sequence{job="counter"})) - counter_applied_sequence{job="counter"}, 0)',
+  },
   faults: ['kill', 'pause', 'restart'],
   nodeFaults: faultsByHttp(NODE_FAULT_KINDS, MISBEHAVIOURS),
   checkers,

@@ -1,11 +1,12 @@
 import { createHash, randomUUID } from 'node:crypto';
-import type { FastifyInstance, FastifyPluginCallback, FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { addFaultRoutes } from '../../kit/admin_routes.ts';
 import { ServiceError } from '../../kit/errors.ts';
 import { createApp } from '../../kit/http.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
 import { requestOptions } from '../../kit/request_options.ts';
+import type { RequestTracing } from '../../kit/request_spans.ts';
 import type { ChangeRequestOptions, GraphNodeApi } from './api.ts';
 import type { GraphConfig } from './config.ts';
 import { type Action, type ElementKind, isPropertyValue, type PropertyValue } from './core/operation.ts';
@@ -20,7 +21,7 @@ export interface GraphAppOptions {
   readonly node: GraphNodeApi;
   readonly logger: Logger;
   readonly metrics: Metrics;
-  readonly tracing?: FastifyPluginCallback | null;
+  readonly tracing?: RequestTracing | null;
   /** Only with `--faults`. */
   readonly faults?: Pick<GraphFaults, 'set' | 'apply' | 'misbehaves'> | null;
 }

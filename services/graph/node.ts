@@ -124,7 +124,7 @@ export class GraphNode implements GraphNodeApi {
         logger,
         metrics,
       },
-      ...(decorators === undefined ? {} : { decorators }),
+      decorators,
     });
     this.#writer = new Writer({
       propose: (request) => {
@@ -132,9 +132,9 @@ export class GraphNode implements GraphNodeApi {
         const clockMs = written + (decorators?.skewMs() ?? 0);
         return propose(stored.replica, request, { clockMs, written, by: config.nodeId }, hashText);
       },
-      commit: async (entries) => {
+      commit: async (entries, traces) => {
         await stored.commit(entries);
-        this.#synchroniser.publish(entries);
+        this.#synchroniser.publish(entries, traces);
       },
       settled: () => stored.settled(),
     });

@@ -1,4 +1,5 @@
 import type { Logger } from '../../kit/logger.ts';
+import { recordSpan } from '../../kit/spans.ts';
 import { Exchange, inMessages } from './core/exchange.ts';
 import { EMPTY_ROOT } from './core/hash_tree.ts';
 import { forgettable, mayBringBack } from './core/memory.ts';
@@ -35,6 +36,8 @@ export interface SyncDecorators {
 }
 
 const HELLO_MS = 1000;
+/** Traces that one message continues. */
+const TRACES_MAX = 16;
 /** A node with the same name that is silent for this long counts as gone. */
 const TWIN_MS = 5000;
 /** Within this time a node gets a message from every running node. */
@@ -108,8 +111,10 @@ export class Synchroniser {
   }
 
   /** Sends durable operations to all nodes. */
-  publish(entries: readonly Entry[]): void {
-    this.#send(inMessages(entries.map(({ text }) => text)));
+  publish(entries: readonly Entry[], traces: readonly string[]): void {
+    const messages = inMessages(entries.map(({ text }) => text));
+    const carrier = traces.length === 0 ? undefined : messages.at(-1);
+    this.#send(messages.map((it) => (it === carrier ? { ...it, traces: traces.slice(0, TRACES_MAX) } : it)));
   }
 
   close(): void {
@@ -152,8 +157,10 @@ export class Synchroniser {
     // Their operations would bring back what was removed.
     if (this.#parted.has(letter.from)) return;
     this.#heardMs = now;
-    if (letter.kind === 'operations') this.#send(this.#exchange.applied(this.#take(letter.texts), now));
-    else this.#send(this.#exchange.receive(letter, now));
+    if (letter.kind === 'operations') {
+      this.#send(this.#exchange.applied(this.#take(letter.texts), now));
+      for (const traceparent of letter.traces?.slice(0, TRACES_MAX) ?? []) recordSpan('apply change', traceparent, now);
+    } else this.#send(this.#exchange.receive(letter, now));
     this.#noteComplete();
   }
 

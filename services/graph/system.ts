@@ -66,7 +66,11 @@ export default {
   tools: ['node'],
   // All nodes are alike.
   roles: {},
-  metrics: { path: '/metrics' },
+  metrics: {
+    path: '/metrics',
+    // Operations that a node knows of and lacks.
+    lag: 'graph_missing_operations{job="graph"}',
+  },
   faults: ['kill', 'pause', 'restart'],
   nodeFaults: faultsByHttp(NODE_FAULT_KINDS, MISBEHAVIOURS),
   checkers,

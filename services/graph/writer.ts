@@ -1,5 +1,6 @@
 import { ServiceError } from '../../kit/errors.ts';
 import type { RequestOptions } from '../../kit/request_options.ts';
+import { currentTraceparent, recordSpan } from '../../kit/spans.ts';
 import type { ChangeRequest, Proposal } from './core/author.ts';
 import { type Entry, LIMITS } from './core/operation.ts';
 import { StoreRefusedError } from './storage/operation_store.ts';
@@ -7,14 +8,15 @@ import { StoreRefusedError } from './storage/operation_store.ts';
 export interface WriterParts {
   /** What a request means now. */
   readonly propose: (request: ChangeRequest) => Proposal;
-  /** Resolves when the operations are durable and applied. */
-  readonly commit: (entries: readonly Entry[]) => Promise<void>;
+  /** Resolves when the operations are durable and applied. `traces` has the traceparent of each traced request. */
+  readonly commit: (entries: readonly Entry[], traces: readonly string[]) => Promise<void>;
   /** Resolves when all that this node shows is durable. */
   readonly settled: () => Promise<void>;
 }
 
 interface Pending {
   readonly request: ChangeRequest;
+  readonly traceparent: string | undefined;
   readonly done: (result: 'changed' | 'repeated') => void;
   readonly failed: (error: Error) => void;
   /** Once it is being written, it may take effect even if the client gets an error. */
@@ -48,6 +50,7 @@ export class Writer {
       };
       const pending: Pending = {
         request,
+        traceparent: currentTraceparent(),
         done: (result) => answer(() => resolve(result)),
         failed: (error) => answer(() => reject(error)),
         isUnderWay: false,
@@ -89,8 +92,14 @@ export class Writer {
     }
     this.#waiting = later;
     if (batch.length === 0) return;
+    const traces = batch.flatMap(({ pending }) => pending.traceparent ?? []);
+    const startMs = performance.now();
     try {
-      await this.#parts.commit(batch.flatMap(({ entries }) => entries));
+      await this.#parts.commit(
+        batch.flatMap(({ entries }) => entries),
+        traces,
+      );
+      for (const traceparent of traces) recordSpan('store and publish', traceparent, startMs);
       for (const { pending } of batch) pending.done('changed');
     } catch (error) {
       for (const { pending } of batch) pending.failed(diskError(error, true));

@@ -1,10 +1,11 @@
-import type { FastifyInstance, FastifyPluginCallback } from 'fastify';
+import type { FastifyInstance } from 'fastify';
 import { addFaultRoutes } from '../../kit/admin_routes.ts';
 import { ServiceError } from '../../kit/errors.ts';
 import { createApp } from '../../kit/http.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
 import { requestOptions } from '../../kit/request_options.ts';
+import type { RequestTracing } from '../../kit/request_spans.ts';
 import type { Consistency, KvNodeApi, ListQuery } from './api.ts';
 import { addAdminRoutes, addClusterRoutes } from './cluster_routes.ts';
 import type { KvConfig } from './config.ts';
@@ -18,7 +19,7 @@ export interface KvAppOptions {
   readonly node: KvNodeApi;
   readonly logger: Logger;
   readonly metrics: Metrics;
-  readonly tracing?: FastifyPluginCallback | null;
+  readonly tracing?: RequestTracing | null;
   /** Only with `--faults`. */
   readonly faults?: Pick<FaultSwitches, 'set' | 'apply' | 'misbehaves'> | null;
 }

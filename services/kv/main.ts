@@ -40,7 +40,10 @@ async function open(config: KvConfig, { version, logger, lifecycle, onFailure }:
     service: { name: 'gameday-kv', instance, version },
   });
   lifecycle.opened('telemetry', () => telemetry.stop());
-  const metrics = createMetrics({ info: { system: 'kv', node: instance, version } });
+  const metrics = createMetrics({
+    info: { system: 'kv', node: instance, version },
+    exemplars: telemetry.tracing !== null,
+  });
   const faults = config.adminToken === null ? null : createFaults(config, logger, metrics);
   const node = await KvNode.open(config, {
     logger,

@@ -204,7 +204,7 @@ export class KvNode implements KvNodeApi {
     const timestampMs = this.#clock.wallMs();
     const encode = (requestId: string) => {
       const request = { requestId, timestampMs, sourceNode: this.#config.nodeId };
-      const command: Command = { ...request, ...(idempotencyKey === undefined ? {} : { idempotencyKey }), ...change };
+      const command: Command = { ...request, idempotencyKey, ...change };
       return encodeCommand(command, this.#writer);
     };
     return this.#judge(change.id, await member.write(encode, options));

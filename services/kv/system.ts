@@ -102,7 +102,11 @@ export default {
   ],
   start,
   paths: { health: '/health', ready: '/ready', probe: '/api/kv?limit=1' },
-  metrics: { path: '/metrics' },
+  metrics: {
+    path: '/metrics',
+    // Entries that a follower lacks.
+    lag: 'label_replace(max by (job, peer) (raft_follower_lag_entries{job="kv"}), "node", "$1", "peer", "(.*)")',
+  },
   roles: { leader: isLeader },
   faults: ['kill', 'pause', 'restart', 'upgrade'],
   links: { port: 'peer' },

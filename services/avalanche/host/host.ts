@@ -143,7 +143,7 @@ export class Host {
       },
       ...{ scheduler: this.#scheduler, delivery: this.#delivery, contradictions: this.#contradictions },
       onEvidence: (evidence) => this.#onEvidence(evidence),
-      ...(parts.deliver === undefined ? {} : { deliver: parts.deliver }),
+      deliver: parts.deliver,
     });
     this.#timers = [
       setInterval(() => this.#scheduler.tick(), TICK_MS),

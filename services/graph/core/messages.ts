@@ -2,8 +2,8 @@ import type { Memory } from './memory.ts';
 
 /** The messages between nodes. Lost ones are sent again, and duplicates do no harm. */
 export type Message =
-  /** Texts of operations, for everybody. */
-  | { readonly kind: 'operations'; readonly texts: readonly string[] }
+  /** Texts of operations, for everybody; with the traceparent of each traced request that made some of them. */
+  | { readonly kind: 'operations'; readonly texts: readonly string[]; readonly traces?: readonly string[] }
   /** Said every second, for everybody: what the sender has (`HashTree.root`), and what it remembers. */
   | { readonly kind: 'hello'; readonly root: string; readonly memory: Memory }
   /** Which operations are under these prefixes? */
@@ -41,7 +41,7 @@ function isLetter(it: unknown): it is Letter {
   if (!isRecord(it) || typeof it.from !== 'string') return false;
   switch (it.kind) {
     case 'operations':
-      return isTexts(it.texts);
+      return isTexts(it.texts) && (it.traces === undefined || isTexts(it.traces));
     case 'hello':
       return (
         typeof it.root === 'string' &&

@@ -3,7 +3,6 @@ import { type ErrorCode, ServiceError } from '../../../kit/errors.ts';
 import type { Logger } from '../../../kit/logger.ts';
 import { Prng } from '../../../kit/prng.ts';
 import type { RequestOptions } from '../../../kit/request_options.ts';
-
 import { Raft } from '../core/raft/raft.ts';
 import type {
   Input,
@@ -35,6 +34,7 @@ import type { RaftJournal } from './raft_journal.ts';
 import { Reads } from './reads.ts';
 import { ReplicatedStore } from './replicated_store.ts';
 import { Snapshotting } from './snapshotting.ts';
+import { WriteSpans } from './write_spans.ts';
 import { Writes } from './writes.ts';
 
 export interface MemberOptions {
@@ -90,6 +90,7 @@ export class Member {
   readonly #writes: Writes<ApplyResult>;
   readonly #reads: Reads;
   readonly #audit: DurabilityAudit;
+  readonly #spans = new WriteSpans();
   readonly #changes = new Map<string, Deferred<LogPlace | RefusalReason>>();
   /** What Raft has not looked at yet: at the end of its turn, what was not refused has begun. */
   readonly #orders = new Map<string, Deferred<RefusalReason | null>>();
@@ -119,6 +120,7 @@ export class Member {
     this.store = new ReplicatedStore(identity.nodeId, snapshots, this.checkpoints, {
       applied: (entry, result) => {
         this.#writes.applied(entry.index, entry.term, result?.requestId ?? null, result);
+        this.#spans.applied(entry.index);
         this.snapshotting.applied(entry.data.length);
       },
     });
@@ -185,7 +187,7 @@ export class Member {
 
   /** Replicates a command and resolves with its result. @throws ServiceError */
   write(encode: (requestId: string) => Uint8Array, options: RequestOptions): Promise<ApplyResult> {
-    return this.#writes.submit(encode, options);
+    return this.#writes.submit(this.#spans.carrying(encode), options);
   }
 
   /** Resolves when the local state is linearizable as of the call. @throws ServiceError */
@@ -314,6 +316,7 @@ export class Member {
       this.#engine.input({ type: 'refuseForwarded', message, reason: 'overloaded' });
       return;
     }
+    this.#spans.received(message);
     this.#engine.input({ type: 'message', message });
   }
 
@@ -343,9 +346,19 @@ export class Member {
 
   #engineOutputs(): ConstructorParameters<typeof Engine>[1] {
     return {
-      send: (to, messages) => this.#parts.transport.send(to, messages),
-      persist: (records) => this.#persister.push(...records),
-      commit: (entries) => this.#applier.commit(entries),
+      send: (to, messages) => {
+        const unsent = this.#parts.transport.send(to, messages);
+        if (unsent.length === 0) this.#spans.sent(messages);
+        return unsent;
+      },
+      persist: (records) => {
+        this.#spans.persisting(records);
+        this.#persister.push(...records);
+      },
+      commit: (entries) => {
+        this.#spans.committed(entries);
+        this.#applier.commit(entries);
+      },
       restore: (snapshot) => {
         this.#writes.restored();
         this.#applier.restore(snapshot);
@@ -378,6 +391,7 @@ export class Member {
     const { metrics, logger, space, onFailure } = this.#parts;
     return {
       persisted: (number, messages) => {
+        this.#spans.persisted(number);
         this.#engine.send(messages);
         this.#engine.input({ type: 'persisted', number });
       },

@@ -52,6 +52,16 @@ export function encodeCommand(command: Command, writer = new ByteWriter()): Uint
   return writer.copy();
 }
 
+/** Where the length of the request id is: one byte, up to 127. */
+const REQUEST_ID_AT = 3;
+
+/** The request id of an encoded command if it has more than `bytes` bytes and fewer than 128. It reads one byte of other commands. */
+export function longRequestId(data: Uint8Array, bytes: number): string | undefined {
+  const length = data[REQUEST_ID_AT] ?? 0;
+  const isLong = length > bytes && length < 128 && REQUEST_ID_AT + length < data.length;
+  return isLong ? String.fromCharCode(...data.subarray(REQUEST_ID_AT + 1, REQUEST_ID_AT + 1 + length)) : undefined;
+}
+
 export function decodeCommand(data: Uint8Array): Command {
   const reader = new ByteReader(data);
   const version = reader.u8();
