@@ -10,6 +10,8 @@ export type ToolName =
   | 'nats-server'
   | 'alertmanager'
   | 'amtool'
+  | 'otelcol-contrib'
+  | 'jaeger'
   | 'node'
   | 'rocksdb';
 
@@ -46,7 +48,7 @@ export interface GoDistribution extends Source<Tool & { readonly goPackage: stri
     /** Lines of `<sha256>  <file>`, published with the release. */
     readonly checksums: string;
     /**
-     * By `<process.platform>-<process.arch>`. Binaries lie in the archive's one top folder; a file that is neither `.tar.gz` nor
+     * By `<process.platform>-<process.arch>`. Binaries lie in the archive, or in its one top folder; a file that is neither `.tar.gz` nor
      * `.zip` is the one binary itself.
      */
     readonly archives: Readonly<Record<string, string>>;
@@ -227,6 +229,58 @@ export const catalogue: readonly Distribution[] = [
       module: 'alertmanager',
       tags: [],
       ldflags: '-s -w -X github.com/prometheus/common/version.Version=0.31.0',
+    },
+  },
+  {
+    name: 'collector',
+    version: '0.139.0',
+    accepts: '>=0.139.0 <1',
+    tools: {
+      'otelcol-contrib': {
+        versionArguments: ['--version'],
+        versionPattern: /^otelcol-contrib version (\S+)/,
+        goPackage: './collector',
+      },
+    },
+    release: {
+      path: 'open-telemetry/opentelemetry-collector-releases/releases/download/v0.139.0',
+      checksums: 'opentelemetry-collector-releases_otelcol-contrib_checksums.txt',
+      archives: {
+        'linux-x64': 'otelcol-contrib_0.139.0_linux_amd64.tar.gz',
+        'linux-arm64': 'otelcol-contrib_0.139.0_linux_arm64.tar.gz',
+        'darwin-x64': 'otelcol-contrib_0.139.0_darwin_amd64.tar.gz',
+        'darwin-arm64': 'otelcol-contrib_0.139.0_darwin_arm64.tar.gz',
+      },
+    },
+    // The version that Jaeger is built on, so that what they share is compiled once.
+    build: { module: 'tracing', tags: [], ldflags: '-s -w -X main.version=0.139.0' },
+  },
+  {
+    name: 'jaeger',
+    version: '2.12.0',
+    accepts: '>=2.12.0 <3',
+    tools: {
+      jaeger: {
+        versionArguments: ['version'],
+        versionPattern: /"gitVersion":"v([^"]+)"/,
+        goPackage: 'github.com/jaegertracing/jaeger/cmd/jaeger',
+      },
+    },
+    // Jaeger 2.12 is part of the release and of the module 1.75.
+    release: {
+      path: 'jaegertracing/jaeger/releases/download/v1.75.0',
+      checksums: 'jaeger-2.12.0.sha256sum.txt',
+      archives: {
+        'linux-x64': 'jaeger-2.12.0-linux-amd64.tar.gz',
+        'linux-arm64': 'jaeger-2.12.0-linux-arm64.tar.gz',
+        'darwin-x64': 'jaeger-2.12.0-darwin-amd64.tar.gz',
+        'darwin-arm64': 'jaeger-2.12.0-darwin-arm64.tar.gz',
+      },
+    },
+    build: {
+      module: 'tracing',
+      tags: [],
+      ldflags: '-s -w -X github.com/jaegertracing/jaeger/internal/version.latestVersion=v2.12.0',
     },
   },
   {

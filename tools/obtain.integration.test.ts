@@ -15,8 +15,10 @@ import { survey } from './survey.ts';
 import { serveRelease } from './testing/release_server.ts';
 import { selfSigned } from './testing/self_signed.ts';
 
-/** Only long tests need Alertmanager, and they build it. */
-const everyTool = catalogue.filter(({ name }) => name !== 'alertmanager').flatMap(toolNames);
+/** No short test needs these. */
+const everyTool = catalogue
+  .filter(({ name }) => !['alertmanager', 'collector', 'jaeger'].includes(name))
+  .flatMap(toolNames);
 
 let home: string;
 beforeAll(async () => {

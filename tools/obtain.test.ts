@@ -117,6 +117,8 @@ describe('what the machine has', () => {
       'nats-server',
       'alertmanager',
       'amtool',
+      'otelcol-contrib',
+      'jaeger',
       'node',
       'rocksdb',
     ]);

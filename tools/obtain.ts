@@ -212,7 +212,7 @@ class Obtainer {
       surroundings: this.#surroundings,
       signal: this.#signal,
       onBytes: (file, bytes, totalBytes) =>
-        this.#onProgress({ label, step: 'downloading', detail: file, bytes, ...(totalBytes ? { totalBytes } : {}) }),
+        this.#onProgress({ label, step: 'downloading', detail: file, bytes, totalBytes }),
     });
   }
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, openAsBlob, readFileSync } from 'node:fs';
 import { chmod, open, rename, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import tls from 'node:tls';
 import { BlobReader, configure, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.js';
 import { extract } from 'tar';
@@ -167,10 +167,10 @@ async function unpackInto(directory: string, file: string, wanted: ReadonlySet<s
   return wanted;
 }
 
-/** Name of the tool that lies at `path`, one folder deep as in every release, or undefined. */
+/** Name of the tool that lies at `path`, at most one folder deep, or undefined. */
 function toolAt(path: string, wanted: ReadonlySet<string>): string | undefined {
-  const [, name, ...deeper] = path.replace(/^\.\//, '').split('/');
-  return name && deeper.length === 0 && wanted.has(name) ? name : undefined;
+  const [, name] = /^(?:\.\/)?(?:[^/]+\/)?([^/]+)$/.exec(path) ?? [];
+  return name && wanted.has(name) ? name : undefined;
 }
 
 async function unpackTar(file: string, cwd: string, wanted: ReadonlySet<string>): Promise<Set<string>> {
@@ -180,7 +180,8 @@ async function unpackTar(file: string, cwd: string, wanted: ReadonlySet<string>)
     if (tool) found.add(tool);
     return tool !== undefined;
   };
-  await extract({ file, cwd, strip: 1, filter, strict: true });
+  const onReadEntry = (entry: { path: string }) => Object.assign(entry, { path: basename(entry.path) });
+  await extract({ file, cwd, filter, onReadEntry, strict: true });
   return found;
 }
 

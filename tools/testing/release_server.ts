@@ -29,7 +29,7 @@ export function serveRelease(files: ReadonlyMap<string, Buffer>, override?: Beha
       override(path, response);
       if (response.headersSent || response.writableEnded || response.getHeader('x-left-open')) return;
     }
-    const body = files.get(basename(path)) ?? (/checksums|sha256sums/.test(path) ? Buffer.from(sums) : undefined);
+    const body = files.get(basename(path)) ?? (/checksums|sha256sum/.test(path) ? Buffer.from(sums) : undefined);
     if (body) response.writeHead(200, { 'content-length': body.length }).end(body);
     else response.writeHead(404).end('not found');
   });
@@ -82,12 +82,13 @@ export function fakeBinary(output: string): string {
   return `#!/bin/sh\ncat <<'END'\n${output}\nEND\n`;
 }
 
-/** Packs fake binaries as releases do, in one top folder beside a licence: `.tar.gz` or `.zip` by the archive's name. */
+/** Packs fake binaries as releases do, in one top folder (the collector's in none) beside a licence: `.tar.gz` or `.zip` by the archive's name. */
 export async function packArchive(archive: string, binaries: Readonly<Record<string, string>>): Promise<Buffer> {
   const directory = await mkdtemp(join(tmpdir(), 'gameday-pack-'));
   try {
     const top = archive.replace(/\.(tar\.gz|zip)$/, '');
     const files = { ...binaries, LICENSE: 'text', 'examples/k6': 'not the binary' };
+    const isFlat = archive.startsWith('otelcol');
     if (archive.endsWith('.zip')) return await packZip(top, files);
     for (const [name, content] of Object.entries(files)) {
       const file = join(directory, top, name);
@@ -95,7 +96,10 @@ export async function packArchive(archive: string, binaries: Readonly<Record<str
       await writeFile(file, content);
       await chmod(file, 0o644);
     }
-    await create({ file: join(directory, archive), cwd: directory, gzip: true }, [top]);
+    await create(
+      { file: join(directory, archive), cwd: isFlat ? join(directory, top) : directory, gzip: true },
+      isFlat ? Object.keys(files) : [top],
+    );
     return await readFile(join(directory, archive));
   } finally {
     await rm(directory, { recursive: true });
