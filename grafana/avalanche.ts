@@ -2,6 +2,7 @@
 
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { dashboard } from './dashboard.ts';
+import { budgetLeft, loadPanels, scrapePanels } from './every_system.ts';
 import { heatmap, NODES, stat, timeSinceStart, timeseries } from './panels.ts';
 import { bucketQuantile, orZero, perSecondOfLoad, total } from './queries.ts';
 
@@ -249,6 +250,27 @@ const use = [
     min: 0,
     queries: [{ expr: bucketQuantile(0.99, 'avalanche_flush_seconds', NODES, ['node']), legend: 'process {{node}}' }],
   }),
+  timeseries({
+    title: 'Queries sent',
+    description: 'By the nodes of each process. More queries for the same load mean repeated polls.',
+    unit: 'ops',
+    min: 0,
+    queries: [
+      { expr: `sum by (node) (rate(avalanche_queries_total{${NODES}}[$__rate_interval]))`, legend: 'node {{node}}' },
+    ],
+  }),
+  timeseries({
+    title: 'Bytes received',
+    description: 'From other processes. At 0 a process is cut off.',
+    unit: 'Bps',
+    min: 0,
+    queries: [
+      {
+        expr: `sum by (node) (rate(avalanche_received_bytes_total{${NODES}}[$__rate_interval]))`,
+        legend: 'node {{node}}',
+      },
+    ],
+  }),
 ];
 
 export const avalanche: Dashboard = dashboard({
@@ -256,5 +278,12 @@ export const avalanche: Dashboard = dashboard({
   title: 'Gameday / avalanche',
   description: 'QR-Avalanche from the inside: both tiers of finality, checkpoints, Byzantine nodes, the processes.',
   job: 'avalanche',
-  rows: { slo, red, own, use, k6: [], telemetry: [timeSinceStart()] },
+  rows: {
+    slo: [...slo, budgetLeft()],
+    red,
+    own,
+    use,
+    k6: loadPanels(),
+    telemetry: [timeSinceStart(), ...scrapePanels()],
+  },
 });

@@ -3,6 +3,7 @@
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { staleReads, writesLost } from './correctness.ts';
 import { dashboard } from './dashboard.ts';
+import { budgetLeft, loadPanels, scrapePanels } from './every_system.ts';
 import { heatmap, NODES, stat, timeSinceStart, timeseries } from './panels.ts';
 import { bucketQuantile } from './queries.ts';
 
@@ -61,6 +62,12 @@ const slo = [
   }),
   writesLost(6),
   staleReads(),
+  stat({
+    title: 'Reads checked',
+    description: 'Reads that were compared with what had been counted by then.',
+    unit: 'short',
+    query: { expr: 'max(gameday_reads_checked)', legend: 'reads' },
+  }),
 ];
 
 const red = [
@@ -202,6 +209,22 @@ const use = [
     steps: true,
     queries: [{ expr: `sum by (event) (counter_snapshots_total{${NODES}})`, legend: '{{event}}' }],
   }),
+  timeseries({
+    title: 'Acknowledged by node',
+    description: 'Operations that each node confirmed to clients.',
+    unit: 'ops',
+    min: 0,
+    queries: [
+      { expr: `sum by (node) (rate(counter_acknowledged_total{${NODES}}[$__rate_interval]))`, legend: 'node {{node}}' },
+    ],
+  }),
+  timeseries({
+    title: 'Messages to replay',
+    description: 'What a node knows of and has not applied. It falls to 0 after a start.',
+    unit: 'short',
+    min: 0,
+    queries: [{ expr: `counter_replay_lag_messages{${NODES}}`, legend: 'node {{node}}' }],
+  }),
 ];
 
 export const counter: Dashboard = dashboard({
@@ -209,5 +232,12 @@ export const counter: Dashboard = dashboard({
   title: 'Gameday / counter',
   description: 'The counters over JetStream from the inside: convergence, the stream, what waits for it.',
   job: 'counter',
-  rows: { slo, red, own, use, k6: [], telemetry: [timeSinceStart()] },
+  rows: {
+    slo: [...slo, budgetLeft()],
+    red,
+    own,
+    use,
+    k6: loadPanels(),
+    telemetry: [timeSinceStart(), ...scrapePanels()],
+  },
 });

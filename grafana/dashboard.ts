@@ -43,6 +43,8 @@ export interface DashboardOptions {
   readonly description: string;
   /** Default of the job variable; a regular expression. */
   readonly job: string;
+  /** Start of the time range; the last 15 minutes unless given. */
+  readonly from?: string;
   readonly rows: Rows;
 }
 
@@ -91,7 +93,7 @@ export function dashboard(o: DashboardOptions): Dashboard {
     .description(o.description)
     .tags(['gameday'])
     .readonly()
-    .time({ from: 'now-15m', to: 'now' })
+    .time({ from: o.from ?? 'now-15m', to: 'now' })
     .refresh('5s')
     .timezone('browser')
     .tooltip(DashboardCursorSync.Crosshair)

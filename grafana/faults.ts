@@ -116,6 +116,13 @@ const own = [
       { expr: 'max(gameday_state_hashes_distinct) - 1', legend: 'states too many' },
     ],
   }),
+  timeseries({
+    title: 'Faults inside nodes',
+    description: 'Faults that nodes say they commit, because Gameday asked them to.',
+    unit: 'none',
+    min: 0,
+    queries: [{ expr: orZero('sum by (kind) (gameday_node_fault_active == 1)'), legend: 'active {{kind}}' }],
+  }),
 ];
 
 const k6 = [

@@ -14,6 +14,9 @@ import { faults } from './faults.ts';
 import { graph } from './graph.ts';
 import { kv } from './kv.ts';
 import { overview } from './overview.ts';
+import { relay } from './relay.ts';
+import { soak } from './soak.ts';
+import { traces } from './traces.ts';
 
 export const DASHBOARDS: Readonly<Record<string, Dashboard>> = {
   overview,
@@ -22,6 +25,9 @@ export const DASHBOARDS: Readonly<Record<string, Dashboard>> = {
   graph,
   avalanche,
   faults,
+  relay,
+  soak,
+  traces,
   etcd,
 };
 

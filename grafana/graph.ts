@@ -3,6 +3,7 @@
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { staleReads, writesLost } from './correctness.ts';
 import { dashboard } from './dashboard.ts';
+import { budgetLeft, loadPanels, scrapePanels } from './every_system.ts';
 import { heatmap, NODES, stat, timeSinceStart, timeseries } from './panels.ts';
 import { bucketQuantile, perSecondOfLoad } from './queries.ts';
 
@@ -171,6 +172,13 @@ const use = [
       { expr: `graph_history_changes{${NODES}}`, legend: 'history at {{node}}' },
     ],
   }),
+  timeseries({
+    title: 'Not on the disk yet',
+    description: 'Operations of other nodes that wait for the disk. A line that climbs is a slow disk.',
+    unit: 'short',
+    min: 0,
+    queries: [{ expr: `graph_unsaved_operations{${NODES}}`, legend: 'node {{node}}' }],
+  }),
 ];
 
 export const graph: Dashboard = dashboard({
@@ -178,5 +186,12 @@ export const graph: Dashboard = dashboard({
   title: 'Gameday / graph',
   description: 'The graph over GUN from the inside: how soon nodes hear of each other, and of everything.',
   job: 'graph',
-  rows: { slo, red, own, use, k6: [], telemetry: [timeSinceStart()] },
+  rows: {
+    slo: [...slo, budgetLeft()],
+    red,
+    own,
+    use,
+    k6: loadPanels(),
+    telemetry: [timeSinceStart(), ...scrapePanels()],
+  },
 });

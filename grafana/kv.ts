@@ -3,9 +3,10 @@
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { staleReads, violations } from './correctness.ts';
 import { dashboard } from './dashboard.ts';
+import { budgetLeft, loadPanels, scrapePanels } from './every_system.ts';
 import { consensus, storage } from './kv_own.ts';
 import { NODES, stat, timeSinceStart, timeseries } from './panels.ts';
-import { bucketQuantile, orZeroOf } from './queries.ts';
+import { bucketQuantile, orZero, orZeroOf } from './queries.ts';
 
 const slo = [
   stat({
@@ -144,6 +145,44 @@ const use = [
       { expr: `sum by (type) (rate(raft_messages_sent_total{${NODES}}[$__rate_interval]))`, legend: '{{type}}' },
     ],
   }),
+  timeseries({
+    title: 'Nodes by role',
+    description: 'One leader and no candidate is healthy.',
+    unit: 'none',
+    min: 0,
+    queries: [{ expr: `sum by (role) (raft_role{${NODES}})`, legend: '{{role}}' }],
+  }),
+  timeseries({
+    title: 'Messages received',
+    description: 'From peers. At 0 a node is cut off.',
+    unit: 'ops',
+    min: 0,
+    queries: [
+      {
+        expr: `sum by (node) (rate(raft_messages_received_total{${NODES}}[$__rate_interval]))`,
+        legend: 'node {{node}}',
+      },
+    ],
+  }),
+  timeseries({
+    title: 'Snapshot traffic',
+    description: 'A follower that is far behind gets a snapshot.',
+    unit: 'Bps',
+    min: 0,
+    queries: [
+      {
+        expr: orZero(`sum by (direction) (rate(raft_snapshot_bytes_total{${NODES}}[$__rate_interval]))`),
+        legend: 'snapshots {{direction}}',
+      },
+    ],
+  }),
+  timeseries({
+    title: 'Newest state hash',
+    description: 'Its log index. Where it stands still under load, divergence goes unseen.',
+    unit: 'short',
+    min: 0,
+    queries: [{ expr: `kv_state_checkpoint_index{${NODES}}`, legend: 'node {{node}}' }],
+  }),
 ];
 
 const telemetry = [
@@ -164,5 +203,12 @@ export const kv: Dashboard = dashboard({
   title: 'Gameday / kv',
   description: 'The Raft key-value store from the inside: consensus, storage, what it promised.',
   job: 'kv',
-  rows: { slo, red, own: [...consensus, ...storage], use, k6: [], telemetry },
+  rows: {
+    slo: [...slo, budgetLeft()],
+    red,
+    own: [...consensus, ...storage],
+    use,
+    k6: loadPanels(),
+    telemetry: [...telemetry, ...scrapePanels()],
+  },
 });

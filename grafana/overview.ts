@@ -3,6 +3,7 @@
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { violations } from './correctness.ts';
 import { dashboard } from './dashboard.ts';
+import { budgetLeft, loadPanels, scrapePanels } from './every_system.ts';
 import { heatmap, NODES, stat, timeseries } from './panels.ts';
 import {
   AVAILABILITY_IN_ALL,
@@ -32,19 +33,7 @@ const slo = [
     decimals: 3,
     query: { expr: AVAILABILITY_IN_ALL, legend: 'availability' },
   }),
-  stat({
-    title: 'Error budget left',
-    description:
-      'What remains of the failures that the availability objective allows. Below 0 the objective is broken.',
-    unit: 'percentunit',
-    decimals: 0,
-    query: {
-      // An objective of 100 % has no budget: 0 / 0 is no number, and nothing is lost as long as nothing failed.
-      expr: `1 - (1 - (${AVAILABILITY_IN_ALL})) / (1 - max(gameday_objective_availability_ratio)) <= 1 or (${AVAILABILITY_IN_ALL}) >= max(gameday_objective_availability_ratio)`,
-      legend: 'budget left',
-    },
-    red: { below: 0 },
-  }),
+  budgetLeft(),
   stat({
     title: 'Write p99',
     description: '99 % of the writes in the whole window took at most this long, as the client saw it.',
@@ -246,23 +235,7 @@ const k6 = [
       { expr: 'sum(k6_vus_max)', legend: 'allocated' },
     ],
   }),
-  timeseries({
-    title: 'Iterations',
-    description: 'Started iterations, and those that k6 had to drop: with drops the load was not what was asked for.',
-    unit: 'ops',
-    min: 0,
-    queries: [
-      { expr: 'sum(rate(k6_iterations_total[$__rate_interval]))', legend: 'done' },
-      { expr: orZero('sum(rate(k6_dropped_iterations_total[$__rate_interval]))'), legend: 'dropped' },
-    ],
-  }),
-  timeseries({
-    title: 'Attempts by outcome',
-    description: 'Single requests of the client, before retries hide them. A refusal is definite, a time-out is not.',
-    unit: 'ops',
-    min: 0,
-    queries: [{ expr: 'sum by (outcome) (rate(k6_attempts_total[$__rate_interval]))', legend: '{{outcome}}' }],
-  }),
+  ...loadPanels(),
   timeseries({
     title: 'Stale reads',
     description: 'Acknowledged writes that a later linearizable read did not see, so far. Must stay 0.',
@@ -271,25 +244,23 @@ const k6 = [
     steps: true,
     queries: [{ expr: orZero('sum(k6_stale_reads_total)'), legend: 'stale reads' }],
   }),
+  timeseries({
+    title: 'Completeness of the history',
+    description:
+      'Iterations that begin and never end, or fewer lines than successes, leave the checkers without a result.',
+    unit: 'ops',
+    min: 0,
+    queries: [
+      { expr: 'sum(rate(k6_iterations_begun_total[$__rate_interval]))', legend: 'iterations begun' },
+      { expr: 'sum(rate(k6_iterations_ended_total[$__rate_interval]))', legend: 'iterations ended' },
+      { expr: 'sum(rate(k6_operations_succeeded_total[$__rate_interval]))', legend: 'operations succeeded' },
+      { expr: 'sum(rate(k6_history_lines_total[$__rate_interval]))', legend: 'history lines' },
+    ],
+  }),
 ];
 
 const telemetry = [
-  timeseries({
-    title: 'Targets up',
-    description: 'Whether each target was scraped. Without data a criterion is inconclusive, never passed.',
-    unit: 'none',
-    min: 0,
-    max: 1,
-    steps: true,
-    queries: [{ expr: 'up', legend: '{{job}} {{node}}' }],
-  }),
-  timeseries({
-    title: 'Scrape duration',
-    description: 'Time to read each target. Close to the scrape interval, samples get lost.',
-    unit: 's',
-    min: 0,
-    queries: [{ expr: 'scrape_duration_seconds', legend: '{{job}} {{node}}' }],
-  }),
+  ...scrapePanels(),
   timeseries({
     title: 'Processors of the machine',
     description:
@@ -315,6 +286,23 @@ const telemetry = [
       { expr: 'gameday_machine_fsync_seconds', legend: 'fsync' },
       { expr: 'gameday_machine_timer_delay_seconds', legend: 'timer' },
     ],
+  }),
+  timeseries({
+    title: 'Versions',
+    description: 'Processes by version, and the run that they belong to. It changes during an upgrade.',
+    unit: 'none',
+    min: 0,
+    queries: [
+      { expr: 'count by (system, version) (gameday_node_info)', legend: '{{system}} {{version}}' },
+      { expr: 'max by (run_id) (gameday_run_info)', legend: '{{run_id}}' },
+    ],
+  }),
+  timeseries({
+    title: 'Time of the checkers',
+    description: 'How long each took after the load.',
+    unit: 's',
+    min: 0,
+    queries: [{ expr: 'max by (checker) (gameday_checker_seconds)', legend: '{{checker}}' }],
   }),
 ];
 

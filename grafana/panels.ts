@@ -84,13 +84,17 @@ export interface HeatmapOptions extends PanelText {
   readonly width?: number;
 }
 
+/** Histograms whose buckets name a trace: Grafana draws these as dots that lead to the trace store. */
+const WITH_EXEMPLARS = /\b(http_request_duration|avalanche_(acceptance|finality)\w*)_seconds_bucket/;
+
 function query({ expr, legend }: Query, index: number): DataqueryBuilder {
-  return new DataqueryBuilder()
+  const built = new DataqueryBuilder()
     .datasource(DATASOURCE)
     .refId(String.fromCharCode(65 + index))
     .expr(expr)
     .legendFormat(legend)
     .range();
+  return WITH_EXEMPLARS.test(expr) ? built.exemplar(true) : built;
 }
 
 export function timeseries(o: TimeseriesOptions): cog.Builder<Panel> {

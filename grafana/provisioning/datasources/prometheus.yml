@@ -12,3 +12,5 @@ datasources:
     jsonData:
       timeInterval: 1s
       httpMethod: POST
+      exemplarTraceIdDestinations:
+        - { name: trace_id, datasourceUid: gameday-traces }

@@ -1,0 +1,57 @@
+/** Panels of the overview that the dashboard of each system repeats, so that it can stand alone on a screen. */
+import { stat, timeseries } from './panels.ts';
+import { AVAILABILITY_IN_ALL, orZero } from './queries.ts';
+
+export const budgetLeft = () =>
+  stat({
+    title: 'Error budget left',
+    description:
+      'What remains of the failures that the availability objective allows. Below 0 the objective is broken.',
+    unit: 'percentunit',
+    decimals: 0,
+    query: {
+      // An objective of 100 % has no budget: 0 / 0 is no number, and nothing is lost as long as nothing failed.
+      expr: `1 - (1 - (${AVAILABILITY_IN_ALL})) / (1 - max(gameday_objective_availability_ratio)) <= 1 or (${AVAILABILITY_IN_ALL}) >= max(gameday_objective_availability_ratio)`,
+      legend: 'budget left',
+    },
+    red: { below: 0 },
+  });
+
+export const loadPanels = () => [
+  timeseries({
+    title: 'Iterations',
+    description: 'Started iterations, and those that k6 had to drop: with drops the load was not what was asked for.',
+    unit: 'ops',
+    min: 0,
+    queries: [
+      { expr: 'sum(rate(k6_iterations_total[$__rate_interval]))', legend: 'done' },
+      { expr: orZero('sum(rate(k6_dropped_iterations_total[$__rate_interval]))'), legend: 'dropped' },
+    ],
+  }),
+  timeseries({
+    title: 'Attempts by outcome',
+    description: 'Single requests of the client, before retries hide them. A refusal is definite, a time-out is not.',
+    unit: 'ops',
+    min: 0,
+    queries: [{ expr: 'sum by (outcome) (rate(k6_attempts_total[$__rate_interval]))', legend: '{{outcome}}' }],
+  }),
+];
+
+export const scrapePanels = () => [
+  timeseries({
+    title: 'Targets up',
+    description: 'Whether each target was scraped. Without data a criterion is inconclusive, never passed.',
+    unit: 'none',
+    min: 0,
+    max: 1,
+    steps: true,
+    queries: [{ expr: 'up', legend: '{{job}} {{node}}' }],
+  }),
+  timeseries({
+    title: 'Scrape duration',
+    description: 'Time to read each target. Close to the scrape interval, samples get lost.',
+    unit: 's',
+    min: 0,
+    queries: [{ expr: 'scrape_duration_seconds', legend: '{{job}} {{node}}' }],
+  }),
+];

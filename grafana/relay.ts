@@ -1,0 +1,35 @@
+/** The relay between the nodes of the graph. The containers' Prometheus scrapes it; a run does not. */
+import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
+import { dashboard } from './dashboard.ts';
+import { stat, timeseries } from './panels.ts';
+import { orZero } from './queries.ts';
+
+const connections = stat({
+  title: 'Connected nodes',
+  description: 'A node that is not connected hears of no changes.',
+  unit: 'none',
+  query: { expr: 'sum(graph_relay_connections)', legend: 'nodes' },
+  red: { below: 1 },
+});
+
+const messages = timeseries({
+  title: 'Messages',
+  description: 'What the relay passed on, and what it refused.',
+  unit: 'ops',
+  min: 0,
+  queries: [
+    { expr: 'sum(rate(graph_relay_messages_total[$__rate_interval]))', legend: 'passed on' },
+    {
+      expr: orZero('sum by (reason) (rate(graph_relay_refused_total[$__rate_interval]))'),
+      legend: 'refused {{reason}}',
+    },
+  ],
+});
+
+export const relay: Dashboard = dashboard({
+  uid: 'gameday-relay',
+  title: 'Gameday / GUN relay',
+  description: 'Do messages get through the relay?',
+  job: 'graph',
+  rows: { slo: [connections], red: [messages], own: [], use: [], k6: [], telemetry: [] },
+});

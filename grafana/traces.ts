@@ -1,0 +1,57 @@
+/** Where the time of requests goes, from the span metrics of the collector. A run has no collector, so its report leaves this out. */
+import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
+import { dashboard } from './dashboard.ts';
+import { stat, timeseries } from './panels.ts';
+import { bucketQuantile, orZeroOf } from './queries.ts';
+
+const SPANS = 'service_name=~"gameday-($job)"';
+const calls = (more = '') =>
+  `sum by (span_name) (rate(traces_span_metrics_calls_total{${SPANS}${more}}[$__rate_interval]))`;
+
+const slo = [
+  stat({
+    title: 'Collector up',
+    description: 'At 0 traces are lost. The nodes serve as before.',
+    unit: 'none',
+    query: { expr: 'min(up{job="collector"})', legend: 'up' },
+    red: { below: 1 },
+  }),
+];
+
+const red = [
+  timeseries({
+    title: 'Span duration, p99',
+    description: 'Which step of the traced requests is slow.',
+    unit: 's',
+    min: 0,
+    width: 24,
+    queries: [
+      {
+        expr: bucketQuantile(0.99, 'traces_span_metrics_duration_seconds', SPANS, ['span_name']),
+        legend: '{{span_name}}',
+      },
+    ],
+  }),
+  timeseries({
+    title: 'Spans',
+    description: 'All that reach the collector, before its sampling.',
+    unit: 'ops',
+    min: 0,
+    queries: [{ expr: calls(), legend: '{{span_name}}' }],
+  }),
+  timeseries({
+    title: 'Failed spans',
+    description: 'The trace store has the trace of each of them.',
+    unit: 'ops',
+    min: 0,
+    queries: [{ expr: orZeroOf(calls(',status_code="STATUS_CODE_ERROR"'), calls()), legend: '{{span_name}}' }],
+  }),
+];
+
+export const traces: Dashboard = dashboard({
+  uid: 'gameday-traces',
+  title: 'Gameday / Traces',
+  description: 'Where does the time of a request go?',
+  job: '.+',
+  rows: { slo, red, own: [], use: [], k6: [], telemetry: [] },
+});
