@@ -1,16 +1,17 @@
 /** Scenarios on real containers. They need a Docker daemon with Compose, and are skipped where there is none. */
 import { spawnSync } from 'node:child_process';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { Playground } from './testing/cli.ts';
 
 const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;
-const playground = new Playground();
-afterAll(() => playground.remove());
 
 (works('compose', 'version') && works('ps') ? test : test.skip).each(['kv/leader-partition', 'graph/game-day'])(
   '%s in containers',
   async (scenario) => {
-    const { code, stdout, stderr } = await playground.run('run', scenario, '--ci', '--backend', 'compose');
+    const playground = new Playground();
+    const { code, stdout, stderr } = await playground
+      .run('run', scenario, '--ci', '--backend', 'compose')
+      .finally(() => playground.remove());
     expect(`${stdout}${stderr}`).toContain('✔ PASS');
     expect(code).toBe(0);
   },

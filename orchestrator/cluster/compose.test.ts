@@ -14,8 +14,11 @@ const DOCKER = `#!/bin/sh
 echo "$*" >> "$(dirname "$0")/asked"
 case "$*" in
   *config*) cat "$(dirname "$0")/config.json" ;;
-  *ps*) for word; do :; done; echo "container-of-$word" ;;
-  *up*) echo 'Cannot connect to the Docker daemon' >&2; exit 1 ;;
+  *'ps --all --quiet') cat "$(dirname "$0")/containers" 2>/dev/null || true ;;
+  *'--status exited') cat "$(dirname "$0")/exited" 2>/dev/null || true ;;
+  *' ps '*) for word; do :; done; echo "container-of-$word" ;;
+  *' logs '*) echo 'stress_node: port 8080 is in use' ;;
+  *' up '*) ! cat "$(dirname "$0")/refusal" >&2 ;;
 esac
 `;
 
@@ -38,7 +41,7 @@ const asked = () =>
   readFileSync(join(directory, 'asked'), 'utf8')
     .trim()
     .split('\n')
-    .map((line) => line.replace(/^compose --file \S+ --profile kv /, ''));
+    .map((line) => line.replace(/^compose --file \S+ --project-name gameday-run --profile kv /, ''));
 
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), 'gameday-compose-'));
@@ -76,14 +79,41 @@ test('a partition that would cut no network fails', async () => {
   await expect(elsewhere!.disconnect!(0)).rejects.toThrow(/kv-a is on no network with the label/);
 });
 
-test('what is missing is said: a system, a port, the daemon, Docker itself', async () => {
+test('what is missing is said: a system, a port, Docker itself', async () => {
   describe({});
   await expect(inContainers(manifest, directory)).rejects.toThrow(/has no services with the labels/);
   describe({ 'kv-a': node('0') });
   await expect(inContainers(manifest, directory)).rejects.toThrow(/the service kv-a publishes no port/);
-  describe({ 'kv-a': node('0', '8080') });
-  const { elsewhere } = await inContainers(manifest, directory);
-  await expect(elsewhere!.up!(new AbortController().signal)).rejects.toThrow(/Cannot connect to the Docker daemon/);
   process.env.PATH = join(directory, 'nothing');
   await expect(inContainers(manifest, directory)).rejects.toThrow(/install Docker with Compose/);
+});
+
+/** Starts and removes the containers. @param files what Docker answers */
+async function upAndDown(files: Record<string, string>): Promise<void> {
+  describe({ 'kv-a': node('0', '8080'), nats: {}, grafana: { labels: { 'gameday.observer': 'true' } } });
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
+  const { elsewhere } = await inContainers(manifest, directory);
+  await elsewhere!.up!(new AbortController().signal).finally(() => elsewhere!.down!(directory));
+}
+
+test('a run starts no service that loads or watches', async () => {
+  await upAndDown({});
+  expect(asked()).toEqual(
+    expect.arrayContaining([expect.stringMatching(/^up .* kv-a nats$/), 'down --volumes --timeout 0']),
+  );
+});
+
+test('containers that were there before are not removed', async () => {
+  await expect(upAndDown({ containers: 'f00' })).rejects.toThrow(/exist already/);
+  expect(asked().filter((line) => /^(up|down) /.test(line))).toEqual([]);
+});
+
+test.each<[Record<string, string>, RegExp]>([
+  [{ refusal: 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock' }, /^Docker is not running/],
+  [{ refusal: 'permission denied while trying to connect to the Docker daemon socket' }, /add it to the group docker/],
+  [{ refusal: 'Bind for 127.0.0.1:8080 failed: port is already allocated' }, /is in use.*8080/s],
+  [{ refusal: 'container exited (4)', exited: 'kv-a' }, /kv-a ended at its start: .*port 8080 is in use/],
+  [{ refusal: 'exec: "nod": executable file not found in $PATH' }, /"nod": executable file not found/],
+])('%j', async (files, message) => {
+  await expect(upAndDown(files)).rejects.toThrow(message);
 });

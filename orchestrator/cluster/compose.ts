@@ -4,9 +4,13 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { Elsewhere, ElsewhereTarget, SystemManifest } from '../../kit/system.ts';
+import { causeIn } from './log_cause.ts';
 
 /** In the home of the systems. */
 export const COMPOSE_FILE = 'docker-compose.scale-test.yml';
+
+/** A run removes its containers and their data, so it keeps them apart from those of `docker compose up`. */
+const PROJECT = 'gameday-run';
 
 /** Docker or Compose could not do it, in their words. */
 export class ComposeError extends Error {
@@ -38,9 +42,13 @@ interface ComposeService {
  * @throws ComposeError
  */
 export async function inContainers(manifest: SystemManifest, home: string): Promise<SystemManifest> {
-  const compose = (...words: string[]) =>
-    docker(['compose', '--file', join(home, COMPOSE_FILE), '--profile', manifest.name, ...words], home);
-  const { services = {}, networks = {} } = JSON.parse(await compose('config', '--format', 'json')) as ComposeConfig;
+  const compose: Compose = (words, signal) =>
+    docker(
+      ['compose', '--file', join(home, COMPOSE_FILE), '--project-name', PROJECT, '--profile', manifest.name, ...words],
+      home,
+      signal,
+    );
+  const { services = {}, networks = {} } = JSON.parse(await compose(['config', '--format', 'json'])) as ComposeConfig;
   const labelled = (label: string) =>
     Object.entries(services)
       .filter(([, { labels }]) => labels?.['gameday.system'] === manifest.name && labels[label] !== undefined)
@@ -51,7 +59,7 @@ export async function inContainers(manifest: SystemManifest, home: string): Prom
     throw new ComposeError(
       `${COMPOSE_FILE} has no services with the labels \`gameday.system: ${manifest.name}\` and \`gameday.node\``,
     );
-  const containerOf = async (index: number) => (await compose('ps', '--all', '--quiet', all[index]![0])).trim();
+  const containerOf = async (index: number) => (await compose(['ps', '--all', '--quiet', all[index]![0]])).trim();
   const onContainer =
     (...words: string[]) =>
     async (index: number) =>
@@ -79,15 +87,67 @@ export async function inContainers(manifest: SystemManifest, home: string): Prom
     resume: onContainer('unpause'),
     disconnect: onNetworks('disconnect'),
     connect: onNetworks('connect'),
-    up: async () => void (await compose('up', '--detach', '--build', '--quiet-pull')),
-    down: async (logDirectory) => {
-      await writeFile(join(logDirectory, 'containers.log'), await compose('logs', '--no-color').catch(String));
-      await compose('down', '--volumes');
-    },
+    ...lifeOf(
+      Object.keys(services).filter((name) => services[name]!.labels?.['gameday.observer'] !== 'true'),
+      compose,
+    ),
   };
   const { start: _, ...rest } = manifest;
   return { ...rest, elsewhere };
 }
+
+type Compose = (words: readonly string[], signal?: AbortSignal) => Promise<string>;
+
+function lifeOf(services: readonly string[], compose: Compose): Pick<Elsewhere, 'up' | 'down'> {
+  let isOwn = false;
+  return {
+    async up(signal) {
+      if ((await compose(['ps', '--all', '--quiet'], signal)).trim() !== '')
+        throw new ComposeError(
+          `the containers of another run exist already: wait for it, or remove them with \`docker compose -p ${PROJECT} down --volumes\``,
+        );
+      isOwn = true;
+      try {
+        await compose(['up', '--wait', '--build', '--quiet-pull', ...services], signal);
+      } catch (error) {
+        signal.throwIfAborted();
+        const [ended] = (await compose(['ps', '--services', '--status', 'exited'])).split('\n');
+        if (!ended) throw error;
+        const log = (await compose(['logs', '--no-color', '--no-log-prefix', '--tail', '30', ended])).trim();
+        throw new ComposeError(
+          `the container of ${ended} ended at its start: ${causeIn(log) ?? (log || 'it wrote nothing')}`,
+        );
+      }
+    },
+    async down(logDirectory) {
+      if (!isOwn) return;
+      isOwn = false;
+      await writeFile(join(logDirectory, 'containers.log'), await compose(['logs', '--no-color']).catch(String));
+      // The data go anyway, and an interrupted run has only seconds.
+      await compose(['down', '--volumes', '--timeout', '0']);
+    },
+  };
+}
+
+/** What to do, by what Docker says. */
+const REMEDIES: readonly (readonly [RegExp, string])[] = [
+  [
+    /permission denied while trying to connect/i,
+    'this user may not use Docker: add it to the group docker, and log in again',
+  ],
+  [
+    /Cannot connect to the Docker daemon|failed to connect to the docker API/,
+    'Docker is not running: start it, or leave out --backend compose',
+  ],
+  [
+    /unknown (flag: --file|command: docker compose)|'compose' is not a docker command/,
+    'Docker has no Compose: install its plugin, version 2.24 or later',
+  ],
+  [
+    /port is already allocated|address already in use|already in use by container/,
+    'a port or a name of the containers is in use: stop what has it (`gameday down --all`, `docker compose down`)',
+  ],
+];
 
 /** The first published port is the one for clients. */
 function targetOf([name, { ports = [] }]: readonly [string, ComposeService]): ElsewhereTarget {
@@ -100,8 +160,10 @@ function targetOf([name, { ports = [] }]: readonly [string, ComposeService]): El
 }
 
 /** @returns what it wrote to stdout */
-async function docker(words: readonly string[], workingDirectory: string): Promise<string> {
-  const child = spawn('docker', words, { cwd: workingDirectory, env: process.env, stdio: ['ignore', 'pipe', 'pipe'] });
+async function docker(words: readonly string[], workingDirectory: string, signal?: AbortSignal): Promise<string> {
+  // No collector runs next to the nodes of a run.
+  const env = { OTLP_ENDPOINT: '', ...process.env };
+  const child = spawn('docker', words, { cwd: workingDirectory, env, signal, stdio: ['ignore', 'pipe', 'pipe'] });
   const ended = new Promise<number | null>((resolve, reject) => {
     child.once('error', ({ message }) =>
       reject(new ComposeError(`cannot run docker (${message}): install Docker with Compose`)),
@@ -110,5 +172,8 @@ async function docker(words: readonly string[], workingDirectory: string): Promi
   });
   const [stdout, stderr, code] = await Promise.all([text(child.stdout), text(child.stderr), ended]);
   if (code === 0) return stdout;
-  throw new ComposeError(`\`docker ${words.join(' ')}\` failed: ${stderr.trim().split('\n').slice(-5).join('\n')}`);
+  const lines = stderr.trim().split('\n');
+  for (const [pattern, remedy] of REMEDIES)
+    if (pattern.test(stderr)) throw new ComposeError(`${remedy}\n${lines.find((line) => pattern.test(line))}`);
+  throw new ComposeError(`\`docker ${words.join(' ')}\` failed: ${lines.slice(-5).join('\n')}`);
 }
