@@ -15,7 +15,8 @@ import { FakeStore, type Misbehaviour } from '../loadtests/testing/fake_store.ts
 import { CHECKERS } from '../orchestrator/model/record.ts';
 import type { Scenario } from '../orchestrator/model/scenario.ts';
 import { runCheckers } from '../orchestrator/run/checkers.ts';
-import { createRunMetrics, MetricsServer } from '../orchestrator/run/metrics.ts';
+import { createRunMetrics } from '../orchestrator/run/metrics.ts';
+import { MetricsServer } from '../orchestrator/run/metrics_server.ts';
 import { writePrometheusFiles, writeTargets } from '../orchestrator/run/prometheus_files.ts';
 import { type Prometheus, startPrometheus } from '../orchestrator/verdict/prometheus.ts';
 import manifest from '../services/kv/system.ts';

@@ -23,7 +23,7 @@ const PURITY: readonly { readonly use: string; readonly instead: string }[] = [
 const CORE_BASICS = ['kit/assert.ts', 'kit/binary.ts', 'kit/hash.ts', 'kit/prng.ts'];
 
 /** The stages that a scenario passes through, in order: a stage knows the types of those before it. */
-const STAGES = ['scenario', 'cluster', 'load', 'faults', 'checkers', 'verdict', 'regression', 'report'];
+const STAGES = ['scenario', 'cluster', 'load', 'faults', 'checkers', 'verdict', 'traces', 'regression', 'report'];
 
 interface Layer {
   /** Path prefix of the files that it is about; `<name>` stands for one folder, and is the same in `may`. */
@@ -162,7 +162,14 @@ const LAYERS: readonly Layer[] = [
   ...STAGES.map((stage, position) => ({
     files: `orchestrator/${stage}/`,
     // Files beside the stages, and the model, are what all stages share.
-    may: ['kit/', 'tools/', 'services/index.ts', 'orchestrator/<name>.ts', 'orchestrator/model/'],
+    may: [
+      'kit/',
+      'tools/',
+      'services/index.ts',
+      'loadtests/profiles.ts',
+      'orchestrator/<name>.ts',
+      'orchestrator/model/',
+    ],
     mayTypes: STAGES.slice(0, position).map((earlier) => `orchestrator/${earlier}/`),
     packages: 'all' as const,
     why: `a stage imports the types of earlier stages only (${STAGES.slice(0, position).join(', ') || 'none before it'})`,

@@ -18,12 +18,14 @@ import {
 } from './commands/fault.ts';
 import { type InitFlags, initCommand } from './commands/init.ts';
 import { listRunsCommand } from './commands/list_runs.ts';
+import { type ResumeFlags, resumeCommand } from './commands/resume.ts';
 import { addRulesCommand, exportCommand } from './commands/rules.ts';
 import { type RunFlags, runCommand, startCommand } from './commands/run.ts';
 import { openCommand, type RecheckFlags, type ReportFlags, recheckCommand, reportCommand } from './commands/runs.ts';
 import { checkCommand, listCommand, type ScenarioFlags } from './commands/scenarios.ts';
 import { type ScriptFlags, scriptCommand } from './commands/script.ts';
-import { verifyStandingCommand, watchStandingCommand } from './commands/standing.ts';
+import { verifyStandingCommand } from './commands/standing.ts';
+import { watchCommand } from './commands/watch.ts';
 import { type Context, pathWord } from './context.ts';
 import type { ExitCode } from './exit_code.ts';
 import { faultOptions } from './fault_flags.ts';
@@ -136,6 +138,14 @@ function addRunCommand(program: Command, context: Context, done: Done): void {
       ].join('\n'),
     )
     .action(async (words: string[], flags: RunFlags) => done(await runCommand(context, words, flags)));
+  program
+    .command('resume')
+    .description('Continue a run after Gameday was killed')
+    .argument('[run]', RUN)
+    .option('--json', JSON_ONLY, false)
+    .addOption(inconclusiveOption())
+    .addHelpText('after', EXIT_CODES)
+    .action(async (run: string | undefined, flags: ResumeFlags) => done(await resumeCommand(context, run, flags)));
 }
 
 function withSystem(command: Command): Command {
@@ -153,6 +163,7 @@ function withTargets(command: Command): Command {
 const HOST_NODES = 'Number of nodes in each process, for systems that can host several';
 const SEED = 'Repeat the random choices of an earlier run';
 const JSON_ONLY = 'Print one JSON document on stdout, and progress on stderr';
+const RUN = 'Id of a run, the start of one, or a directory (default: the last run)';
 const AS_JSON = 'Print JSON';
 
 function withRunFlags(command: Command): Command {
@@ -170,6 +181,11 @@ function withRunFlags(command: Command): Command {
       new Option('--time-scale <factor>', 'Shorten the schedule, but not the objectives: 0.5 takes half the time')
         .argParser(factor)
         .default(1),
+    )
+    .option(
+      '--traces <share>',
+      'Share of the operations to trace, such as 1%; 0 for none (default: five a second)',
+      share,
     )
     .option('--json', JSON_ONLY, false)
     .option('--keep', 'Never delete this run; without it, only the last 30 runs are kept', false)
@@ -268,6 +284,7 @@ function addClusterCommands(program: Command, context: Context, done: Done): voi
     .option('--port <port>', 'First port of node 0; all other ports move with it', integerFrom(1))
     .option('--links', 'Put a proxy between the nodes, to allow network faults', false)
     .option('--faults', 'Enable the fault endpoints of the nodes, to allow disk, clock and message faults', false)
+    .option('--observe', 'Also start Prometheus, Alertmanager, the OpenTelemetry collector and Jaeger', false)
     .option('--replace <node>', 'In a running cluster, put an empty node in place of this damaged one', integerFrom(0))
     .addHelpText('after', examples('gameday up kv', 'gameday up kv --port 18080', 'curl http://127.0.0.1:18080/status'))
     .action(async (system: string | undefined, flags: UpFlags) => done(await upCommand(context, system, flags)));
@@ -285,11 +302,11 @@ function addClusterCommands(program: Command, context: Context, done: Done): voi
       done(await statusCommand(context, system ?? flags.system, flags)),
     );
   withSystem(program.command('watch'))
-    .description('Show the health of a running cluster live, until q or Ctrl-C')
-    .argument('[system]', SYSTEM_UP)
+    .description('Show a run or a running cluster live, until q or Ctrl-C')
+    .argument('[system]', 'Name of the system, or id of a run (default: what is running)')
     .addOption(intervalOption())
     .action(async (system: string | undefined, flags: SystemFlags & { interval: number }) =>
-      done(await watchStandingCommand(context, system ?? flags.system, flags)),
+      done(await watchCommand(context, system ?? flags.system, flags)),
     );
   withSystem(program.command('verify'))
     .description('Check that all nodes of a running cluster have the same state')
@@ -350,17 +367,16 @@ function addFaultCommands(program: Command, context: Context, done: Done): void 
 }
 
 function addRecordCommands(program: Command, context: Context, done: Done): void {
-  const what = 'Id of a run, the start of one, or a directory (default: the last run)';
   program
     .command('open')
     .description("Serve a run's report and metrics until Ctrl-C")
-    .argument('[run]', what)
+    .argument('[run]', RUN)
     .option('--port <port>', 'Port of the report (default: any free port)', integerFrom(1, 65_535))
     .action(async (run: string | undefined, flags: { port?: number }) => done(await openCommand(context, run, flags)));
   program
     .command('recheck')
     .description('Judge a run again from its stored data')
-    .argument('[run]', what)
+    .argument('[run]', RUN)
     .addOption(
       new Option(
         '--rules <which>',
@@ -376,7 +392,7 @@ function addRecordCommands(program: Command, context: Context, done: Done): void
   program
     .command('report')
     .description("Write a run's reports again, or compare it with another run")
-    .argument('[run]', what)
+    .argument('[run]', RUN)
     .option('--against <run>', 'Show both runs side by side: criteria, figures, and what differs')
     .option('--json', 'With --against: print JSON', false)
     .addHelpText('after', examples('gameday report', 'gameday report 20260304T03 --against 20260303T03'))
@@ -413,6 +429,12 @@ function addMachineCommands(program: Command, context: Context, done: Done): voi
 
 function urls(text: string): readonly string[] {
   return text.split(',').map((url) => url.trim());
+}
+
+function share(text: string): number {
+  const value = /\d%$/.test(text) ? Number(text.slice(0, -1)) / 100 : Number(text || Number.NaN);
+  if (!(value >= 0 && value <= 1)) throw new InvalidArgumentError('Expected 0% to 100%, or a number from 0 to 1.');
+  return value;
 }
 
 function factor(text: string): number {

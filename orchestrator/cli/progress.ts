@@ -57,6 +57,9 @@ export class RunProgress {
       case 'prometheus':
         this.#line('prometheus', `ready ${this.#since()}`);
         break;
+      case 'live':
+        this.#line('live', event.url);
+        break;
       case 'alertmanager':
         this.#line('paging', `Alertmanager is at ${event.url}`);
         break;

@@ -5,6 +5,8 @@
 import { wrap } from '../../kit/wrap.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Result } from '../model/verdict.ts';
+import { originOf, pausesText } from '../report/input.ts';
+import { activeFaultsText, slowTitle, traceTitle, waterfallLines } from '../report/waterfall.ts';
 import { durationLiteral } from '../scenario/units.ts';
 import { type Colors, columns, resultPaints, shorten } from './terminal.ts';
 
@@ -34,7 +36,21 @@ export function verdictTable(record: RunRecord, width: number, colors: Colors): 
     if (row === 0 || rows[row - 1]![2] === NOT_JUDGED) return colors.dim(cell);
     return column === 2 ? paints[shown[row - 1]?.result ?? 'pass'](cell) : cell;
   });
-  return [table, '', headline(record, colors), ...reasons(record, width)].join('\n');
+  return [...traces(record, width, colors), table, '', headline(record, colors), ...reasons(record, width)].join('\n');
+}
+
+/** Before the table, so that the verdict stays on the screen. */
+function traces(record: RunRecord, width: number, colors: Colors): string[] {
+  return (record.verdict!.slowTraces ?? []).flatMap((slow) => [
+    colors.bold(wrap(slowTitle(slow), width, 2)),
+    wrap(activeFaultsText(slow), width, 2),
+    '',
+    ...slow.traces.flatMap((trace) => [
+      colors.dim(traceTitle(trace, originOf(record))),
+      ...waterfallLines(trace, width - 2).map((line) => `  ${line}`),
+      '',
+    ]),
+  ]);
 }
 
 function row(name: string, criterion: CriterionResult, why: string): string[] {
@@ -82,5 +98,5 @@ function headline(record: RunRecord, colors: Colors): string {
 }
 
 function reasons(record: RunRecord, width: number): string[] {
-  return record.verdict!.reasons.map((reason) => `  ${wrap(reason, width - 2, 4)}`);
+  return record.verdict!.reasons.concat(pausesText(record) ?? []).map((reason) => `  ${wrap(reason, width - 2, 4)}`);
 }

@@ -7,7 +7,8 @@ import type { ExitStatus } from './types.ts';
 /** What a node needs of its process. */
 export type NodeProcess = Pick<Child, 'pid' | 'status' | 'exited' | 'signal' | 'stop' | 'release'>;
 
-const POLL_MS = 20;
+/** Outside Linux each look starts `ps`, and a process may be watched for hours. */
+const POLL_MS = process.platform === 'linux' ? 20 : 500;
 /** How it ended is told to its parent only, which is gone. */
 const GONE: ExitStatus = { code: null, signal: null };
 
@@ -43,7 +44,8 @@ export class AdoptedProcess implements NodeProcess {
   async stop(graceMs: number): Promise<ExitStatus> {
     this.signal('SIGTERM');
     this.signal('SIGCONT');
-    if ((await Promise.race([this.exited, delay(graceMs, 'late' as const)])) === 'late') this.signal('SIGKILL');
+    if ((await Promise.race([this.exited, delay(graceMs, 'late' as const, { ref: false })])) === 'late')
+      this.signal('SIGKILL');
     return this.exited;
   }
 

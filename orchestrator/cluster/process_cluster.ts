@@ -19,8 +19,11 @@ export class ProcessCluster implements Cluster {
   /** Servers of the backing service. */
   readonly backing: readonly ProcessNode[];
   readonly all: readonly ProcessNode[];
+  readonly plan: ClusterPlan;
 
-  constructor(all: readonly ProcessNode[]) {
+  constructor(options: NodesOptions, plan: ClusterPlan) {
+    const all = makeNodes(options, plan);
+    this.plan = plan;
     this.all = all;
     this.nodes = all.filter(({ service }) => service === undefined);
     this.backing = all.filter(({ service }) => service !== undefined);
@@ -45,7 +48,7 @@ export class ProcessCluster implements Cluster {
     options: NodesOptions & Pick<ClusterPlan, 'links'>,
     ports: readonly Readonly<Record<string, number>>[],
   ): ProcessCluster {
-    return new ProcessCluster(makeNodes(options, planOf(options, ports, options.links)));
+    return new ProcessCluster(options, planOf(options, ports, options.links));
   }
 
   get running(): boolean {
@@ -87,7 +90,7 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
     throw error;
   });
   const plan = planOf(options, ports, links);
-  const cluster = new ProcessCluster(makeNodes({ ...options, onUnexpectedExit }, plan));
+  const cluster = new ProcessCluster({ ...options, onUnexpectedExit }, plan);
   try {
     await reservation?.release();
     const { onMissing: _, ...strict } = options;
@@ -131,10 +134,8 @@ function placesOf(
   }));
 }
 
-type PlanOptions = Pick<ClusterOptions, 'dataDirectory' | 'faultToken' | 'tools' | 'manifest' | 'count' | 'hostNodes'>;
-
 function planOf(
-  { dataDirectory, faultToken, tools = {}, manifest, count, hostNodes }: PlanOptions,
+  { dataDirectory, faultToken, tools = {}, manifest, count, hostNodes, otlpEndpoint, traceRatio }: NodesOptions,
   ports: readonly Readonly<Record<string, number>>[],
   links: readonly LinkPlan[] | undefined,
 ): ClusterPlan {
@@ -144,8 +145,7 @@ function planOf(
     hostNodes,
     ...(backing ? { backing: placesOf(dataDirectory, backing.name, ports.slice(count)) } : {}),
     ...{ sharedDirectory: dataDirectory, tools },
-    ...(links ? { links } : {}),
-    faultToken,
+    ...{ links, faultToken, otlpEndpoint, traceRatio },
   };
 }
 
@@ -156,7 +156,7 @@ function makeNodes(options: NodesOptions, plan: ClusterPlan): ProcessNode[] {
     (place) =>
       new ProcessNode({
         ...{ ...common, place },
-        ...(earlier ? { earlier } : {}),
+        earlier,
         logFile: join(logDirectory, `node_${place.index}.log`),
       }),
   );

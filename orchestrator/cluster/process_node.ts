@@ -82,11 +82,13 @@ export class ProcessNode implements ClusterNode {
     const { manifest, earlier, place, plan, registry, workingDirectory, logFile } = this.#options;
     mkdirSync(place.dataDirectory, { recursive: true });
     const starter = this.#upgraded ? manifest : (earlier ?? manifest);
+    // An earlier release may lack what it needs to trace.
+    const given = starter === manifest ? plan : { ...plan, otlpEndpoint: undefined };
     const {
       command,
       arguments: words,
       environment,
-    } = this.#rejoinedAs === undefined ? starter.start!(place, plan) : manifest.rejoin!(place, plan, this.#rejoinedAs);
+    } = this.#rejoinedAs === undefined ? starter.start!(place, given) : manifest.rejoin!(place, plan, this.#rejoinedAs);
     const child = await Child.start(
       { name: this.name, command, arguments: words, environment, workingDirectory, logFile },
       registry,

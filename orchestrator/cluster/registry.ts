@@ -44,7 +44,7 @@ export class ProcessRegistry {
     this.#content = {
       version: 1,
       runId: this.runId,
-      ...(self ? { orchestrator: self } : {}),
+      orchestrator: self,
       processes: options.inherited ?? [],
     };
     // Without an orchestrator there is nothing new to say before the first process.

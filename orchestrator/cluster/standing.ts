@@ -31,11 +31,22 @@ export interface StandingCluster {
   readonly backing?: StandingCluster['nodes'];
   /** What stands between the nodes, when they were started so. */
   readonly links?: StandingLinks;
+  /** What `up --observe` started. */
+  readonly observers?: readonly StandingObserver[];
   /** The file of the manifest, absolute, when it is none of the project's own systems. */
   readonly manifestFile?: string;
   /** As in `ClusterPlan`. */
   readonly tools?: Readonly<Record<string, string>>;
 }
+
+export interface StandingObserver {
+  readonly name: string;
+  readonly url: string;
+  /** Answers 2xx while it works. */
+  readonly readyUrl: string;
+}
+
+type Spawn = (child: ChildOptions) => Promise<Child>;
 
 export interface StandingLinks {
   /** Base URL of the proxies' interface. */
@@ -69,11 +80,9 @@ export interface UpOptions {
   /** See `ClusterOptions`. */
   readonly onMissing?: ClusterOptions['onMissing'];
   /** Starts what stands between the nodes, by `spawn`. */
-  readonly openLinks?: (
-    dialled: readonly DialledLink[],
-    logDirectory: string,
-    spawn: (child: ChildOptions) => Promise<Child>,
-  ) => Promise<StandingLinks>;
+  readonly openLinks?: (dialled: readonly DialledLink[], logDirectory: string, spawn: Spawn) => Promise<StandingLinks>;
+  /** Starts what watches the nodes, before them. */
+  readonly observe?: (nodes: StandingCluster['nodes'], directory: string, spawn: Spawn) => Promise<StandingObserver[]>;
   readonly faultToken?: string;
   /** A command about this system, for messages: how it is typed depends on where. */
   readonly commandFor?: (command: string, rest?: string) => string;
@@ -130,7 +139,6 @@ export class StandingClusters {
   async up(options: UpOptions): Promise<StandingCluster> {
     const { manifest, count, hostNodes } = options;
     const { commandFor = (command, rest = '') => `gameday ${command} ${manifest.name} ${rest}`.trimEnd() } = options;
-    const hosting = hostNodes === undefined ? {} : { hostNodes };
     const ports = portsOf(manifest, count, options.firstPort);
     if (this.running(manifest.name).length > 0) {
       throw new StandingClusterError(
@@ -154,11 +162,19 @@ export class StandingClusters {
       children.push(child);
       return child;
     };
+    const giveUp = async (error: unknown): Promise<never> => {
+      await Promise.all(children.map((child) => child.stop(0)));
+      throw error;
+    };
+    const nodes = ports
+      .slice(0, count)
+      .map((own, index) => ({ index, url: `http://127.0.0.1:${own[manifest.ports[0]!.name]}`, ports: own }));
+    const observers = await options.observe?.(nodes, join(directory, 'observers'), spawn).catch(giveUp);
     let links: StandingLinks | undefined;
     const { openLinks, faultToken, home, manifestFile, tools, onMissing } = options;
     const logDirectory = join(directory, 'logs');
     const cluster = await ProcessCluster.start({
-      ...{ manifest, count, registry, ports, logDirectory, ...hosting },
+      ...{ manifest, count, registry, ports, logDirectory, hostNodes, otlpEndpoint: collectorOf(observers) },
       home,
       dataDirectory: join(directory, 'nodes'),
       readyTimeoutMs: readyTimeoutMs(manifest),
@@ -168,25 +184,21 @@ export class StandingClusters {
       onMissing,
       tools,
       faultToken,
-      ...(openLinks === undefined
-        ? {}
-        : {
-            openLinks: async (dialled) => {
-              links = await openLinks(dialled, logDirectory, spawn);
-              return links.plan;
-            },
-          }),
-    }).catch(async (error: unknown) => {
-      await Promise.all(children.map((child) => child.stop(0)));
-      throw error;
-    });
+      openLinks:
+        openLinks &&
+        (async (dialled) => {
+          links = await openLinks(dialled, logDirectory, spawn);
+          return links.plan;
+        }),
+    }).catch(giveUp);
     const standing: StandingCluster = {
       version: 1,
       system: manifest.name,
-      nodes: cluster.nodes.map(standingNode),
-      ...hosting,
+      nodes,
+      hostNodes,
+      observers,
       ...(cluster.backing.length === 0 ? {} : { backing: cluster.backing.map(standingNode) }),
-      ...(links ? { links } : {}),
+      links,
       manifestFile,
       tools,
     };
@@ -219,7 +231,8 @@ export class StandingClusters {
         dataDirectory: join(directory, 'nodes'),
         logDirectory: join(directory, 'logs'),
         onUnexpectedExit: () => undefined,
-        ...(standing.links ? { links: standing.links.plan } : {}),
+        links: standing.links?.plan,
+        otlpEndpoint: collectorOf(standing.observers),
       },
       [...standing.nodes, ...(standing.backing ?? [])].map(({ ports }) => ports),
     );
@@ -273,6 +286,10 @@ function readCluster(base: string, system: string): StandingCluster | undefined 
   } catch {
     return undefined;
   }
+}
+
+function collectorOf(observers: readonly StandingObserver[] = []): string | undefined {
+  return observers.find(({ name }) => name === 'collector')?.url;
 }
 
 function standingNode({ url, place }: ClusterNode): StandingCluster['nodes'][number] {

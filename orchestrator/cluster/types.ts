@@ -67,6 +67,8 @@ export interface Cluster {
   readonly nodes: readonly ClusterNode[];
   /** The nodes, then the servers of the backing service: by position. */
   readonly all: readonly ClusterNode[];
+  /** How the nodes were started, where they are processes of this machine. */
+  readonly plan?: ClusterPlan;
   /** Ends what was started here. */
   stop(graceMs: number): Promise<void>;
 }
@@ -80,7 +82,7 @@ export interface ReadyOptions {
   readonly onMissing?: (node: number, reason: string) => void;
 }
 
-export interface ClusterOptions extends ReadyOptions {
+export interface ClusterOptions extends ReadyOptions, Pick<ClusterPlan, 'otlpEndpoint' | 'traceRatio'> {
   readonly manifest: SystemManifest;
   /** Of the version that the nodes start from, when they are to be upgraded. */
   readonly earlier?: SystemManifest;

@@ -19,6 +19,8 @@ import type { Faults, Heal, Strike } from './types.ts';
 
 export interface SchedulerOptions {
   readonly plans: readonly FaultPlan[];
+  /** Of a run that is resumed: what was injected before, or has failed, is not injected again. */
+  readonly earlier?: readonly FaultRecord[];
   readonly nodes: readonly ClusterNode[];
   readonly faults: Faults;
   readonly clock: Clock;
@@ -32,6 +34,8 @@ export interface SchedulerOptions {
 /** Epoch milliseconds. */
 export interface Schedule {
   readonly loadStartedAt: number;
+  /** End of the pause of a resumed run: a fault that was late is not injected before it. */
+  readonly notBefore?: number;
   /** No injection may last longer. */
   readonly loadEndsAt: number;
   /** Nobody waits longer for a recovery. */
@@ -66,7 +70,8 @@ export class FaultScheduler {
 
   constructor(options: SchedulerOptions) {
     this.#options = options;
-    for (const record of options.plans.flatMap(plannedInjections)) this.#outcomes.set(injectionName(record), record);
+    for (const record of options.earlier ?? options.plans.flatMap(plannedInjections))
+      this.#outcomes.set(injectionName(record), record);
   }
 
   get outcomes(): readonly FaultRecord[] {
@@ -91,7 +96,10 @@ export class FaultScheduler {
   /** One injection after the other: the next one waits until the system has recovered from the one before. */
   async #runPlan(plan: FaultPlan, schedule: Schedule, signal: AbortSignal): Promise<void> {
     for (const [place, record] of plannedInjections(plan).entries()) {
-      const plannedAt = schedule.loadStartedAt + plan.atMs + place * (plan.repeat?.everyMs ?? 0);
+      const { injectedAt, error } = this.#outcomes.get(injectionName(record))!;
+      if (injectedAt !== undefined || error !== undefined) continue;
+      const dueAt = schedule.loadStartedAt + plan.atMs + place * (plan.repeat?.everyMs ?? 0);
+      const plannedAt = Math.max(dueAt, schedule.notBefore ?? dueAt);
       await this.#runOne({ name: injectionName(record), plan, plannedAt }, schedule, signal);
     }
   }

@@ -24,6 +24,8 @@ export interface LoadInput {
   readonly readShare?: number;
   /** Whether every operation is recorded. */
   readonly history: boolean;
+  /** Share of the operations that are traced. */
+  readonly traceShare?: number;
   /** Whether k6's own summary counts by outcome. */
   readonly summaryByOutcome?: boolean;
   /** An operation, retries included, that has not succeeded by then has failed. */
@@ -40,6 +42,7 @@ export interface LoadEnvironmentOptions {
   readonly seed: number;
   readonly targets: readonly string[];
   readonly scenario: Scenario;
+  readonly traceShare?: number;
   /** Base URL of the Prometheus that receives what k6 measures. */
   readonly prometheusUrl: string;
 }
@@ -57,6 +60,7 @@ export function loadInput(options: LoadEnvironmentOptions): LoadInput {
     durationSeconds: scenario.load.durationMs / 1000,
     ...(closed === undefined ? {} : { closed: closedInput(closed) }),
     readShare,
+    traceShare: options.traceShare,
     history: scenario.load.history,
     deadlineSeconds: scenario.load.deadlineMs / 1000,
     faultsPlanned: scenario.faults.length > 0,

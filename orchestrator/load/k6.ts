@@ -61,14 +61,16 @@ export function foundWanting(status: ExitStatus, logTail: string): boolean {
   throw new LoadError(`k6 ${how}; the end of its log:\n${logTail}`, status.code);
 }
 
+type K6Process = Pick<Child, 'status' | 'exited' | 'signal' | 'stop'>;
+
 export class K6 {
-  readonly #child: Child;
+  readonly #child: K6Process;
   readonly #api: string;
   readonly #logFile: string;
 
-  private constructor(child: Child, api: string, logFile: string) {
+  constructor(child: K6Process, apiPort: number, logFile: string) {
     this.#child = child;
-    this.#api = api;
+    this.#api = `http://127.0.0.1:${apiPort}`;
     this.#logFile = logFile;
   }
 
@@ -94,7 +96,7 @@ export class K6 {
       workingDirectory,
       logFile,
     });
-    return new K6(child, `http://${address}`, logFile);
+    return new K6(child, options.apiPort, logFile);
   }
 
   /** Resolves with the time (epoch ms) at which iterations began; rejects with `LoadError` when k6 ends before. */

@@ -5,7 +5,7 @@ import type { InterruptionSignal } from './interruption.ts';
 import type { PagingRecord } from './paging.ts';
 import type { FaultParameters, FaultPlan, Scenario } from './scenario.ts';
 import { describeParameters } from './scenario.ts';
-import type { Verdict } from './verdict.ts';
+import type { Span, Verdict } from './verdict.ts';
 
 /** Files of a run directory, by their path relative to it. */
 export const RUN_FILES = {
@@ -15,6 +15,8 @@ export const RUN_FILES = {
   k6Summary: 'k6-summary.json',
   /** What the clients saw, one file for each k6 process, and the final state that was read. */
   history: 'history',
+  /** The nodes' spans. Those of k6 are in the history. */
+  spans: 'spans.ndjson',
   logs: 'logs',
   /** Prometheus' configuration, its targets and copies of the rules that judged the run. */
   prometheus: 'prometheus',
@@ -113,6 +115,8 @@ export interface RunRecord {
   /** The release that the nodes started from, when the scenario upgrades them; `ref` is a tag or a commit. */
   readonly startedFrom?: { readonly version: string; readonly ref: string };
   readonly phases: readonly Phase[];
+  /** Of a run that was resumed: times that are not judged, and by which the load is longer. */
+  readonly pauses?: readonly Pause[];
   readonly nodes: readonly NodeRecord[];
   readonly faults: readonly FaultRecord[];
   /** Null before the load has started, and where there is none. */
@@ -134,6 +138,16 @@ export interface RunRecord {
   /** Set when the run failed. */
   readonly error?: { readonly code: string; readonly message: string };
   readonly verdict?: Verdict;
+}
+
+/** How much of the scenario's load was over at that time. */
+export function loadedMs({ load, pauses = [] }: RunRecord, at: number): number {
+  return pauses.reduce((left, { from, to }) => left - Math.max(0, Math.min(to, at) - from), at - (load?.from ?? at));
+}
+
+export interface Pause extends Span {
+  /** Later than `from` when a fault was under way: the pause begins with that fault, which is injected again. */
+  readonly killedAt: number;
 }
 
 export interface Phase {

@@ -1,5 +1,6 @@
 /** What the judge concludes about a run, and why. All times are epoch milliseconds, all lengths of time milliseconds. */
 import type { AlertNotJudged } from './scenario.ts';
+import type { SlowTraces } from './traces.ts';
 
 export type Result = 'pass' | 'fail' | 'inconclusive';
 
@@ -26,6 +27,8 @@ export interface Verdict {
   readonly reasons: readonly string[];
   /** How many of the reasons make the run fail. Absent in the records of older versions. */
   readonly failures?: number;
+  /** Absent when no criterion about latency or errors failed, or the run has no traces. */
+  readonly slowTraces?: readonly SlowTraces[];
   /** Epoch milliseconds. The only field in which two judgements of one run may differ. */
   readonly judgedAt: number;
 }

@@ -47,12 +47,12 @@ export function readRoutes(file: string): Routes {
 
 const KEPT = ['inhibit_rules', 'time_intervals', 'mute_time_intervals'];
 
-/** The same routes, groups and inhibitions without waiting times, addresses or credentials. @returns YAML */
-export function rehearsalOf({ configuration }: Routes, url: string): string {
+/** The same routes, groups and inhibitions without waiting times, addresses or credentials. Without `url` nobody is notified. @returns YAML */
+export function rehearsalOf({ configuration }: Routes, url?: string): string {
   const { route, receivers } = configuration;
   const local = receivers.map((receiver) => ({
     ...emptied(receiver, ['name']),
-    webhook_configs: dropsAlerts(receiver) ? [] : [{ url }],
+    webhook_configs: url === undefined || dropsAlerts(receiver) ? [] : [{ url }],
   }));
   const rehearsed = { ...emptied(configuration, KEPT), route: withoutWaiting(route), receivers: local };
   return stringify(rehearsed, { schema: 'failsafe', customTags: ['null'], aliasDuplicateObjects: false });

@@ -1,6 +1,6 @@
 /** `report.html`: one file that needs nothing else, neither network nor server. */
 import { formatInstant } from './format.ts';
-import { OUTCOMES, outcomeOf, type ReportInput } from './input.ts';
+import { bannerOf, type ReportInput } from './input.ts';
 import { html, type Markup } from './markup.ts';
 import type { PageAssets } from './page/assets.ts';
 import { renderDashboards, renderData } from './page/charts.ts';
@@ -14,6 +14,7 @@ import { renderLoad } from './page/load.ts';
 import { renderReference } from './page/reference.ts';
 import { tilesOf } from './page/tiles.ts';
 import { renderFaults, renderTimeline } from './page/timeline.ts';
+import { renderTraces } from './page/traces.ts';
 import { withoutEmptyPanels } from './panels.ts';
 import { compareWithReference } from './reference.ts';
 
@@ -23,6 +24,7 @@ function navigation(input: ReportInput): Markup {
   const sections = [
     ['timeline', 'Timeline'],
     ...(renderEvidence(input) === false ? [] : ([['evidence', evidenceTitle(input.logs)]] as const)),
+    ...(record.verdict?.slowTraces === undefined ? [] : ([['traces', 'Traces']] as const)),
     ['criteria', 'Criteria'],
     ...(record.checkers === undefined ? [] : ([['checkers', 'Correctness']] as const)),
     ...(compareWithReference(input).length === 0 ? [] : ([['reference', 'Baseline']] as const)),
@@ -40,7 +42,7 @@ export function renderHtml(whole: ReportInput, assets: PageAssets): string {
   const input = { ...whole, panels };
   // They stand at the top of the page, and not twice.
   const tiles = tilesOf(panels, record);
-  const { word, symbol } = OUTCOMES[outcomeOf(record)];
+  const { word, symbol } = bannerOf(input);
   return renderFrame(
     `${symbol} ${word} · ${record.scenario.id} · ${formatInstant(record.startedAt)}`,
     html`<a class="skip" href="#criteria">Skip to the criteria</a>
@@ -50,16 +52,17 @@ ${navigation(input)}
 <main>
 <noscript><p class="notice">Charts need JavaScript. The verdict, the criteria, the timeline and the tables are complete without it.</p></noscript>
 ${renderEvidence(input)}
-${renderCriteria(input)}
+${renderTraces(input)}${renderCriteria(input)}
 ${renderCheckers(input)}
 ${renderReference(whole)}
 ${renderFaults(input)}
-${panels === null ? html`<section><h2>Charts</h2><p class="notice">No charts: the stored metrics of this run could not be read.</p></section>` : renderDashboards(panels, new Set(panels.dashboards[0]?.rows[0]?.panels))}
+${panels === null ? html`<section><h2>Charts</h2><p class="notice">${input.live ? 'Charts appear when the load starts.' : 'No charts: the stored metrics of this run could not be read.'}</p></section>` : renderDashboards(panels, new Set(panels.dashboards[0]?.rows[0]?.panels))}
 ${renderLoad(input)}
 ${renderEnvironment(input)}
 </main>
 <footer><p>Gameday ${record.gamedayVersion} · ${record.id}</p></footer>
 ${renderData(input)}`,
     assets,
+    input.live !== undefined,
   );
 }

@@ -1,7 +1,7 @@
 /** The input of a report, and what its formats share. */
 
 import type { LoadSummary } from '../load_summary.ts';
-import type { RunRecord } from '../model/record.ts';
+import { loadedMs, type RunRecord } from '../model/record.ts';
 import type { Criterion } from '../model/scenario.ts';
 import type { CriterionResult, Result, Span } from '../model/verdict.ts';
 import { compareReasons, type Reason, reasonsOf } from '../reasons.ts';
@@ -24,6 +24,11 @@ export interface ReportInput {
   /** Of the nodes that a failing criterion points to. */
   readonly logs?: readonly NodeLog[];
   readonly attempts?: readonly FailedAttempts[];
+  /** Of a run that is under way: the number of this page, and the alerts of this moment. */
+  readonly live?: {
+    readonly version: number;
+    readonly alerts: readonly { readonly name: string; readonly state: 'pending' | 'firing' }[];
+  };
   /** Runbooks by the name of their alert, as Markdown. */
   readonly runbooks: ReadonlyMap<string, string>;
 }
@@ -40,6 +45,34 @@ export const OUTCOMES: Readonly<
   inconclusive: { word: 'INCONCLUSIVE', symbol: '?', emoji: '⚠️' },
   none: { word: 'NO VERDICT', symbol: '–', emoji: '⏹️' },
 };
+
+/** What stands at the top of the page. */
+export function bannerOf({ record, live }: ReportInput): { readonly word: string; readonly symbol: string } {
+  return live === undefined ? OUTCOMES[outcomeOf(record)] : { word: 'RUNNING', symbol: '▶' };
+}
+
+/** How far a run is, and which alerts are active. */
+export function liveSentenceOf(record: RunRecord, { alerts }: NonNullable<ReportInput['live']>): string {
+  const named = (wanted: string) =>
+    [...new Set(alerts.filter(({ state }) => state === wanted).map(({ name }) => name))].join(', ');
+  const [firing, pending] = [named('firing'), named('pending')];
+  return `${progressOf(record, endOf(record))}. ${firing ? `Firing: ${firing}` : 'No alert is firing'}.${pending && ` Pending: ${pending}.`}`;
+}
+
+/** `Load: 0:25 of 1:00` */
+export function progressOf(record: RunRecord, now: number): string {
+  const phase = record.phases.at(-1)?.name;
+  if (phase !== 'loading') return phase === 'starting' ? 'The nodes are starting' : 'The load is over';
+  const clock = (ms: number) => formatOffset(ms).slice(1);
+  const { durationMs } = record.scenario.load;
+  return `Load: ${clock(loadedMs(record, now))}${durationMs === 0 ? '' : ` of ${clock(durationMs)}`}`;
+}
+
+/** Undefined for a run that was not resumed. */
+export function pausesText(record: RunRecord): string | undefined {
+  const spans = record.pauses?.map((pause) => spanText(pause, originOf(record))).join(', ');
+  return spans && `The run was resumed. Not judged, and added to the load: ${spans}.`;
+}
 
 export function outcomeOf(record: RunRecord): Outcome {
   return record.verdict?.result ?? 'none';

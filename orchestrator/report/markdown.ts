@@ -16,6 +16,7 @@ import {
   OUTCOMES,
   originOf,
   outcomeOf,
+  pausesText,
   type ReportInput,
   sentenceOf,
   shownWindowOf,
@@ -29,6 +30,7 @@ import { nodesText } from './page/evidence.ts';
 import { tileName, tilesOf, tileText } from './page/tiles.ts';
 import { compareWithReference, REFERENCE_COLUMNS } from './reference.ts';
 import { describeViolation } from './violation.ts';
+import { activeFaultsText, slowTitle, traceTitle, waterfallLines } from './waterfall.ts';
 
 function table(criteria: readonly CriterionResult[]): string[] {
   const rows = criteria.map((criterion) => {
@@ -123,6 +125,19 @@ function clues({ record, attempts = [], logs = [] }: ReportInput): string[] {
   ];
 }
 
+/** Columns of code that a comment shows without scrolling. */
+const CODE_WIDTH = 100;
+
+function traces({ record }: ReportInput): string[] {
+  return (record.verdict?.slowTraces ?? []).flatMap((slow) => [
+    ...['', `**${asWritten(slowTitle(slow))}.** ${asWritten(activeFaultsText(slow))}`],
+    ...slow.traces.flatMap((trace) => [
+      '',
+      ...[traceTitle(trace, originOf(record)), ...waterfallLines(trace, CODE_WIDTH)].flatMap(code),
+    ]),
+  ]);
+}
+
 function reference(input: ReportInput): string[] {
   const rows = compareWithReference(input);
   if (rows.length === 0) return [];
@@ -157,10 +172,12 @@ export function renderMarkdown(input: ReportInput): string {
     ...(record.observed
       ? ['', ...observedText(record.observed, shownWindowOf(record)).map((text) => `- ${asWritten(text)}`)]
       : []),
+    ...(record.pauses ? ['', pausesText(record)!] : []),
     ...numbers(input),
     ...notMet(input),
     ...faults(input),
     ...clues(input),
+    ...traces(input),
     ...reference(input),
     ...checkers(input),
     ...others(input),

@@ -10,7 +10,7 @@ import { runbookFor } from '../runbook_text.ts';
 import { collectFailedAttempts } from './attempts.ts';
 import { withShortValues } from './checkers.ts';
 import type { Comparison } from './comparison.ts';
-import { type DashboardModel, loadDashboards } from './dashboards.ts';
+import { type DashboardModel, loadDashboards, type PanelModel } from './dashboards.ts';
 import { renderHtml } from './html.ts';
 import { type ReportInput, shownWindowOf } from './input.ts';
 import type { QueryWindow } from './interpolate.ts';
@@ -63,7 +63,20 @@ async function dashboardsOf(files: readonly string[], problems: string[]): Promi
       }
     }),
   );
-  return loaded.flat();
+  return withoutRepeats(loaded.flat());
+}
+
+/** Dashboards repeat some charts about k6 and the scrapes, which one page needs once. */
+function withoutRepeats(dashboards: readonly DashboardModel[]): DashboardModel[] {
+  const seen = new Set<string>();
+  const isNew = ({ kind, title, targets }: PanelModel) => {
+    const key = JSON.stringify([title, targets]);
+    return kind === 'stat' || (!seen.has(key) && seen.add(key));
+  };
+  return dashboards.map((each) => ({
+    ...each,
+    rows: each.rows.map((row) => ({ ...row, panels: row.panels.filter(isNew) })),
+  }));
 }
 
 async function panelsOf(options: ReportOptions, problems: string[]): Promise<Panels | null> {

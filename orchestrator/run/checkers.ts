@@ -234,7 +234,7 @@ class CheckersStage {
     onProgress('reading all entries');
     try {
       const select = (entries: FinalState['entries']) => (ranBefore ? entriesOfLoad(entries, seen) : entries);
-      return await readFinalStates({ checkers, nodes, signal, select, equalWithinMs });
+      return await readFinalStates({ checkers, nodes, signal, select, equalWithinMs, known: seen.keyCount });
     } catch (error) {
       signal.throwIfAborted();
       this.problems.durability = `the final state could not be read: ${messageOf(error)}`;

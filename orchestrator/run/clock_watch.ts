@@ -19,7 +19,8 @@ export interface WatchedClocks {
 
 export class ClockWatch {
   readonly #clocks: WatchedClocks;
-  readonly #steps: { readonly ms: number; readonly text: string }[] = [];
+  /** A resumed run adds those of the killed orchestrator. */
+  readonly seen: { readonly ms: number; readonly text: string }[] = [];
   #last: { readonly from: number; readonly to: number; readonly at: number } | undefined;
   #timer: NodeJS.Timeout | undefined;
 
@@ -35,14 +36,14 @@ export class ClockWatch {
   /** Those that were seen up to now, in words: by any of them operations may be in another order. */
   steps(): readonly string[] {
     this.look();
-    return this.#steps.map(({ text }) => text);
+    return this.seen.map(({ text }) => text);
   }
 
   /** @returns why nothing can be concluded from the stored series, if so */
   stop(): readonly string[] {
     clearInterval(this.#timer);
     this.look();
-    const jump = this.#steps.find(({ ms }) => Math.abs(ms) >= JUMP_MS_MIN);
+    const jump = this.seen.find(({ ms }) => Math.abs(ms) >= JUMP_MS_MIN);
     return jump === undefined
       ? []
       : [`the clock of this machine jumped ${jump.text}, so it is not known what happened when`];
@@ -61,6 +62,6 @@ export class ClockWatch {
     const step = offset.from > last.to ? offset.from - last.to : Math.min(0, offset.to - last.from);
     if (Math.abs(step) <= STEP_MS + SLEW * (after - last.at)) return;
     const text = `by ${step > 0 ? '+' : ''}${Math.round(step)} ms before ${new Date(wall).toISOString()}`;
-    this.#steps.push({ ms: step, text });
+    this.seen.push({ ms: step, text });
   }
 }

@@ -2,10 +2,13 @@
  * Conducts one run: tools, then cluster, load, faults and Prometheus (`observe`), then judgement and report. Whatever happens on
  * the way, every child is ended, every fault healed, and `run.json` says how far the run came.
  */
+
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { obtain, type ToolName } from '../../tools/obtain.ts';
 import { ClusterStartError } from '../cluster/readiness.ts';
-import { ProcessRegistry } from '../cluster/registry.ts';
+import { ProcessRegistry, type RegisteredProcess } from '../cluster/registry.ts';
+import { LivePage } from '../live/page.ts';
 import { Interruption } from '../model/interruption.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { lockDirectory, type RunDirectory } from './directory.ts';
@@ -15,6 +18,7 @@ import { observe } from './observation.ts';
 import type { ConductOptions, StageInput, Tools } from './options.ts';
 import { limitsOfSystem, projectVersion, rulesOf } from './project.ts';
 import { faultTools } from './run_faults.ts';
+import { liveStage } from './stages.ts';
 import { systemTools } from './systems.ts';
 
 export interface RunResult {
@@ -29,18 +33,27 @@ const PARTIAL_REPORT_MS = 2500;
 /** Never rejects for what goes wrong inside the run: the record then has the error or the interruption. */
 export async function conduct(options: ConductOptions): Promise<RunResult> {
   const startedAt = new Date();
-  const { directories, loaded, seed } = options;
-  const directory = directories.create(loaded.scenario.id, startedAt, options.keep);
+  const { directories, loaded, seed, orphan, root, signal } = options;
+  const directory = orphan
+    ? { id: orphan.record.id, path: orphan.path }
+    : directories.create(loaded.scenario.id, startedAt, options.keep);
   const unlock = lockDirectory(directory.path);
+  let page: LivePage | undefined;
   try {
-    const gamedayVersion = projectVersion(options.root);
+    const gamedayVersion = projectVersion(root);
     const { manifestFile } = options.systems;
-    const record = newRecord({ directory, loaded, manifestFile, seed, gamedayVersion, startedAt });
+    const record = orphan?.record ?? newRecord({ directory, loaded, manifestFile, seed, gamedayVersion, startedAt });
     const journal = new Journal(directory, record);
     options.emit({ type: 'created', record: journal.record, directory: directory.path });
-    await perform(options, journal, runRegistry(directory));
+    if (options.existing === undefined) {
+      page = new LivePage((version) => liveStage({ root, directory, record: journal.record }, version));
+      options.emit({ type: 'live', url: await page.start() });
+    }
+    await perform(options, journal, runRegistry(directory, orphan?.processes));
     return { record: journal.record, directory };
   } finally {
+    const report = () => readFile(join(directory.path, RUN_FILES.reportHtml), 'utf8').catch(() => undefined);
+    await page?.stop(signal.aborted ? undefined : report);
     unlock();
     directories.prune();
   }
@@ -53,6 +66,7 @@ async function perform(options: ConductOptions, journal: Journal, registry: Proc
     if (existing === undefined) await sayLimits(options, journal);
     const started: ToolName[] = [...TOOLS, ...faultTools(loaded), ...systemTools(loaded.manifest)];
     if (options.routes !== undefined) started.push('alertmanager');
+    await options.orphan?.lastSeen();
     tools = await obtain(existing === undefined ? started : ['prometheus'], {
       signal: options.signal,
       onProgress: (progress) => options.emit({ type: 'tool', progress }),
@@ -62,6 +76,8 @@ async function perform(options: ConductOptions, journal: Journal, registry: Proc
     else await copyExisting(options, existing, journal, registry, tools);
     await judgeRun(options, journal, registry, tools);
   } catch (error) {
+    // Nothing was taken over yet, so the run can still be resumed.
+    if (options.orphan !== undefined && tools.size === 0) throw error;
     noteFailure(journal, options.signal, error);
   }
   await writeReport(options, journal, registry, tools);
@@ -122,8 +138,8 @@ function stageInput(
 }
 
 /** Which processes work on this run directory; one for each command that does. */
-export function runRegistry({ id, path }: RunDirectory): ProcessRegistry {
-  return new ProcessRegistry({ file: join(path, RUN_FILES.processes), runId: id, runDirectory: path });
+export function runRegistry({ id, path }: RunDirectory, inherited?: readonly RegisteredProcess[]): ProcessRegistry {
+  return new ProcessRegistry({ file: join(path, RUN_FILES.processes), runId: id, runDirectory: path, inherited });
 }
 
 function noteFailure(journal: Journal, signal: AbortSignal, error: unknown): void {

@@ -17,7 +17,7 @@ export async function currentState(
 ): Promise<string | undefined> {
   const directory = directories.last();
   if (directory === undefined) return undefined;
-  const url = urlOf(directory);
+  const url = livePrometheus(directory);
   if (url === undefined) return undefined;
   const api = new PromApi(url, { timeoutMs: ANSWER_TIMEOUT_MS });
   try {
@@ -32,8 +32,8 @@ export async function currentState(
   }
 }
 
-/** While the run is observed; the judge comes later, with a Prometheus of its own. */
-function urlOf(directory: RunDirectory): string | undefined {
+/** The URL of the run's Prometheus while the run is observed; the judge comes later, with a Prometheus of its own. */
+export function livePrometheus(directory: RunDirectory): string | undefined {
   try {
     const phase = readRecord(directory).phases.at(-1);
     const observed = phase?.to === undefined && (phase?.name === 'loading' || phase?.name === 'settling');

@@ -11,6 +11,7 @@ export type RunEvent =
   | { readonly type: 'phase'; readonly phase: PhaseName; readonly expectedMs: number }
   | { readonly type: 'nodes'; readonly ready: number; readonly total: number }
   | { readonly type: 'prometheus'; readonly url: string }
+  | { readonly type: 'live'; readonly url: string }
   | { readonly type: 'alertmanager'; readonly url: string }
   | {
       readonly type: 'load';

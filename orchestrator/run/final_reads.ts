@@ -2,7 +2,7 @@
  * Everything that is stored once the load is over and all faults are healed. Where nothing else says that the nodes hold the same, each of them is
  * read: one that has lost a write may stand beside one that has it.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemCheckers } from '../../kit/system.ts';
@@ -35,12 +35,18 @@ interface FinalReadsOptions {
   readonly nodes: readonly ReadNode[];
   /** Nodes may be behind for so long. */
   readonly equalWithinMs: number;
+  /** Number of entries that the load knew. */
+  readonly known: number;
   /** What of all that is stored counts. */
   readonly select: (entries: FinalState['entries']) => FinalState['entries'];
   readonly signal: AbortSignal;
 }
 
 const READ_MS_MAX = 30_000;
+/** Added for each entry that the load knew. */
+const ENTRY_MS = 0.2;
+/** All of them may be longer than a string can be. */
+const LINES_AT_ONCE = 1000;
 const POLL_MS = 200;
 
 /** One state when the nodes hold the same, otherwise each that differs. Rejects when no node can be read. */
@@ -70,17 +76,18 @@ async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
   return states;
 }
 
-async function readOne(node: ReadNode, { checkers, select, signal }: FinalReadsOptions): Promise<FinalState> {
+async function readOne(node: ReadNode, { checkers, select, signal, known }: FinalReadsOptions): Promise<FinalState> {
   const start = Date.now();
   const entries = new Map<string, string>();
-  const limited = AbortSignal.any([signal, AbortSignal.timeout(READ_MS_MAX)]);
+  const timeoutMs = READ_MS_MAX + Math.floor((known * ENTRY_MS) / 1000) * 1000;
+  const limited = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
   const read = async () => {
     for await (const entry of checkers.readAll(node.url, limited)) {
       if (!isEntry(entry)) throw new ManifestAnswerError('checkers.readAll', '{ key: text, value: text }', entry);
       entries.set(entry.key, entry.value);
     }
   };
-  await within(READ_MS_MAX, '`checkers.readAll`', read, signal);
+  await within(timeoutMs, '`checkers.readAll`', read, signal);
   return { entries: select(entries), start, end: Date.now() + 1, node: node.index };
 }
 
@@ -101,15 +108,33 @@ function isSame(one: FinalState['entries'], other: FinalState['entries']): boole
 
 /** As operations: a read of each entry that there is, and of each that a client knew and that is gone. The history must explain them. */
 export function writeFinalReads(file: string, runId: string, states: readonly FinalState[], known: readonly string[]) {
-  const reads = states.flatMap(({ entries, start, end, node }) => {
-    const read = { process: FINAL_READER, operation: 'read' as const, start, end, node };
-    const there = [...entries].map(([key, value]): Operation => ({ ...read, key, value, outcome: 'ok' }));
-    const gone = known.filter((key) => !entries.has(key));
-    return [...there, ...gone.map((key): Operation => ({ ...read, key, value: null, outcome: 'absent' }))];
-  });
-  const lines = [{ header: { version: 1, segment: 0, runId } }, ...reads].map((line) => `${JSON.stringify(line)}\n`);
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, lines.join(''));
+  writeFileSync(file, `${JSON.stringify({ header: { version: 1, segment: 0, runId } })}\n`);
+  for (const { entries, start, end, node } of states) {
+    const lineOf = (key: string) => {
+      const value = entries.get(key) ?? null;
+      const read: Operation = {
+        process: FINAL_READER,
+        operation: 'read',
+        start,
+        end,
+        node,
+        key,
+        value,
+        outcome: value === null ? 'absent' : 'ok',
+      };
+      return `${JSON.stringify(read)}\n`;
+    };
+    const keys = [...entries.keys(), ...known.filter((key) => !entries.has(key))];
+    for (let from = 0; from < keys.length; from += LINES_AT_ONCE)
+      appendFileSync(
+        file,
+        keys
+          .slice(from, from + LINES_AT_ONCE)
+          .map(lineOf)
+          .join(''),
+      );
+  }
 }
 
 /** What was written there. */

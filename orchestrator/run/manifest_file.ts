@@ -4,7 +4,6 @@ import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:pat
 import { pathToFileURL } from 'node:url';
 import type { SystemManifest } from '../../kit/system.ts';
 import { pathFrom } from '../shell_word.ts';
-import { manifestProblems } from './manifest_shape.ts';
 import { importUserModule } from './user_module.ts';
 
 /** A file that is no manifest, or not a whole one; the message names it and what to do. */
@@ -43,6 +42,8 @@ export async function loadManifestFile(
       `has no default export (${has}): write \`export default { version: 1, … }\`; ${reference}`,
     ]);
   }
+  // Zod takes a while to load, and Gameday's own manifests do without it.
+  const { manifestProblems } = await import('./manifest_shape.ts');
   const problems = manifestProblems(module.default, dirname(file));
   if (problems.length > 0)
     throw new ManifestError(word, [...problems.slice(0, -1), `${problems.at(-1)}; ${reference}`]);

@@ -4,7 +4,6 @@ import { describe, expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../kit/system.ts';
 import bare from '../testing/bare/system.ts';
 import { MANIFEST_SHAPE, manifestProblems } from './manifest_shape.ts';
-import type { Shape } from './shape.ts';
 import { Systems } from './systems.ts';
 
 const root = resolve(import.meta.dirname, '../..');
@@ -31,6 +30,7 @@ describe('a mistake names the field, what is expected, and the nearest name', ()
     [{ nodes: { default: 3, min: 4, max: 7 } }, '`nodes` is min 4, default 3, max 7: requires min ≤ default ≤ max'],
     [{ nodes: { default: 3, min: 1, max: 100 } }, '`nodes.max` is 100: more than 99 need `hosting`'],
     [{ hosting: { default: 60, max: 50 } }, '`hosting` is default 60, max 50: requires default ≤ max'],
+    [{ paths: ['/ready'] }, '`paths` is ["/ready"]: expected an object'],
     [{ ports: [] }, '`ports` has 0 entries: expected at least 1'],
     [
       { ports: [{ name: 'http', first: 99_999 }] },
@@ -77,7 +77,7 @@ describe('a mistake names the field, what is expected, and the nearest name', ()
     [{ faults: ['kil'] }, '`faults[0]` is "kil": expected kill or pause or restart or upgrade — did you mean "kill"?'],
     [
       { tools: ['etdc'] },
-      '`tools[0]` is "etdc": expected k6 or prometheus or promtool or toxiproxy-server or etcd or nats-server or alertmanager or amtool or node or rocksdb — did you mean "etcd"?',
+      '`tools[0]` is "etdc": expected k6 or prometheus or promtool or toxiproxy-server or etcd or nats-server or alertmanager or amtool or otelcol-contrib or jaeger or node or rocksdb — did you mean "etcd"?',
     ],
     [
       { release: { of: async () => '1', accepts: 'three' } },
@@ -124,12 +124,16 @@ describe('a mistake names the field, what is expected, and the nearest name', ()
   });
 });
 
+type Shape = { def: { innerType?: Shape; element?: Shape; options?: Shape[]; shape?: Record<string, Shape> } };
+
 /** Every field by its path, as the reference writes it. */
-function fieldPaths(shape: Shape, path = ''): string[] {
-  const inside = shape.element === undefined ? [] : fieldPaths(shape.element, `${path}[]`);
-  const own = Object.entries(shape.fields ?? {}).flatMap(([name, field]) => {
+function fieldPaths({ def }: Shape, path = ''): string[] {
+  const wrapped = def.innerType ?? def.options?.[1];
+  if (wrapped !== undefined) return fieldPaths(wrapped, path);
+  const inside = def.element === undefined ? [] : fieldPaths(def.element, `${path}[]`);
+  const own = Object.entries(def.shape ?? {}).flatMap(([name, field]) => {
     const full = path === '' ? name : `${path}.${name}`;
-    return [full, ...fieldPaths(field.shape, full)];
+    return [full, ...fieldPaths(field, full)];
   });
   return [...inside, ...own];
 }
@@ -137,9 +141,9 @@ function fieldPaths(shape: Shape, path = ''): string[] {
 test('the reference has every field, no other, and says which are required', () => {
   const text = readFileSync(join(root, 'docs/guides/manifest.md'), 'utf8');
   const rows = [...text.matchAll(/^\| `([\w.[\]]+)` \| [^|]+ \| ([^|]+) \|/gm)];
-  expect(rows.map(([, name]) => name)).toEqual(fieldPaths(MANIFEST_SHAPE));
+  expect(rows.map(([, name]) => name)).toEqual(fieldPaths(MANIFEST_SHAPE as never));
   const requiredHere = rows.filter(([, name, given]) => !name!.includes('.') && given!.trim() === 'required');
-  const required = Object.entries(MANIFEST_SHAPE.fields!).filter(([, field]) => field.required);
+  const required = Object.entries(MANIFEST_SHAPE.shape).filter(([, field]) => field.type !== 'optional');
   expect(requiredHere.map(([, name]) => name)).toEqual(required.map(([name]) => name));
 });
 

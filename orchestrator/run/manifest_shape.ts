@@ -3,10 +3,10 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { validRange } from 'semver';
+import { literal, optional, union, type ZodType } from 'zod';
 import { messageOf } from '../../kit/errors.ts';
 import { listText } from '../../kit/list_text.ts';
 import {
-  type ElsewhereTarget,
   MANIFEST_VERSION,
   NODE_FAULTS,
   PROCESS_FAULTS,
@@ -17,61 +17,42 @@ import { catalogue } from '../../tools/catalogue.ts';
 import { suggestion } from '../problems.ts';
 import { missingHooks } from '../scenario/fault_kinds.ts';
 import { parseExpression, selectorsOf } from '../verdict/expression.ts';
-import {
-  callable,
-  either,
-  type Field,
-  list,
-  object,
-  oneOf,
-  optional,
-  record,
-  required,
-  type Shape,
-  text,
-  value,
-  whole,
-} from './shape.ts';
+import { callable, list, mistakesOf, object, oneOf, record, text, whole } from './shape.ts';
+import { isBaseUrl, portOf, sameTwice, withoutPassword } from './targets.ts';
 
 const PORT = whole(1, 65_535);
 const URL_PATH = text('a path such as "/ready"', /^\/\S*$/);
-const FILE = value(
-  'a path from the home of the manifest, without ".."',
-  (it) => typeof it === 'string' && it !== '' && !isAbsolute(it) && !it.split(/[\\/]/).includes('..'),
-);
+const FILE = text('a path from the home of the manifest, without ".."', {
+  test: (it) => it !== '' && !isAbsolute(it) && !it.split(/[\\/]/).includes('..'),
+});
 const FOLDER = (name: string) => text(`"${name}" or a folder in it`, new RegExp(`^${name}(/(?!\\.\\.?(/|$))[^/]+)*$`));
-const BASE_URL: Shape = function* (it, path) {
-  const mistakes = value('a URL such as "http://10.0.0.1:2379", without a path and without a password', isBaseUrl)(
-    it,
-    path,
-  );
-  for (const mistake of mistakes) yield withoutPassword(mistake);
-};
-const TARGET = either(BASE_URL, object({ url: required(BASE_URL), ports: optional(record(PORT)) }));
+const BASE_URL = text('a URL such as "http://10.0.0.1:2379", without a path and without a password', {
+  test: isBaseUrl,
+});
+const TARGET = union([BASE_URL, object({ url: BASE_URL, ports: optional(record(PORT)) })]);
 const HOOK = optional(callable('(index) => Promise<void>'));
-const count = (most: number) =>
-  object({ default: required(whole(1, most)), min: required(whole(1, most)), max: required(whole(1, most)) });
+const count = (most: number) => object({ default: whole(1, most), min: whole(1, most), max: whole(1, most) });
 /** Of processes. */
 const COUNT_MAX = 99;
 /** Windows hold several scrapes, and runs several windows. */
 const SCRAPE_SECONDS_MAX = 60;
 /** Of nodes, where processes host them. */
 const HOSTED_MAX = 100_000;
-const PORTS = list(object({ name: required(text()), first: required(PORT) }), 1);
+const PORTS = list(object({ name: text(), first: PORT }), 1);
 const COMMAND = '=> { command, arguments, environment }';
 
-/** One for each field: the compiler sees to it that none is missing. */
-const FIELDS: { readonly [K in keyof Required<SystemManifest>]: Field } = {
-  version: required(value(`${MANIFEST_VERSION}`, (it) => it === MANIFEST_VERSION)),
-  name: required(text('lower-case letters, digits and dashes', /^[a-z][a-z0-9-]*$/)),
-  title: required(text()),
-  nodes: required(count(HOSTED_MAX)),
-  hosting: optional(object({ default: required(whole(1, HOSTED_MAX)), max: required(whole(1, HOSTED_MAX)) })),
-  ports: required(PORTS),
+/** One for each field: the compiler sees to it that none is missing, and that each yields the type in `SystemManifest`. */
+const FIELDS = {
+  version: literal(MANIFEST_VERSION, String(MANIFEST_VERSION)),
+  name: text('lower-case letters, digits and dashes', /^[a-z][a-z0-9-]*$/),
+  title: text(),
+  nodes: count(HOSTED_MAX),
+  hosting: optional(object({ default: whole(1, HOSTED_MAX), max: whole(1, HOSTED_MAX) })),
+  ports: PORTS,
   start: optional(callable(`(node, plan) ${COMMAND}`)),
   elsewhere: optional(
     object({
-      targets: required(list(TARGET, 1)),
+      targets: list(TARGET, 1),
       backing: optional(list(TARGET)),
       ...{ kill: HOOK, stop: HOOK, start: HOOK, pause: HOOK, resume: HOOK, disconnect: HOOK, connect: HOOK },
       up: optional(callable('(signal) => Promise')),
@@ -80,19 +61,19 @@ const FIELDS: { readonly [K in keyof Required<SystemManifest>]: Field } = {
   ),
   backing: optional(
     object({
-      name: required(text('lower-case letters', /^(?!node$|any$|all$|leader$|followers?$)[a-z]+$/)),
-      count: required(count(COUNT_MAX)),
-      ports: required(PORTS),
-      start: required(callable(`(server, plan) ${COMMAND}`)),
+      name: text('lower-case letters', /^(?!node$|any$|all$|leader$|followers?$)[a-z]+$/),
+      count: count(COUNT_MAX),
+      ports: PORTS,
+      start: callable(`(server, plan) ${COMMAND}`),
       paths: optional(object({ health: optional(URL_PATH), ready: optional(URL_PATH) })),
-      links: optional(object({ nodes: required(text()), servers: optional(text()) })),
+      links: optional(object({ nodes: text(), servers: optional(text()) })),
     }),
   ),
   readyWithinSeconds: optional(whole(1, 3600)),
   paths: optional(object({ health: optional(URL_PATH), ready: optional(URL_PATH), probe: optional(URL_PATH) })),
   metrics: optional(
     object({
-      path: required(URL_PATH),
+      path: URL_PATH,
       port: optional(text()),
       intervalSeconds: optional(whole(1, SCRAPE_SECONDS_MAX)),
       timeoutSeconds: optional(whole(1, SCRAPE_SECONDS_MAX)),
@@ -104,23 +85,24 @@ const FIELDS: { readonly [K in keyof Required<SystemManifest>]: Field } = {
           /^(?!gameday_|k6_|scrape_|(?:up|ALERTS|ALERTS_FOR_STATE)$)[a-zA-Z_:][a-zA-Z0-9_:]*$/,
         ),
       ),
+      lag: optional(text('PromQL')),
     }),
   ),
   roles: optional(record(callable('(nodeUrl) => Promise<boolean>'))),
   faults: optional(list(oneOf(PROCESS_FAULTS))),
-  links: optional(object({ port: required(text()) })),
+  links: optional(object({ port: text() })),
   nodeFaults: optional(
     object({
-      kinds: required(list(oneOf(NODE_FAULTS))),
-      misbehaviours: required(list(text())),
-      apply: required(callable('(nodeUrl, token, set) => Promise<void>')),
-      read: required(callable('(nodeUrl, token) => Promise<NodeFaultSet>')),
+      kinds: list(oneOf(NODE_FAULTS)),
+      misbehaviours: list(text()),
+      apply: callable('(nodeUrl, token, set) => Promise<void>'),
+      read: callable('(nodeUrl, token) => Promise<NodeFaultSet>'),
     }),
   ),
   checkers: optional(
     object({
-      model: required(oneOf(['register', 'counter', 'replicated'])),
-      readAll: required(callable('(nodeUrl, signal) => AsyncIterable<{ key, value }>')),
+      model: oneOf(['register', 'counter', 'replicated']),
+      readAll: callable('(nodeUrl, signal) => AsyncIterable<{ key, value }>'),
       state: optional(callable('(nodeUrl, signal) => Promise<{ appliedIndex, hash }>')),
     }),
   ),
@@ -128,29 +110,25 @@ const FIELDS: { readonly [K in keyof Required<SystemManifest>]: Field } = {
   rejoin: optional(callable(`(node, plan, id) ${COMMAND}`)),
   release: optional(
     object({
-      of: required(callable('(nodeUrl) => Promise<string>')),
-      accepts: required(
-        value('a semver range such as "^3.6.0"', (it) => typeof it === 'string' && validRange(it) !== null),
-      ),
+      of: callable('(nodeUrl) => Promise<string>'),
+      accepts: text('a semver range such as "^3.6.0"', { test: (it) => validRange(it) !== null }),
     }),
   ),
   tools: optional(list(oneOf(catalogue.flatMap(({ tools }) => Object.keys(tools))))),
   environment: optional(record(text('a text', /^/), 'a variable of its own', /^(?!GAMEDAY_|K6_)[A-Za-z_]\w*$/)),
   prepareLoad: optional(callable('(load) => Promise<variables>')),
-  defaultScenario: required(text()),
-  files: required(
-    object({
-      rules: required(list(FILE)),
-      ruleTests: optional(list(FILE)),
-      scenarios: optional(FOLDER('scenarios')),
-      loadtests: optional(FOLDER('loadtests')),
-      dashboards: optional(list(FILE)),
-      reference: optional(FILE),
-      runbooks: optional(FILE),
-      readme: optional(FILE),
-    }),
-  ),
-};
+  defaultScenario: text(),
+  files: object({
+    rules: list(FILE),
+    ruleTests: optional(list(FILE)),
+    scenarios: optional(FOLDER('scenarios')),
+    loadtests: optional(FOLDER('loadtests')),
+    dashboards: optional(list(FILE)),
+    reference: optional(FILE),
+    runbooks: optional(FILE),
+    readme: optional(FILE),
+  }),
+} satisfies { readonly [K in keyof Required<SystemManifest>]: ZodType<SystemManifest[K]> };
 
 export const MANIFEST_SHAPE = object(FIELDS);
 
@@ -160,7 +138,7 @@ export function manifestProblems(exported: unknown, home: string): string[] {
   // What another format means by a field is not known here.
   if (typeof version === 'number' && version !== MANIFEST_VERSION)
     return [`\`version\` is ${version}: this Gameday reads manifests of version ${MANIFEST_VERSION}`];
-  const shape = [...MANIFEST_SHAPE(exported, '')];
+  const shape = mistakesOf(MANIFEST_SHAPE, exported).map(withoutPassword);
   return shape.length > 0
     ? shape
     : [...inconsistencies(exported as SystemManifest), ...lostFiles(exported as SystemManifest, home)];
@@ -215,15 +193,6 @@ function* hooksOf(kind: ProcessFaultKind, manifest: SystemManifest): Iterable<st
     yield '`faults` has "pause", which needs `paths.health` for nodes that Gameday does not start: a paused node still accepts connections';
 }
 
-/** Where nodes run elsewhere, only the URL's port is known. */
-export function* portOf(target: ElsewhereTarget, { metrics, ports }: SystemManifest): Iterable<string> {
-  const port = metrics?.port;
-  if (port === undefined || port === ports[0]!.name) return;
-  if (typeof target === 'object' && target.ports?.[port] !== undefined) return;
-  const url = typeof target === 'string' ? target : target.url;
-  yield `the metrics of ${url} are on its port "${port}", whose number is missing: write the target as { url: '${url}', ports: { ${port}: 9100 } } in \`elsewhere.targets\``;
-}
-
 function* seriesMistake(name: string, expression: string): Iterable<string> {
   try {
     const reads = selectorsOf(parseExpression(expression));
@@ -240,24 +209,4 @@ function* lostFiles({ files }: SystemManifest, home: string): Iterable<string> {
     for (const path of [entry].flat())
       if (!existsSync(join(home, path))) yield `\`files.${field}\` lists ${path}, which does not exist in ${home}`;
   }
-}
-
-export function isBaseUrl(it: unknown): boolean {
-  if (typeof it !== 'string' || !URL.canParse(it)) return false;
-  const { protocol, pathname, search, hash, username, password } = new URL(it);
-  // Addresses are shown, and kept in run.json and in reports.
-  const isPublic = username === '' && password === '';
-  return /^https?:$/.test(protocol) && pathname === '/' && search === '' && hash === '' && isPublic;
-}
-
-/** For a message about an address that was refused, perhaps because of its password. */
-export function withoutPassword(text: string): string {
-  return text.replaceAll(/\/\/[^/\s]*@/g, '//…@');
-}
-
-/** Nodes that are one and the same agree on everything. */
-export function* sameTwice(targets: readonly ElsewhereTarget[]): Iterable<string> {
-  const origins = targets.map((target) => new URL(typeof target === 'string' ? target : target.url).origin);
-  for (const [index, origin] of origins.entries())
-    if (origins.indexOf(origin) < index) yield `${origin} is there twice: give each node once`;
 }

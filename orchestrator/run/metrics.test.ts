@@ -1,7 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 import { CHECKERS, type FaultRecord } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { createRunMetrics, MetricsServer, recoveringSeconds } from './metrics.ts';
+import { createRunMetrics, recoveringSeconds } from './metrics.ts';
+import { MetricsServer } from './metrics_server.ts';
 
 const scenario = {
   id: 'kv-x',

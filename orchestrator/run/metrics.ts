@@ -1,6 +1,5 @@
 /** What the orchestrator itself exports: phase, objectives, faults and recoveries. Rules join it with the system's metrics. */
 
-import { createServer, type Server } from 'node:http';
 import { createMetrics, type Metrics } from '../../kit/metrics.ts';
 import { type CheckerName, type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
@@ -133,51 +132,4 @@ export function recoveringSeconds(outcome: FaultRecord, now: number, probed = tr
   const service = probed && injectedAt !== undefined && serviceRecoveredAt === undefined ? now - injectedAt : 0;
   const system = healedAt !== undefined && recoveredAt === undefined ? now - healedAt : 0;
   return Math.max(service, system) / 1000;
-}
-
-/** Serves `/metrics` on loopback. */
-export class MetricsServer {
-  readonly port: number;
-  readonly #server: Server;
-  #silent = false;
-
-  private constructor(server: Server, port: number) {
-    this.#server = server;
-    this.port = port;
-  }
-
-  /** Answers 500 until the returned function is called. */
-  silence(): () => Promise<void> {
-    this.#silent = true;
-    return async () => {
-      this.#silent = false;
-    };
-  }
-
-  static async start(metrics: RunMetrics): Promise<MetricsServer> {
-    const server = createServer((request, response) => {
-      if (request.url !== '/metrics' || started.#silent) {
-        response.writeHead(request.url === '/metrics' ? 500 : 404).end();
-        return;
-      }
-      void metrics.exposition().then(
-        ({ contentType, body }) => response.writeHead(200, { 'content-type': contentType }).end(body),
-        () => response.writeHead(500).end(),
-      );
-    });
-    await new Promise<void>((resolve, reject) => {
-      server.once('error', reject);
-      server.listen(0, '127.0.0.1', resolve);
-    });
-    const address = server.address();
-    if (address === null || typeof address === 'string') throw new Error('the metrics server has no port');
-    const started = new MetricsServer(server, address.port);
-    return started;
-  }
-
-  async stop(): Promise<void> {
-    const closed = new Promise((resolve) => this.#server.close(resolve));
-    this.#server.closeAllConnections();
-    await closed;
-  }
 }

@@ -3,23 +3,17 @@
  * stops. What is left is the run directory.
  */
 import { join, relative } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../kit/errors.ts';
 import type { SystemManifest } from '../../kit/system.ts';
-import { plannedOperations } from '../../loadtests/profiles.ts';
 import { MODELS } from '../checkers/models.ts';
-import { Child } from '../cluster/child.ts';
 import { startCluster } from '../cluster/places.ts';
-import { reservePorts } from '../cluster/ports.ts';
 import { manifestOf, obtainPreviousVersion } from '../cluster/previous_version.ts';
 import { readyTimeoutMs } from '../cluster/readiness.ts';
 import type { ProcessRegistry } from '../cluster/registry.ts';
 import { releaseOf } from '../cluster/releases.ts';
-import type { Cluster, ClusterNode } from '../cluster/types.ts';
+import type { Cluster, ClusterNode, ClusterOptions } from '../cluster/types.ts';
 import { systemClock } from '../faults/clock.ts';
 import { processesOf } from '../hosting.ts';
-import { loadEnvironment, loadInput } from '../load/environment.ts';
-import { foundWanting, K6, LoadError } from '../load/k6.ts';
 import { ignoredOptions } from '../load/k6_environment.ts';
 import {
   CHECKERS,
@@ -29,36 +23,40 @@ import {
   type PhaseName,
   RUN_FILES,
 } from '../model/record.ts';
-import type { Scenario } from '../model/scenario.ts';
+import { loadFiles, segmentFiles } from '../model/segment.ts';
 import { Rehearsal } from '../paging/rehearsal.ts';
-import { loadTimeMaxMs, segmentsOf } from '../scenario/load_plan.ts';
+import type { Orphan } from '../resume/orphan.ts';
+import { WARM_UP_MS, withPause } from '../resume/pause.ts';
+import { removeResumeState, writeResumeState } from '../resume/state.ts';
 import { type ScrapeTimes, scrapeTimes } from '../scrape_times.ts';
+import { receiveSpans, type SpanReceiver } from '../traces/receiver.ts';
 import { trustForGo } from '../trust.ts';
 import { type Prometheus, startPrometheus } from '../verdict/prometheus.ts';
 import { runCheckers } from './checkers.ts';
 import { ClockWatch } from './clock_watch.ts';
 import { faultStep } from './events.ts';
 import type { Journal } from './journal.ts';
-import { historyFile, loadFiles, segmentFiles } from './load_files.ts';
+import { LoadChain } from './load_chain.ts';
 import { MachineWatch } from './machine_watch.ts';
-import { createRunMetrics, MetricsServer, type RunMetrics } from './metrics.ts';
+import { createRunMetrics, type RunMetrics } from './metrics.ts';
+import { MetricsServer } from './metrics_server.ts';
 import type { ConductOptions, Tools } from './options.ts';
 import { watchProcessors } from './processors.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus_files.ts';
 import { missingSamples, RemoteCopy } from './remote_copy.ts';
 import { RunFaults } from './run_faults.ts';
 import { delayRules, nodeTarget, slowPages, untilScraped } from './scrape.ts';
+import { unboundedSeries } from './series_growth.ts';
 import { seriesRules } from './series_rules.ts';
 import { ruleFiles, toolPaths } from './systems.ts';
 import { renamedMetrics } from './taken_names.ts';
 
-const FOLLOW_MS = 1000;
 /** How long a run waits at its end for the copy that goes elsewhere: in peace, and when it was interrupted. */
 const COPY_MS = { normal: 30_000, interrupted: 1000 };
 /** From a checker's result to the second evaluation of a rule that has seen it: a scrape, `rule_query_offset`, two evaluations. */
 const RESULTS_SEEN_MS = 7000;
-/** k6 may take so much longer than the load: the last operations' deadline and the summary. */
-const LOAD_OVERTIME_MS = 60_000;
+/** Operations. Checking so many can keep this thread from answering scrapes, which would make the run inconclusive. */
+const LONG_HISTORY = 100_000;
 /** How long children may take to end by themselves: in peace, and when an interrupted run has seven seconds in all. */
 const GRACE_MS = { normal: 8000, interrupted: 1500 };
 
@@ -70,7 +68,7 @@ export async function observe(
 ): Promise<void> {
   const observation = new Observation(options, journal, registry, tools);
   try {
-    await observation.start();
+    await (options.orphan === undefined ? observation.start() : observation.takeOver(options.orphan));
     await observation.load();
     await observation.settle();
   } finally {
@@ -97,10 +95,10 @@ class Observation {
   #server: MetricsServer | undefined;
   #cluster: Cluster | undefined;
   #prometheus: Prometheus | undefined;
-  #k6: K6 | undefined;
+  #spans: SpanReceiver | undefined;
+  #load: LoadChain | undefined;
+  /** Faults count from here. A pause moves it. */
   #loadStartedAt = 0;
-  /** Operations of all k6 processes that were started. */
-  #planned = 0;
 
   constructor(options: ConductOptions, journal: Journal, registry: ProcessRegistry, tools: Tools) {
     const { scenario } = options.loaded;
@@ -132,7 +130,7 @@ class Observation {
     this.#faults = new RunFaults({
       ...{ loaded: options.loaded, root: options.root, seed: options.seed, registry, tools },
       runDirectory: journal.directory.path,
-      silencers: { orchestrator: () => this.#server!.silence(), load: () => this.#k6!.pause() },
+      silencers: { orchestrator: () => this.#server!.silence(), load: () => this.#load!.k6!.pause() },
       onChange: (outcome) => this.#faultChanged(outcome),
     });
   }
@@ -147,8 +145,7 @@ class Observation {
   async start(): Promise<void> {
     const { options, path } = { options: this.#options, path: this.#journal.directory.path };
     options.emit({ type: 'phase', phase: 'starting', expectedMs: 0 });
-    this.#server = await MetricsServer.start(this.#metrics);
-    await this.#machine.start();
+    await this.#startWatching();
     if (this.#rehearsal) options.emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
     const { home, manifest } = options.loaded;
     const files = ruleFiles(options.root, home, manifest.files.rules);
@@ -157,7 +154,10 @@ class Observation {
       this.#copy?.configure(document);
       this.#rehearsal?.configure(document);
     });
-    const [cluster, prometheus] = await Promise.allSettled([this.#startCluster(), this.#startPrometheus(configFile)]);
+    const [cluster, prometheus] = await Promise.allSettled([
+      this.#clusterOptions().then(startCluster),
+      this.#startPrometheus(configFile),
+    ]);
     if (cluster.status === 'fulfilled') this.#cluster = cluster.value;
     if (prometheus.status === 'fulfilled') this.#prometheus = prometheus.value;
     if (cluster.status === 'rejected') throw cluster.reason;
@@ -172,29 +172,99 @@ class Observation {
       this.#journal.update({ release: await releaseOf(cluster.value.nodes, manifest.release, options.signal) });
   }
 
+  /** Takes over the processes of a killed orchestrator. */
+  async takeOver(orphan: Orphan): Promise<void> {
+    const { links, otlpEndpoint } = orphan.state.plan!;
+    this.#prometheus = orphan.prometheus();
+    this.#faults.adopt(orphan.toxiproxy(), links);
+    for (const [name, proxies] of orphan.state.struck) this.#faults.struck.set(name, proxies);
+    this.#clock.seen.push(...orphan.state.clockSteps);
+    const paused = withPause(this.#journal.record, await orphan.lastSeen(), Date.now() + WARM_UP_MS);
+    // The faults stay in the record until they are undone, in case this process is killed too.
+    this.#journal.update({ pauses: paused.pauses });
+    await this.#startWatching(otlpEndpoint);
+    this.#cluster = await orphan.cluster(await this.#clusterOptions());
+    this.#journal.update(paused);
+    for (const fault of this.#journal.record.faults) this.#metrics.fault(fault);
+    writeTargets(this.#journal.directory.path, this.#targets(this.#cluster.nodes));
+  }
+
+  /** @param otlpEndpoint where nodes that are already running send their spans */
+  async #startWatching(otlpEndpoint?: string): Promise<void> {
+    const { traceShare, emit } = this.#options;
+    this.#server = await MetricsServer.start(this.#metrics);
+    await this.#machine.start();
+    // With this variable, the nodes send their spans to the user's own collector.
+    if (!traceShare || process.env.OTEL_EXPORTER_OTLP_ENDPOINT) return;
+    const onLoss = (message: string) => emit({ type: 'warning', message });
+    const file = join(this.#journal.directory.path, RUN_FILES.spans);
+    const port = otlpEndpoint === undefined ? 0 : Number(new URL(otlpEndpoint).port);
+    this.#spans = await receiveSpans({ file, port, onLoss }).catch(
+      (error) => void onLoss(`spans are not stored: ${messageOf(error)}`),
+    );
+  }
+
   async load(): Promise<void> {
-    const { scenario } = this.#options.loaded;
+    const { orphan, emit } = this.#options;
     this.#warnOfOptions();
-    this.#k6 = await this.#startK6(0);
-    this.#loadStartedAt = await this.#k6.running(this.#options.signal);
-    this.enter('loading', scenario.load.durationMs);
-    this.#journal.update({ load: { script: scenario.load.script, from: this.#loadStartedAt, ...loadFiles(0) } });
+    const chain = this.#newChain();
+    this.#load = chain;
+    const leftMs = await (orphan === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, orphan));
     this.#startFaults();
     this.#clock.start();
     const warnWhenBusy = watchProcessors();
     try {
-      await this.#follow(this.#k6, 0);
-      for (let segment = 1; segment < segmentsOf(scenario.load); segment += 1) {
-        this.#k6 = await this.#startK6(segment);
-        await this.#k6.running(this.#options.signal);
-        await this.#follow(this.#k6, segment);
-      }
+      await chain.follow();
+      await chain.finish(leftMs());
       const message = warnWhenBusy();
-      if (message !== undefined) this.#options.emit({ type: 'warning', message });
+      if (message !== undefined) emit({ type: 'warning', message });
     } catch (error) {
       this.#faults.abort(error);
       throw error;
     }
+  }
+
+  /** Resolves when k6 runs. @returns how much of the load is left when that process has ended */
+  async #beginLoad(chain: LoadChain): Promise<() => number> {
+    const { script, durationMs } = this.#options.loaded.scenario.load;
+    const leftMs = await chain.next(durationMs);
+    this.#loadStartedAt = Date.now();
+    this.enter('loading', durationMs);
+    this.#journal.update({ load: { script, from: this.#loadStartedAt, ...loadFiles(0) } });
+    return () => leftMs;
+  }
+
+  /** The same after a pause, by which the rest of the load and its faults come later. */
+  async #resumeLoad(chain: LoadChain, orphan: Orphan): Promise<() => number> {
+    const endsAt = await chain.resume(orphan);
+    const leftMs = () => Math.floor((endsAt - Date.now()) / 1000) * 1000;
+    this.#loadStartedAt = endsAt - this.#options.loaded.scenario.load.durationMs;
+    this.#metrics.phase('loading');
+    this.#options.emit({ type: 'phase', phase: 'loading', expectedMs: leftMs() });
+    return leftMs;
+  }
+
+  #newChain(): LoadChain {
+    let clockSteps = 0;
+    return new LoadChain({
+      ...{ options: this.#options, journal: this.#journal, registry: this.#registry, tools: this.#tools },
+      targets: this.#cluster!.nodes.map(({ url }) => url),
+      prometheusUrl: this.#prometheus!.url,
+      onSegment: () => this.#saveState(),
+      onLook: () => {
+        this.#faults.assertLinked();
+        if (this.#clock.seen.length > clockSteps) this.#saveState();
+        clockSteps = this.#clock.seen.length;
+      },
+    });
+  }
+
+  #saveState(): void {
+    writeResumeState(this.#journal.directory.path, {
+      ...{ version: 1, plan: this.#cluster!.plan, segment: this.#load!.segment!, traceShare: this.#options.traceShare },
+      ...{ prometheusUrl: this.#prometheus!.url, toxiproxyUrl: this.#faults.toxiproxyUrl },
+      ...{ struck: [...this.#faults.struck], clockSteps: this.#clock.seen },
+    });
   }
 
   #warnOfOptions(): void {
@@ -212,7 +282,8 @@ class Observation {
     const settledAt = Date.now() + settleMs;
     const broken = await this.#faults.finish();
     this.#faults.assertLinked();
-    await this.#check();
+    const isLong = (this.#journal.record.load!.planned ?? 0) >= LONG_HISTORY;
+    await (isLong ? this.#server!.whileBlocked(() => this.#check()) : this.#check());
     const times = scrapeTimes(loaded.manifest.metrics);
     await systemClock.until(Math.max(settledAt, Date.now() + RESULTS_SEEN_MS + times.lateMs), signal);
     if (this.#prometheus?.hasEnded())
@@ -225,9 +296,10 @@ class Observation {
 
   async #noteSlowPages(times: ScrapeTimes): Promise<void> {
     // A hint: without it the run is judged all the same.
-    const found = await slowPages(this.#prometheus!.api, this.#loadStartedAt, times).catch(() => []);
+    const found = await slowPages(this.#prometheus!.api, this.#loadStartedAt, times).catch((): string[] => []);
     if (found.length > 0) this.#journal.update({ slowPages: found });
-    for (const message of found) this.#options.emit({ type: 'warning', message });
+    const growth = await unboundedSeries(this.#prometheus!.api, this.#journal.record.load!.from).catch(() => undefined);
+    for (const message of found.concat(growth ?? [])) this.#options.emit({ type: 'warning', message });
   }
 
   async #check(): Promise<void> {
@@ -238,7 +310,7 @@ class Observation {
     const checkers = await runCheckers({
       ...{ checkers: loaded.manifest.checkers, nodes: this.#cluster!.nodes, clockSteps, signal },
       ...{ runDirectory: path, runId: id, metrics: this.#metrics.checkers },
-      ...segmentFiles(loaded.scenario.load),
+      ...segmentFiles(this.#journal.record.load!, loaded.scenario.load.history),
       ranBefore: loaded.manifest.elsewhere !== undefined,
       onProgress: (what) => emit({ type: 'checking', what }),
     });
@@ -255,10 +327,15 @@ class Observation {
       () => this.#noteNodes(),
       () => this.#drain(),
       () =>
-        Promise.all([this.#k6, this.#cluster, this.#prometheus, this.#rehearsal].map((part) => part?.stop(graceMs))),
+        Promise.all(
+          [this.#load?.k6, this.#cluster, this.#prometheus, this.#rehearsal].map((part) => part?.stop(graceMs)),
+        ),
       () => this.#noteIdleFaults(),
       () => this.#faults.stop(graceMs),
       () => this.#server?.stop(),
+      () => this.#options.orphan?.clearAway(this.#registry.processes, graceMs),
+      () => removeResumeState(this.#journal.directory.path),
+      () => this.#spans?.stop(),
       () => this.#machine.stop(),
       () => this.#copy?.remove(),
     ]) {
@@ -300,12 +377,12 @@ class Observation {
     return { earlier: await manifestOf(previous, loaded.scenario.system) };
   }
 
-  async #startCluster(): Promise<Cluster> {
+  async #clusterOptions(): Promise<ClusterOptions> {
     const { loaded, signal, emit } = this.#options;
     const { manifest, home } = loaded;
     const { path } = this.#journal.directory;
     const onReady = (ready: number, total: number) => emit({ type: 'nodes', ready, total });
-    return startCluster({
+    return {
       ...{ manifest, home, onReady, tools: toolPaths(manifest, this.#tools) },
       ...(await this.#earlier()),
       count: processesOf(loaded.scenario),
@@ -316,6 +393,9 @@ class Observation {
       logDirectory: join(path, RUN_FILES.logs),
       readyTimeoutMs: readyTimeoutMs(manifest),
       signal,
+      otlpEndpoint: this.#spans?.url,
+      // k6 chooses what is traced.
+      traceRatio: this.#spans && 0,
       ...this.#faults.clusterOptions(),
       onUnexpectedExit: (node, { code, signal: by }) =>
         emit({
@@ -323,7 +403,7 @@ class Observation {
           name: node.name,
           how: by ? `was unexpectedly ended by ${by}` : `exited unexpectedly with code ${code}`,
         }),
-    });
+    };
   }
 
   #startPrometheus(configFile: string): Promise<Prometheus> {
@@ -340,47 +420,13 @@ class Observation {
     });
   }
 
-  async #startK6(segment: number): Promise<K6> {
-    const { loaded, seed } = this.#options;
-    const { id, path } = this.#journal.directory;
-    const targets = this.#cluster!.nodes.map((node) => node.url);
-    const scenario = ofSegment(loaded.scenario, segment);
-    const input = { runId: id, ...{ segment, seed, targets, scenario }, prometheusUrl: this.#prometheus!.url };
-    const operations = plannedOperations(loadInput(input));
-    this.#planned += operations;
-    const prepared = await loaded.manifest.prepareLoad?.({
-      script: scenario.load.script,
-      operations,
-      // No two k6 processes of a run are given the same.
-      seed: seed + segment,
-      directory: join(path, RUN_FILES.load),
-      tools: toolPaths(loaded.manifest, this.#tools),
-    });
-    const api = await reservePorts(1);
-    await api.release();
-    return K6.start({
-      binary: this.#tools.get('k6')!.path,
-      apiPort: api.ports[0]!,
-      spawn: (child) => Child.start(child, this.#registry),
-      script: join(loaded.home, 'loadtests', scenario.load.script),
-      environment: {
-        ...loaded.manifest.environment,
-        ...prepared,
-        ...loadEnvironment(input),
-      },
-      workingDirectory: loaded.home,
-      summaryFile: join(path, loadFiles(segment).summaryPath),
-      logFile: join(path, loadFiles(segment).logPath),
-      historyFile: join(path, historyFile(segment)),
-    });
-  }
-
   #startFaults(): void {
     const { loaded, signal } = this.#options;
     const { load, settleMs } = loaded.scenario;
     const loadEndsAt = this.#loadStartedAt + load.durationMs;
-    const schedule = { loadStartedAt: this.#loadStartedAt, loadEndsAt, giveUpAt: loadEndsAt + settleMs };
-    this.#faults.begin(this.#cluster!.all, schedule, signal);
+    const notBefore = this.#journal.record.pauses?.at(-1)?.to;
+    const schedule = { loadStartedAt: this.#loadStartedAt, notBefore, loadEndsAt, giveUpAt: loadEndsAt + settleMs };
+    this.#faults.begin(this.#cluster!.all, schedule, signal, this.#journal.record.faults);
   }
 
   #faultChanged(outcome: FaultRecord): void {
@@ -388,46 +434,9 @@ class Observation {
     const before = this.#journal.record.faults.find(isSame);
     this.#journal.update({ faults: this.#journal.record.faults.map((fault) => (isSame(fault) ? outcome : fault)) });
     this.#metrics.fault(outcome);
+    if (outcome.healedAt !== before?.healedAt) this.#saveState();
     const step = faultStep(before, outcome);
     if (step) this.#options.emit({ type: 'fault', step, outcome, loadStartedAt: this.#loadStartedAt });
-  }
-
-  /** Shows how the load goes on until k6 has ended. */
-  async #follow(k6: K6, segment: number): Promise<void> {
-    const { signal, loaded } = this.#options;
-    const totalMs = loaded.scenario.load.durationMs;
-    const overdueAt = this.#loadStartedAt + loadTimeMaxMs(loaded.scenario.load) + LOAD_OVERTIME_MS;
-    let ended = false;
-    const exited = k6.exited.then((status) => {
-      ended = true;
-      return status;
-    });
-    let last = { operations: 0, at: this.#loadStartedAt };
-    while (!ended) {
-      await Promise.race([exited, delay(FOLLOW_MS, undefined, { signal }).catch(() => undefined)]);
-      signal.throwIfAborted();
-      this.#faults.assertLinked();
-      if (Date.now() > overdueAt)
-        throw new LoadError(`k6 is still running ${LOAD_OVERTIME_MS / 1000} s after the end of the load`, null);
-      const progress = await k6.progress();
-      if (progress === undefined) continue;
-      const now = { ...progress, at: Date.now() };
-      const ratePerSecond = ((now.operations - last.operations) * 1000) / Math.max(1, now.at - last.at);
-      last = now;
-      const elapsedMs = now.at - this.#loadStartedAt;
-      this.#options.emit({ type: 'load', elapsedMs, totalMs, ...progress, ratePerSecond });
-    }
-    const status = await exited;
-    const load = {
-      ...this.#journal.record.load!,
-      ...loadFiles(segment),
-      to: Date.now(),
-      planned: this.#planned,
-      // One segment that crossed a threshold is enough.
-      ...(status.code === null ? {} : { exitCode: Math.max(status.code, this.#journal.record.load?.exitCode ?? 0) }),
-    };
-    this.#journal.update({ load });
-    foundWanting(status, k6.logTail());
   }
 
   /** Nodes that are not scraped make every rule about them silent: better no run than a blind one. */
@@ -460,11 +469,4 @@ function expectedCheckers({ checkers }: SystemManifest): readonly CheckerName[] 
   if (checkers === undefined) return [];
   const other = MODELS[checkers.model].reads === null ? 'reads' : 'linearizability';
   return CHECKERS.filter((name) => name !== other && (name !== 'states' || checkers.state !== undefined));
-}
-
-/** The scenario as one segment sees it: the last one may be shorter. */
-function ofSegment(scenario: Scenario, segment: number): Scenario {
-  const { segmentMs, durationMs } = scenario.load;
-  if (segmentMs === undefined) return scenario;
-  return { ...scenario, load: { ...scenario.load, durationMs: Math.min(segmentMs, durationMs - segment * segmentMs) } };
 }

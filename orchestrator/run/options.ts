@@ -4,6 +4,7 @@ import type { ProcessRegistry } from '../cluster/registry.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Verdict } from '../model/verdict.ts';
 import type { Routes } from '../paging/routes.ts';
+import type { Orphan } from '../resume/orphan.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
 import type { RunDirectories, RunDirectory } from './directory.ts';
 import type { Endpoint } from './endpoint.ts';
@@ -40,6 +41,10 @@ export interface ConductOptions {
   readonly remoteWrite?: Endpoint;
   /** Send the alerts through an Alertmanager with these routes. */
   readonly routes?: Routes;
+  /** Share of the operations that are traced; none when absent. */
+  readonly traceShare?: number;
+  /** Go on with this run, instead of starting one. */
+  readonly orphan?: Orphan;
   /** Its reason is an `Interruption` when a signal ended the run. */
   readonly signal: AbortSignal;
   readonly emit: (event: RunEvent) => void;

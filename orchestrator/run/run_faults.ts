@@ -5,6 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Prng } from '../../kit/prng.ts';
 import type { LinkPlan } from '../../kit/system.ts';
 import type { ToolName } from '../../tools/obtain.ts';
+import type { NodeProcess } from '../cluster/adopted.ts';
 import { Child } from '../cluster/child.ts';
 import { reservePorts } from '../cluster/ports.ts';
 import type { ProcessRegistry } from '../cluster/registry.ts';
@@ -14,7 +15,7 @@ import { createFaults } from '../faults/kinds.ts';
 import type { Silencers } from '../faults/observation.ts';
 import { brokenPromises, FaultScheduler, type Schedule } from '../faults/scheduler.ts';
 import { startToxiproxy, type ToxiproxyApi, ToxiproxyError } from '../faults/toxiproxy.ts';
-import type { DialledLink } from '../links.ts';
+import type { DialledLink, Link } from '../links.ts';
 import { type FaultRecord, RUN_FILES } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { isLinkFault, isNodeFault } from '../scenario/fault_kinds.ts';
@@ -55,12 +56,18 @@ export function newFaultToken(): string {
   return randomBytes(24).toString('hex');
 }
 
+interface Toxiproxy {
+  readonly child: NodeProcess;
+  readonly api: ToxiproxyApi;
+}
+
 export class RunFaults {
   readonly #options: RunFaultsOptions;
   readonly #abort = new AbortController();
-  #toxiproxy: { readonly child: Child; readonly api: ToxiproxyApi } | undefined;
-  #dialled: readonly DialledLink[] = [];
-  readonly #struck = new Map<string, readonly string[]>();
+  #toxiproxy: Toxiproxy | undefined;
+  #dialled: readonly Link[] = [];
+  /** Proxies that were disturbed, by injection. */
+  readonly struck = new Map<string, readonly string[]>();
   #scheduler: FaultScheduler | undefined;
   #running: Promise<void> = Promise.resolve();
 
@@ -80,7 +87,22 @@ export class RunFaults {
     };
   }
 
-  begin(nodes: readonly ClusterNode[], schedule: Schedule, signal: AbortSignal): void {
+  get toxiproxyUrl(): string | undefined {
+    return this.#toxiproxy?.api.url;
+  }
+
+  /** Goes on with the proxies of an orchestrator that was killed. */
+  adopt(toxiproxy: Toxiproxy | undefined, links: readonly Link[] = []): void {
+    this.#toxiproxy = toxiproxy;
+    this.#dialled = links;
+  }
+
+  begin(
+    nodes: readonly ClusterNode[],
+    schedule: Schedule,
+    signal: AbortSignal,
+    earlier?: readonly FaultRecord[],
+  ): void {
     const { loaded, seed, root, runDirectory, silencers, onChange } = this.#options;
     const { manifest, scenario } = loaded;
     const spawn = {
@@ -92,12 +114,13 @@ export class RunFaults {
     const notPrepared = 'the cluster was started without support for it';
     this.#scheduler = new FaultScheduler({
       plans: scenario.faults,
+      earlier,
       nodes,
       faults: createFaults({
         manifest,
-        ...(silencers ? { silencers } : {}),
+        silencers,
         ...(this.#toxiproxy
-          ? { links: { api: this.#toxiproxy.api, dialled: this.#dialled, struck: this.#struck } }
+          ? { links: { api: this.#toxiproxy.api, dialled: this.#dialled, struck: this.struck } }
           : {}),
         ...(peerPort === undefined || nodes.some(({ pid }) => pid === undefined)
           ? {}
@@ -146,10 +169,10 @@ export class RunFaults {
 
   /** Once the nodes have ended: faults of links that none of them used, so that nothing was disturbed. */
   async withoutEffect(): Promise<string[]> {
-    if (this.#toxiproxy === undefined || this.#struck.size === 0) return [];
+    if (this.#toxiproxy === undefined || this.struck.size === 0) return [];
     for (const deadline = performance.now() + CLOSED_MS_MAX; ; await delay(POLL_MS)) {
       const used = await this.#toxiproxy.api.used();
-      const idle = [...this.#struck].filter(([, proxies]) => !proxies.some((proxy) => used.has(proxy)));
+      const idle = [...this.struck].filter(([, proxies]) => !proxies.some((proxy) => used.has(proxy)));
       if (idle.length === 0 || performance.now() > deadline)
         return idle.map(
           ([name]) =>

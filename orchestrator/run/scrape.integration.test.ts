@@ -10,9 +10,11 @@ import type { SystemMetrics } from '../../kit/system.ts';
 import { until } from '../../kit/until.ts';
 import { obtain } from '../../tools/obtain.ts';
 import { scrapeTimes } from '../scrape_times.ts';
+import { store } from '../verdict/materialise.ts';
 import { type Prometheus, startPrometheus } from '../verdict/prometheus.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus_files.ts';
 import { nodeTarget, slowPages, untilScraped } from './scrape.ts';
+import { unboundedSeries } from './series_growth.ts';
 import { renamedMetrics } from './taken_names.ts';
 
 const root = resolve(import.meta.dirname, '../..');
@@ -172,4 +174,25 @@ test('a slow page has the time that the manifest gives it; without that, it is t
       /^for \d+ s node 5 seemed down to Prometheus: its metrics took longer than the 1 s that a scrape may take: raise `metrics.timeoutSeconds`/,
     ),
   ]);
+});
+
+test('a metric whose label has no bound is named', async () => {
+  const since = Date.now() - 5000;
+  expect(await unboundedSeries(prometheus.api, since)).toBeUndefined();
+  const node = { job: 'demo', node: '99', instance: 'leaky' };
+  const scraped = {
+    labels: { ...node, __name__: 'scrape_samples_scraped' },
+    samples: [
+      { timeMs: since, value: 10 },
+      { timeMs: since + 4000, value: 6010 },
+    ],
+  };
+  const keys = Array.from({ length: 6000 }, (_, key) => ({
+    labels: { ...node, __name__: 'hits_total', code: '200', key: String(key) },
+    samples: [{ timeMs: since + 4000, value: 1 }],
+  }));
+  await store([scraped, ...keys], prometheus.api);
+  expect(await unboundedSeries(prometheus.api, since)).toMatch(
+    /^node 99 gained 6000 series.*hits_total has 6000.*label `key`/,
+  );
 });

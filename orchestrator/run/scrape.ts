@@ -36,7 +36,7 @@ export function delayRules(configuration: Document, metrics: SystemMetrics | und
 
 /** `node` as `file_sd` has it. Its instance is the node's first port, whatever port its metrics are on. */
 export function nodeTarget(
-  { index, url, place }: { readonly index: number; readonly url: string; readonly place: NodePlace },
+  { index, url, place }: { readonly index: number; readonly url: string; readonly place: Pick<NodePlace, 'ports'> },
   metrics: SystemMetrics,
   system: string,
 ): TargetGroup {

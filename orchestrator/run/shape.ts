@@ -1,113 +1,67 @@
-/** What a value from a file that somebody wrote should look like: every difference is one sentence with the field's path. */
+/** Zod's schemas with messages for people: each mistake is one sentence with the field's path. A schema's `error` says what it expects. */
+import * as z from 'zod';
 import { suggestion } from '../problems.ts';
 
-/** Sentences on what is wrong with the value at the path; none when it fits. */
-export interface Shape {
-  (value: unknown, path: string): Iterable<string>;
-  /** Of an object with known fields. */
-  readonly fields?: Readonly<Record<string, Field>>;
-  /** Of a list or a record: that of its elements. */
-  readonly element?: Shape;
+/** Everything that is wrong with a manifest's fields. */
+export function mistakesOf(schema: z.ZodType, it: unknown): string[] {
+  const sentences = (schema.safeParse(it, { reportInput: true }).error?.issues ?? []).flatMap(sentencesOf);
+  // A misspelt field that is required is one mistake, not two.
+  const misspelt = sentences.flatMap((each) => [
+    ...each.matchAll(/^unknown field .* in (.+) — did you mean "(.+)"\?$/g),
+  ]);
+  return sentences.filter((each) => !misspelt.some(([, where, field]) => each === lacking(where!, field!)));
 }
 
-export interface Field {
-  readonly shape: Shape;
-  readonly required: boolean;
+function sentencesOf(issue: z.core.$ZodIssue): string[] {
+  const { path, message, input } = issue;
+  const [here, around, key] = [nameOf(path), nameOf(path.slice(0, -1)), path.at(-1)];
+  if (issue.code === 'unrecognized_keys')
+    return issue.keys.map(
+      (each) => `unknown field "${each}" in ${here}${suggestion(each, message.split(', ')) || `; expected ${message}`}`,
+    );
+  if (issue.code === 'invalid_key') return [`"${String(key)}" in ${around} is not ${issue.issues[0]!.message}`];
+  if (issue.code === 'too_small')
+    return Array.isArray(input) ? [`${here} has ${input.length} entries: expected at least ${issue.minimum}`] : [];
+  // Unions here are of a text and an object.
+  if (issue.code === 'invalid_union')
+    return issue.errors[typeof input === 'object' ? 1 : 0]!.flatMap((inner) =>
+      sentencesOf({ ...inner, path: [...path, ...inner.path] }),
+    );
+  if (input === undefined && typeof key === 'string') return [lacking(around, key)];
+  const shown = typeof input === 'function' ? 'a function' : (JSON.stringify(input) ?? 'nothing');
+  return [`${here} is ${shown.length > 60 ? `${shown.slice(0, 57)}…` : shown}: expected ${message}`];
 }
 
-export const required = (shape: Shape): Field => ({ shape, required: true });
-export const optional = (shape: Shape): Field => ({ shape, required: false });
+const nameOf = (path: PropertyKey[]) => (path.length === 0 ? 'the manifest' : `\`${z.core.toDotPath(path)}\``);
+const lacking = (where: string, field: string) => `${where} has no field "${field}", which is required`;
 
-/** A value for which the test holds; `expected` follows the word "expected". */
-export function value(expected: string, test: (value: unknown) => boolean): Shape {
-  return function* (it, path) {
-    if (!test(it)) yield `\`${path}\` is ${show(it)}: expected ${expected}`;
-  };
+export const text = (what = 'a text', pattern: { test(it: string): boolean } = /./s) =>
+  z.string(what).refine((it) => pattern.test(it), what);
+
+export const callable = (signature: string) =>
+  z.custom<() => never>((it) => typeof it === 'function', `a function ${signature}`);
+
+export const list = <T extends z.ZodType>(element: T, least = 0) => z.array(element, 'a list').min(least);
+
+export function whole(least: number, most: number) {
+  const what = `a whole number from ${least} to ${most}`;
+  return z.number(what).refine((it) => Number.isInteger(it) && it >= least && it <= most, what);
 }
 
-export function text(expected = 'a text', pattern = /./s): Shape {
-  return value(expected, (it) => typeof it === 'string' && pattern.test(it));
+export function oneOf<const T extends readonly string[]>(names: T) {
+  return z.enum(names, {
+    error: ({ input }) => names.join(' or ') + (typeof input === 'string' ? suggestion(input, names) : ''),
+  });
 }
 
-export function whole(least: number, most: number): Shape {
-  return value(
-    `a whole number from ${least} to ${most}`,
-    (it) => Number.isInteger(it) && (it as number) >= least && (it as number) <= most,
-  );
+/** Also of an object that is no plain one, such as `process.env`. */
+export function record<T extends z.ZodType>(element: T, what = 'a name', name = /./s) {
+  const plain = (it: unknown) => (z.core.util.isObject(it) ? { ...it } : it);
+  return z.preprocess(plain, z.record(text(what, name), element, 'an object'));
 }
 
-export function callable(signature: string): Shape {
-  return value(`a function ${signature}`, (it) => typeof it === 'function');
-}
-
-export function oneOf(names: readonly string[]): Shape {
-  return function* (it, path) {
-    if (typeof it !== 'string' || !names.includes(it))
-      yield `\`${path}\` is ${show(it)}: expected ${names.join(' or ')}${typeof it === 'string' ? suggestion(it, names) : ''}`;
-  };
-}
-
-export function list(element: Shape, least = 0): Shape {
-  function* check(it: unknown, path: string): Iterable<string> {
-    if (!Array.isArray(it)) yield `\`${path}\` is ${show(it)}: expected a list`;
-    else if (it.length < least) yield `\`${path}\` has ${it.length} entries: expected at least ${least}`;
-    else for (const [index, each] of it.entries()) yield* element(each, `${path}[${index}]`);
-  }
-  return Object.assign(check, { element });
-}
-
-export function record(element: Shape, expectedName = 'a name', name = /./s): Shape {
-  function* check(it: unknown, path: string): Iterable<string> {
-    if (!isObject(it)) {
-      yield `\`${path}\` is ${show(it)}: expected an object`;
-      return;
-    }
-    for (const [key, each] of Object.entries(it)) {
-      if (!name.test(key)) yield `"${key}" in \`${path}\` is not ${expectedName}`;
-      yield* element(each, `${path}.${key}`);
-    }
-  }
-  return Object.assign(check, { element });
-}
-
-export function object(fields: Readonly<Record<string, Field>>): Shape {
-  function* check(it: unknown, path: string): Iterable<string> {
-    if (!isObject(it)) {
-      yield `\`${path}\` is ${show(it)}: expected an object`;
-      return;
-    }
-    const where = path === '' ? 'the manifest' : `\`${path}\``;
-    const names = Object.keys(fields);
-    const unknown = Object.keys(it).filter((key) => !Object.hasOwn(fields, key));
-    // A misspelt field that is required is one mistake, not two.
-    const hints = unknown.map((key) => [key, suggestion(key, names)] as const);
-    for (const [key, hint] of hints)
-      yield `unknown field "${key}" in ${where}${hint || `; expected ${names.join(', ')}`}`;
-    for (const [key, field] of Object.entries(fields)) {
-      const each = (it as Readonly<Record<string, unknown>>)[key];
-      if (each !== undefined) yield* field.shape(each, path === '' ? key : `${path}.${key}`);
-      else if (field.required && !hints.some(([, hint]) => hint.includes(`"${key}"`)))
-        yield `${where} has no field "${key}", which is required`;
-    }
-  }
-  return Object.assign(check, { fields });
-}
-
-/** An object of one shape, or anything else of the other. */
-export function either(other: Shape, ofObjects: Shape): Shape {
-  function* check(it: unknown, path: string): Iterable<string> {
-    yield* (isObject(it) ? ofObjects : other)(it, path);
-  }
-  return Object.assign(check, ofObjects.fields === undefined ? {} : { fields: ofObjects.fields });
-}
-
-function isObject(it: unknown): it is object {
-  return typeof it === 'object' && it !== null && !Array.isArray(it);
-}
-
-function show(it: unknown): string {
-  if (it === undefined) return 'nothing';
-  if (typeof it === 'function') return 'a function';
-  const json = JSON.stringify(it) ?? String(it);
-  return json.length > 60 ? `${json.slice(0, 57)}…` : json;
+export function object<T extends z.ZodRawShape>(fields: T) {
+  return z.strictObject(fields, {
+    error: ({ code }) => (code === 'unrecognized_keys' ? Object.keys(fields).join(', ') : 'an object'),
+  });
 }

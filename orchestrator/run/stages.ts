@@ -4,11 +4,16 @@ import { join } from 'node:path';
 import type { RunRecord } from '../model/record.ts';
 import type { Verdict } from '../model/verdict.ts';
 import { type Comparison, compareRuns } from '../report/comparison.ts';
+import { renderHtml } from '../report/html.ts';
+import { loadAssets } from '../report/page/assets.ts';
 import { collectInput, type ReportOptions, writeComparison, writeReports } from '../report/write.ts';
-import type { PromApi } from '../verdict/api.ts';
+import { slowTraces } from '../traces/slowest.ts';
+import { eachSpan } from '../traces/stored.ts';
+import { PromApi } from '../verdict/api.ts';
 import { judge } from '../verdict/judge.ts';
 import { inOrder } from '../verdict/order.ts';
 import { openStoredSeries, type StoredOptions, type StoredSeries, withStoredSeries } from '../verdict/stored.ts';
+import { livePrometheus } from './current_state.ts';
 import type { StageInput } from './options.ts';
 import { RUNBOOKS } from './project.ts';
 
@@ -24,7 +29,8 @@ export async function judgeStage(input: StageInput & { readonly rulesFiles?: rea
     environment: registry.environment(),
     onProcess: (pid) => registry.add('prometheus (judge)', pid),
   });
-  return inOrder({ ...record, verdict }).verdict!;
+  const slow = await slowTraces(verdict.criteria, record.faults, (take) => eachSpan(directory.path, take, signal));
+  return { ...inOrder({ ...record, verdict }).verdict!, slowTraces: slow.length > 0 ? slow : undefined };
 }
 
 /** Writes the reports; without charts where there are no stored series, or when the signal says that there is no time. */
@@ -41,23 +47,38 @@ export async function compareStage(a: StageInput, b: StageInput): Promise<Compar
   return { ...comparison, page: await writeComparison(comparison, a.directory.path) };
 }
 
-async function withSeries<T>(input: StageInput, work: (options: ReportOptions) => Promise<T>): Promise<T> {
-  const { directory, root, program } = input;
+type Shown = Pick<StageInput, 'root' | 'directory' | 'record' | 'program'>;
+
+/** The report's page of a run that is under way; nothing once its Prometheus has stopped. */
+export async function liveStage(input: Shown, version: number): Promise<string | undefined> {
+  const url = livePrometheus(input.directory);
+  if (url === undefined && input.record.load !== null) return undefined;
+  const api = url === undefined ? undefined : new PromApi(url);
+  const phases = input.record.phases.map(({ to = Date.now(), ...phase }) => ({ ...phase, to }));
+  try {
+    const collected = await collectInput(reportOptions({ ...input, record: { ...input.record, phases } }, api));
+    const alerts = ((await api?.alerts()) ?? []).map(({ labels, state }) => ({ name: labels.alertname ?? '', state }));
+    return renderHtml({ ...collected, live: { version, alerts } }, await loadAssets());
+  } finally {
+    await api?.close();
+  }
+}
+
+function reportOptions({ directory, root, program, ...input }: Shown, prometheus?: PromApi): ReportOptions {
   const record = inOrder(input.record);
-  const on = (prometheus?: PromApi) =>
-    work({
-      record,
-      runDirectory: directory.path,
-      dashboards: dashboards(root, record),
-      ...(hasOwnDashboard(record) ? {} : { ownMetricsOf: record.system }),
-      runbooks: runbookFolders(root, record),
-      ...(record.files?.reference === undefined
-        ? {}
-        : { reference: join(record.home ?? root, record.files.reference) }),
-      ...(prometheus ? { prometheus } : {}),
-      program,
-      scrapeIntervalMs: record.observed?.intervalMs ?? record.scrapeIntervalMs ?? 1000,
-    });
+  return {
+    ...{ record, prometheus, program },
+    runDirectory: directory.path,
+    dashboards: dashboards(root, record),
+    ownMetricsOf: hasOwnDashboard(record) ? undefined : record.system,
+    runbooks: runbookFolders(root, record),
+    reference: record.files?.reference && join(record.home ?? root, record.files.reference),
+    scrapeIntervalMs: record.observed?.intervalMs ?? record.scrapeIntervalMs ?? 1000,
+  };
+}
+
+async function withSeries<T>(input: StageInput, work: (options: ReportOptions) => Promise<T>): Promise<T> {
+  const on = (prometheus?: PromApi) => work(reportOptions(input, prometheus));
   try {
     return await withStoredSeries(storedOptions(input), on);
   } catch {
@@ -86,13 +107,17 @@ function storedOptions({
   };
 }
 
+/** In a shorter run, what grows is mostly the start. */
+const SOAK_MS_MIN = 30 * 60_000;
+
 /** Overview first, then the system's own, then the faults. A record of an older version has no home: its system was the project's. */
-function dashboards(root: string, { system, home = root, files, observed }: RunRecord): string[] {
+function dashboards(root: string, { system, home = root, files, observed, scenario }: RunRecord): string[] {
   const shared = (name: string) => join(root, 'grafana/dashboards', `${name}.json`);
   const own = files?.dashboards?.map((file) => join(home, file)) ?? (files === undefined ? [shared(system)] : []);
   // Of an existing system only what the rules read was copied: most panels would be empty, and some would show a 0 that means nothing.
   if (observed !== undefined) return [];
-  return [shared('overview'), ...own, shared('faults')].filter((file) => existsSync(file));
+  const soak = scenario.load.durationMs >= SOAK_MS_MIN ? [shared('soak')] : [];
+  return [shared('overview'), ...own, ...soak, shared('faults')].filter((file) => existsSync(file));
 }
 
 /** What has none gets a panel for each of its metrics. */

@@ -7,7 +7,7 @@ import type { ObtainedTool, ToolName } from '../../tools/obtain.ts';
 import { inContainers } from '../cluster/compose.ts';
 import { suggestion } from '../problems.ts';
 import { loadManifestFile, ManifestError } from './manifest_file.ts';
-import { isBaseUrl, portOf, sameTwice, withoutPassword } from './manifest_shape.ts';
+import { isBaseUrl, portOf, sameTwice, withoutPassword } from './targets.ts';
 
 /** The registry of a home: names to modules whose default export is a manifest. */
 export type SystemRegistry = Readonly<Record<string, () => Promise<{ readonly default: SystemManifest }>>>;

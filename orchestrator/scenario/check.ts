@@ -3,6 +3,7 @@
  * problems, so that a file's mistakes are all reported at once.
  */
 import type { SystemManifest } from '../../kit/system.ts';
+import { PROFILES, plannedOperations } from '../../loadtests/profiles.ts';
 import { describeNodes, hostingMistake, processesOf } from '../hosting.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { type Problem, suggestion } from '../problems.ts';
@@ -47,6 +48,7 @@ export function checkScenario(input: CheckInput): Problem[] {
     backingCount,
     loadScript,
     loadSize,
+    historySize,
     objectiveValues,
     ...FAULT_CHECKS,
     overlay,
@@ -118,6 +120,22 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
     );
   if (!paced && scenario.faults.length > 0)
     yield at.problem(['load'], 'the load needs a `duration`, since it has to last as long as the faults');
+}
+
+/** Operations that the checkers hold within Node's heap of 4 GB. docs/guides/soaks.md has the figures. */
+const HISTORY_MAX = { register: 5e6, replicated: 5e6, counter: 10e6 };
+
+function* historySize({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  const { history, closed, ratePerSecond, durationMs, profile } = scenario.load;
+  if (!history || manifest.checkers === undefined || durationMs > DURATION_MAX_MS || ratePerSecond > RATE_MAX) return;
+  if (closed === undefined && !Object.hasOwn(PROFILES, profile)) return;
+  const planned = closed?.count ?? plannedOperations({ profile, ratePerSecond, durationSeconds: durationMs / 1000 });
+  const most = HISTORY_MAX[manifest.checkers.model];
+  if (planned <= most) return;
+  yield at.problem(
+    ['load'],
+    `the load has ${planned.toLocaleString('en')} operations, and the checkers take ${most.toLocaleString('en')}: shorten it, lower its rate, or set \`history: false\``,
+  );
 }
 
 /** With a limit that is always or never exceeded, a rule means nothing. */

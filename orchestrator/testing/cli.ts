@@ -98,6 +98,11 @@ export class Gameday {
     });
   }
 
+  /** What it has written so far. */
+  get said(): string {
+    return this.#stdout + this.#stderr;
+  }
+
   signal(signal: NodeJS.Signals): void {
     this.#child.kill(signal);
   }
@@ -111,7 +116,7 @@ export class Gameday {
   /** Resolves when the text has been written to either stream. */
   async says(text: string, withinMs = 60_000): Promise<void> {
     const deadline = performance.now() + withinMs;
-    while (!(this.#stdout + this.#stderr).includes(text)) {
+    while (!this.said.includes(text)) {
       if (performance.now() > deadline || this.#child.exitCode !== null) {
         throw new Error(`"${text}" was never said; it said:\n${this.#stdout}\n${this.#stderr}`);
       }

@@ -450,3 +450,31 @@ test('a quantile beyond its buckets counts where the rule might have fired', () 
   expect(conclude(FIRING_DURING, capped(22, 30)).result).toBe('inconclusive');
   expect(conclude(OUTSIDE, capped(22, 30)).result).toBe('pass');
 });
+
+describe('a run that was resumed', () => {
+  const pauses = [{ ...gap(40, 60), killedAt: gap(45, 60).from }];
+  const run = { pauses, scrapeGaps: [{ ...gap(45, 55), target: 'the orchestrator' }] };
+  test.each<Row>([
+    ['the pause is not judged', SILENT, { run, firing: [during(50, 58)] }, 'pass', 'silent for 55 s'],
+    ['what fires beyond it is', SILENT, { run, firing: [during(50, 62)] }, 'fail', 'fired'],
+    ['so is what fired before the kill', SILENT, { run, firing: [during(42, 44)] }, 'fail', 'fired'],
+    ['unless the fault of that time excuses it', OUTSIDE, { run, firing: [during(42, 44)] }, 'pass', 'silent'],
+    [
+      'damage that stays counts',
+      SILENT,
+      { run, firing: [during(50, 58)], rule: { annotations: { stays: 'x' } } },
+      'fail',
+      'fired',
+    ],
+    ['firing in the pause proves nothing', FIRING, { run, firing: [during(50, 58)] }, 'fail', 'stayed silent'],
+    [
+      'other gaps still count',
+      SILENT,
+      { run: { pauses, scrapeGaps: [{ ...gap(58, 66), target: 'a' }] } },
+      'inconclusive',
+      'no scrape',
+    ],
+  ])('%s', (_, criterion, c, result, reason) => {
+    expect(conclude(criterion, c)).toMatchObject({ result, reason: expect.stringContaining(reason) });
+  });
+});

@@ -152,8 +152,9 @@ class Judgement {
   }
 
   #silent(): Conclusion {
-    const scope = this.#scope();
-    const fired = this.#firings(scope);
+    const scope = this.#unpaused(this.#scope());
+    // Damage that is never undone counts whenever it was done.
+    const fired = this.#firings(this.#rule.annotations.stays === undefined ? scope : this.#scope());
     const own = fired.find((each) => this.#byMachine(each) === null);
     if (own !== undefined) return { result: 'fail', reason: this.#describe(own) };
     if (fired.length > 0) return this.#byMachine(fired[0]!)!;
@@ -213,7 +214,7 @@ class Judgement {
   #firedElsewhere(targets: readonly Span[]): Conclusion | null {
     if (this.#criterion.during === undefined) return null;
     const shown = targets.map((fault) => this.#shown(fault));
-    const elsewhere = this.#firings(subtract([this.#run.window], shown))[0] ?? null;
+    const elsewhere = this.#firings(this.#unpaused(subtract([this.#run.window], shown)))[0] ?? null;
     return (
       elsewhere &&
       (this.#byMachine(elsewhere) ?? {
@@ -235,7 +236,7 @@ class Judgement {
   /** Why the alert did not fire in the target window as it should have. */
   #unfired(target: Span): Conclusion | null {
     const allowed = this.#shown(target);
-    const fired = this.#firings([allowed])[0] ?? null;
+    const fired = this.#firings(this.#unpaused([allowed]))[0] ?? null;
     const deadline = this.#criterion.withinMs;
     if (fired !== null && (deadline === undefined || fired.from <= target.from + deadline)) return null;
     if (fired !== null && deadline !== undefined) {
@@ -277,6 +278,14 @@ class Judgement {
         this.#run.faults.map((fault) => this.#extended(fault)),
       );
     return [this.#run.window];
+  }
+
+  #unpaused(spans: readonly Span[]): readonly Span[] {
+    const { expect, outside } = this.#criterion;
+    // An alert that no fault excuses is judged until the kill.
+    const isStrict = expect === 'silent' && outside === undefined;
+    const pauses = this.#run.pauses?.map(({ from, killedAt, to }) => ({ from: isStrict ? killedAt : from, to }));
+    return pauses === undefined ? spans : subtract(spans, pauses);
   }
 
   #faultsMeant(): FaultWindow[] {
@@ -415,7 +424,8 @@ class Judgement {
   }
 
   /** Stretches of the scope in which nobody looked: missed evaluations and scrapes. */
-  #unwatched(scope: readonly Span[] = [this.#run.window]): Conclusion | null {
+  #unwatched(spans: readonly Span[] = [this.#run.window]): Conclusion | null {
+    const scope = this.#unpaused(spans);
     const [missed] = intersect(this.observed.missedEvaluations, scope);
     if (missed !== undefined) {
       return inconclusive(

@@ -1,4 +1,6 @@
 /** What a criterion is judged by: facts of the run, of the rule, and what the stored series show. */
+
+import type { Pause } from '../model/record.ts';
 import type { Objective } from '../model/scenario.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { Disagreement } from './agreement.ts';
@@ -18,6 +20,8 @@ export interface RunFacts {
   readonly window: Span;
   readonly loading: Span;
   readonly faults: readonly FaultWindow[];
+  /** Of a run that was resumed: times in which only alerts that stay are judged. */
+  readonly pauses?: readonly Pause[];
   /** The scenario's, which reasons name beside a value. */
   readonly objectives: Readonly<Record<string, Objective>>;
   /** Targets whose scrapes failed or are missing, with the stretch. */

@@ -44,6 +44,7 @@ import { withSlowPages } from './slow_pages.ts';
 import { withStoredSeries } from './stored.ts';
 import { Stretch, stretchableSelectors, withStretchedSeries } from './stretch.ts';
 import { type CrossedThreshold, crossedThresholds, thresholdReasons, withMachine } from './thresholds.ts';
+import { unattendedCriterion, unattendedThreshold } from './unattended.ts';
 
 export interface JudgeOptions {
   readonly record: RunRecord;
@@ -217,6 +218,7 @@ async function asItWas(
   const run: RunFacts = {
     ...phases,
     faults: faultWindows(record, window.to),
+    pauses: record.pauses,
     objectives: record.scenario.objectives,
     scrapeGaps:
       live === null
@@ -260,6 +262,10 @@ async function judgeStretched(
     window: stretch.span(run.window),
     loading: stretch.span(run.loading),
     faults: run.faults.map((fault) => stretch.span(fault)),
+    pauses: run.pauses?.map((pause) => ({
+      ...stretch.span(pause),
+      killedAt: stretch.span({ ...pause, to: pause.killedAt }).to,
+    })),
     objectives: run.objectives,
     scrapeGaps: run.scrapeGaps.map((gap) => stretch.span(gap)),
     // Samples are as many as in the run, however long their ranges have become: the rules' evidence says whether they are enough.
@@ -406,7 +412,7 @@ export function verdictOf(
   all: readonly CriterionResult[],
   { crossed, reasons }: LoadFound = { crossed: [], reasons: [] },
 ): Verdict {
-  const results = all.map(whereBlind);
+  const results = all.map((result) => unattendedCriterion(record, whereBlind(result)));
   const left = results.filter((result) => isLeftOpen(result, record.scenario));
   const criteria = results.filter((result) => !left.includes(result));
   const notJudged = [...(record.scenario.notJudged ?? []), ...left.map(({ alert, reason }) => ({ alert, reason }))];
@@ -415,7 +421,7 @@ export function verdictOf(
   const open = criteria.filter((criterion) => criterion.result === 'inconclusive').map(sentenceOf);
   const failed = criteria.filter((criterion) => criterion.result === 'fail').map(sentenceOf);
   // A load that the script called failed may have crossed thresholds, too.
-  for (const threshold of hasLoaded(record) ? crossed : [])
+  for (const threshold of hasLoaded(record) ? crossed.map((each) => unattendedThreshold(record, each)) : [])
     (threshold.because === undefined ? failed : open).push(
       ...thresholdReasons([threshold], criteria, record.scenario.notJudged),
     );

@@ -6,6 +6,8 @@ import { NodeClient } from '../../cluster/node_client.ts';
 import { manifestOfServers } from '../../cluster/process_node.ts';
 import { readyTimeoutMs, waitUntilReady } from '../../cluster/readiness.ts';
 import { hostingMistake, processesOf } from '../../hosting.ts';
+import { OBSERVER_TOOLS } from '../../observers/programs.ts';
+import { answers, describeObserver, startObservers } from '../../observers/start.ts';
 import { isLocked } from '../../run/directory.ts';
 import { systemTools, toolPaths } from '../../run/systems.ts';
 import { allClusters, basesSeen, clustersSeen, leftoversOf, leftoversSeen } from '../clusters_seen.ts';
@@ -25,6 +27,7 @@ export interface UpFlags {
   readonly port?: number;
   readonly links: boolean;
   readonly faults: boolean;
+  readonly observe?: boolean;
   /** Number of a node. */
   readonly replace?: number;
   readonly system?: string;
@@ -46,12 +49,17 @@ export async function upCommand(command: Context, word: string | undefined, flag
   const prepared = await prepareForFaults(context, manifest, flags);
   const { home, manifestFile } = context.systems;
   context.directories.data.make();
+  const tools = await obtainTools(context, [...systemTools(manifest), ...(flags.observe ? OBSERVER_TOOLS : [])]);
+  const watching = { root: context.root, home, manifest, tools, signal: context.signals.signal };
   const missing: string[] = [];
   const standing = await standingClusters(context).up({
     ...{ home, manifest, signal: context.signals.signal, count: processesOf(size) },
     hostNodes,
     manifestFile,
-    tools: toolPaths(manifest, await obtainTools(context, systemTools(manifest))),
+    tools: toolPaths(manifest, tools),
+    observe: flags.observe
+      ? (nodes, directory, spawn) => startObservers({ ...watching, nodes, directory, spawn })
+      : undefined,
     firstPort: flags.port,
     ...prepared,
     onReady: (ready, total) => note(context, readyText(ready, total)),
@@ -60,6 +68,8 @@ export async function upCommand(command: Context, word: string | undefined, flag
   });
   for (const { index, url } of standing.nodes) print(context, `node ${index}  ${url}`);
   for (const { index, url } of standing.backing ?? []) print(context, `${manifest.backing!.name} ${index}  ${url}`);
+  for (const observer of standing.observers ?? [])
+    print(context, `${observer.name.padEnd(12)}  ${await describeObserver(observer)}`);
   note(context, `stop the cluster with \`${commandFor(context, 'down', system)}\``);
   if (missing.length === 0) return EXIT.pass;
   for (const line of missing) note(context, line);
@@ -174,6 +184,8 @@ interface SystemStatus {
   readonly nodes: readonly NodeStatus[];
   /** Servers that the nodes need; absent when there are none. */
   readonly backing?: readonly ServerStatus[];
+  /** What `up --observe` started. */
+  readonly observers?: readonly ServerStatus[];
 }
 
 interface ServerStatus {
@@ -234,22 +246,27 @@ async function statusOf(command: Context, word: string): Promise<SeenSystem> {
     const client = new NodeClient(manifestOfServers(manifest, manifest.backing!), url);
     return { name, url, pid, ready: pid !== null && (await client.isReady()) };
   });
+  const observers = clusters.read(system)?.observers?.map(async (observer): Promise<ServerStatus> => {
+    const pid = running.find(({ name }) => name === observer.name)?.pid ?? null;
+    return { name: observer.name, url: observer.url, pid, ready: pid !== null && (await answers(observer)) };
+  });
   const status = {
     system,
     nodes: await Promise.all(nodes),
+    observers: observers && (await Promise.all(observers)),
     ...(backing.length === 0 ? {} : { backing: await Promise.all(backing) }),
   };
   return { context, manifest, status };
 }
 
 function table({ context, manifest, status }: SeenSystem): string {
-  const { system, nodes, backing = [] } = status;
+  const { system, nodes, backing = [], observers = [] } = status;
   if (nodes.every(({ pid }) => pid === null))
     return `${system} is not running: start it with \`${commandFor(context, 'up', system)}\``;
   const { outColors } = context.terminal;
   const all = [
     ...nodes.map((node) => ({ ...node, name: `node ${node.node}` })),
-    ...backing.map((it) => ({ ...it, roles: [] })),
+    ...[...backing, ...observers].map((it) => ({ ...it, roles: [] })),
   ];
   const rows = all.map(({ name, url, pid, ready, roles }) => [
     name,

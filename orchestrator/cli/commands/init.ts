@@ -3,7 +3,7 @@ import { existsSync, lstatSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { writeHomeLibrary } from '../../home_library.ts';
 import { homeFiles, inTheWay, nearestName, writeHome } from '../../init/home.ts';
-import { isBaseUrl, sameTwice, withoutPassword } from '../../run/manifest_shape.ts';
+import { isBaseUrl, sameTwice, withoutPassword } from '../../run/targets.ts';
 import { type Context, commandOn, MANIFEST, pathWord, print } from '../context.ts';
 import { EXIT, type ExitCode, UsageError } from '../exit_code.ts';
 

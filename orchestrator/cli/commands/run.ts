@@ -12,6 +12,7 @@ import { judgeStage, reportStage } from '../../run/stages.ts';
 import type { CatalogueEntry } from '../../scenario/catalogue.ts';
 import type { LoadedScenario } from '../../scenario/load.ts';
 import { pathFrom, shellWord } from '../../shell_word.ts';
+import { traceShare } from '../../traces/share.ts';
 import { type Context, note, print, printJson, programName } from '../context.ts';
 import { type ExitCode, exitCodeOfRun, UsageError, worstExitCode } from '../exit_code.ts';
 import { RunProgress } from '../progress.ts';
@@ -26,6 +27,8 @@ export interface RunFlags extends SystemFlags, PrometheusFlags {
   readonly hostNodes?: number;
   readonly seed?: number;
   readonly timeScale: number;
+  /** Share of the operations that are traced. */
+  readonly traces?: number;
   readonly json: boolean;
   readonly keep: boolean;
   readonly inconclusive: 'fail' | 'warn';
@@ -56,10 +59,25 @@ export async function runCommand(command: Context, words: readonly string[], fla
   const results: RunResult[] = [];
   for (const loaded of scenarios) {
     if (context.signals.signal.aborted) break;
-    const result = await runOne(context, loaded, flags, elsewhere);
-    if (!flags.json) showResult(context, result, flags);
+    const result = await runOne(context, loaded, flags, {
+      ...elsewhere,
+      traceShare: flags.traces ?? traceShare(loaded.scenario.load),
+    });
+    const isRepeatable = result.record.verdict?.result !== 'pass' && flags.prometheus === undefined;
+    if (!flags.json) showResult(context, result);
+    if (!flags.json && isRepeatable)
+      print(context, `repeat  ${programName(context)} ${repetition(context, result, flags)}`);
     results.push(result);
   }
+  return conclude(context, results, flags);
+}
+
+/** Prints what all runs have come to. */
+export function conclude(
+  context: Context,
+  results: readonly RunResult[],
+  flags: Pick<RunFlags, 'json' | 'inconclusive'>,
+): ExitCode {
   const codes = results.map(({ record }) => exitCodeOfRun(record, flags.inconclusive === 'warn'));
   const exitCode = worstExitCode(codes);
   if (flags.json)
@@ -108,7 +126,7 @@ export async function runOne(
   context: Context,
   loaded: LoadedScenario,
   flags: Pick<RunFlags, 'seed' | 'keep'>,
-  elsewhere: Pick<ConductOptions, 'existing' | 'remoteWrite' | 'routes'> = {},
+  elsewhere: Pick<ConductOptions, 'existing' | 'remoteWrite' | 'routes' | 'traceShare' | 'orphan'> = {},
 ): Promise<RunResult> {
   const progress = new RunProgress(context.terminal);
   const emit = (event: RunEvent) => {
@@ -153,7 +171,7 @@ function repetition(context: Context, { record }: RunResult, flags: RunFlags): s
   return `run ${words.join(' ')}`;
 }
 
-function showResult(context: Context, result: RunResult, flags: RunFlags): void {
+export function showResult(context: Context, result: RunResult): void {
   const { record, directory } = result;
   const { outColors, stdout } = context.terminal;
   print(context, '');
@@ -162,8 +180,6 @@ function showResult(context: Context, result: RunResult, flags: RunFlags): void 
   if (record.error) print(context, outColors.red(`could not run: ${record.error.message}`));
   const report = relative(context.workingDirectory, join(directory.path, RUN_FILES.reportHtml));
   print(context, `\nreport  ${report}\nopen    ${programName(context)} open ${record.id}`);
-  if (record.verdict?.result !== 'pass' && flags.prometheus === undefined)
-    print(context, `repeat  ${programName(context)} ${repetition(context, result, flags)}`);
 }
 
 function suite(results: readonly RunResult[]): string {
@@ -182,6 +198,6 @@ function warnOfLeftovers(context: Context): void {
   if (orphans.length === 0) return;
   note(
     context,
-    `warning: ${orphans.length} processes of a killed run are still running and may disturb this one: stop them with \`${programName(context)} down --all\``,
+    `warning: ${orphans.length} processes of a killed run are still running and may disturb this one: stop them with \`${programName(context)} down --all\`, or continue that run with \`${programName(context)} resume ${orphans[0]!.runId}\``,
   );
 }

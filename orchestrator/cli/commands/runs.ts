@@ -157,7 +157,7 @@ function refuseLeftovers(context: Context, directory: RunDirectory): void {
   if (left.length === 0) return;
   throw new RunDirectoryError(
     'RUN_IN_USE',
-    `${left.length} processes of ${directory.id} are still running: stop them with \`${programName(context)} down --all\``,
+    `${left.length} processes of ${directory.id} are still running: stop them with \`${programName(context)} down --all\`, or continue the run with \`${programName(context)} resume ${directory.id}\``,
   );
 }
 

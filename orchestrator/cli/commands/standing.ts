@@ -1,33 +1,11 @@
-/** `watch` and `verify` of the nodes that `up` left running. */
+/** `verify` of the nodes that `up` left running. */
 import type { SystemManifest } from '../../../kit/system.ts';
-import { NodeClient } from '../../cluster/node_client.ts';
 import { type AskState, askStatus, verifyCommand } from '../bombarder/verify.ts';
-import { watchCommand } from '../bombarder/watch/watch.ts';
 import { type Context, commandFor, standingClusters } from '../context.ts';
 import { type ExitCode, UsageError } from '../exit_code.ts';
 import { standingSystem } from '../system_choice.ts';
 
 const ANSWER_MS_MAX = 1000;
-
-export async function watchStandingCommand(
-  context: Context,
-  system: string | undefined,
-  flags: { readonly interval: number },
-): Promise<ExitCode> {
-  const { name, urls, manifest, chosen } = await standing(context, system);
-  const told = await Promise.all(urls.map(askStatus));
-  const answering = await Promise.all(urls.map((url) => new NodeClient(manifest, url).isReady()));
-  // These nodes run, but have no such endpoints: the screen would show them as gone.
-  if (told.every((status) => status === undefined) && answering.includes(true))
-    throw new UsageError(
-      `\`watch\` needs nodes with GET /status and GET /_raft/health, which ${name} does not have: use \`${commandFor(chosen, 'status', name)}\``,
-    );
-  const next = {
-    verify: commandFor(chosen, 'verify', name),
-    resync: `bombarder cluster resync --leader ${urls[0]} --target ADDR`,
-  };
-  return watchCommand(context, { title: `gameday watch ${name}`, urls, intervalSeconds: flags.interval, next });
-}
 
 export async function verifyStandingCommand(
   context: Context,
@@ -54,7 +32,7 @@ function askBy({ checkers, roles }: SystemManifest): AskState {
   };
 }
 
-async function standing(context: Context, word: string | undefined) {
+export async function standing(context: Context, word: string | undefined) {
   const { context: chosen, name } = await standingSystem(context, word);
   const clusters = standingClusters(chosen);
   if (clusters.running(name).length === 0)

@@ -1,6 +1,7 @@
 /** Brings the page to life: charts where they are visible, one zoom for all, the theme's button. */
 import type { PageData } from '../page/data.ts';
 import { type Chart, createChart } from './chart.ts';
+import { followRun } from './live.ts';
 import { startTheme } from './theme.ts';
 
 function start(): void {
@@ -11,6 +12,8 @@ function start(): void {
       for (const chart of charts.values()) chart.repaint();
     });
   }
+  const live = document.getElementById('live');
+  if (live !== null) followRun(live);
   const block = document.getElementById('data');
   if (block === null) return;
   const data = JSON.parse(block.textContent ?? '') as PageData;

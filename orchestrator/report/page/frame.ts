@@ -15,10 +15,11 @@ function contentSecurityPolicy(assets: PageAssets): string {
 /** For the end of a page's navigation: the script looks for them. */
 export const TOOLS = html`<div class="tools"><button type="button" id="reset" hidden>Reset zoom</button><button type="button" id="theme" aria-pressed="false" aria-label="Dark theme">◐ Theme</button></div>`;
 
-export function renderFrame(title: string, body: Markup, assets: PageAssets): string {
+/** @param isLive the page may ask its own server for news */
+export function renderFrame(title: string, body: Markup, assets: PageAssets, isLive = false): string {
   return html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${contentSecurityPolicy(assets)}">
+<meta http-equiv="Content-Security-Policy" content="${contentSecurityPolicy(assets)}${isLive && "; connect-src 'self'"}">
 <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="color-scheme" content="dark light"><meta name="referrer" content="no-referrer">
 <title>${title}</title>
 <style>${trusted(assets.style)}</style></head>

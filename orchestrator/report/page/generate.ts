@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url';
 const MODULES = [
   '../format.ts',
   '../browser/theme.ts',
+  '../browser/live.ts',
   '../browser/marks.ts',
   '../browser/legend.ts',
   '../browser/heatmap.ts',

@@ -6,12 +6,14 @@ import type { Objective } from '../../model/scenario.ts';
 import { observedText } from '../../observed_text.ts';
 import { formatInstant, formatSeconds, formatValue } from '../format.ts';
 import {
+  bannerOf,
   count,
   endOf,
   furtherReasonsOf,
   headlineOf,
-  OUTCOMES,
+  liveSentenceOf,
   outcomeOf,
+  pausesText,
   type ReportInput,
   sentenceOf,
   shownWindowOf,
@@ -43,9 +45,9 @@ function list(reasons: readonly string[]): Markup | false {
 }
 
 export function renderHeader(input: ReportInput, tiles: readonly PanelData[]): Markup {
-  const { record } = input;
+  const { record, live } = input;
   const outcome = outcomeOf(record);
-  const { word, symbol } = OUTCOMES[outcome];
+  const { word, symbol } = bannerOf(input);
   const unasked = unaskedAlertsOf(input);
   const headline = headlineOf(record);
   const further = furtherReasonsOf(record).map(({ text }) => text);
@@ -54,11 +56,11 @@ export function renderHeader(input: ReportInput, tiles: readonly PanelData[]): M
 <p class="verdict"><span class="symbol" aria-hidden="true">${symbol}</span> <span class="word">${word}</span></p>
 <div class="about">
 <h1>${scenario.title}</h1>
-<p class="sentence">${headline !== null && html`<b>${renderSentence(headline)}</b> `}${renderSentence(sentenceOf(record))}</p>
+<p class="sentence">${headline !== null && html`<b>${renderSentence(headline)}</b> `}${renderSentence(live ? liveSentenceOf(record, live) : sentenceOf(record))}</p>${live && html`<p class="facts" id="live" data-version="${live.version}">This page updates itself.</p>`}${record.pauses && html`<p class="facts">${pausesText(record)}</p>`}
 ${list(further.slice(0, FURTHER_OPEN))}${further.length > FURTHER_OPEN && html`<details><summary>${count(further.length - FURTHER_OPEN, 'more reason')}</summary>${list(further.slice(FURTHER_OPEN))}</details>`}
 ${record.error?.message.trim().includes('\n') && html`<details class="whole"><summary>The whole error</summary><pre>${record.error.message}</pre></details>\n`}<p class="facts"><span>${scenario.id}</span><span>${record.system}, ${describeNodes(scenario)}</span><span>${record.observed === undefined ? formatLoad(scenario.load) : 'an existing system'}</span>${startedFromText(record) && html`<span>${startedFromText(record)}</span>`}${scenario.overlay === 'ci' && html`<span>shrunk for CI</span>`}${scenario.timeScale !== 1 && html`<span>time × ${scenario.timeScale}</span>`}<span><time datetime="${new Date(record.startedAt).toISOString()}">${formatInstant(
     record.startedAt,
-  )}</time></span><span>took ${formatSeconds((endOf(record) - record.startedAt) / 1000, 0)}</span><span>seed ${record.seed}</span></p>
+  )}</time></span><span>${live ? 'running for' : 'took'} ${formatSeconds((endOf(record) - record.startedAt) / 1000, 0)}</span><span>seed ${record.seed}</span></p>
 ${record.observed && html`<p class="facts">${observedText(record.observed, shownWindowOf(record)).map((text) => html`<span>${text}</span>`)}</p>`}
 ${objectives(record) !== '' && html`<p class="facts">Objectives: ${objectives(record)}</p>`}
 ${unasked.length > 0 && html`<p class="facts">These alerts fired too, but are no criteria: ${unasked.join(', ')}.</p>`}

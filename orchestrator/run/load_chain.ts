@@ -1,0 +1,153 @@
+/** The load of a run: one k6 process, or several that follow each other. */
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { plannedOperations } from '../../loadtests/profiles.ts';
+import { Child } from '../cluster/child.ts';
+import { reservePorts } from '../cluster/ports.ts';
+import type { ProcessRegistry } from '../cluster/registry.ts';
+import { loadEnvironment, loadInput } from '../load/environment.ts';
+import { foundWanting, K6, LoadError } from '../load/k6.ts';
+import { loadedMs, RUN_FILES } from '../model/record.ts';
+import { historyFile, loadFiles, type Segment } from '../model/segment.ts';
+import type { Orphan } from '../resume/orphan.ts';
+import { WARM_UP_MS } from '../resume/pause.ts';
+import { loadTimeMaxMs } from '../scenario/load_plan.ts';
+import type { Journal } from './journal.ts';
+import type { ConductOptions, Tools } from './options.ts';
+import { toolPaths } from './systems.ts';
+
+export interface LoadChainParts {
+  readonly options: ConductOptions;
+  readonly journal: Journal;
+  readonly registry: ProcessRegistry;
+  readonly tools: Tools;
+  readonly targets: readonly string[];
+  readonly prometheusUrl: string;
+  /** Told before each process starts. */
+  readonly onSegment: () => void;
+  /** Called every second; throws when the run cannot go on. */
+  readonly onLook: () => void;
+}
+
+const FOLLOW_MS = 1000;
+/** k6 may take so much longer than the load: the last operations' deadline and the summary. */
+const OVERTIME_MS = 60_000;
+/** A script refuses a shorter load. */
+const SEGMENT_MS_MIN = 1000;
+
+export class LoadChain {
+  readonly #parts: LoadChainParts;
+  #k6: K6 | undefined;
+  #segment: Segment | undefined;
+
+  constructor(parts: LoadChainParts) {
+    this.#parts = parts;
+  }
+
+  /** The last one that was started. */
+  get k6(): K6 | undefined {
+    return this.#k6;
+  }
+
+  /** Starts the next process, for a load of which `leftMs` are left. Resolves when it runs, with what is left after it. */
+  async next(leftMs: number): Promise<number> {
+    const { loaded, signal } = this.#parts.options;
+    const durationMs = Math.min(leftMs, loaded.scenario.load.segmentMs ?? leftMs);
+    this.#k6 = await this.#start(durationMs);
+    await this.#k6.running(signal);
+    return leftMs - durationMs;
+  }
+
+  get segment(): Segment | undefined {
+    return this.#segment;
+  }
+
+  /** Goes on with the process of a killed orchestrator, or with the next one, and ends the pause. @returns when the load is over */
+  async resume(orphan: Orphan): Promise<number> {
+    const { journal } = this.#parts;
+    const { record } = journal;
+    const pause = record.pauses!.at(-1)!;
+    const restMs = Math.max(0, record.scenario.load.durationMs - loadedMs(record, pause.from));
+    this.#k6 = orphan.k6();
+    this.#segment = orphan.state.segment;
+    if (!orphan.isLoading) {
+      await this.follow();
+      await this.next(WARM_UP_MS + restMs);
+    }
+    const to = Date.now() + WARM_UP_MS;
+    journal.update({ pauses: record.pauses!.with(-1, { ...pause, to }) });
+    return to + restMs;
+  }
+
+  /** Runs further processes until `leftMs` are over. */
+  async finish(leftMs: number): Promise<void> {
+    for (let left = leftMs; left >= SEGMENT_MS_MIN; await this.follow()) left = await this.next(left);
+  }
+
+  /** Shows how the load goes on until the current process has ended. @throws LoadError */
+  async follow(): Promise<void> {
+    const { options, journal, onLook } = this.#parts;
+    const { signal, loaded, emit } = options;
+    const [k6, { number, durationMs, planned }] = [this.#k6!, this.#segment!];
+    const overdueAt = Date.now() + loadTimeMaxMs({ ...loaded.scenario.load, durationMs }) + OVERTIME_MS;
+    // A race with `exited` in each turn would add a listener to it every second.
+    const ended = new AbortController();
+    const exited = k6.exited.finally(() => ended.abort());
+    const woken = AbortSignal.any([signal, ended.signal]);
+    let last = { operations: (await k6.progress())?.operations ?? 0, at: Date.now() };
+    while (!ended.signal.aborted) {
+      await delay(FOLLOW_MS, undefined, { signal: woken }).catch(() => undefined);
+      signal.throwIfAborted();
+      onLook();
+      if (Date.now() > overdueAt)
+        throw new LoadError(`k6 is still running ${OVERTIME_MS / 1000} s after the end of the load`, null);
+      const progress = await k6.progress();
+      if (progress === undefined) continue;
+      const now = { ...progress, at: Date.now() };
+      const ratePerSecond = ((now.operations - last.operations) * 1000) / Math.max(1, now.at - last.at);
+      last = now;
+      const times = { elapsedMs: loadedMs(journal.record, now.at), totalMs: loaded.scenario.load.durationMs };
+      emit({ type: 'load', ...times, ...progress, ratePerSecond });
+    }
+    const status = await exited;
+    const before = journal.record.load!;
+    // One segment that crossed a threshold is enough.
+    const exitCode = status.code === null ? before.exitCode : Math.max(status.code, before.exitCode ?? 0);
+    journal.update({ load: { ...before, ...loadFiles(number), to: Date.now(), planned, exitCode } });
+    foundWanting(status, k6.logTail());
+  }
+
+  async #start(durationMs: number): Promise<K6> {
+    const { options, journal, registry, tools, targets, prometheusUrl, onSegment } = this.#parts;
+    const { loaded, seed, traceShare } = options;
+    const { id, path } = journal.directory;
+    const segment = (this.#segment?.number ?? -1) + 1;
+    const scenario = { ...loaded.scenario, load: { ...loaded.scenario.load, durationMs } };
+    const input = { runId: id, segment, seed, targets, scenario, prometheusUrl, traceShare };
+    const operations = plannedOperations(loadInput(input));
+    const prepared = await loaded.manifest.prepareLoad?.({
+      script: scenario.load.script,
+      operations,
+      // No two k6 processes of a run are given the same.
+      seed: seed + segment,
+      directory: join(path, RUN_FILES.load),
+      tools: toolPaths(loaded.manifest, tools),
+    });
+    const api = await reservePorts(1);
+    await api.release();
+    const apiPort = api.ports[0]!;
+    this.#segment = { number: segment, apiPort, durationMs, planned: (this.#segment?.planned ?? 0) + operations };
+    onSegment();
+    return K6.start({
+      binary: tools.get('k6')!.path,
+      apiPort,
+      spawn: (child) => Child.start(child, registry),
+      script: join(loaded.home, 'loadtests', scenario.load.script),
+      environment: { ...loaded.manifest.environment, ...prepared, ...loadEnvironment(input) },
+      workingDirectory: loaded.home,
+      summaryFile: join(path, loadFiles(segment).summaryPath),
+      logFile: join(path, loadFiles(segment).logPath),
+      historyFile: join(path, historyFile(segment)),
+    });
+  }
+}
