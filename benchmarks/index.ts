@@ -8,4 +8,5 @@ export const benches: Readonly<Record<string, () => Promise<Bench>>> = {
   graph: async () => (await import('./graph.ts')).graph,
   kv: async () => (await import('./kv.ts')).kv,
   'kv-memory': async () => (await import('./kv_memory.ts')).kvMemory,
+  telemetry: async () => (await import('./telemetry.ts')).telemetry,
 };

@@ -1,0 +1,16 @@
+/** Loaded into a node with `--import`: its metrics record nothing. The nodes have no such setting. */
+import { createMetrics } from '../../kit/metrics.ts';
+
+const metrics = createMetrics({ info: { system: '', node: '', version: '' }, runtime: false });
+
+function silence(metric: object, ...methods: string[]): void {
+  const prototype = Object.getPrototypeOf(metric);
+  for (const method of methods) {
+    if (!Object.hasOwn(prototype, method)) throw new Error(`prom-client no longer has the method ${method}`);
+    prototype[method] = () => {};
+  }
+}
+
+silence(metrics.counter({ name: 'a', help: 'a' }), 'incWithoutExemplar');
+silence(metrics.gauge({ name: 'b', help: 'b' }), 'set', 'inc', 'dec');
+silence(metrics.histogram({ name: 'c', help: 'c', buckets: [1] }), 'observeWithoutExemplar');
