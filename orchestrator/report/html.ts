@@ -15,7 +15,7 @@ import { renderReference } from './page/reference.ts';
 import { tilesOf } from './page/tiles.ts';
 import { renderFaults, renderTimeline } from './page/timeline.ts';
 import { renderTraces } from './page/traces.ts';
-import { withoutEmptyPanels } from './panels.ts';
+import { type PanelData, withoutEmptyPanels } from './panels.ts';
 import { compareWithReference } from './reference.ts';
 
 function navigation(input: ReportInput): Markup {
@@ -36,12 +36,17 @@ function navigation(input: ReportInput): Markup {
   return html`<nav aria-label="Sections"><ul>${sections.map(([id, title]) => html`<li><a href="#${id}">${title}</a></li>`)}</ul>${TOOLS}</nav>`;
 }
 
+/** They run after the load, so a live page would show them as missing. */
+function isOfCheckers({ queries }: PanelData): boolean {
+  return queries.some((query) => query.includes('gameday_checker_pending'));
+}
+
 export function renderHtml(whole: ReportInput, assets: PageAssets): string {
   const { record } = whole;
   const panels = whole.panels && { ...whole.panels, dashboards: whole.panels.dashboards.map(withoutEmptyPanels) };
   const input = { ...whole, panels };
   // They stand at the top of the page, and not twice.
-  const tiles = tilesOf(panels, record);
+  const tiles = tilesOf(panels, record).filter((tile) => input.live === undefined || !isOfCheckers(tile));
   const { word, symbol } = bannerOf(input);
   return renderFrame(
     `${symbol} ${word} · ${record.scenario.id} · ${formatInstant(record.startedAt)}`,

@@ -65,7 +65,10 @@ export function progressOf(record: RunRecord, now: number): string {
   if (phase !== 'loading') return phase === 'starting' ? 'The nodes are starting' : 'The load is over';
   const clock = (ms: number) => formatOffset(ms).slice(1);
   const { durationMs } = record.scenario.load;
-  return `Load: ${clock(loadedMs(record, now))}${durationMs === 0 ? '' : ` of ${clock(durationMs)}`}`;
+  const doneMs = loadedMs(record, now);
+  return durationMs === 0
+    ? `Load: ${clock(doneMs)}`
+    : `Load: ${clock(Math.min(doneMs, durationMs))} of ${clock(durationMs)}`;
 }
 
 /** Undefined for a run that was not resumed. */

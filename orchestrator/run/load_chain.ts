@@ -6,7 +6,7 @@ import { Child } from '../cluster/child.ts';
 import { reservePorts } from '../cluster/ports.ts';
 import type { ProcessRegistry } from '../cluster/registry.ts';
 import { loadEnvironment, loadInput } from '../load/environment.ts';
-import { foundWanting, K6, LoadError } from '../load/k6.ts';
+import { foundWanting, K6, LoadError, type LoadProgress } from '../load/k6.ts';
 import { loadedMs, RUN_FILES } from '../model/record.ts';
 import { historyFile, loadFiles, type Segment } from '../model/segment.ts';
 import type { Orphan } from '../resume/orphan.ts';
@@ -39,6 +39,8 @@ export class LoadChain {
   readonly #parts: LoadChainParts;
   #k6: K6 | undefined;
   #segment: Segment | undefined;
+  /** Of all processes, as last seen. */
+  #total: LoadProgress = { operations: 0, failed: 0 };
 
   constructor(parts: LoadChainParts) {
     this.#parts = parts;
@@ -94,6 +96,7 @@ export class LoadChain {
     const ended = new AbortController();
     const exited = k6.exited.finally(() => ended.abort());
     const woken = AbortSignal.any([signal, ended.signal]);
+    const earlier = this.#total;
     let last = { operations: (await k6.progress())?.operations ?? 0, at: Date.now() };
     while (!ended.signal.aborted) {
       await delay(FOLLOW_MS, undefined, { signal: woken }).catch(() => undefined);
@@ -107,7 +110,8 @@ export class LoadChain {
       const ratePerSecond = ((now.operations - last.operations) * 1000) / Math.max(1, now.at - last.at);
       last = now;
       const times = { elapsedMs: loadedMs(journal.record, now.at), totalMs: loaded.scenario.load.durationMs };
-      emit({ type: 'load', ...times, ...progress, ratePerSecond });
+      this.#total = { operations: earlier.operations + progress.operations, failed: earlier.failed + progress.failed };
+      emit({ type: 'load', ...times, ...this.#total, ratePerSecond });
     }
     const status = await exited;
     const before = journal.record.load!;
