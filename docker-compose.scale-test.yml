@@ -31,7 +31,7 @@ x-node: &node
       - CMD
       - node
       - --eval
-      - "fetch(`http://127.0.0.1:$${process.env.HEALTH_PORT}/ready`).then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"
+      - "http.get(`http://127.0.0.1:$${process.env.HEALTH_PORT}/ready`, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1))"
 
 x-kv: &kv
   <<: *node

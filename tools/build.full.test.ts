@@ -9,7 +9,7 @@ import { thisMachine } from './surroundings.ts';
 import { serveRelease } from './testing/release_server.ts';
 
 test('every tool builds from its pinned module, and calls itself by its version', async () => {
-  // The collector and Jaeger take ten minutes more, which CI does not have.
+  // The collector and Jaeger take five minutes more, which CI does not have.
   const tools = catalogue
     .filter(isGo)
     .filter(({ build }) => build.module !== 'tracing')

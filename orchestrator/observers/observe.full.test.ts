@@ -1,4 +1,4 @@
-/** `up --observe` with the real programs. The collector and Jaeger take ten minutes to build, so it runs only where they were obtained before. */
+/** `up --observe` with the real programs. The collector and Jaeger take five minutes to build, so it runs only where they were obtained before. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
