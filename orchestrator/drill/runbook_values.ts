@@ -54,9 +54,12 @@ export function valuesText(elements: readonly Pick<VectorElement, 'labels' | 'va
 async function writeValues(alert: string, record: RunRecord, api: PromApi): Promise<void> {
   const file = join(PROJECT_ROOT, RUNBOOKS, `${alert}.md`);
   const runbook = readFileSync(file, 'utf8').split(HEAD)[0]!.trimEnd();
-  const { firing, during } = record.verdict!.criteria.find((each) => each.alert === alert && each.expect === 'firing')!;
+  const { firing, during, stretch, window } = record.verdict!.criteria.find(
+    (each) => each.alert === alert && each.expect === 'firing',
+  )!;
   const fault = record.faults.find(({ name }) => name === (during ?? name));
-  const times = [fault?.injectedAt ?? record.load!.from, firing[0]!.from];
+  // A drill in stretched time is over before rules with long intervals have recorded it.
+  const times = [fault?.injectedAt ?? record.load!.from, stretch === undefined ? firing[0]!.from : window.to];
   const rows = queriesOf(runbookFor(runbook, [record.system])).map(async (query) => {
     const values = await Promise.all(times.map(async (time) => valuesText(await api.query(query, Math.round(time)))));
     return `| ${[`\`${query}\``, ...values].map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
