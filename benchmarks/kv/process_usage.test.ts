@@ -22,7 +22,7 @@ describe('what /proc says', () => {
 
 (usageIsKnown ? test : test.skip)('a child that burns CPU is counted as client once it has ended', () => {
   const usageSince = watchUsage([process.pid]);
-  spawnSync(process.execPath, ['-e', 'const end = Date.now() + 300; while (Date.now() < end);']);
+  spawnSync(process.execPath, ['-e', 'while (process.cpuUsage().user < 300_000) for (let i = 0; i < 1e5; i++);']);
   const { client, others } = usageSince();
   expect(client).toBeGreaterThan(0.1);
   expect(client).toBeLessThan(5);
