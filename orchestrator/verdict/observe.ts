@@ -41,8 +41,8 @@ export interface ObserverOptions {
 
 export class Observer {
   readonly #o: ObserverOptions;
-  /** Several rules need the same inputs; each is asked for once. */
-  readonly #asked = new Map<string, Promise<MatrixSeries[]>>();
+  /** Several rules need the same inputs; each is asked for once. Their samples are not kept: a day has 86,400 of each. */
+  readonly #asked = new Map<string, Promise<Span[]>>();
   readonly #uncapped = new Map<RecordingRule, Promise<void>>();
 
   constructor(options: ObserverOptions) {
@@ -72,7 +72,7 @@ export class Observer {
     const facts = ruleFacts(rule, ruleSpan(rule, rules));
     const { selectors, evidence, measured } = needs(rule, rules);
     // First and alone: when the rule itself is wrong, its own error is the one to show.
-    const values = await this.#ask(judgedExpression(rule.expression, rules), grid);
+    const values = await this.#o.api.queryRange(judgedExpression(rule.expression, rules), grid);
     refuseOverLimit(rule, values);
     const [missing, evidenceSpans, numbers, firingUncapped, recorded] = await Promise.all([
       this.#missing(selectors, grid),
@@ -123,22 +123,13 @@ export class Observer {
     return judgedExpression(parseExpression(expr), this.#o.rules);
   }
 
-  #ask(expr: string, grid: Grid): Promise<MatrixSeries[]> {
-    const key = `${expr} ${grid.fromMs} ${grid.stepMs}`;
-    const asked = this.#asked.get(key) ?? this.#o.api.queryRange(expr, grid);
-    this.#asked.set(key, asked);
-    return asked;
-  }
-
   /** When the expression had any value. */
-  async #spans(expr: string, grid: Grid): Promise<Span[]> {
-    const [series] = await this.#ask(expr, grid);
-    return series === undefined
-      ? []
-      : spansOfSamples(
-          series.points.map(([time]) => time),
-          grid.stepMs,
-        );
+  #spans(expr: string, grid: Grid): Promise<Span[]> {
+    const key = `${expr} ${grid.fromMs} ${grid.stepMs}`;
+    const reduced = ([series]: MatrixSeries[]) =>
+      spansOfSamples(series?.points.map(([time]) => time) ?? [], grid.stepMs);
+    if (!this.#asked.has(key)) this.#asked.set(key, this.#o.api.queryRange(expr, grid).then(reduced));
+    return this.#asked.get(key)!;
   }
 
   /** When the expression had a value in the window that equals itself, as NaN does not. */
@@ -157,7 +148,7 @@ export class Observer {
         this.#uncapped.set(original, materialise(recording, rules, this.grid(key, intervalMs), api));
       await this.#uncapped.get(original);
     }
-    return alertLife(await this.#ask(judgedExpression(found.expression, rules), grid), facts, grid).firing;
+    return alertLife(await this.#o.api.queryRange(judgedExpression(found.expression, rules), grid), facts, grid).firing;
   }
 
   /** Selectors that matched nothing at any evaluation in the window; what others are computed from comes first. */
