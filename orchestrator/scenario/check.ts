@@ -101,7 +101,8 @@ function* loadScript({ scenario, loadScripts, at }: CheckInput): Iterable<Proble
 
 /** k6 holds a virtual user for each operation in flight; more than this no machine starts. */
 const RATE_MAX = 100_000;
-const DURATION_MAX_MS = 30 * 86_400_000;
+/** The judge holds a value of each rule for every second. */
+const DURATION_MAX_MS = 7 * 86_400_000;
 
 function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
   const { ratePerSecond, durationMs, closed } = scenario.load;
@@ -111,7 +112,7 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
   if (paced && (durationMs <= 0 || durationMs > DURATION_MAX_MS))
     yield at.problem(
       path('duration'),
-      `the load lasts ${durationLiteral(durationMs)}: expected more than 0s and at most 30d`,
+      `the load lasts ${durationLiteral(durationMs)}: expected more than 0s and at most 7d`,
     );
   else if ((paced && ratePerSecond <= 0) || ratePerSecond > RATE_MAX)
     yield at.problem(
