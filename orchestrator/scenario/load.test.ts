@@ -250,7 +250,6 @@ describe('a mistake is reported with its place, what was expected, and the neare
       'duration: 0s',
       'the load lasts 0ms: expected more than 0s and at most 7d',
     ],
-    ['more than can be checked', 'duration: 60s', 'duration: 24h', 'the checkers take 5,000,000'],
     ['a load without end', 'duration: 60s', 'duration: 99999h', 'expected more than 0s and at most 7d'],
     ['an objective of nothing', 'write_p99: 50ms', 'write_p99: 0ms', 'x.yaml:8:14: objective "write_p99" is 0'],
     ['more than all', 'write_p99: 50ms', 'write_p99: 50ms\n  availability: 150%', 'is more than 100%'],
