@@ -12,7 +12,7 @@ version: 2
 id: resumed
 title: A follower dies, then all disks get slow
 system: kv
-load: { script: kv/steady.ts, profile: steady, rate: 10/s, duration: 44s, segment: 22s }
+load: { script: kv/steady.ts, profile: steady, rate: 10/s, duration: 44s, segment: 34s }
 objectives: { write_p99: 300ms, recovery: 10s }
 faults:
   - { name: dies, at: 5s, kill: follower, heal_after: 4s }
