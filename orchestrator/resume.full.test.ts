@@ -44,12 +44,12 @@ test('a killed run goes on with the same nodes, and is judged as a whole', async
 
   const { code, stdout } = await resumed.ended;
   const { verdict, nodes, faults, pauses, checkers } = playground.record();
-  const resultOf = (name: string) => verdict?.criteria.find(({ alert }) => alert === name)?.result;
-  expect([code, resultOf('WriteLatencyHigh'), stdout]).toEqual([
-    1,
-    'fail',
-    expect.stringContaining('The run was resumed'),
-  ]);
+  const latency = verdict!.criteria.find(({ alert }) => alert === 'WriteLatencyHigh')!;
+  // On a busy machine, an alert about a time is inconclusive.
+  expect(`${code} ${latency.result}: ${latency.reason}`).toMatch(
+    /^1 fail: fired|^[13] inconclusive: fired.*quiet machine/,
+  );
+  expect(stdout).toContain('The run was resumed');
   expect(stdout).not.toContain('no scrape of the orchestrator');
   expect(checkers).toMatchObject({ linearizability: { linearizable: true }, durability: { durable: true } });
   expect(nodes.some(({ pid }, index) => pid === before.nodes[index]!.pid)).toBe(true);
@@ -60,7 +60,7 @@ test('a killed run goes on with the same nodes, and is judged as a whole', async
   expect(spans).toEqual(expect.arrayContaining(['operation', 'append', 'fsync', 'commit', 'apply']));
   expect(readFileSync(join(playground.runDirectory, 'report.html'), 'utf8')).toContain('class="waterfall"');
   expect((await watch.ended).stdout).toMatch(
-    /p99 \d.*fault slow-disks.*firing WriteLatencyHigh.*leader.*the run is over \(fail\)/s,
+    /p99 \d.*fault slow-disks.*firing WriteLatencyHigh.*leader.*the run is over/s,
   );
 
   expect(playground.processes()).toEqual([]);

@@ -53,6 +53,10 @@ test('alerts with the same traces share them, with the fault that was active', a
   ]);
 });
 
+test('also when the alert fired and the machine may be to blame', async () => {
+  expect(await names({ result: 'inconclusive' })).toHaveLength(3);
+});
+
 test('only times that the criterion judges count', async () => {
   expect(await names({ outside: 'faults' })).toEqual(['pending', 'third', 'quick']);
   expect(await names({ during: 'frozen' })).toEqual(['struck']);

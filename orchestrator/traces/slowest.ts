@@ -29,9 +29,10 @@ export async function slowTraces(
   faults: readonly FaultRecord[],
   eachSpan: (take: (span: TraceSpan) => void) => Promise<void>,
 ): Promise<SlowTraces[]> {
+  // An alert that fired on a busy machine is inconclusive, and its traces show where the time went.
   const red = criteria.filter(
-    ({ result, expect, alert, expr }) =>
-      result === 'fail' && expect === 'silent' && LATENCY_OR_ERRORS.test(alert + expr),
+    ({ result, expect, alert, expr, firing }) =>
+      result !== 'pass' && firing.length > 0 && expect === 'silent' && LATENCY_OR_ERRORS.test(alert + expr),
   );
   if (red.length === 0) return [];
   const extents = new Map<string, Extent>();
