@@ -26,7 +26,10 @@ test('every query of the dashboard has data, and of each pair one transaction wa
   const run = { binary, runDirectory: playground.runDirectory, name: 'panels' };
   await withStoredSeries(run, async (api) => {
     const dashboards = await loadDashboards([join(root, 'grafana/dashboards/avalanche.json')]);
-    expect(await checkPanels(dashboards, api, windowOf(from, to))).toEqual([]);
+    // The scenario has no objective `availability`, and so no budget.
+    expect(await checkPanels(dashboards, api, windowOf(from, to))).toMatchObject([
+      { panel: 'Error budget left', problem: 'returned no data' },
+    ]);
     const pairs = await api.query('max by (outcome) (max_over_time(k6_operations_total{operation="write"}[2m]))', to);
     const [decided, others] = ['ok', 'failed'].map((outcome) => pairs.find(({ labels }) => labels.outcome === outcome));
     // 5 a second for 40 s.

@@ -5,7 +5,7 @@ import { Playground } from './testing/cli.ts';
 
 const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;
 
-(works('compose', 'version') && works('ps') ? test : test.skip).each(['kv/leader-partition', 'graph/game-day'])(
+(works('compose', 'version') && works('ps') ? test : test.skip).each(['kv/leader-partition', 'graph/DS-006'])(
   '%s in containers',
   async (scenario) => {
     const playground = new Playground();
