@@ -2,7 +2,7 @@
 
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { dashboard } from './dashboard.ts';
-import { budgetLeft, loadPanels, scrapePanels } from './every_system.ts';
+import { systemRows } from './every_system.ts';
 import { heatmap, NODES, stat, timeSinceStart, timeseries } from './panels.ts';
 import { bucketQuantile, orZero, perSecondOfLoad, total } from './queries.ts';
 
@@ -278,12 +278,5 @@ export const avalanche: Dashboard = dashboard({
   title: 'Gameday / avalanche',
   description: 'QR-Avalanche from the inside: both tiers of finality, checkpoints, Byzantine nodes, the processes.',
   job: 'avalanche',
-  rows: {
-    slo: [...slo, budgetLeft()],
-    red,
-    own,
-    use,
-    k6: loadPanels(),
-    telemetry: [timeSinceStart(), ...scrapePanels()],
-  },
+  rows: systemRows({ slo, red, own, use, telemetry: [timeSinceStart()] }),
 });

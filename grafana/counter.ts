@@ -3,7 +3,7 @@
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { staleReads, writesLost } from './correctness.ts';
 import { dashboard } from './dashboard.ts';
-import { budgetLeft, loadPanels, scrapePanels } from './every_system.ts';
+import { systemRows } from './every_system.ts';
 import { heatmap, NODES, stat, timeSinceStart, timeseries } from './panels.ts';
 import { bucketQuantile } from './queries.ts';
 
@@ -232,12 +232,5 @@ export const counter: Dashboard = dashboard({
   title: 'Gameday / counter',
   description: 'The counters over JetStream from the inside: convergence, the stream, what waits for it.',
   job: 'counter',
-  rows: {
-    slo: [...slo, budgetLeft()],
-    red,
-    own,
-    use,
-    k6: loadPanels(),
-    telemetry: [timeSinceStart(), ...scrapePanels()],
-  },
+  rows: systemRows({ slo, red, own, use, telemetry: [timeSinceStart()] }),
 });

@@ -1,4 +1,6 @@
 /** Panels of the overview that the dashboard of each system repeats, so that it can stand alone on a screen. */
+
+import type { Rows } from './dashboard.ts';
 import { stat, timeseries } from './panels.ts';
 import { AVAILABILITY_IN_ALL, orZero } from './queries.ts';
 
@@ -55,3 +57,13 @@ export const scrapePanels = () => [
     queries: [{ expr: 'scrape_duration_seconds', legend: '{{job}} {{node}}' }],
   }),
 ];
+
+/** A system's own rows, with these panels added. */
+export function systemRows(own: Omit<Rows, 'k6'>): Rows {
+  return {
+    ...own,
+    slo: [...own.slo, budgetLeft()],
+    k6: loadPanels(),
+    telemetry: [...own.telemetry, ...scrapePanels()],
+  };
+}

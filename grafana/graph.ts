@@ -3,7 +3,7 @@
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { staleReads, writesLost } from './correctness.ts';
 import { dashboard } from './dashboard.ts';
-import { budgetLeft, loadPanels, scrapePanels } from './every_system.ts';
+import { systemRows } from './every_system.ts';
 import { heatmap, NODES, stat, timeSinceStart, timeseries } from './panels.ts';
 import { bucketQuantile, perSecondOfLoad } from './queries.ts';
 
@@ -186,12 +186,5 @@ export const graph: Dashboard = dashboard({
   title: 'Gameday / graph',
   description: 'The graph over GUN from the inside: how soon nodes hear of each other, and of everything.',
   job: 'graph',
-  rows: {
-    slo: [...slo, budgetLeft()],
-    red,
-    own,
-    use,
-    k6: loadPanels(),
-    telemetry: [timeSinceStart(), ...scrapePanels()],
-  },
+  rows: systemRows({ slo, red, own, use, telemetry: [timeSinceStart()] }),
 });

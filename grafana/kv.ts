@@ -3,7 +3,7 @@
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { staleReads, violations } from './correctness.ts';
 import { dashboard } from './dashboard.ts';
-import { budgetLeft, loadPanels, scrapePanels } from './every_system.ts';
+import { systemRows } from './every_system.ts';
 import { consensus, storage } from './kv_own.ts';
 import { NODES, stat, timeSinceStart, timeseries } from './panels.ts';
 import { bucketQuantile, orZero, orZeroOf } from './queries.ts';
@@ -203,12 +203,5 @@ export const kv: Dashboard = dashboard({
   title: 'Gameday / kv',
   description: 'The Raft key-value store from the inside: consensus, storage, what it promised.',
   job: 'kv',
-  rows: {
-    slo: [...slo, budgetLeft()],
-    red,
-    own: [...consensus, ...storage],
-    use,
-    k6: loadPanels(),
-    telemetry: [...telemetry, ...scrapePanels()],
-  },
+  rows: systemRows({ slo, red, own: [...consensus, ...storage], use, telemetry }),
 });
