@@ -79,7 +79,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
 /** The route of a path that has none. */
 const UNMATCHED = 'unmatched';
 /** What proxies log for a client that went away before its answer. */
-const STATUS_CLIENT_GONE = '499';
+const STATUS_CLIENT_GONE = 499;
 
 interface ShutdownState {
   closing: boolean;
@@ -99,15 +99,12 @@ function admitRequests(app: FastifyInstance, metrics: HttpMetrics, requestsMax: 
     const refusal = config?.vital ? null : refusalOf(state, admitted, requestsMax);
     const isAdmitted = !config?.vital && refusal === null;
     if (isAdmitted) admitted++;
-    metrics.inFlight.inc();
+    metrics.begun();
     // `close` comes in every case, also when the client goes away; the hook `onResponse` does not.
     reply.raw.on('close', () => {
-      const { method } = request;
-      const status = reply.raw.writableEnded ? String(reply.raw.statusCode) : STATUS_CLIENT_GONE;
+      const status = reply.raw.writableEnded ? reply.raw.statusCode : STATUS_CLIENT_GONE;
       if (isAdmitted) admitted--;
-      metrics.inFlight.dec();
-      metrics.duration.observe({ method, route }, (performance.now() - startMs) / 1000, request.traceId);
-      metrics.requests.inc({ method, route, status });
+      metrics.ended(request.method, route, status, (performance.now() - startMs) / 1000, request.traceId);
     });
     if (refusal === null) done();
     else done(refusal);

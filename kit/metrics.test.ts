@@ -76,7 +76,7 @@ describe('createMetrics', () => {
 
   test('the HTTP buckets have an edge at every objective', async () => {
     const metrics = createMetrics({ info, runtime: false });
-    metrics.http.duration.observe({ method: 'GET', route: '/' }, 0.05);
+    metrics.http.ended('GET', '/', 200, 0.05);
     const { body } = await metrics.exposition();
     const edges = [...body.matchAll(/duration_seconds_bucket\{le="([^"]+)"/g)].map((match) => match[1]);
     expect(edges).toEqual('0.001 0.0025 0.005 0.01 0.025 0.05 0.1 0.25 0.5 1 2.5 5 +Inf'.split(' '));

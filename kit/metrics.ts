@@ -7,6 +7,7 @@ import { totalmem } from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { getHeapStatistics } from 'node:v8';
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
+import { byKey, Samples, Tally } from './tallies.ts';
 
 export type { Counter, Gauge, Histogram } from 'prom-client';
 
@@ -33,6 +34,9 @@ export interface Metrics {
   counter<Label extends string = never>(description: MetricDescription<Label>): Counter<Label>;
   gauge<Label extends string = never>(description: GaugeDescription<Label>): Gauge<Label>;
   histogram<Label extends string = never>(description: HistogramDescription<Label>): Histogram<Label>;
+  /** A faster way to record one series; see `tallies.ts`. */
+  tally<Label extends string>(counter: Counter<Label>, labels?: Partial<Record<Label, string | number>>): Tally;
+  samples(record: (value: number) => void): Samples;
   readonly http: HttpMetrics;
   /** Runs before each scrape; sets gauges of what is known, not counted. */
   beforeScrape(show: () => void): void;
@@ -40,12 +44,13 @@ export interface Metrics {
   exposition(): Promise<{ readonly contentType: string; readonly body: string }>;
 }
 
+type Makers = Pick<Metrics, 'counter' | 'gauge' | 'histogram' | 'tally' | 'samples'>;
+
 /** What every HTTP application measures. `route` is the pattern (`/api/kv/:id`), so its values are bounded. */
 export interface HttpMetrics {
-  readonly requests: Counter<'method' | 'route' | 'status'>;
+  begun(): void;
   /** The trace becomes the exemplar of its bucket. */
-  readonly duration: { observe(labels: Record<'method' | 'route', string>, seconds: number, traceId?: string): void };
-  readonly inFlight: Gauge<never>;
+  ended(method: string, route: string, status: number, seconds: number, traceId?: string): void;
 }
 
 export interface MetricsOptions {
@@ -97,11 +102,20 @@ export function createMetrics(options: MetricsOptions): Metrics {
   if (runtime) createLimitMetrics(gauge);
 
   const shows: (() => void)[] = [];
-  return {
+  function flushed<Gathered extends Tally | Samples>(gathered: Gathered): Gathered {
+    shows.push(() => gathered.flush());
+    return gathered;
+  }
+  const makers: Makers = {
     counter,
     gauge,
     histogram,
-    http: createHttpMetrics({ counter, gauge, histogram }, options.exemplars === true),
+    tally: (metric, labels = {}) => flushed(new Tally((amount) => metric.inc(labels, amount))),
+    samples: (record) => flushed(new Samples(record)),
+  };
+  return {
+    ...makers,
+    http: createHttpMetrics(makers, options.exemplars === true),
     beforeScrape: (show) => {
       shows.push(show);
     },
@@ -172,10 +186,7 @@ function createEventLoopMetrics(gauge: Metrics['gauge']): void {
   });
 }
 
-function createHttpMetrics(
-  { counter, gauge, histogram }: Pick<Metrics, 'counter' | 'gauge' | 'histogram'>,
-  exemplars: boolean,
-): HttpMetrics {
+function createHttpMetrics({ counter, gauge, histogram, tally, samples }: Makers, exemplars: boolean): HttpMetrics {
   const duration = histogram({
     name: 'http_request_duration_seconds',
     help: 'Time from the arrival of a request to the end of its answer.',
@@ -183,18 +194,38 @@ function createHttpMetrics(
     buckets: HTTP_DURATION_BUCKETS,
     exemplars,
   });
-  return {
-    requests: counter({
-      name: 'http_requests_total',
-      help: 'HTTP requests answered, by method, route pattern and status code.',
-      labels: ['method', 'route', 'status'],
-    }),
-    duration: {
+  const requests = counter({
+    name: 'http_requests_total',
+    help: 'HTTP requests answered, by method, route pattern and status code.',
+    labels: ['method', 'route', 'status'],
+  });
+  let inFlight = 0;
+  gauge({ name: 'http_requests_in_flight', help: 'HTTP requests being worked on.', collect: (it) => it.set(inFlight) });
+  const seriesOf = byKey((method: string) =>
+    byKey((route: string) => {
+      const labels = { method, route };
       // prom-client takes other arguments with exemplars.
-      observe: exemplars
-        ? (labels, value, id) => duration.observe({ labels, value, exemplarLabels: id && { trace_id: id } } as never)
-        : (labels, value) => duration.observe(labels, value),
+      const observe = (value: number, id?: string) =>
+        exemplars
+          ? duration.observe({ labels, value, exemplarLabels: id && { trace_id: id } } as never)
+          : duration.observe(labels, value);
+      return {
+        observe,
+        untraced: samples(observe),
+        answered: byKey((status: number) => tally(requests, { ...labels, status })),
+      };
+    }),
+  );
+  return {
+    begun() {
+      inFlight += 1;
     },
-    inFlight: gauge({ name: 'http_requests_in_flight', help: 'HTTP requests being worked on.' }),
+    ended(method, route, status, seconds, traceId) {
+      const series = seriesOf(method)(route);
+      inFlight -= 1;
+      series.answered(status).add();
+      if (traceId === undefined) series.untraced.observe(seconds);
+      else series.observe(seconds, traceId);
+    },
   };
 }

@@ -6,7 +6,7 @@ const metrics = createMetrics({ info: { system: '', node: '', version: '' }, run
 function silence(metric: object, ...methods: string[]): void {
   const prototype = Object.getPrototypeOf(metric);
   for (const method of methods) {
-    if (!Object.hasOwn(prototype, method)) throw new Error(`prom-client no longer has the method ${method}`);
+    if (!Object.hasOwn(prototype, method)) throw new Error(`a metric no longer has the method ${method}`);
     prototype[method] = () => {};
   }
 }
@@ -14,3 +14,8 @@ function silence(metric: object, ...methods: string[]): void {
 silence(metrics.counter({ name: 'a', help: 'a' }), 'incWithoutExemplar');
 silence(metrics.gauge({ name: 'b', help: 'b' }), 'set', 'inc', 'dec');
 silence(metrics.histogram({ name: 'c', help: 'c', buckets: [1] }), 'observeWithoutExemplar');
+silence(metrics.tally(metrics.counter({ name: 'd', help: 'd' })), 'add');
+silence(
+  metrics.samples(() => {}),
+  'observe',
+);

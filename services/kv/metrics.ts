@@ -1,4 +1,5 @@
 import type { Metrics } from '../../kit/metrics.ts';
+import { byKey, type Tally } from '../../kit/tallies.ts';
 import type { Message, Role } from './core/raft/types.ts';
 
 /**
@@ -24,8 +25,19 @@ export type KvMetrics = ReturnType<typeof createKvMetrics>;
 export function createKvMetrics(metrics: Metrics) {
   const raft = createRaftMetrics(metrics);
   showAllSeries(raft);
-  const { beforeScrape } = metrics;
-  return { raft, wal: createWalMetrics(metrics), store: createStoreMetrics(metrics), beforeScrape };
+  const [wal, store] = [createWalMetrics(metrics), createStoreMetrics(metrics)];
+  const { beforeScrape, tally, samples } = metrics;
+  /** The series that writes change. */
+  const frequent = {
+    committed: tally(raft.proposals, { outcome: 'committed' }),
+    acknowledged: tally(store.acknowledged),
+    sent: byKey((type: string) => tally(raft.messagesSent, { type })),
+    received: byKey((type: string) => tally(raft.messagesReceived, { type })),
+    bytesSent: tally(raft.messageBytesSent),
+    commitDuration: samples((seconds) => raft.commitDuration.observe(seconds)),
+    recordsPerFsync: samples((records) => wal.recordsPerFsync.observe(records)),
+  };
+  return { raft, wal, store, frequent, beforeScrape };
 }
 
 /** A series that appears with its first event hides that event from `increase`: all exist from the start. */
@@ -150,6 +162,6 @@ export function showRole({ raft }: KvMetrics, role: Role, hasLeader: boolean): v
   raft.hasLeader.set(hasLeader ? 1 : 0);
 }
 
-export function countMessages(counter: KvMetrics['raft']['messagesSent'], messages: readonly Message[]): void {
-  for (const { type } of messages) counter.inc({ type });
+export function countMessages(tallyOf: (type: string) => Tally, messages: readonly Message[]): void {
+  for (const { type } of messages) tallyOf(type).add();
 }

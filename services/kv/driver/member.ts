@@ -229,7 +229,7 @@ export class Member {
   receive(frame: Frame): void {
     const { from, sender, messages } = frame;
     this.#heardMs.set(from, this.#now());
-    countMessages(this.#parts.metrics.raft.messagesReceived, messages);
+    countMessages(this.#parts.metrics.frequent.received, messages);
     this.#audit.report(from, sender.durableIndex, sender.quorumDurableIndex);
     if (sender.storageFull) this.#storageFull.add(from);
     else this.#storageFull.delete(from);
@@ -395,7 +395,7 @@ export class Member {
         this.#engine.send(messages);
         this.#engine.input({ type: 'persisted', number });
       },
-      synced: (records) => metrics.wal.recordsPerFsync.observe(records),
+      synced: (records) => metrics.frequent.recordsPerFsync.observe(records),
       diskFull: (full) => {
         space.stuck = full;
         this.#stuckSinceMs = full ? this.#now() : null;
@@ -429,12 +429,12 @@ export class Member {
   }
 
   #writeEvents(): ConstructorParameters<typeof Writes>[1] {
-    const { raft, store } = this.#parts.metrics;
+    const { raft, store, frequent } = this.#parts.metrics;
     return {
       acknowledged: (index, seconds) => {
-        raft.proposals.inc({ outcome: 'committed' });
-        raft.commitDuration.observe(seconds);
-        store.acknowledged.inc();
+        frequent.committed.add();
+        frequent.commitDuration.observe(seconds);
+        frequent.acknowledged.add();
         if (!this.#audit.isDurable(index)) store.acknowledgedBeforeSync.inc();
       },
       refused: () => raft.proposals.inc({ outcome: 'refused' }),
