@@ -1,5 +1,6 @@
 /** A history in memory: columns of numbers, which workers share without a copy. A million operations take about 50 MB. */
 import { type ClockStep, OPERATION_KINDS, OPERATION_OUTCOMES, type Operation } from '../model/checkers.ts';
+import { ValueNumbers } from './value_numbers.ts';
 
 export const CREATE = 0;
 export const UPDATE = 1;
@@ -115,8 +116,7 @@ export class HistoryBuilder {
   #ends = new Float64Array(1024);
   readonly #keyNumbers = new Map<string, number>();
   readonly #keyNames: string[] = [];
-  readonly #valueNumbers: Map<string, number>[] = [];
-  readonly #valueNames: string[] = [];
+  readonly #valueNumbers = new ValueNumbers();
   /** Rows of creates without a key. */
   readonly #keyless: number[] = [];
 
@@ -138,21 +138,21 @@ export class HistoryBuilder {
     this.#ends[row] = operation.end ?? Number.POSITIVE_INFINITY;
     if (key === null) {
       this.#keys[row] = NONE;
-      this.#values[row] = this.#valueNames.push(value ?? '') - 1;
+      this.#values[row] = this.#valueNumbers.add(value ?? '');
       this.#keyless.push(row);
       return;
     }
     const keyNumber = this.#keyNumber(key);
     this.#keys[row] = keyNumber;
     // What an update that found nothing would have written was never there.
-    this.#values[row] = value === null || operation.outcome === 'absent' ? NONE : this.#valueNumber(keyNumber, value);
+    this.#values[row] =
+      value === null || operation.outcome === 'absent' ? NONE : this.#valueNumbers.numberOf(keyNumber, value);
   }
 
-  /** @param origin what only a reader of files knows */
+  /** More can be added afterwards. @param origin what only a reader of files knows */
   finish(origin: { files: number; truncatedLines: number; clockSteps: readonly ClockStep[] } = NO_FILES): History {
-    this.#placeKeyless();
     const length = this.#length;
-    return {
+    const history = {
       length,
       kinds: shared(Uint8Array, this.#kinds, length),
       outcomes: shared(Uint8Array, this.#outcomes, length),
@@ -163,11 +163,13 @@ export class HistoryBuilder {
       processes: this.#processes.slice(0, length),
       nodes: this.#nodes.slice(0, length),
       keyCount: this.#keyNames.length,
-      valueCount: this.#valueNames.length,
-      keyNames: this.#keyNames,
-      valueNames: this.#valueNames,
+      valueCount: this.#valueNumbers.names.length,
+      keyNames: this.#keyNames.slice(),
+      valueNames: this.#valueNumbers.names.slice(),
       ...origin,
     };
+    this.#placeKeyless(history);
+    return history;
   }
 
   #keyNumber(key: string): number {
@@ -175,16 +177,6 @@ export class HistoryBuilder {
     if (known !== undefined) return known;
     const number = this.#keyNames.push(key) - 1;
     this.#keyNumbers.set(key, number);
-    this.#valueNumbers.push(new Map());
-    return number;
-  }
-
-  #valueNumber(key: number, value: string): number {
-    const numbers = this.#valueNumbers[key]!;
-    const known = numbers.get(value);
-    if (known !== undefined) return known;
-    const number = this.#valueNames.push(value) - 1;
-    numbers.set(value, number);
     return number;
   }
 
@@ -192,22 +184,20 @@ export class HistoryBuilder {
    * A create whose id nobody saw belongs to the entry under which somebody saw its value. It stays without a key when nobody
    * did, or when the value alone does not tell which entry that is.
    */
-  #placeKeyless(): void {
+  #placeKeyless({ length, kinds, keys, values, valueNames, keyCount }: History): void {
     if (this.#keyless.length === 0) return;
-    const wanted = new Map(this.#keyless.map((row) => [this.#valueNames[this.#values[row]!]!, [] as number[]]));
-    const creates = new Set<number>();
-    for (let row = 0; row < this.#length; row++)
-      if (this.#kinds[row] === CREATE && this.#keys[row] !== NONE) creates.add(this.#keys[row]!);
-    for (const [key, numbers] of this.#valueNumbers.entries()) {
-      if (creates.has(key)) continue;
-      for (const value of numbers.keys()) wanted.get(value)?.push(key);
-    }
+    const wanted = new Map(this.#keyless.map((row) => [valueNames[values[row]!]!, new Set<number>()]));
+    const isCreated = new Uint8Array(keyCount);
+    for (let row = 0; row < length; row++) if (kinds[row] === CREATE && keys[row] !== NONE) isCreated[keys[row]!] = 1;
+    for (let row = 0; row < length; row++)
+      if (keys[row] !== NONE && values[row] !== NONE && !isCreated[keys[row]!])
+        wanted.get(valueNames[values[row]!]!)?.add(keys[row]!);
     for (const row of this.#keyless) {
-      const value = this.#valueNames[this.#values[row]!]!;
-      const [key, ...others] = wanted.get(value) ?? [];
+      const value = valueNames[values[row]!]!;
+      const [key, ...others] = wanted.get(value)!;
       if (key === undefined || others.length > 0) continue;
-      this.#keys[row] = key;
-      this.#values[row] = this.#valueNumber(key, value);
+      keys[row] = key;
+      values[row] = this.#valueNumbers.numberOf(key, value);
     }
   }
 

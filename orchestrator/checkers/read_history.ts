@@ -28,16 +28,24 @@ export class HistoryError extends Error {
  * the script itself prints with `console.log` is passed over. A recorded step of the clock is kept, and voids every judgement by time. Throws
  * {@link HistoryError}.
  */
-export async function readHistory(files: string | readonly string[], signal?: AbortSignal): Promise<History> {
-  const paths = typeof files === 'string' ? [files] : files;
-  const builder = new HistoryBuilder();
-  const clockSteps: ClockStep[] = [];
-  let truncatedLines = 0;
-  for (const file of paths) {
-    const reader = new FileReader(file, builder, clockSteps);
-    if (await reader.read(signal)) truncatedLines++;
+export function readHistory(files: string | readonly string[], signal?: AbortSignal): Promise<History> {
+  return new HistoryReader().read(typeof files === 'string' ? [files] : files, signal);
+}
+
+/** Like {@link readHistory}, for files that come one after the other. */
+export class HistoryReader {
+  readonly #builder = new HistoryBuilder();
+  readonly #clockSteps: ClockStep[] = [];
+  readonly #counts = { files: 0, truncatedLines: 0 };
+
+  /** @returns the history of these files and all earlier ones */
+  async read(files: readonly string[], signal?: AbortSignal): Promise<History> {
+    for (const file of files) {
+      this.#counts.files++;
+      if (await new FileReader(file, this.#builder, this.#clockSteps).read(signal)) this.#counts.truncatedLines++;
+    }
+    return this.#builder.finish({ ...this.#counts, clockSteps: [...this.#clockSteps] });
   }
-  return builder.finish({ files: paths.length, truncatedLines, clockSteps });
 }
 
 /** One of them is in each line of a history. */

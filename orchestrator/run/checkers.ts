@@ -14,7 +14,7 @@ import { answered } from '../checkers/answered.ts';
 import type { History } from '../checkers/history.ts';
 import { checkLinearizability } from '../checkers/linearizability.ts';
 import { MODELS } from '../checkers/models.ts';
-import { readHistory } from '../checkers/read_history.ts';
+import { HistoryReader } from '../checkers/read_history.ts';
 import { compareStates } from '../checkers/states.ts';
 import type { CheckersRecord, NodeState, StateComparison } from '../model/checkers.ts';
 import { type CheckerName, FINAL_READER, type RunRecord } from '../model/record.ts';
@@ -139,6 +139,7 @@ function origin(history: History | null): CheckersRecord['history'] {
 
 class CheckersStage {
   readonly #options: CheckersStageOptions;
+  readonly #reader = new HistoryReader();
   readonly problems: Partial<Record<CheckerName, string>> = {};
 
   constructor(options: CheckersStageOptions) {
@@ -217,7 +218,7 @@ class CheckersStage {
     return this.#ofBoth(async () => {
       if (historyFiles.length === 0) throw new Error('the scenario records no history (`history: false`)');
       const counted = readCounts(summaryFiles.map((file) => join(runDirectory, file)));
-      const seen = await this.#read([]);
+      const seen = await this.#read(historyFiles);
       const missing = incompleteness(seen, counted);
       if (missing !== null) throw new Error(missing);
       const steps = [...clockSteps, ...seen.clockSteps.map(({ detail }) => `a client saw ${detail}`)];
@@ -251,10 +252,10 @@ class CheckersStage {
     });
   }
 
-  #read(more: readonly string[]): Promise<History> {
-    const { historyFiles, runDirectory, signal } = this.#options;
-    return readHistory(
-      [...historyFiles, ...more].map((file) => join(runDirectory, file)),
+  #read(files: readonly string[]): Promise<History> {
+    const { runDirectory, signal } = this.#options;
+    return this.#reader.read(
+      files.map((file) => join(runDirectory, file)),
       signal,
     );
   }
