@@ -127,6 +127,17 @@ export function plannedOperations(input: LoadSize): number {
   return Math.round(operations);
 }
 
+/** Operations a second that an open model offers at this time of the load. */
+export function rateAt(input: LoadSize, atSeconds: number): number {
+  const { rateFrom, stages } = shape(input);
+  let [from, left] = [rateFrom, atSeconds];
+  for (const { seconds, rateTo } of stages) {
+    if (left < seconds) return from + ((rateTo - from) * left) / seconds;
+    [from, left] = [rateTo, left - seconds];
+  }
+  return from;
+}
+
 /** The k6 scenario of the input's profile. */
 export function loadScenario(input: LoadInput): OpenModelScenario | ClosedModelScenario {
   return input.closed === undefined ? openModel(input) : closedModel(input, input.closed);

@@ -11,6 +11,7 @@ import { evidenceTitle, renderEvidence } from './page/evidence.ts';
 import { renderFrame, TOOLS } from './page/frame.ts';
 import { renderHeader } from './page/header.ts';
 import { renderLoad } from './page/load.ts';
+import { renderPerformance } from './page/performance.ts';
 import { renderReference } from './page/reference.ts';
 import { tilesOf } from './page/tiles.ts';
 import { renderFaults, renderTimeline } from './page/timeline.ts';
@@ -29,6 +30,7 @@ function navigation(input: ReportInput): Markup {
     ...(record.checkers === undefined ? [] : ([['checkers', 'Correctness']] as const)),
     ...(compareWithReference(input).length === 0 ? [] : ([['reference', 'Baseline']] as const)),
     ...(record.faults.length === 0 ? [] : ([['faults', 'Recoveries']] as const)),
+    ...(input.performance ? ([['performance', 'Throughput']] as const) : []),
     ...dashboards,
     ['load', 'Load'],
     ['environment', 'Environment'],
@@ -60,7 +62,7 @@ ${renderEvidence(input)}
 ${renderTraces(input)}${renderCriteria(input)}
 ${renderCheckers(input)}
 ${renderReference(whole)}
-${renderFaults(input)}
+${renderFaults(input)}${renderPerformance(input)}
 ${panels === null ? html`<section><h2>Charts</h2><p class="notice">${input.live ? 'Charts appear when the load starts.' : 'No charts: the stored metrics of this run could not be read.'}</p></section>` : renderDashboards(panels, new Set(panels.dashboards[0]?.rows[0]?.panels))}
 ${renderLoad(input)}
 ${renderEnvironment(input)}

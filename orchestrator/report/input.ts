@@ -10,6 +10,7 @@ import type { FailedAttempts } from './attempts.ts';
 import { formatOffset, formatSeconds } from './format.ts';
 import type { NodeLog } from './node_logs.ts';
 import type { Panels } from './panels.ts';
+import type { Performance } from './performance.ts';
 import type { Reference } from './reference.ts';
 
 export interface ReportInput {
@@ -23,6 +24,7 @@ export interface ReportInput {
   readonly reference?: Reference | null;
   /** Of the nodes that a failing criterion points to. */
   readonly logs?: readonly NodeLog[];
+  readonly performance?: Performance | null;
   readonly attempts?: readonly FailedAttempts[];
   /** Of a run that is under way: the number of this page, and the alerts of this moment. */
   readonly live?: {

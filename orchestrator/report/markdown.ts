@@ -28,6 +28,7 @@ import {
 import { formatLoad } from './load_sentence.ts';
 import { nodesText } from './page/evidence.ts';
 import { tileName, tilesOf, tileText } from './page/tiles.ts';
+import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
 import { compareWithReference, REFERENCE_COLUMNS } from './reference.ts';
 import { describeViolation } from './violation.ts';
 import { activeFaultsText, slowTitle, traceTitle, waterfallLines } from './waterfall.ts';
@@ -138,10 +139,22 @@ function traces({ record }: ReportInput): string[] {
   ]);
 }
 
+const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+
+function throughput({ performance }: ReportInput): string[] {
+  if (!performance) return [];
+  const rows = performance.periods.map((period) => performanceRow(period).map(asWritten));
+  return [
+    '',
+    `**Throughput and latency.** ${performance.sentence}`,
+    '',
+    ...[PERFORMANCE_COLUMNS, PERFORMANCE_COLUMNS.map(() => '---'), ...rows].map(line),
+  ];
+}
+
 function reference(input: ReportInput): string[] {
   const rows = compareWithReference(input);
   if (rows.length === 0) return [];
-  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
   return [
     '',
     '**Published baseline**',
@@ -176,6 +189,7 @@ export function renderMarkdown(input: ReportInput): string {
     ...numbers(input),
     ...notMet(input),
     ...faults(input),
+    ...throughput(input),
     ...clues(input),
     ...traces(input),
     ...reference(input),

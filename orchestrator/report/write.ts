@@ -21,6 +21,7 @@ import { collectOwnMetrics } from './own_metrics.ts';
 import { loadAssets } from './page/assets.ts';
 import { renderComparison } from './page/comparison.ts';
 import { collectPanels, type Panels, type RangeQueries, windowOf } from './panels.ts';
+import { collectPerformance } from './performance.ts';
 import { loadReference } from './reference.ts';
 import { loadRunbooks } from './runbooks.ts';
 
@@ -119,6 +120,7 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
     logs: await readNodeLogs(record, runDirectory),
     // A Prometheus that has ended by now has said so in the panels.
     attempts: panels === null ? [] : await collectFailedAttempts(options.prometheus!, panels.window).catch(() => []),
+    performance: panels && (await collectPerformance(options.prometheus!, record).catch(() => null)),
     load: mergeLoadSummaries(summaries.filter((summary) => summary !== null)),
     reference: await loadReference(options.reference),
     // Who reads it in a report has an alert, and needs no drill.

@@ -17,6 +17,7 @@ import { type Context, note, print, printJson, programName } from '../context.ts
 import { type ExitCode, exitCodeOfRun, UsageError, worstExitCode } from '../exit_code.ts';
 import { RunProgress } from '../progress.ts';
 import { type PrometheusFlags, prometheusOptions, refuseFaultsOnly } from '../prometheus_flags.ts';
+import { suiteTable } from '../suite_table.ts';
 import { contextOf, manifestHere, type SystemFlags } from '../system_choice.ts';
 import { widthOf } from '../terminal.ts';
 import { verdictTable } from '../verdict_table.ts';
@@ -82,7 +83,7 @@ export function conclude(
   const exitCode = worstExitCode(codes);
   if (flags.json)
     printJson(context, { exitCode, runs: results.map((result, index) => summary(result, codes[index]!)) });
-  else if (results.length > 1) print(context, `\n${suite(results)}`);
+  else if (results.length > 1) print(context, `\n${suiteTable(results)}`);
   return exitCode;
 }
 
@@ -180,12 +181,6 @@ export function showResult(context: Context, result: RunResult): void {
   if (record.error) print(context, outColors.red(`could not run: ${record.error.message}`));
   const report = relative(context.workingDirectory, join(directory.path, RUN_FILES.reportHtml));
   print(context, `\nreport  ${report}\nopen    ${programName(context)} open ${record.id}`);
-}
-
-function suite(results: readonly RunResult[]): string {
-  return results
-    .map(({ record }) => `${(record.verdict?.result ?? 'no verdict').padEnd(12)}  ${record.scenario.id}`)
-    .join('\n');
 }
 
 function summary({ record, directory }: RunResult, exitCode: ExitCode) {

@@ -1,0 +1,30 @@
+import { expect, test } from '@jest/globals';
+import { bendOf } from './performance.ts';
+
+const ramp = (served: number[], used = {}) =>
+  served.map((each, i) => ({
+    name: '',
+    offered: 100 * (i + 1),
+    served: each,
+    p50: 0,
+    p95: 0,
+    processors: 0.3,
+    cores: 0.2,
+    fsync: 0.001,
+    ...used,
+  }));
+
+test('a ramp that never saturates says what to do; a slow start is no bend', () => {
+  expect(bendOf(ramp([60, 200, 295]))).toBe(
+    'The system kept up to the end, at 295/s. Raise the rate to find its limit.',
+  );
+});
+
+test.each([
+  [{ processors: 0.99, fsync: 0.2 }, 'The processors'],
+  [{ fsync: 0.2 }, 'The disk'],
+  [{ cores: 1 }, 'One process'],
+  [{}, 'Neither'],
+])('the bend names the resource: %j', (used, resource) => {
+  expect(bendOf(ramp([100, 200, 230, 210], used))).toContain(`at an offered 300/s; its peak is 230/s. ${resource}`);
+});
