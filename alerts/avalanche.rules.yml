@@ -176,3 +176,92 @@ groups:
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheMetricsMissing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/all-paused
+
+  - name: avalanche_capacity
+    rules:
+      - record: run:avalanche_goodput:rate10s
+        expr: sum by (run_id) (rate(k6_operations_total{outcome="ok"}[10s]))
+
+      - alert: AvalancheOverloaded
+        expr: |
+          sum by (job) (rate(avalanche_refused_total{job="avalanche", reason="overload"}[5s])) > 0
+        for: 2s
+        labels: { severity: warning, route: ticket, system: avalanche }
+        annotations:
+          summary: Transactions are refused because processes have too much to do.
+          description: >-
+            {{ $value | printf "%.0f" }} requests a second are refused as overload. They have no effect, and clients may send them again. Lower the rate, or add processors.
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheOverloaded.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
+          drill: avalanche/drills/overload
+
+      - alert: AvalancheGoodputLow
+        # Not when the load itself falls or has ended.
+        expr: |
+          run:avalanche_goodput:rate10s / max_over_time(run:avalanche_goodput:rate10s[45s])
+            < on () group_left () gameday_objective_goodput_ratio
+          and run:avalanche_goodput:rate10s / sum by (run_id) (rate(k6_operations_total[10s]))
+            < on () group_left () gameday_objective_goodput_ratio
+          and sum by (run_id) (rate(k6_operations_total[10s])) > 0.9 * max_over_time(run:avalanche_goodput:rate10s[45s])
+          and on () gameday_phase{phase="loading"} == 1
+        for: 3s
+        labels: { severity: warning, route: ci, system: avalanche }
+        annotations:
+          summary: Under overload, fewer transactions succeed than the objective allows.
+          description: >-
+            Clients get {{ $value | humanizePercentage }} of the best rate of the last 45 s, although they offer more. Look at what else uses the processors.
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheGoodputLow.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
+          drill: avalanche/drills/overload
+
+      - alert: AvalancheRefusalSlow
+        expr: |
+          (histogram_quantile(0.95, sum by (run_id) (rate(k6_http_req_duration_seconds{status="503"}[10s]))) >= 0
+            or 0 * run:avalanche_goodput:rate10s)
+            > on () group_left () gameday_objective_refusal_p95_seconds
+        for: 3s
+        labels: { severity: warning, route: ci, system: avalanche }
+        annotations:
+          summary: Refused clients wait longer than the objective allows.
+          description: >-
+            One refusal in twenty takes {{ $value | humanizeDuration }} or more. Look at the lag of the event loops.
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheRefusalSlow.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
+          drill: avalanche/drills/overload
+
+      - alert: AvalancheProcessorsBusy
+        expr: |
+          clamp_max(sum(avg_over_time(gameday_machine_processors_ratio[5s])), 1) > on () gameday_objective_processors_ratio
+        for: 3s
+        labels: { severity: warning, route: ci, system: avalanche }
+        annotations:
+          summary: The processors of the machine are busier than the objective allows.
+          description: >-
+            {{ $value | humanizePercentage }} of the processors are in use. Latency rises from here on, and throughput hardly does.
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheProcessorsBusy.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
+          drill: avalanche/drills/growth
+          stays: it fires until the use is within the objective, and that of the drill allows almost none
+
+      - alert: AvalancheResourceGrowing
+        expr: |
+          min by (job, resource) (
+            label_replace((last_over_time(gameday_node_memory_limit_bytes{job="avalanche"}[30s]) - last_over_time(process_resident_memory_bytes{job="avalanche"}[30s]))
+              / clamp_min(deriv(process_resident_memory_bytes{job="avalanche"}[2m]), 1e-9), "resource", "memory", "", "")
+            or label_replace((last_over_time(process_max_fds{job="avalanche"}[30s]) - last_over_time(process_open_fds{job="avalanche"}[30s]))
+              / clamp_min(deriv(process_open_fds{job="avalanche"}[2m]), 1e-9), "resource", "descriptors", "", "")
+            or label_replace(last_over_time(avalanche_disk_free_bytes{job="avalanche"}[30s])
+              / clamp_min(-deriv(avalanche_disk_free_bytes{job="avalanche"}[2m]), 1e-9), "resource", "disk", "", "")
+            or label_replace((1 - last_over_time(nodejs_eventloop_lag_mean_seconds{job="avalanche"}[30s]))
+              / clamp_min(deriv(nodejs_eventloop_lag_mean_seconds{job="avalanche"}[2m]), 1e-9), "resource", "event loop lag", "", "")
+          ) < on () group_left () last_over_time(gameday_objective_time_to_limit_seconds[30s])
+        for: 1m
+        labels: { severity: warning, route: ci, system: avalanche }
+        annotations:
+          summary: The use of {{ $labels.resource }} grows faster than the objective allows.
+          description: >-
+            At the pace of the last two minutes it reaches its limit in {{ $value | humanizeDuration }}. Look at the soak dashboard.
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheResourceGrowing.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
+          drill: avalanche/drills/growth
+          stays: it fires until the use is within the objective, and that of the drill allows almost none

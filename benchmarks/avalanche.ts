@@ -1,7 +1,7 @@
-/** `gameday bench avalanche`: the consensus beside avalanchego's own, what a node costs in memory, and seeds of the exact mode. */
+/** `gameday bench avalanche`: the consensus beside avalanchego's own, the speed of real nodes, and seeds of the exact mode. */
 import { AGREEMENT_METRICS, measureAgreement } from './avalanche/agreement.ts';
-import { MEMORY_METRICS, measureMemory } from './avalanche/memory.ts';
 import { measureSeeds, SEED_METRICS } from './avalanche/seeds.ts';
+import { measureSpeed, SPEED_METRICS } from './avalanche/speed.ts';
 import { TARGETS } from './avalanche/targets.ts';
 import type { Bench, BenchContext, Metric } from './bench.ts';
 import { verdictsOf } from './targets.ts';
@@ -13,13 +13,13 @@ export interface Findings {
 
 const PARTS: readonly (readonly [readonly string[], (context: BenchContext) => Promise<Findings>])[] = [
   [AGREEMENT_METRICS, measureAgreement],
-  [MEMORY_METRICS, measureMemory],
+  [SPEED_METRICS, measureSpeed],
   [SEED_METRICS, measureSeeds],
 ];
 
 export const avalanche: Bench = {
   name: 'avalanche',
-  summary: 'compare with avalanchego: speed of the consensus, memory per node, violated invariants',
+  summary: 'latency, throughput and memory of 150 and 500 nodes; the core against avalanchego; violated invariants',
   selectable: PARTS.flatMap(([names]) => names),
   async run(context) {
     const wants = (metric: string) => context.settings.only?.includes(metric) ?? true;

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { figure, profilePart, replacePart, resultInMarkdown } from './guides.ts';
+import { figure, replacePart, resultInMarkdown } from './guides.ts';
 
-test('a result becomes a table and a list; sentences on targets are in the table already', () => {
+test('a result becomes a table, without its notes', () => {
   const metric = { name: 'writes_per_second', value: 9100, unit: 'writes/s', peer: 'etcd', peer_value: 4550, ratio: 2 };
   const notes = ['target met: writes_per_second, ratio at least 2: 2.00', '2 cores'];
   expect(resultInMarkdown({ bench: 'kv', metrics: [metric], notes }).split('\n')).toEqual([
     ...['| Metric | Gameday | Compared with | Ratio | Target |', '|---|---|---|---|---|'],
-    ...['| `writes_per_second` | 9,100 writes/s | 4,550 writes/s (etcd) | 2.00 | ratio at least 2 |', '', '- 2 cores'],
+    ...['| `writes_per_second` | 9,100 writes/s | 4,550 writes/s (etcd) | 2.00 | ratio at least 2 |'],
   ]);
 });
 
@@ -27,16 +27,7 @@ test('a part is replaced between its marks, and nothing else', () => {
   expect(() => replacePart(guide, 'profile', 'new')).toThrow('begin profile');
 });
 
-test('of a profile the guide has the leader and one follower', () => {
-  const summary = '### node 0, a follower: 1\nx\n\n### node 1, the leader: 2\ny\n\n### node 2, a follower: 3\nz\n';
-  expect(profilePart(summary)).toBe('### node 1, the leader: 2\ny\n\n\n### node 0, a follower: 1\nx\n\n');
-});
-
-test.each([
-  ['performance.md', ['kv', 'kv-memory', 'profile']],
-  ['counters.md', ['counter']],
-  ['avalanche.md', ['avalanche']],
-])('%s has every part', (file, parts) => {
-  const guide = readFileSync(join(import.meta.dirname, '../docs/guides', file), 'utf8');
-  for (const name of parts) expect(replacePart(guide, name, 'new')).not.toBe(guide);
+test.each(['kv', 'counter', 'graph', 'avalanche'])('the page has a table for %s', (name) => {
+  const guide = readFileSync(join(import.meta.dirname, '../docs/guides/performance.md'), 'utf8');
+  expect(replacePart(guide, name, 'new')).not.toBe(guide);
 });

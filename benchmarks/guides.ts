@@ -1,9 +1,9 @@
 /**
- * Writes what was measured into the guides: `npm run node -- benchmarks/guides.ts FILE…`, where a file is what `gameday bench NAME --json` printed, or
- * the `summary.md` of a profile. Each replaces the part of its guide between the marks `<!-- begin NAME -->` and `<!-- end NAME -->`.
+ * Writes what was measured into the page of figures: `npm run node -- benchmarks/guides.ts FILE…`, where a file is what `gameday bench NAME --json` printed.
+ * Each replaces the part between the marks `<!-- begin NAME -->` and `<!-- end NAME -->`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { TARGETS as AVALANCHE_TARGETS } from './avalanche/targets.ts';
 import type { BenchResult, Metric } from './bench.ts';
 import { TARGETS as COUNTER_TARGETS } from './counter/targets.ts';
@@ -11,14 +11,7 @@ import { TARGETS as GRAPH_TARGETS } from './graph/targets.ts';
 import { TARGETS as KV_TARGETS } from './kv/targets.ts';
 import type { Target } from './targets.ts';
 
-const PERFORMANCE = 'performance.md';
-/** Where each benchmark is described, below `docs/guides/`. */
-const GUIDES: Readonly<Record<string, string>> = {
-  ...{ kv: PERFORMANCE, 'kv-memory': PERFORMANCE, profile: PERFORMANCE },
-  counter: 'counters.md',
-  graph: 'graph.md',
-  avalanche: 'avalanche.md',
-};
+const PAGE = join(import.meta.dirname, '../docs/guides/performance.md');
 const TARGETS = [...KV_TARGETS, ...COUNTER_TARGETS, ...GRAPH_TARGETS, ...AVALANCHE_TARGETS];
 
 /** @throws when the guide has no such marks */
@@ -29,8 +22,8 @@ export function replacePart(guide: string, name: string, content: string): strin
   return `${guide.slice(0, from + begin.length)}\n${content.trim()}\n${guide.slice(to)}`;
 }
 
-/** A table of the metrics and a list of the notes, in Markdown. */
-export function resultInMarkdown({ metrics, notes }: BenchResult): string {
+/** A table of the metrics, in Markdown. */
+export function resultInMarkdown({ metrics }: BenchResult): string {
   const rows = metrics.map((metric) => {
     const { name, value, unit, peer, peer_value, ratio } = metric;
     const beside = peer === null ? '' : `${figure(peer_value!, unit)} (${peer})`;
@@ -43,10 +36,7 @@ export function resultInMarkdown({ metrics, notes }: BenchResult): string {
     ];
     return `| ${cells.join(' | ')} |`;
   });
-  return [
-    ...['| Metric | Gameday | Compared with | Ratio | Target |', '|---|---|---|---|---|', ...rows, ''],
-    ...notes.filter((note) => !note.startsWith('target ')).map((note) => `- ${note}`),
-  ].join('\n');
+  return ['| Metric | Gameday | Compared with | Ratio | Target |', '|---|---|---|---|---|', ...rows].join('\n');
 }
 
 function targetOf({ name, value, ratio }: Metric): string {
@@ -81,20 +71,9 @@ export function figure(value: number, unit: string): string {
   }
 }
 
-/** Of the leader and of the first follower; the other follower is alike. */
-export function profilePart(summary: string): string {
-  const nodes = summary.split(/^(?=### )/m);
-  return [nodes.find((node) => node.includes('the leader')), nodes.find((node) => node.includes('a follower'))]
-    .filter((node) => node !== undefined)
-    .join('\n');
-}
-
 if (import.meta.main) {
   for (const input of process.argv.slice(2)) {
-    const text = readFileSync(input, 'utf8');
-    const result = basename(input).endsWith('.md') ? null : (JSON.parse(text) as BenchResult);
-    const [name, part] = result === null ? ['profile', profilePart(text)] : [result.bench, resultInMarkdown(result)];
-    const file = join(import.meta.dirname, '../docs/guides', GUIDES[name]!);
-    writeFileSync(file, replacePart(readFileSync(file, 'utf8'), name, part));
+    const result = JSON.parse(readFileSync(input, 'utf8')) as BenchResult;
+    writeFileSync(PAGE, replacePart(readFileSync(PAGE, 'utf8'), result.bench, resultInMarkdown(result)));
   }
 }

@@ -61,7 +61,13 @@ const LAYERS: readonly Layer[] = [
     why: 'a service imports the kit and itself only',
   },
   { files: 'kit/', may: [], packages: 'all', why: 'the kit imports nothing of the project' },
-  { files: 'tools/', may: CORE_BASICS, packages: 'all', why: "tools import the kit's basics only" },
+  {
+    files: 'tools/',
+    may: [...CORE_BASICS, 'kit/until.ts'],
+    mayNot: ['kit/until.ts'],
+    packages: 'all',
+    why: "tools import the kit's basics only",
+  },
   { files: 'loadtests/', may: [], packages: /^k6(\/|$)/, why: 'k6 resolves relative imports and its own modules only' },
   {
     files: 'grafana/generate.ts',

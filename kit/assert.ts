@@ -7,3 +7,8 @@ export class AssertionError extends Error {
 export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);
 }
+
+/** For hot paths, where building the message of `assert` at every call would cost more than the work. */
+export function fail(message: string): never {
+  throw new AssertionError(message);
+}

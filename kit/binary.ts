@@ -1,4 +1,4 @@
-import { assert } from './assert.ts';
+import { assert, fail } from './assert.ts';
 
 /** Bytes that do not follow the format: too short, a size out of bounds, an unknown tag. Never a bug of the reader. */
 export class MalformedError extends Error {
@@ -46,7 +46,7 @@ export class BinaryWriter {
 
   /** LEB128: seven bits a byte, lowest first; up to 2^53 − 1. */
   varint(value: number): void {
-    assert(Number.isSafeInteger(value) && value >= 0, `varint: ${value} is not an integer in 0…2^53 − 1`);
+    if (!Number.isSafeInteger(value) || value < 0) fail(`varint: ${value} is not an integer in 0…2^53 − 1`);
     this.#reserve(8);
     let rest = value;
     while (rest >= 0x80) {
@@ -69,7 +69,7 @@ export class BinaryWriter {
     const length = digits.length / 2;
     this.#reserve(length);
     const written = this.#buffer.write(digits, this.#length, 'hex');
-    assert(written === length, `hex: ${JSON.stringify(digits)} is not an even number of hexadecimal digits`);
+    if (written !== length) fail(`hex: ${JSON.stringify(digits)} is not an even number of hexadecimal digits`);
     this.#length += length;
   }
 

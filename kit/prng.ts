@@ -1,4 +1,4 @@
-import { assert } from './assert.ts';
+import { assert, fail } from './assert.ts';
 import { hash64 } from './hash.ts';
 
 const TWO_32 = 0x1_0000_0000;
@@ -43,10 +43,8 @@ export class Prng {
   /** Uniform in [minInclusive, maxExclusive), without bias; at most 2^32 values. */
   integer(minInclusive: number, maxExclusive: number): number {
     const range = maxExclusive - minInclusive;
-    assert(
-      Number.isSafeInteger(minInclusive) && Number.isSafeInteger(maxExclusive) && range > 0 && range <= TWO_32,
-      `integer(${minInclusive}, ${maxExclusive}): requires integers with 0 < max - min ≤ 2^32`,
-    );
+    if (!(Number.isSafeInteger(minInclusive) && Number.isSafeInteger(maxExclusive) && range > 0 && range <= TWO_32))
+      fail(`integer(${minInclusive}, ${maxExclusive}): requires integers with 0 < max - min ≤ 2^32`);
     // Values above the largest multiple of the range would favour small results, so they are drawn again.
     const limit = TWO_32 - (TWO_32 % range);
     let value = this.nextUint32();

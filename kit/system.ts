@@ -136,8 +136,9 @@ export interface SystemCheckers {
   /**
    * What clients operate on. `register`: entries by id, each of which holds one value, and whose reads are linearizable. `replicated`: the same where
    * reads may be behind what other nodes have acknowledged. `counter`: numbers that are only ever added to, and whose reads may be behind.
+   * `ledger`: entries that are written once and never change; every node is read.
    */
-  readonly model: 'register' | 'replicated' | 'counter';
+  readonly model: 'register' | 'replicated' | 'counter' | 'ledger';
   /** Every entry, by reads at this node that show all that was acknowledged before. Rejects when they cannot all be had. */
   readAll(nodeUrl: string, signal: AbortSignal): AsyncIterable<{ readonly key: string; readonly value: string }>;
   /**
@@ -182,6 +183,8 @@ export interface LoadRequest {
   readonly directory: string;
   /** As in `ClusterPlan`. */
   readonly tools?: Readonly<Record<string, string>>;
+  /** The run has ended. */
+  readonly signal?: AbortSignal;
 }
 
 /** The format of the manifest that this Gameday reads. */

@@ -32,8 +32,8 @@ test('every query of the dashboard has data, and of each pair one transaction wa
     ]);
     const pairs = await api.query('max by (outcome) (max_over_time(k6_operations_total{operation="write"}[2m]))', to);
     const [decided, others] = ['ok', 'failed'].map((outcome) => pairs.find(({ labels }) => labels.outcome === outcome));
-    // 5 a second for 40 s.
-    expect(decided!.value).toBeGreaterThan(190);
+    // 5 a second for 55 s.
+    expect(decided!.value).toBeGreaterThan(265);
     expect(others!.value).toBe(0);
   });
 });

@@ -10,8 +10,8 @@ import { parseExpression, selectorsOf } from './verdict/expression.ts';
 
 const cwd = resolve(import.meta.dirname, '..');
 const texts = (pattern: string) =>
-  globSync(pattern, { cwd, absolute: true, ignore: ['**/*.test.ts', '**/test{ing,data}/**'] }).map((file) =>
-    readFileSync(file, 'utf8'),
+  globSync(pattern, { cwd, absolute: true, ignore: ['**/*.test.ts', '**/test{ing,data}/**', '**/bench.ts'] }).map(
+    (file) => readFileSync(file, 'utf8'),
   );
 const found = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map((match) => match[1]!);
 
@@ -42,7 +42,7 @@ const emitted = [
 
 /** Of Prometheus, of k6 itself, of the collector, and the objectives of scenarios. */
 const OF_OTHERS =
-  /^(up|ALERTS|scrape_(duration_seconds|samples_scraped)|k6_(vus|vus_max|iterations_total|dropped_iterations_total)|traces_span_metrics_(calls_total|duration_seconds)|gameday_objective_\w+)$/;
+  /^(up|ALERTS|scrape_(duration_seconds|samples_scraped)|k6_(vus|vus_max|http_req_duration_seconds|iterations_total|dropped_iterations_total)|traces_span_metrics_(calls_total|duration_seconds)|gameday_objective_\w+)$/;
 
 test('every metric that is emitted is on a panel or in a rule', () => {
   expect(emitted.length).toBeGreaterThan(100);

@@ -1,12 +1,11 @@
 /** Typed client of QR-Avalanche. What it sends was signed before the load: k6 cannot sign with ML-DSA. */
-import { sleep } from 'k6';
 import { SharedArray } from 'k6/data';
 import { type JsonReply, send } from '../lib/http.ts';
 
 declare function open(path: string): string;
 
 /** The JSON body of a transaction. */
-export type SignedTransaction = Readonly<Record<string, unknown>>;
+export type SignedTransaction = string;
 
 /** Where a transaction is: `processing`, `accepted`, `final` or `rejected`. */
 export interface TransactionState {
@@ -19,38 +18,29 @@ export type TransactionReply = JsonReply<TransactionState>;
 /** Of what lost against a rival, or came after it. */
 export const CONFLICT = 409;
 const TIMEOUT = 408;
-/** Between two questions after the same transaction: doubles, since who has waited long waits longer. */
-const LOOK_SECONDS_MIN = 0.1;
-const LOOK_SECONDS_MAX = 1;
+/** The longest `Request-Timeout`. */
+const WAIT_SECONDS_MAX = 30;
 
 /** One a line, in the memory of all users together. @param variable k6's, with the path */
 export function signedTransactions(variable: string): readonly SignedTransaction[] {
   const path = __ENV[variable];
   if (path === undefined) throw new Error(`${variable} is not set: transactions are signed by \`gameday run\``);
-  return new SharedArray(variable, () =>
-    open(path)
-      .trimEnd()
-      .split('\n')
-      .map((line) => JSON.parse(line) as SignedTransaction),
-  );
+  return new SharedArray(variable, () => open(path).trimEnd().split('\n'));
 }
 
 export function submit(
   url: string,
-  transaction: SignedTransaction,
+  json: SignedTransaction,
   timeoutSeconds: number,
   traceparent?: string,
+  query = '',
 ): TransactionReply {
-  return send(
-    url,
-    { method: 'POST', path: '/transactions', name: 'POST /transactions', body: transaction },
-    timeoutSeconds,
-    traceparent,
-  );
+  const call = { method: 'POST', path: `/transactions${query}`, name: 'POST /transactions', json } as const;
+  return send(url, call, Math.min(WAIT_SECONDS_MAX, timeoutSeconds), traceparent);
 }
 
 /**
- * Submits a transaction and asks until it has one of these states. One that has none of them in time is answered with 408: submitting it again, anywhere,
+ * Submits a transaction and waits until it has one of these states. One that has none of them in time is answered with 408: submitting it again, anywhere,
  * is safe, since its id is its content. One that is rejected, and should not be, with 409.
  */
 export function settle(
@@ -60,18 +50,13 @@ export function settle(
   timeoutSeconds: number,
   traceparent?: string,
 ): TransactionReply {
-  const begin = Date.now();
-  const left = () => timeoutSeconds - (Date.now() - begin) / 1000;
-  let reply = submit(url, transaction, timeoutSeconds, traceparent);
-  for (let wait = LOOK_SECONDS_MIN; reply.body !== null; wait = Math.min(wait * 2, LOOK_SECONDS_MAX)) {
-    const { id, status } = reply.body;
-    const seconds = (Date.now() - begin) / 1000;
-    if (wanted.includes(status)) return { ...reply, seconds };
-    if (status === 'rejected') return { ...reply, seconds, status: CONFLICT };
-    if (left() <= wait) return { ...reply, seconds, status: TIMEOUT };
-    sleep(wait);
-    const look = { method: 'GET', path: `/transactions/${id}`, name: 'GET /transactions/:id' } as const;
-    reply = send<TransactionState>(url, look, left());
-  }
-  return reply;
+  const reply = submit(
+    url,
+    transaction,
+    timeoutSeconds,
+    traceparent,
+    wanted.includes('accepted') ? '?wait=accepted' : '?wait=final',
+  );
+  if (reply.body === null || wanted.includes(reply.body.status)) return reply;
+  return { ...reply, status: reply.body.status === 'rejected' ? CONFLICT : TIMEOUT };
 }

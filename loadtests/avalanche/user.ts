@@ -1,15 +1,26 @@
 /** A virtual user of QR-Avalanche: submits what was signed for it, and waits until it may rely on it. */
 import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
-import { attemptOutcome } from '../lib/operation.ts';
+import { attemptOutcome, type OperationResult } from '../lib/operation.ts';
 import { VirtualUser } from '../lib/virtual_user.ts';
-import { CONFLICT, type SignedTransaction, settle, submit } from './client.ts';
+import {
+  CONFLICT,
+  type SignedTransaction,
+  settle,
+  signedTransactions,
+  submit,
+  type TransactionReply,
+} from './client.ts';
 
 /** k6's: goes to the history of the run. */
 declare const console: { log(line: string): void };
 
 /** Inputs that were spent twice: two processes called a transaction of theirs final. */
 const doubleSpends = new Counter('double_spends');
+/** As JSON, in the order of the transactions. */
+const inputs = signedTransactions('AVALANCHE_INPUTS');
+
+type Result = OperationResult<TransactionReply>;
 
 export class AvalancheUser extends VirtualUser {
   readonly #operations = this.newOperations();
@@ -17,9 +28,23 @@ export class AvalancheUser extends VirtualUser {
   /** Submits a transaction to any process, and waits until it is accepted. */
   spend(transactions: readonly SignedTransaction[]): void {
     const transaction = next(transactions);
-    const { ok, seconds } = this.#operations.run(({ node, timeoutSeconds, traceparent }) =>
-      settle(this.input.targets[node]!, transaction, ['accepted', 'final'], timeoutSeconds, traceparent),
+    const { ok, seconds } = this.#recorded(() =>
+      this.#operations.run(({ node, timeoutSeconds, traceparent }) =>
+        settle(this.input.targets[node]!, transaction, ['accepted', 'final'], timeoutSeconds, traceparent),
+      ),
     );
+    this.metrics.operation('write', ok, seconds);
+  }
+
+  /** The same without retries. */
+  spendOnce(transactions: readonly SignedTransaction[]): void {
+    const { targets, deadlineSeconds } = this.input;
+    // One connection for each of the many users.
+    const node = __VU % targets.length;
+    const { ok, seconds, reply } = this.#recorded(() =>
+      resultOf(settle(targets[node]!, next(transactions), ['accepted', 'final'], deadlineSeconds), node),
+    );
+    this.metrics.attempt(node, attemptOutcome(reply));
     this.metrics.operation('write', ok, seconds);
   }
 
@@ -38,13 +63,31 @@ export class AvalancheUser extends VirtualUser {
     const left = () => Math.max(0.05, deadlineSeconds - (Date.now() - begin) / 1000);
     for (const { url, transaction, node } of pair)
       this.metrics.attempt(node, attemptOutcome(submit(url, transaction, left())));
-    const ends = pair.map(({ url, transaction }) => settle(url, transaction, ['final'], left()));
+    const ends = pair.map(
+      ({ url, transaction, node }) =>
+        this.#recorded(() => resultOf(settle(url, transaction, ['final'], left()), node)).reply,
+    );
     const final = ends.filter(({ body }) => body?.status === 'final').length;
     const lost = ends.filter(({ status }) => status === CONFLICT).length;
     doubleSpends.add(final === 2 ? 1 : 0);
     if (final === 2) console.log(JSON.stringify({ doubleSpend: ends.map(({ body }, i) => [pair[i]!.url, body!.id]) }));
     this.metrics.operation('write', final === 1 && lost === 1, (Date.now() - begin) / 1000);
   }
+
+  /** Records what the client relies on. Without a rival that includes `accepted`: nothing could keep it from becoming final. */
+  #recorded(perform: () => Result): Result {
+    if (this.history === null) return perform();
+    return this.history.run(perform, ({ reply }) =>
+      attemptOutcome(reply) === 'ok' && reply.body !== null
+        ? { operation: 'create', key: JSON.parse(next(inputs)) as string, value: reply.body.id, outcome: 'ok' }
+        : null,
+    );
+  }
+}
+
+function resultOf(reply: TransactionReply, node: number): Result {
+  const ok = attemptOutcome(reply) === 'ok';
+  return { ok, reply, node, seconds: reply.seconds, attempts: 1, uncertain: !ok && reply.definite !== true };
 }
 
 /** Each is sent by one iteration of all users. */

@@ -9,6 +9,8 @@ export interface Call {
   /** The request's metrics are filed under this name: a path with an id in it would make one series for each entry. */
   readonly name: string;
   readonly body?: unknown;
+  /** Instead of `body`: JSON that is already text. */
+  readonly json?: string;
   readonly idempotencyKey?: string;
   /** Beside those that every call has. */
   readonly headers?: Readonly<Record<string, string>>;
@@ -24,7 +26,7 @@ export interface JsonReply<T> extends Reply {
 /** @param url base URL of the node */
 export function send<T>(url: string, call: Call, timeoutSeconds: number, traceparent?: string): JsonReply<T> {
   const headers: Record<string, string> = { ...call.headers, 'Request-Timeout': timeoutSeconds.toFixed(3) };
-  const body = call.body === undefined ? null : JSON.stringify(call.body);
+  const body = call.json ?? (call.body === undefined ? null : JSON.stringify(call.body));
   if (body !== null) headers['Content-Type'] = 'application/json';
   if (call.idempotencyKey !== undefined) headers['Idempotency-Key'] = call.idempotencyKey;
   if (traceparent !== undefined) headers.traceparent = traceparent;

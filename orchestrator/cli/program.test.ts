@@ -45,6 +45,9 @@ describe('a mistake on the command line is 2, with the nearest name', () => {
   });
 });
 
+/** On a fresh machine these tests run before any tool is there, and `check` says so. */
+const aboutScenarios = (stdout: string) => stdout.replace(/^no promtool yet: .*\n/m, '');
+
 describe('commands that only look', () => {
   test('list', async () => {
     const { code, stdout } = await gameday('list');
@@ -60,20 +63,18 @@ describe('commands that only look', () => {
 
   test('check: every scenario of the project is right, in full and as ci', async () => {
     const { code, stdout } = await gameday('check');
-    // All that there is to say: one system's clients leave nothing behind that could be read back.
-    expect(stdout).toMatch(/^avalanche: no `checkers`: [^\n]+\n$/);
+    expect(aboutScenarios(stdout)).toBe('');
     expect(code).toBe(0);
   });
 
   test('check: the example is right', async () => {
     const { code, stdout, stderr } = await gameday('check', '--system', 'examples/etcd/system.ts');
-    expect([code, stdout, stderr]).toEqual([0, '', '10 scenarios checked: 0 errors, 0 warnings\n']);
+    expect([code, aboutScenarios(stdout), stderr]).toEqual([0, '', '10 scenarios checked: 0 errors, 0 warnings\n']);
   });
 
   test('check of one scenario says nothing about other systems', async () => {
     const { code, stdout, stderr } = await gameday('check', 'scenarios/kv/smoke.yaml');
-    expect([code, stdout, stderr]).toEqual([0, '', '1 scenario checked: 0 errors, 0 warnings\n']);
-    expect((await gameday('check', 'avalanche/smoke')).stdout).toMatch(/^avalanche: no `checkers`/);
+    expect([code, aboutScenarios(stdout), stderr]).toEqual([0, '', '1 scenario checked: 0 errors, 0 warnings\n']);
   });
 
   test('status of what is not up', async () => {

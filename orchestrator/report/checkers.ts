@@ -19,7 +19,7 @@ export function withShortValues(checkers: Checkers, runId: string): Checkers {
 }
 
 /** One row a checker. A checker without a result has proved nothing: inconclusive, with the reason. */
-export function checkerRows({ linearizability, reads, durability, states, problems }: Checkers): CheckerRow[] {
+export function checkerRows({ model, linearizability, reads, durability, states, problems }: Checkers): CheckerRow[] {
   const noResult = (checker: keyof typeof problems) => ({
     result: 'inconclusive' as const,
     text: problems[checker] ?? 'not run',
@@ -47,7 +47,7 @@ export function checkerRows({ linearizability, reads, durability, states, proble
         }),
   });
   return [
-    reads === undefined ? linearizabilityRow() : readsRow(),
+    ...(model === 'ledger' ? [] : [reads === undefined ? linearizabilityRow() : readsRow()]),
     {
       name: 'Durability',
       ...(durability === null

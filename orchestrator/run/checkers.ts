@@ -66,9 +66,9 @@ export async function runCheckers(options: CheckersStageOptions): Promise<Checke
   const final = seen === null ? [] : await stage.finalStates(seen);
   const history = seen === null || final.length === 0 ? seen : await stage.withFinalReads(seen, final);
   const { model } = options.checkers;
-  const { reads: checkReads, writes: checkWrites } = MODELS[model];
+  const { isLinearizable, reads: checkReads, writes: checkWrites } = MODELS[model];
   const reads =
-    checkReads === null
+    checkReads === undefined
       ? undefined
       : await stage.attempt('reads', async () => {
           const result = checkReads(required(history));
@@ -77,20 +77,19 @@ export async function runCheckers(options: CheckersStageOptions): Promise<Checke
           options.metrics.reads(result);
           return result;
         });
-  const linearizability =
-    checkReads !== null
-      ? null
-      : await stage.attempt('linearizability', async () => {
-          const result = await checkLinearizability(required(history), {
-            signal: options.signal,
-            timeLimitMs: TIME_LIMIT_MS,
-          });
-          if (result.linearizable === 'unknown') throw new Error(result.reason ?? 'undecided');
-          // The last reads are enough: without them and without others every order is possible.
-          if (result.linearizable) assertShown(required(history), final.length === 0 ? 'reads' : 'writes');
-          options.metrics.linearizability(result);
-          return result;
+  const linearizability = !isLinearizable
+    ? null
+    : await stage.attempt('linearizability', async () => {
+        const result = await checkLinearizability(required(history), {
+          signal: options.signal,
+          timeLimitMs: TIME_LIMIT_MS,
         });
+        if (result.linearizable === 'unknown') throw new Error(result.reason ?? 'undecided');
+        // The last reads are enough: without them and without others every order is possible.
+        if (result.linearizable) assertShown(required(history), final.length === 0 ? 'reads' : 'writes');
+        options.metrics.linearizability(result);
+        return result;
+      });
   const durability = await stage.attempt('durability', async () => {
     const result = worstDurability(checkWrites, required(final.length === 0 ? null : history), final);
     if (result.durable === 'unknown') throw new Error(result.reason ?? 'undecided');
@@ -266,7 +265,8 @@ class CheckersStage {
       return await work();
     } catch (error) {
       signal.throwIfAborted();
-      this.problems[MODELS[checkers.model].reads === null ? 'linearizability' : 'reads'] = messageOf(error);
+      const { isLinearizable, reads } = MODELS[checkers.model];
+      if (isLinearizable || reads) this.problems[isLinearizable ? 'linearizability' : 'reads'] = messageOf(error);
       this.problems.durability ??= messageOf(error);
       return null;
     }

@@ -8,6 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemCheckers } from '../../kit/system.ts';
 import { within } from '../../kit/within.ts';
 import { type History, operationAt } from '../checkers/history.ts';
+import { MODELS } from '../checkers/models.ts';
 import { readHistory } from '../checkers/read_history.ts';
 import type { DurabilityResult, Operation } from '../model/checkers.ts';
 import { FINAL_READER, RUN_FILES } from '../model/record.ts';
@@ -65,13 +66,14 @@ async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
   for (const node of nodes) {
     if (await node.isReady()) ready.push(node);
     // The nodes say themselves whether they hold the same.
-    if (ready.length > 0 && checkers.state !== undefined) break;
+    if (ready.length > 0 && checkers.state !== undefined && !MODELS[checkers.model].isReadEverywhere) break;
   }
   if (ready.length === 0) throw new Error('no node is ready');
   const read = await Promise.allSettled(ready.map((node) => readOne(node, options)));
   signal.throwIfAborted();
   const states = read.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
   const failed = read.find((each) => each.status === 'rejected');
+  if (failed !== undefined && MODELS[checkers.model].isReadEverywhere) throw failed.reason;
   if (states.length === 0 || failed?.reason instanceof ManifestAnswerError) throw failed!.reason;
   return states;
 }
@@ -84,7 +86,7 @@ async function readOne(node: ReadNode, { checkers, select, signal, known }: Fina
   const read = async () => {
     for await (const entry of checkers.readAll(node.url, limited)) {
       if (!isEntry(entry)) throw new ManifestAnswerError('checkers.readAll', '{ key: text, value: text }', entry);
-      entries.set(entry.key, entry.value);
+      entries.set(entry.key, MODELS[checkers.model].withValue?.(entries.get(entry.key), entry.value) ?? entry.value);
     }
   };
   await within(timeoutMs, '`checkers.readAll`', read, signal);

@@ -5,7 +5,7 @@ import { plannedOperations } from '../../loadtests/profiles.ts';
 import { Child } from '../cluster/child.ts';
 import { reservePorts } from '../cluster/ports.ts';
 import type { ProcessRegistry } from '../cluster/registry.ts';
-import { loadEnvironment, loadInput } from '../load/environment.ts';
+import { type LoadEnvironmentOptions, loadEnvironment, loadInput } from '../load/environment.ts';
 import { foundWanting, K6, LoadError, type LoadProgress } from '../load/k6.ts';
 import { loadedMs, RUN_FILES } from '../model/record.ts';
 import { historyFile, loadFiles, type Segment } from '../model/segment.ts';
@@ -13,6 +13,7 @@ import type { Orphan } from '../resume/orphan.ts';
 import { WARM_UP_MS } from '../resume/pause.ts';
 import { loadTimeMaxMs } from '../scenario/load_plan.ts';
 import type { Journal } from './journal.ts';
+import { LoadFiles } from './load_files.ts';
 import type { ConductOptions, Tools } from './options.ts';
 import { toolPaths } from './systems.ts';
 
@@ -37,6 +38,7 @@ const SEGMENT_MS_MIN = 1000;
 
 export class LoadChain {
   readonly #parts: LoadChainParts;
+  readonly #files: LoadFiles;
   #k6: K6 | undefined;
   #segment: Segment | undefined;
   /** Of all processes, as last seen. */
@@ -44,6 +46,20 @@ export class LoadChain {
 
   constructor(parts: LoadChainParts) {
     this.#parts = parts;
+    const {
+      options: { loaded, seed, signal },
+      journal,
+      tools,
+    } = parts;
+    this.#files = new LoadFiles(loaded.manifest, {
+      ...{ script: loaded.scenario.load.script, seed, signal },
+      ...{ directory: join(journal.directory.path, RUN_FILES.load), tools: toolPaths(loaded.manifest, tools) },
+    });
+  }
+
+  /** Ends what is being prepared for a process that will not start. */
+  close(): void {
+    this.#files.close();
   }
 
   /** The last one that was started. */
@@ -57,6 +73,9 @@ export class LoadChain {
     const durationMs = Math.min(leftMs, loaded.scenario.load.segmentMs ?? leftMs);
     this.#k6 = await this.#start(durationMs);
     await this.#k6.running(signal);
+    const nextMs = Math.min(durationMs, leftMs - durationMs);
+    if (nextMs >= SEGMENT_MS_MIN)
+      this.#files.prepare(this.#segment!.number + 1, plannedOperations(loadInput(this.#inputOf(nextMs))));
     return leftMs - durationMs;
   }
 
@@ -121,22 +140,28 @@ export class LoadChain {
     foundWanting(status, k6.logTail());
   }
 
-  async #start(durationMs: number): Promise<K6> {
-    const { options, journal, registry, tools, targets, prometheusUrl, onSegment } = this.#parts;
+  /** Of the next process. */
+  #inputOf(durationMs: number): LoadEnvironmentOptions {
+    const { options, journal, targets, prometheusUrl } = this.#parts;
     const { loaded, seed, traceShare } = options;
-    const { id, path } = journal.directory;
     const segment = (this.#segment?.number ?? -1) + 1;
     const scenario = { ...loaded.scenario, load: { ...loaded.scenario.load, durationMs } };
-    const input = { runId: id, segment, seed, targets, scenario, prometheusUrl, traceShare };
+    return { runId: journal.directory.id, segment, seed, targets, scenario, prometheusUrl, traceShare };
+  }
+
+  async #start(durationMs: number): Promise<K6> {
+    const {
+      options: { loaded },
+      journal,
+      registry,
+      tools,
+      onSegment,
+    } = this.#parts;
+    const { path } = journal.directory;
+    const input = this.#inputOf(durationMs);
+    const { segment, scenario } = input;
     const operations = plannedOperations(loadInput(input));
-    const prepared = await loaded.manifest.prepareLoad?.({
-      script: scenario.load.script,
-      operations,
-      // No two k6 processes of a run are given the same.
-      seed: seed + segment,
-      directory: join(path, RUN_FILES.load),
-      tools: toolPaths(loaded.manifest, tools),
-    });
+    const prepared = await this.#files.take(segment, operations);
     const api = await reservePorts(1);
     await api.release();
     const apiPort = api.ports[0]!;

@@ -101,7 +101,7 @@ const FIELDS = {
   ),
   checkers: optional(
     object({
-      model: oneOf(['register', 'counter', 'replicated']),
+      model: oneOf(['register', 'counter', 'replicated', 'ledger']),
       readAll: callable('(nodeUrl, signal) => AsyncIterable<{ key, value }>'),
       state: optional(callable('(nodeUrl, signal) => Promise<{ appliedIndex, hash }>')),
     }),

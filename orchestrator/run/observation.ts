@@ -221,6 +221,8 @@ class Observation {
     } catch (error) {
       this.#faults.abort(error);
       throw error;
+    } finally {
+      chain.close();
     }
   }
 
@@ -467,6 +469,7 @@ class Observation {
 /** The checkers that will have a result, if all goes well. */
 function expectedCheckers({ checkers }: SystemManifest): readonly CheckerName[] {
   if (checkers === undefined) return [];
-  const other = MODELS[checkers.model].reads === null ? 'reads' : 'linearizability';
-  return CHECKERS.filter((name) => name !== other && (name !== 'states' || checkers.state !== undefined));
+  const { isLinearizable, reads } = MODELS[checkers.model];
+  const has = { linearizability: isLinearizable, reads, durability: true, states: checkers.state };
+  return CHECKERS.filter((name) => has[name] !== undefined);
 }

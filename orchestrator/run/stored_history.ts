@@ -48,7 +48,7 @@ export async function recheckHistory(
   signal: AbortSignal,
 ): Promise<StoredHistoryResult[]> {
   const { model = 'register', linearizability = null, reads = null, durability = null } = record.checkers ?? {};
-  if (linearizability === null && reads === null) return [];
+  if (linearizability === null && reads === null && durability === null) return [];
   const files = globSync(join(RUN_FILES.history, '*.ndjson'), { cwd: runDirectory }).map((file) =>
     join(runDirectory, file),
   );

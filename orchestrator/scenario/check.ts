@@ -124,7 +124,7 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
 }
 
 /** Operations that the checkers hold within Node's heap of 4 GB. docs/guides/soaks.md has the figures. */
-const HISTORY_MAX = { register: 5e6, replicated: 5e6, counter: 10e6 };
+const HISTORY_MAX = { register: 5e6, replicated: 5e6, ledger: 1e6, counter: 10e6 };
 
 function* historySize({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   const { history, closed, ratePerSecond, durationMs, profile } = scenario.load;

@@ -7,7 +7,7 @@ system: avalanche
 nodes: 50
 host_nodes: 10
 
-load: { script: avalanche/double_spends.ts, profile: steady, rate: 20/s, duration: 50s, deadline: 20s, history: false }
+load: { script: avalanche/double_spends.ts, profile: steady, rate: 20/s, duration: 50s, deadline: 20s }
 settle: 20s
 
 objectives:

@@ -9,7 +9,7 @@ system: avalanche
 nodes: 150
 host_nodes: 30
 
-load: { script: avalanche/transactions.ts, profile: steady, rate: 20/s, duration: 70s, deadline: 20s, history: false }
+load: { script: avalanche/transactions.ts, profile: steady, rate: 20/s, duration: 70s, deadline: 20s }
 settle: 15s
 
 objectives:

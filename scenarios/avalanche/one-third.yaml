@@ -8,7 +8,7 @@ system: avalanche
 nodes: 100
 host_nodes: 20
 
-load: { script: avalanche/transactions.ts, profile: steady, rate: 11/s, duration: 95s, deadline: 10s, history: false }
+load: { script: avalanche/transactions.ts, profile: steady, rate: 11/s, duration: 95s, deadline: 10s }
 settle: 20s
 
 objectives:

@@ -7,7 +7,7 @@ system: avalanche
 nodes: 20
 host_nodes: 5
 
-load: { script: avalanche/transactions.ts, profile: steady, rate: 40/s, duration: 25s, deadline: 10s, history: false }
+load: { script: avalanche/transactions.ts, profile: steady, rate: 40/s, duration: 25s, deadline: 10s }
 
 objectives:
   availability: 99% # no latency: this says whether it works, on whatever machine

@@ -20,6 +20,9 @@ export interface TransactionBody {
  */
 export type TransactionStatus = 'processing' | 'accepted' | 'final' | 'rejected';
 
+/** The states that a client can wait for. */
+export type WaitFor = 'accepted' | 'final';
+
 /** Times are ISO 8601, and those of this process. */
 export interface TransactionView {
   readonly id: Id;
@@ -50,6 +53,13 @@ export interface VertexView {
   readonly parents: readonly Id[];
   /** Ids of its transactions. */
   readonly transactions: readonly Id[];
+}
+
+export interface LedgerPage {
+  /** Inputs, as `<account>/<sequence>`, with the final transaction that spent each. */
+  readonly spends: readonly { readonly input: string; readonly transaction: Id }[];
+  /** The height at which the next page begins; null on the last one. */
+  readonly next: Height | null;
 }
 
 export interface PeerView {
@@ -95,8 +105,12 @@ export interface AvalancheNodeApi {
   refuse(reason: 'size' | 'malformed'): void;
   /** @throws NOT_FOUND */
   transaction(id: Id): TransactionView;
+  /** Resolves when the transaction has got this far or is rejected, and when the client has given up; with null if it is not known. */
+  wait(id: Id, until: WaitFor, givenUp: Promise<void>): Promise<TransactionView | null>;
   /** @throws NOT_FOUND */
   vertex(id: Id): Promise<VertexView>;
+  /** @param from the oldest that is kept, unless given @throws NOT_FOUND when that height is no longer kept */
+  ledger(from?: Height): Promise<LedgerPage>;
   status(): AvalancheStatus;
   peers(): readonly PeerView[];
   ready(): Readiness;

@@ -1,11 +1,13 @@
-import type { FastifyInstance } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { addFaultRoutes } from '../../kit/admin_routes.ts';
+import { deferred } from '../../kit/deferred.ts';
 import { errorBody, ServiceError } from '../../kit/errors.ts';
 import { createApp } from '../../kit/http.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
+import { requestOptions } from '../../kit/request_options.ts';
 import type { RequestTracing } from '../../kit/request_spans.ts';
-import type { AvalancheNodeApi, BatchItem, Submission, TransactionBody } from './api.ts';
+import type { AvalancheNodeApi, BatchItem, TransactionBody, TransactionView, WaitFor } from './api.ts';
 import type { AvalancheConfig } from './config.ts';
 import type { AvalancheFaults } from './faults/avalanche_faults.ts';
 import { faultSetSchema } from './faults/fault_set.ts';
@@ -24,6 +26,10 @@ export interface AvalancheAppOptions {
 
 type SubmissionBody = TransactionBody | { readonly transactions: readonly TransactionBody[] };
 
+interface Waiting {
+  readonly Querystring: { readonly wait?: WaitFor };
+}
+
 const ACCEPTED = 202;
 
 /** The HTTP interface of a process. */
@@ -38,10 +44,11 @@ export async function createAvalancheApp({
   const { requestsMax, nodeId, adminToken } = config;
   const node = faults === null ? honest : misbehaving(honest, faults.misbehaves);
   const app = await createApp({ logger, metrics, ready: () => node.ready(), requestsMax, nodeId, tracing });
-  app.post<{ Body: SubmissionBody }>(
+  const waiter = waiters(app, node);
+  app.post<Waiting & { Body: SubmissionBody }>(
     '/transactions',
     {
-      schema: { body: schemas.submission },
+      schema: { body: schemas.submission, querystring: schemas.waitQuery },
       onRequest: async () => node.admit(),
       // What is refused before the node sees it: it counts the rest.
       onError: (_request, _reply, error, done) => {
@@ -51,29 +58,65 @@ export async function createAvalancheApp({
         done();
       },
     },
-    async ({ body }, reply) => {
+    async (request, reply) => {
+      const { body } = request;
+      const awaited = waiter(request, reply);
       if ('transactions' in body) {
         reply.code(ACCEPTED);
-        return { transactions: await Promise.all(body.transactions.map((each) => itemOf(node.submit(each)))) };
+        const items = body.transactions.map(async (each) => awaited((await node.submit(each)).transaction));
+        return { transactions: await Promise.all(items.map(itemOf)) };
       }
       const { repeated, transaction } = await node.submit(body);
       reply.code(repeated ? 200 : ACCEPTED);
-      return transaction;
+      return awaited(transaction);
     },
   );
   const one = { schema: { params: schemas.idPath } };
-  app.get<{ Params: { id: string } }>('/transactions/:id', one, async ({ params }) => node.transaction(params.id));
+  app.get<Waiting & { Params: { id: string } }>(
+    '/transactions/:id',
+    { schema: { ...one.schema, querystring: schemas.waitQuery } },
+    async (request, reply) => waiter(request, reply)(node.transaction(request.params.id)),
+  );
   app.get<{ Params: { id: string } }>('/vertices/:id', one, ({ params }) => node.vertex(params.id));
+  app.get<{ Querystring: { from?: number } }>(
+    '/ledger',
+    { schema: { querystring: schemas.ledgerQuery } },
+    async ({ query }, reply) => {
+      const page = await node.ledger(query.from);
+      if (page.next !== null) reply.header('Link', `</ledger?from=${page.next}>; rel="next"`);
+      return page;
+    },
+  );
   app.get('/status', async () => node.status());
   app.get('/peers', async () => ({ peers: node.peers() }));
   if (adminToken !== null && faults !== null) addFaultRoutes(app, faults, adminToken, faultSetSchema);
   return app;
 }
 
+/** With `?wait=`, the answer comes when the transaction has that state or is rejected, and at the latest after `Request-Timeout`. */
+function waiters(app: FastifyInstance, node: AvalancheNodeApi) {
+  const open = new Set<() => void>();
+  app.addHook('preClose', async () => {
+    for (const giveUp of open) giveUp();
+  });
+  return ({ query: { wait }, headers }: FastifyRequest<Waiting>, reply: FastifyReply) => {
+    if (wait === undefined || reply.raw.closed) return async (transaction: TransactionView) => transaction;
+    const { promise, resolve } = deferred<void>();
+    const timer = setTimeout(resolve, requestOptions(headers, 0).deadlineMs);
+    open.add(resolve);
+    reply.raw.once('close', () => {
+      clearTimeout(timer);
+      open.delete(resolve);
+      resolve();
+    });
+    return async (transaction: TransactionView) => (await node.wait(transaction.id, wait, promise)) ?? transaction;
+  };
+}
+
 /** One of a batch: what is wrong with it does not concern the others. */
-async function itemOf(submission: Promise<Submission>): Promise<BatchItem> {
+async function itemOf(transaction: Promise<TransactionView>): Promise<BatchItem> {
   try {
-    return (await submission).transaction;
+    return await transaction;
   } catch (error) {
     if (error instanceof ServiceError) return errorBody(error);
     throw error;

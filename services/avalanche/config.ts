@@ -49,6 +49,8 @@ export function parseAvalancheConfig(
     return invalid(
       `--process ${process} with ${addresses.length} peers: requires the place of this process in --peers, from 0`,
     );
+  if (!/^(nats|tls):\/\/./.test(others.natsUrl) || !URL.canParse(others.natsUrl))
+    return invalid('--nats-url: requires nats://HOST:PORT or tls://HOST:PORT');
   if (faults && adminToken === undefined)
     return invalid('--faults opens the admin endpoint: requires --admin-token or $GAMEDAY_ADMIN_TOKEN');
   const config: AvalancheConfig = {

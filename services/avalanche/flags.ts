@@ -1,6 +1,7 @@
 import type { ConfigurationSchema } from '../../kit/configuration.ts';
 import { FAULT_SETTINGS, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../../kit/node_settings.ts';
-import { HOST_NODES_MAX } from './wire/envelope.ts';
+import { TRANSPORTS } from './transport/choice.ts';
+import { HOST_NODES_MAX } from './wire/codec.ts';
 
 /** The flags of `avalanche_node`, their variables and defaults. */
 export const NODE_SCHEMA = {
@@ -36,7 +37,7 @@ export const NODE_SCHEMA = {
       minimum: 1,
       maximum: 65_535,
       placeholder: 'PORT',
-      description: 'Port for other processes, with TLS (default: from --peers)',
+      description: 'Port for other processes (default: from --peers)',
     },
     peers: {
       type: 'string',
@@ -44,6 +45,20 @@ export const NODE_SCHEMA = {
       placeholder: 'LIST',
       description:
         'HOST:PORT of all processes including this one, comma-separated and in the same order for all (default: only this one)',
+    },
+    transport: {
+      type: 'string',
+      enum: TRANSPORTS,
+      default: 'tls',
+      placeholder: 'NAME',
+      description: 'How processes reach each other, the same for all; only tls is quantum-resistant',
+    },
+    natsUrl: {
+      type: 'string',
+      minLength: 1,
+      default: 'nats://127.0.0.1:4222',
+      placeholder: 'URL',
+      description: 'Server for --transport nats; give a URL with a password as $AVALANCHE_NODE_NATS_URL',
     },
     dataDir: {
       type: 'string',
@@ -86,7 +101,7 @@ export const NODE_SCHEMA = {
       minimum: 1000,
       default: 86_400,
       placeholder: 'N',
-      description: 'Number of checkpoints to keep, with their transactions; about one is made every second',
+      description: 'Number of checkpoints to keep, with their transactions; one to four are made every second',
     },
     ...FAULT_SETTINGS,
     requestsMax: REQUESTS_MAX,

@@ -23,7 +23,7 @@ const inputsOf = (bodies: readonly TransactionBody[]) =>
 test('each operation has a transaction of its own, signed, that no account must wait for', async () => {
   const operations = SEQUENCE_WINDOW + 6;
   const variables = await prepareLoad({ script: 'avalanche/transactions.ts', operations, seed: 1, directory });
-  expect(Object.keys(variables)).toEqual(['AVALANCHE_TRANSACTIONS']);
+  expect(Object.keys(variables)).toEqual(['AVALANCHE_INPUTS', 'AVALANCHE_TRANSACTIONS']);
   const bodies = bodiesOf(variables.AVALANCHE_TRANSACTIONS!);
   expect(new Set(inputsOf(bodies)).size).toBe(operations);
   expect(Math.max(...bodies.flatMap(({ sequences }) => sequences))).toBeLessThan(SEQUENCE_WINDOW);

@@ -1,17 +1,18 @@
-/** What the load scripts send: k6 cannot sign with ML-DSA, so that transactions are signed before the load. */
+/** What the load scripts send: k6 cannot sign with ML-DSA, so transactions are signed before the load. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LoadRequest } from '../../kit/system.ts';
-import type { TransactionBody } from './api.ts';
 import { Account } from './client/account.ts';
 import { SEQUENCE_WINDOW } from './core/types.ts';
 
+const PAYLOAD_BYTES = 250;
+const SIGNED_AT_ONCE = 256;
 /** The script that spends each input twice. */
 const DOUBLE_SPENDS = 'avalanche/double_spends.ts';
 
 /**
- * A file with a JSON body in each line, one for each operation. An account spends no more inputs than may be under way at once, so that none is
- * refused as premature, whatever becomes of the others.
+ * A file with a JSON body in each line, one for each operation, and a file with their inputs. An account spends no more inputs than may be under
+ * way at once, so that none is refused as premature, whatever becomes of the others.
  */
 export async function prepareLoad({
   script,
@@ -20,18 +21,32 @@ export async function prepareLoad({
   directory,
 }: LoadRequest): Promise<Record<string, string>> {
   const accounts = Array.from({ length: Math.ceil(operations / SEQUENCE_WINDOW) }, () => new Account());
-  const write = async (name: string) => {
+  // One after the other through the accounts: neighbours do not wait for each other.
+  const inputs = Array.from({ length: operations }, (_, index) => ({
+    account: accounts[index % accounts.length]!,
+    sequence: Math.floor(index / accounts.length),
+  }));
+  async function* signed(name: string) {
+    const payload = Buffer.from(name.padEnd(PAYLOAD_BYTES));
+    for (let from = 0; from < operations; from += SIGNED_AT_ONCE) {
+      const bodies = inputs
+        .slice(from, from + SIGNED_AT_ONCE)
+        .map(({ account, sequence }) => account.transaction([sequence], payload));
+      yield (await Promise.all(bodies)).map((body) => `${JSON.stringify(body)}\n`).join('');
+    }
+  }
+  const write = async (name: string, lines: string | AsyncIterable<string> = signed(name)) => {
     const file = join(directory, `${name}-${seed}.ndjson`);
-    const bodies = Array.from({ length: operations }, (_, index): Promise<TransactionBody> => {
-      // One after the other through the accounts: neighbours do not wait for each other.
-      const account = accounts[index % accounts.length]!;
-      return account.transaction([Math.floor(index / accounts.length)], Buffer.from(`${name} ${index}`));
-    });
-    await writeFile(file, (await Promise.all(bodies)).map((body) => `${JSON.stringify(body)}\n`).join(''));
+    // Otherwise the kernel would write it during the load, and delay the nodes' syncs.
+    await writeFile(file, lines, { flush: true });
     return file;
   };
-  const AVALANCHE_TRANSACTIONS = await write('transactions');
-  return script === DOUBLE_SPENDS
-    ? { AVALANCHE_TRANSACTIONS, AVALANCHE_RIVALS: await write('rivals') }
-    : { AVALANCHE_TRANSACTIONS };
+  const files = {
+    AVALANCHE_INPUTS: await write(
+      'inputs',
+      inputs.map(({ account, sequence }) => `"${account.id}/${sequence}"\n`).join(''),
+    ),
+    AVALANCHE_TRANSACTIONS: await write('transactions'),
+  };
+  return script === DOUBLE_SPENDS ? { ...files, AVALANCHE_RIVALS: await write('rivals') } : files;
 }

@@ -9,6 +9,7 @@ import { createAvalancheApp } from './app.ts';
 import { type AvalancheConfig, parseAvalancheConfig } from './config.ts';
 import { AvalancheFaults } from './faults/avalanche_faults.ts';
 import { AvalancheNode } from './node.ts';
+import { chooseTransport } from './transport/choice.ts';
 
 await runProgram({
   command: 'avalanche_node',
@@ -35,11 +36,13 @@ async function open(config: AvalancheConfig, { version, logger, lifecycle, onFai
     logger.warn({ seed: random.seed }, 'faults can be injected at this process: PUT /_gameday/faults');
   const node = await AvalancheNode.open(config, {
     ...{ logger, metrics, version, random, onFailure },
+    openTransport: await chooseTransport(config.transport, config.natsUrl),
     ...(faults === null ? {} : { decorators: faults.decorators }),
   });
   lifecycle.opened('node', () => node.close());
   faults?.rule(node);
   const app = await createAvalancheApp({ config, node, logger, metrics, tracing: telemetry.tracing, faults });
+  app.server.on('connection', () => node.clientConnected());
   lifecycle.opened('app', () => app.close());
   const url = await app.listen({ host: config.host, port: config.port });
   const { first, count } = node.status().nodes;

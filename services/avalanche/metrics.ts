@@ -105,6 +105,11 @@ export function createAvalancheMetrics({ counter, gauge, histogram }: Metrics) {
       name: 'avalanche_corrupt_records_total',
       help: 'Damaged records found in the archive.',
     }),
+    diskFree: gauge({
+      name: 'avalanche_disk_free_bytes',
+      help: 'Free bytes on the disk of a directory.',
+      labels: ['directory'],
+    }),
     backlog: gauge({
       name: 'avalanche_backlog_seconds',
       help: 'How long the current work has waited in this process.',

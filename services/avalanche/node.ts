@@ -8,11 +8,13 @@ import { makeSyncedDirectory } from '../../kit/synced_directory.ts';
 import type {
   AvalancheNodeApi,
   AvalancheStatus,
+  LedgerPage,
   PeerView,
   Submission,
   TransactionBody,
   TransactionView,
   VertexView,
+  WaitFor,
 } from './api.ts';
 import type { AvalancheConfig } from './config.ts';
 import { isVoid } from './core/resolve.ts';
@@ -34,13 +36,15 @@ import { ThreadShare } from './signatures/thread_share.ts';
 import { openValidators, type Validators } from './signatures/validators.ts';
 import { Verifier } from './signatures/verifier.ts';
 import { Archive } from './storage/archive.ts';
-import { openTlsTransport, type Transport } from './transport/tls_transport.ts';
+import { PAGE_HEIGHTS, readLedger } from './storage/ledger.ts';
+import type { OpenTransport, Transport } from './transport/transport.ts';
 
 export interface NodeParts {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly version: string;
   readonly random: Prng;
+  readonly openTransport: OpenTransport;
   /** The process cannot go on: its disk has failed. */
   readonly onFailure: (error: Error) => void;
   /** Only with `--faults`. */
@@ -147,7 +151,9 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
         this.#hasFailed = true;
         parts.onFailure(error);
       },
-      onEvent: (event, place) => this.#transactions.happened(event, place),
+      onEvents: (events, place) => {
+        if (this.#transactions.follows(place)) for (const event of events) this.#transactions.happened(event, place);
+      },
       onCheckpoint: (height) => observation.finalized(height),
       onReport: (height) => observation.reported(height),
       onEvidence: (evidence) => this.#onEvidence(evidence),
@@ -159,12 +165,17 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       ...{ host: this.#host, transactions: this.#transactions, verifier, metrics },
       ...{ unfinishedMax: config.unfinishedMax, rememberedMax: config.rememberedMax },
     });
+    parts.metrics.beforeScrape(() => observation.showDisk(config.dataDirectory));
     parts.metrics.beforeScrape(() =>
       observation.show({
         ...{ host: this.#host, transactions: this.#transactions, outbox, verifier },
         peers: this.peers(),
       }),
     );
+  }
+
+  clientConnected(): void {
+    this.#host.clientConnected();
   }
 
   admit(): void {
@@ -183,11 +194,23 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     return this.#clients.transaction(id);
   }
 
+  wait(id: Id, until: WaitFor, givenUp: Promise<void>): Promise<TransactionView | null> {
+    return this.#transactions.wait(id, until, givenUp);
+  }
+
   async vertex(id: Id): Promise<VertexView> {
     const found = await this.#host.vertex(id);
     if (found === undefined) throw new ServiceError('NOT_FOUND', `vertex ${id} is not known here`);
     const { issuer, height, parents, transactions } = found;
     return { id, issuer, height, parents, transactions: transactions.map((transaction) => transaction.id) };
+  }
+
+  async ledger(from = this.#opened.archive.kept): Promise<LedgerPage> {
+    const { archive } = this.#opened;
+    if (from < archive.kept)
+      throw new ServiceError('NOT_FOUND', `heights below ${archive.kept} were deleted: see --retention-checkpoints`);
+    const next = from + PAGE_HEIGHTS;
+    return { spends: await readLedger(archive, from), next: next < this.#host.nodes.slowest.height ? next : null };
   }
 
   status(): AvalancheStatus {
@@ -265,7 +288,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     if (peerPort === null) return;
     const { logger } = this.#parts;
     const { receivedBytes } = this.#opened.metrics;
-    this.#transport = await openTlsTransport({
+    this.#transport = await this.#parts.openTransport({
       ...{ process, host, port: peerPort, peers, logger },
       directory: `${sharedDirectory}/authority`,
       onFrame: (peer, frame) => {

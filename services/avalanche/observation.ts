@@ -1,3 +1,4 @@
+import { freeBytes } from '../../kit/free_bytes.ts';
 import type { PeerView } from './api.ts';
 import type { Height } from './core/types.ts';
 import type { Host } from './host/host.ts';
@@ -20,6 +21,7 @@ export class Observation {
   /** What has been shown of each count. */
   readonly #shown = new Map<string, number>();
   readonly #reportedMs = new Map<Height, number>();
+  #isAskingDisk = false;
 
   constructor(metrics: AvalancheMetrics) {
     this.#metrics = metrics;
@@ -34,6 +36,20 @@ export class Observation {
     const begunMs = this.#reportedMs.get(height);
     if (begunMs !== undefined) this.#metrics.checkpoint.observe((performance.now() - begunMs) / 1000);
     for (const earlier of this.#reportedMs.keys()) if (earlier <= height) this.#reportedMs.delete(earlier);
+  }
+
+  /** For the next scrape: a disk that hangs must not hold up this one. */
+  showDisk(directory: string): void {
+    if (this.#isAskingDisk) return;
+    this.#isAskingDisk = true;
+    void freeBytes(directory)
+      .then(
+        (bytes) => this.#metrics.diskFree.set({ directory: 'data' }, bytes),
+        () => {},
+      )
+      .then(() => {
+        this.#isAskingDisk = false;
+      });
   }
 
   show({ host, transactions, outbox, verifier, peers }: Observed): void {

@@ -36,3 +36,10 @@ export const idPath = {
   properties: { id: { type: 'string', pattern: '^[0-9a-f]{64}$' } },
   required: ['id'],
 } as const;
+
+export const waitQuery = { type: 'object', properties: { wait: { enum: ['accepted', 'final'] } } } as const;
+
+export const ledgerQuery = {
+  type: 'object',
+  properties: { from: { type: 'integer', minimum: 0, maximum: 2 ** 40 } },
+} as const;

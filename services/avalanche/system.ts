@@ -2,12 +2,17 @@ import { join } from 'node:path';
 import { faultsByHttp } from '../../kit/admin_routes.ts';
 import { nodeCommand } from '../../kit/node_command.ts';
 import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../kit/system.ts';
+import { checkers } from './checked.ts';
 import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
 import { prepareLoad } from './load_command.ts';
 import { ROCKSDB_VARIABLE } from './storage/rocksdb.ts';
 
 /** Twelve nodes are in four processes: less than a third of the stake dies with one. */
 const HOST_NODES = 3;
+
+/** What many nodes hold until a checkpoint should die young. The processes share the cores, so further threads would collect no faster. */
+const HEAP_FLAGS = ['--min-semi-space-size=32', '--single-threaded-gc'];
+const MANY_NODES = 50;
 
 /** Every process has a list of its own: it dials the others through whatever stands between them. */
 function peersFor(node: NodePlace, { nodes, links }: ClusterPlan): string {
@@ -29,7 +34,9 @@ function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
     'data-dir': node.dataDirectory,
     'shared-dir': plan.sharedDirectory,
   };
-  const command = nodeCommand(join(import.meta.dirname, 'main.ts'), flags, plan);
+  const plain = nodeCommand(join(import.meta.dirname, 'main.ts'), flags, plan);
+  const command =
+    flags['host-nodes'] < MANY_NODES ? plain : { ...plain, arguments: [...HEAP_FLAGS, ...plain.arguments] };
   const rocksdb = plan.tools.rocksdb;
   return rocksdb === undefined
     ? command
@@ -61,10 +68,11 @@ export default {
   links: { port: 'peer' },
   nodeFaults: faultsByHttp(NODE_FAULT_KINDS, MISBEHAVIOURS),
   prepareLoad,
+  checkers,
   defaultScenario: 'avalanche/game-day',
   files: {
     rules: ['alerts/avalanche.rules.yml', 'prometheus/recording/avalanche.rules.yml'],
-    ruleTests: ['alerts/tests/avalanche.test.yml'],
+    ruleTests: ['alerts/tests/avalanche.test.yml', 'alerts/tests/avalanche_capacity.test.yml'],
     scenarios: 'scenarios/avalanche',
     loadtests: 'loadtests/avalanche',
     dashboards: ['grafana/dashboards/avalanche.json'],

@@ -9,11 +9,12 @@ function idOf(text: string): Id {
 export const simulatedDigest: Digest = {
   vertex: ({ issuer, height, parents, transactions }) =>
     idOf(`v${issuer}/${height}/${parents}/${transactions.map(({ id }) => id)}`),
-  report: ({ reporter, height, tips, loose }) =>
-    idOf(`r${reporter}/${height}/${tips}/${loose.map(({ vertex, index }) => vertex + index)}`),
+  report: ({ reporter, signers, height, tips, loose }) =>
+    idOf(`r${signers ?? reporter}/${height}/${tips}/${loose.map(({ vertex, index }) => vertex + index)}`),
   checkpoint: ({ height, previous, reports }) => idOf(`c${height}/${previous}/${reports}`),
   proposal: ({ leader, view, checkpoint }) => idOf(`p${leader}/${view}/${checkpoint.id}`),
-  ballot: ({ voter, kind, height, view, checkpoint }) => idOf(`b${voter}/${kind}/${height}/${view}/${checkpoint}`),
+  ballot: ({ voter, signers, kind, height, view, checkpoint }) =>
+    idOf(`b${signers ?? voter}/${kind}/${height}/${view}/${checkpoint}`),
 };
 
 const NOTHING = new Uint8Array(0);

@@ -7,6 +7,7 @@ import { Conspiracy, LATE, type Late } from './conspiracy.ts';
 import { simulatedDigest, transactionOf } from './digest.ts';
 import { Invariants } from './invariants.ts';
 import { type NodeParts, SimulatedNode } from './node.ts';
+import { SimulatedProcess, TURN } from './process.ts';
 import { recover } from './recovery.ts';
 import type { AvalancheOperation, AvalanchePlan, AvalancheVariation, Letter } from './types.ts';
 
@@ -21,6 +22,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
   /** By number, from 1: node i has number i + 1; second faces of the adversary's come after all. */
   readonly #nodes: readonly SimulatedNode[];
   readonly #honest: readonly SimulatedNode[];
+  readonly #processes: SimulatedProcess[] = [];
   readonly #invariants: Invariants;
   readonly #clients: Clients;
   readonly #conspiracy: Conspiracy;
@@ -40,7 +42,8 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
         for (const { statement } of output.statements) {
           if (statement.type === 'vertex')
             for (const each of statement.vertex.transactions) this.#invariants.know(each);
-          this.#conspiracy.sees(node, statement);
+          // A process gives reports their ids.
+          if (node.process === null || statement.type !== 'report') this.#conspiracy.sees(node, statement);
           if (statement.type === 'ballot') world.signal('voted', node.number);
           else if (statement.type === 'report') world.signal('reported', node.number);
         }
@@ -52,6 +55,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     const faces = [...setup.core.stakes.keys(), ...this.#conspiracy.secondFaces];
     this.#nodes = faces.map((index, place) => new SimulatedNode(index, place + 1, world, parts));
     this.#honest = this.#nodes.filter(({ index }) => !this.#conspiracy.owns(index));
+    this.#host(setup.hostNodes ?? 1);
     this.#conspiracy.honest = this.#honest;
     this.#clients = new Clients(world, setup, this.#invariants, this.#honest);
   }
@@ -73,6 +77,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
   timer(node: NodeNumber, what: number, data: unknown): void {
     if (node !== NO_NODE) this.#node(node).timer();
     else if (what === PATIENCE) this.#clients.timer(data as Parameters<Clients['timer']>[0]);
+    else if (what === TURN) (data as SimulatedProcess).speak();
     else if (what === LATE) {
       const { from, to, letter } = data as Late;
       this.#world.send(from, to, letter);
@@ -166,9 +171,20 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     return {
       ...this.#invariants.counts,
       ...this.#clients.counts,
+      'joint.messages': this.#processes.reduce((all, { counts }) => all + counts.messages, 0),
+      'joint.statements': this.#processes.reduce((all, { counts }) => all + counts.statements, 0),
       'polls.begun': sum(({ core }) => core.counts.polls),
       'polls.timeouts': sum(({ core }) => core.counts.timeouts),
     };
+  }
+
+  #host(hostNodes: number): void {
+    if (hostNodes === 1) return;
+    for (const [place, node] of this.#honest.entries()) {
+      if (place % hostNodes === 0)
+        this.#processes.push(new SimulatedProcess(this.#world, (...signed) => this.#conspiracy.sees(...signed)));
+      node.process = this.#processes.at(-1)!;
+    }
   }
 
   #node(number: NodeNumber): SimulatedNode {

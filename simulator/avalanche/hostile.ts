@@ -1,6 +1,6 @@
 import type { Prng } from '../../kit/prng.ts';
 import type { Electorate } from '../../services/avalanche/core/agreement.ts';
-import { idOf, UNSIGNED } from '../../services/avalanche/core/statements.ts';
+import { idOf, signersOf, UNSIGNED } from '../../services/avalanche/core/statements.ts';
 import type {
   Ballot,
   Checkpoint,
@@ -87,7 +87,7 @@ export class Hostile implements ConsensusNode {
     for (const { report } of this.#insight.reports(height).toSorted((a, b) => harm(a) - harm(b))) {
       if (byReporter.has(report.reporter) || this.#electorate.isQuorum(stake)) continue;
       byReporter.set(report.reporter, report);
-      stake += this.#electorate.stakes[report.reporter]!;
+      stake += this.#electorate.stakeOf(signersOf(report));
     }
     const reports = [...byReporter.values()].sort((a, b) => a.reporter - b.reporter).map(({ id }) => id);
     const content = { height, previous, reports };

@@ -29,6 +29,12 @@ export interface Core extends ConsensusNode {
   isPreferred(transaction: string): boolean;
 }
 
+/** Takes what a node says, to join it with what others say. */
+export interface Process {
+  send(node: SimulatedNode, letter: Output['messages'][number]): void;
+  state(node: SimulatedNode, statement: Statement): void;
+}
+
 export interface NodeParts {
   readonly setup: AvalancheSetup;
   /** The core, and what is stepped in its place: the same, unless the node belongs to the adversary. */
@@ -52,6 +58,8 @@ export class SimulatedNode {
   readonly #parts: NodeParts;
   core!: Core;
   #stepped!: ConsensusNode;
+  /** Null when it is alone in its process. */
+  process: Process | null = null;
   isUp = false;
   /** How often it was started. */
   life = 0;
@@ -100,6 +108,7 @@ export class SimulatedNode {
 
   submit(transaction: Transaction): void {
     this.#step({ type: 'submit', transaction });
+    if (this.process !== null) this.#step({ type: 'issue' });
   }
 
   receive(letter: Letter): void {
@@ -108,7 +117,7 @@ export class SimulatedNode {
         this.#receiveStatement(letter.statement);
         break;
       case 'message':
-        this.#step({ type: 'message', from: letter.from, message: letter.message });
+        this.#step(letter);
         break;
       case 'want': {
         const found = this.archive.find(letter.ids);
@@ -159,7 +168,9 @@ export class SimulatedNode {
       for (const ballot of basis) this.#write({ kind: 'binding', statement: { type: 'ballot', ballot } }, null);
       this.#state(statement, to);
     }
-    for (const { to, message } of output.messages) this.#sendAll(to, { type: 'message', from: this.index, message });
+    for (const { to, message } of output.messages)
+      if (this.process !== null) this.process.send(this, { to, message });
+      else this.sendAll(to, { type: 'message', from: this.index, message });
     for (const { ids, from } of output.wanted) this.#parts.send(this, from, { type: 'want', from: this.index, ids });
     if (output.behind !== null) {
       const { height, from } = output.behind;
@@ -175,21 +186,30 @@ export class SimulatedNode {
 
   /** Durable, then signed, then said. */
   #state(statement: Statement, to: readonly NodeIndex[] | undefined): void {
-    const everybody = () => this.#parts.setup.core.stakes.map((_, index) => index);
     if (isSigned(statement)) {
-      this.#sendAll(to ?? everybody(), { type: 'statement', statement });
+      this.sendAll(to, { type: 'statement', statement });
+      return;
+    }
+    if (this.process !== null && (statement.type === 'report' || statement.type === 'ballot')) {
+      // An empty write, to wait for the earlier ones.
+      this.#write({ kind: 'reports', reports: [] }, () => this.process!.state(this, statement));
       return;
     }
     // Nobody else does it, so that nobody signs for another.
     const signed = statement.type === 'preference' ? statement : withSignature(statement, SIGNATURE);
-    this.#write({ kind: 'binding', statement: signed }, () => {
-      this.#step({ type: 'statement', statement: signed });
-      this.#sendAll(to ?? everybody(), { type: 'statement', statement: signed });
-    });
+    this.#write({ kind: 'binding', statement: signed }, () => this.publish(signed, to));
   }
 
-  #sendAll(to: readonly NodeIndex[], letter: Letter): void {
-    for (const index of to) if (index !== this.index) this.#parts.send(this, index, letter);
+  /** @param statement signed and durable */
+  publish(statement: Statement, to: readonly NodeIndex[] | undefined): void {
+    this.#step({ type: 'statement', statement });
+    this.sendAll(to, { type: 'statement', statement });
+  }
+
+  /** @param to all nodes unless given */
+  sendAll(to: readonly NodeIndex[] | undefined, letter: Letter): void {
+    for (const index of to ?? this.#parts.setup.core.stakes.keys())
+      if (index !== this.index) this.#parts.send(this, index, letter);
   }
 
   #write(entry: Entry, then: (() => void) | null): void {

@@ -129,6 +129,7 @@ function generateSetup(random: Prng, kind: Kind, nodes: number, adversary: Adver
     },
     tickUs: 10 * MS,
     snapshotHeights: random.pick([1, 3, 10]),
+    hostNodes: random.pick([1, 1, 2, 4]),
     patienceUs: 300 * MS,
     adversary,
     isAcceptanceSafe: isAcceptanceSafe(kind),

@@ -1,4 +1,5 @@
 import type { Electorate } from '../../services/avalanche/core/agreement.ts';
+import { signersOf } from '../../services/avalanche/core/statements.ts';
 import type { Evidence } from '../../services/avalanche/core/types.ts';
 
 /** Whether no honest node signs both; of certificates, whether both are valid. */
@@ -10,7 +11,11 @@ export function isProof(evidence: Evidence, electorate: Electorate): boolean {
     }
     case 'reports': {
       const [a, b] = evidence.pair;
-      return a.height === b.height && a.id !== b.id && a.reporter === b.reporter && a.reporter === evidence.culprit;
+      return (
+        a.height === b.height &&
+        a.id !== b.id &&
+        evidence.pair.every((each) => signersOf(each).includes(evidence.culprit))
+      );
     }
     case 'proposals': {
       const [a, b] = evidence.pair;
@@ -19,10 +24,10 @@ export function isProof(evidence: Evidence, electorate: Electorate): boolean {
     }
     case 'ballots': {
       const [a, b] = evidence.pair;
-      const isOnePlace = a.height === b.height && a.view === b.view && a.voter === b.voter;
+      const isOnePlace = a.height === b.height && a.view === b.view;
       const kinds = new Set([a.kind, b.kind]);
       const isBoth = kinds.size === 1 ? a.checkpoint !== b.checkpoint : !kinds.has('notarize');
-      return isOnePlace && isBoth && a.voter === evidence.culprit;
+      return isOnePlace && isBoth && evidence.pair.every((each) => signersOf(each).includes(evidence.culprit));
     }
   }
 }

@@ -12,6 +12,8 @@ testManySeeds('avalanche', { 'checked.final': 100, 'checked.accepted': 50 }, [
   'evidence.reports',
   'evidence.proposals',
   'evidence.certificates',
+  'joint.messages',
+  'joint.statements',
   'clients.retries',
   'polls.timeouts',
   'fault.crash',

@@ -39,16 +39,16 @@ function describeStatement(statement: Statement): string {
       return `${issuer} issues vertex ${id} at ${height}: ${transactions.map((transaction) => transaction.id)}`;
     }
     case 'report': {
-      const { reporter, id, height, tips, loose } = statement.report;
-      return `${reporter} reports ${id} for ${height}: ${tips}; ${loose.map(({ vertex, index }) => `${vertex}.${index}`)}`;
+      const { reporter, signers, id, height, tips, loose } = statement.report;
+      return `${signers ?? reporter} reports ${id} for ${height}: ${tips}; ${loose.map(({ vertex, index }) => `${vertex}.${index}`)}`;
     }
     case 'proposal': {
       const { leader, view, checkpoint } = statement.proposal;
       return `${leader} proposes ${checkpoint.id} for ${checkpoint.height} in view ${view}: ${checkpoint.reports}`;
     }
     case 'ballot': {
-      const { voter, kind, height, view, checkpoint } = statement.ballot;
-      return `${voter}: ${kind} ${checkpoint} for ${height} in view ${view}`;
+      const { voter, signers, kind, height, view, checkpoint } = statement.ballot;
+      return `${signers ?? voter}: ${kind} ${checkpoint} for ${height} in view ${view}`;
     }
   }
 }

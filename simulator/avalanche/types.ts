@@ -46,6 +46,8 @@ export interface Adversary {
 
 export interface AvalancheSetup {
   readonly core: Omit<ConsensusConfig, 'index'>;
+  /** Honest nodes in one process, which join what they say; 1 when absent. */
+  readonly hostNodes?: number;
   /** By the node's own clock. */
   readonly tickUs: Micros;
   /** A node writes down the state of its chain after so many checkpoints. */
@@ -72,7 +74,12 @@ export type AvalanchePlan = Plan<AvalancheSetup, AvalancheOperation, never>;
 /** What processes send each other. */
 export type Letter =
   | { readonly type: 'statement'; readonly statement: Statement }
-  | { readonly type: 'message'; readonly from: NodeIndex; readonly message: Message }
+  | {
+      readonly type: 'message';
+      readonly from: NodeIndex;
+      readonly senders?: readonly NodeIndex[];
+      readonly message: Message;
+    }
   | { readonly type: 'want'; readonly from: NodeIndex; readonly ids: readonly Id[] }
   | { readonly type: 'found'; readonly vertices: readonly Vertex[]; readonly reports: readonly Report[] }
   | { readonly type: 'wantCertificates'; readonly from: NodeIndex; readonly height: Height }

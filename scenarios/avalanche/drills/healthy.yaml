@@ -7,6 +7,10 @@ system: avalanche
 nodes: 20
 host_nodes: 5
 
-load: { script: avalanche/double_spends.ts, profile: steady, rate: 5/s, duration: 40s, deadline: 10s, history: false }
+load: { script: avalanche/double_spends.ts, profile: steady, rate: 5/s, duration: 55s, deadline: 10s }
 
-objectives: { acceptance_p95: 1s, finality_p95: 3s }
+objectives:
+  { acceptance_p95: 1s, finality_p95: 3s, goodput: 80%, refusal_p95: 500ms, processors: 100%, time_to_limit: 1m }
+
+criteria:
+  - { alert: AvalancheResourceGrowing, expect: silent, stretch: 10 }

@@ -7,7 +7,7 @@ system: avalanche
 nodes: 20
 host_nodes: 5
 
-load: { script: avalanche/double_spends.ts, profile: steady, rate: 5/s, duration: 25s, deadline: 10s, history: false }
+load: { script: avalanche/double_spends.ts, profile: steady, rate: 5/s, duration: 25s, deadline: 10s }
 settle: 10s
 
 objectives: { recovery: 30s }
@@ -21,4 +21,5 @@ criteria:
   - { alert: AvalancheMessageRefused, expect: firing, during: garbles }
   - { alert: AvalancheCorruptRecord, expect: firing, during: spoils }
   - { alert: AvalancheDoubleSpend, expect: firing, during: lies }
+  - { alert: AcknowledgedWriteLost, expect: firing, during: lies }
   - { alert: others, not_judged: a drill is about its own alerts }

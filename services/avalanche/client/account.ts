@@ -5,14 +5,14 @@ import { accountOf, transactionIdOf } from '../wire/digest.ts';
 
 export class Account {
   readonly #keys = new SigningKeys();
-  readonly #id = accountOf(this.#keys.publicKey);
+  readonly id = accountOf(this.#keys.publicKey);
 
   /**
    * What `POST /transactions` takes.
    * @param sequences of the inputs that it spends: integers ≥ 0, ascending; each can be spent once
    */
   async transaction(sequences: readonly number[], payload: Uint8Array): Promise<TransactionBody> {
-    const signature = await this.#keys.sign(transactionIdOf(this.#id, { sequences, payload }));
+    const signature = await this.#keys.sign(transactionIdOf(this.id, { sequences, payload }));
     const text = (bytes: Uint8Array) => Buffer.from(bytes).toString('base64');
     return { publicKey: text(this.#keys.publicKey), sequences, payload: text(payload), signature: text(signature) };
   }

@@ -1,5 +1,7 @@
 import { hash64 } from '../../../kit/hash.ts';
 import type { Rules } from './rules.ts';
+import { Signed } from './signed.ts';
+import { signersOf } from './statements.ts';
 import type { Ballot, Certificate, Evidence, Height, Id, NodeIndex } from './types.ts';
 
 /** Different ballots that one node may cast with one vote before the rest is ignored: two are evidence, more are no use. */
@@ -7,10 +9,12 @@ const VARIANTS_MAX = 4;
 /** Views beyond that of this node of which ballots are kept. */
 const VIEWS_AHEAD_MAX = 16;
 
-/** Ballots for the same thing, one a voter. */
+/** Ballots for the same thing. The stake of each voter counts once. */
 interface Tally {
-  readonly ballots: Map<NodeIndex, Ballot>;
+  readonly ballots: Ballot[];
   stake: number;
+  /** Number of the ballots that came until there was a quorum. */
+  deciding: number;
 }
 
 /** Stake and leaders of the validators. */
@@ -23,6 +27,13 @@ export class Electorate {
     this.stakes = stakes;
     this.total = stakes.reduce((sum, stake) => sum + stake, 0);
     this.#rules = rules;
+  }
+
+  /** @param nodes distinct */
+  stakeOf(nodes: Iterable<NodeIndex>): number {
+    let stake = 0;
+    for (const node of nodes) stake += this.stakes[node] ?? 0;
+    return stake;
   }
 
   isQuorum(stake: number): boolean {
@@ -38,16 +49,15 @@ export class Electorate {
     });
   }
 
-  /** Whether these ballots, each by another voter, finalize the checkpoint. Their signatures are valid. */
+  /** Whether these ballots finalize the checkpoint. Their signatures are valid. */
   isCertified({ checkpoint: { id, height }, ballots }: Certificate): boolean {
     const view = ballots[0]?.view;
-    const voters = new Set(ballots.map(({ voter }) => voter));
+    const voters = new Set(ballots.flatMap(signersOf));
     const agree = ballots.every(
       (ballot) =>
         ballot.kind === 'finalize' && ballot.height === height && ballot.view === view && ballot.checkpoint === id,
     );
-    const stake = [...voters].reduce((sum, voter) => sum + (this.stakes[voter] ?? 0), 0);
-    return agree && this.isQuorum(stake);
+    return agree && this.isQuorum(this.stakeOf(voters));
   }
 }
 
@@ -57,7 +67,7 @@ export class Agreement {
   /** By view, kind and checkpoint. */
   readonly #tallies = new Map<string, Tally>();
   /** What each node has cast, by view. */
-  readonly #cast = new Map<string, Ballot[]>();
+  readonly #cast = new Map<number, Signed<Ballot>>();
   readonly #notarized = new Map<number, Id>();
   readonly #skipped = new Set<number>();
   #finalized: { readonly view: number; readonly checkpoint: Id } | null = null;
@@ -82,17 +92,19 @@ export class Agreement {
   /** Counts a ballot of this height. @param view that this node is in @returns what no honest node signs, if this shows it */
   record(ballot: Ballot, view: number): Evidence | null {
     if (ballot.view > view + VIEWS_AHEAD_MAX) return null;
-    const voterKey = `${ballot.view}/${ballot.voter}`;
-    const cast = this.#cast.get(voterKey) ?? [];
-    if (cast.some(({ id }) => id === ballot.id)) return null;
-    if (cast.filter(({ kind }) => kind === ballot.kind).length >= VARIANTS_MAX) return null;
-    const contradiction = cast.find((other) => contradict(other, ballot));
-    cast.push(ballot);
-    this.#cast.set(voterKey, cast);
-    this.#count(ballot);
-    return contradiction === undefined
-      ? null
-      : { type: 'ballots', culprit: ballot.voter, pair: [contradiction, ballot] };
+    const cast = this.#cast.get(ballot.view) ?? new Signed<Ballot>(this.#electorate.stakes);
+    this.#cast.set(ballot.view, cast);
+    let evidence: Evidence | null = null;
+    const stake = cast.add(ballot, (earlier, culprit) => {
+      const variants = earlier.filter(({ kind }) => kind === ballot.kind);
+      if (variants.length >= VARIANTS_MAX || variants.some(({ checkpoint }) => checkpoint === ballot.checkpoint))
+        return false;
+      const contradiction = earlier.find((other) => contradict(other, ballot));
+      if (contradiction !== undefined) evidence ??= { type: 'ballots', culprit, pair: [contradiction, ballot] };
+      return true;
+    });
+    if (stake > 0) this.#count(ballot, stake);
+    return evidence;
   }
 
   /**
@@ -118,7 +130,7 @@ export class Agreement {
 
   /** The ballots for one thing. */
   ballots(kind: Ballot['kind'], view: number, checkpoint: Id): Ballot[] {
-    return [...(this.#tallies.get(`${view}/${kind}/${checkpoint}`)?.ballots.values() ?? [])];
+    return [...(this.#tallies.get(`${view}/${kind}/${checkpoint}`)?.ballots ?? [])];
   }
 
   /** What lets others out of the views from `from` up to, but not including, `to`: no more ballots than decide. */
@@ -134,26 +146,21 @@ export class Agreement {
 
   /** As many of the ballots for one thing as decide it. */
   quorum(kind: Ballot['kind'], view: number, checkpoint: Id): Ballot[] {
-    const ballots: Ballot[] = [];
-    let stake = 0;
-    for (const ballot of this.ballots(kind, view, checkpoint)) {
-      if (this.#electorate.isQuorum(stake)) break;
-      stake += this.#electorate.stakes[ballot.voter]!;
-      ballots.push(ballot);
-    }
-    return ballots;
+    const tally = this.#tallies.get(`${view}/${kind}/${checkpoint}`);
+    return tally?.ballots.slice(0, tally.deciding) ?? [];
   }
 
-  #count(ballot: Ballot): void {
-    const { kind, view, checkpoint, voter } = ballot;
+  #count(ballot: Ballot, stake: number): void {
+    const { kind, view, checkpoint } = ballot;
     const key = `${view}/${kind}/${checkpoint}`;
     let tally = this.#tallies.get(key);
     if (tally === undefined) {
-      tally = { ballots: new Map(), stake: 0 };
+      tally = { ballots: [], stake: 0, deciding: 0 };
       this.#tallies.set(key, tally);
     }
-    tally.ballots.set(voter, ballot);
-    tally.stake += this.#electorate.stakes[voter]!;
+    if (!this.#electorate.isQuorum(tally.stake)) tally.deciding += 1;
+    tally.ballots.push(ballot);
+    tally.stake += stake;
     if (!this.#electorate.isQuorum(tally.stake)) return;
     if (kind === 'skip') this.#skipped.add(view);
     else if (kind === 'notarize') this.#notarized.set(view, checkpoint);

@@ -1,4 +1,4 @@
-import { assert } from '../../../kit/assert.ts';
+import { fail } from '../../../kit/assert.ts';
 import {
   type ChainSnapshot,
   type Height,
@@ -7,14 +7,6 @@ import {
   type Spending,
   VERTEX_HEIGHTS_MAX,
 } from './types.ts';
-
-/** What has been spent of an account. */
-interface Account {
-  /** All sequences below are spent. */
-  base: number;
-  /** Those above it; fewer than `SEQUENCE_WINDOW`. */
-  readonly above: Set<number>;
-}
 
 /** What a checkpoint changes; the same at every node, see `resolve.ts`. */
 export interface Resolution {
@@ -30,14 +22,20 @@ export class Chain {
   #height: Height;
   #last: Id;
   #contested: readonly Spending[];
-  readonly #accounts: Map<Id, Account>;
+  /** By account: all sequences below this one are spent. */
+  readonly #bases = new Map<Id, number>();
+  /** Spent sequences above the base, for the few accounts that have any; fewer than `SEQUENCE_WINDOW` each. */
+  readonly #above = new Map<Id, Set<number>>();
   readonly #settled: Map<Id, Height>;
 
   constructor(snapshot: ChainSnapshot = { height: 0, last: '', accounts: [], settled: [], contested: [] }) {
     this.#height = snapshot.height;
     this.#last = snapshot.last;
     this.#contested = snapshot.contested;
-    this.#accounts = new Map(snapshot.accounts.map(([id, base, above]) => [id, { base, above: new Set(above) }]));
+    for (const [id, base, above] of snapshot.accounts) {
+      this.#bases.set(id, base);
+      if (above.length > 0) this.#above.set(id, new Set(above));
+    }
     this.#settled = new Map(snapshot.settled);
   }
 
@@ -57,8 +55,9 @@ export class Chain {
 
   /** `premature`: too far beyond the account's first unspent sequence. */
   stateOf({ account, sequences }: Spending): 'open' | 'spent' | 'premature' {
-    const { base, above } = this.#accounts.get(account) ?? NEW_ACCOUNT;
-    if (sequences.some((sequence) => sequence < base || above.has(sequence))) return 'spent';
+    const base = this.#bases.get(account) ?? 0;
+    const above = this.#above.get(account);
+    for (const sequence of sequences) if (sequence < base || above?.has(sequence)) return 'spent';
     return sequences.at(-1)! < base + SEQUENCE_WINDOW ? 'open' : 'premature';
   }
 
@@ -69,20 +68,19 @@ export class Chain {
 
   /** Spends the inputs of a transaction that is final. */
   spend({ id, account, sequences }: Spending): void {
-    let found = this.#accounts.get(account);
-    if (found === undefined) {
-      found = { base: 0, above: new Set() };
-      this.#accounts.set(account, found);
-    }
-    const { above } = found;
+    let base = this.#bases.get(account) ?? 0;
+    let above = this.#above.get(account);
     for (const sequence of sequences) {
-      assert(
-        sequence >= found.base && !above.has(sequence),
-        `${id}: sequence ${sequence} of ${account} is spent twice`,
-      );
-      above.add(sequence);
+      if (sequence < base || above?.has(sequence)) fail(`${id}: sequence ${sequence} of ${account} is spent twice`);
+      if (sequence === base) base += 1;
+      else above = (above ?? new Set<number>()).add(sequence);
     }
-    while (above.delete(found.base)) found.base += 1;
+    if (above !== undefined) {
+      while (above.delete(base)) base += 1;
+      if (above.size === 0) this.#above.delete(account);
+      else this.#above.set(account, above);
+    }
+    this.#bases.set(account, base);
   }
 
   /** Goes on to the next checkpoint, whose final transactions have been spent. */
@@ -102,11 +100,13 @@ export class Chain {
     return {
       height: this.#height,
       last: this.#last,
-      accounts: [...this.#accounts].map(([id, { base, above }]) => [id, base, [...above].sort((a, b) => a - b)]),
+      accounts: [...this.#bases].map(([id, base]) => [
+        id,
+        base,
+        [...(this.#above.get(id) ?? [])].sort((a, b) => a - b),
+      ]),
       settled: [...this.#settled],
       contested: this.#contested,
     };
   }
 }
-
-const NEW_ACCOUNT: Readonly<Account> = { base: 0, above: new Set() };

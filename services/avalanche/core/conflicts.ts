@@ -1,4 +1,4 @@
-import { assert } from '../../../kit/assert.ts';
+import { fail } from '../../../kit/assert.ts';
 import { type Id, type Spending, type Transaction, VERTEX_HEIGHTS_MAX } from './types.ts';
 
 /** The thresholds of Snowflake+, in votes of a sample; see `ConsensusConfig`. */
@@ -11,12 +11,15 @@ export interface Thresholds {
 /** A transaction that is not final yet, as one node sees it. */
 export interface Candidate {
   readonly transaction: Transaction;
+  readonly inputs: readonly Input[];
   /** At most one of several rivals is preferred. */
   isPreferred: boolean;
   /** False until the preference is durable; until then it does not count, because a restart could revert it. */
   isStored: boolean;
   /** Polls in a row with α_confidence votes. */
   successes: number;
+  /** For `Polls`: the last poll that asked about it. */
+  askedIn: number;
   isAccepted: boolean;
   /** Preferred and reported: it stays preferred until the checkpoint is known. */
   isHeld: boolean;
@@ -26,8 +29,11 @@ export interface Candidate {
 
 /** The transactions that spend one input. */
 interface Input {
-  /** In the order in which they came. */
-  readonly spenders: Set<Candidate>;
+  readonly name: string;
+  /** In the order in which they came. Up to half of them may be decided already. */
+  spenders: Candidate[];
+  /** Number of those that are not. */
+  open: number;
   preferred: Candidate | null;
 }
 
@@ -67,21 +73,29 @@ export class Conflicts {
 
   /** Adds one that is not there yet; it is preferred when no rival is. */
   add(transaction: Transaction): Candidate {
-    assert(!this.#candidates.has(transaction.id), `${transaction.id} is a candidate already`);
+    const inputs = inputsOf(transaction).map((name) => this.#inputOf(name));
     const candidate: Candidate = {
       transaction,
-      ...{ isPreferred: false, isStored: true, successes: 0, isAccepted: false, isHeld: false, isOpen: true },
+      inputs,
+      isPreferred: false,
+      isStored: true,
+      successes: 0,
+      askedIn: 0,
+      isAccepted: false,
+      isHeld: false,
+      isOpen: true,
     };
-    this.#candidates.set(transaction.id, candidate);
-    for (const name of inputsOf(transaction)) {
-      const input = this.#inputs.get(name);
-      if (input === undefined) this.#inputs.set(name, { spenders: new Set([candidate]), preferred: null });
-      else input.spenders.add(candidate);
+    const { size } = this.#candidates;
+    if (this.#candidates.set(transaction.id, candidate).size === size) fail(`${transaction.id} is a candidate already`);
+    for (const input of inputs) {
+      if (input.open === 0) input.spenders = [candidate];
+      else input.spenders.push(candidate);
+      input.open += 1;
     }
     if (this.#mayBePreferred(candidate)) {
       this.#set(candidate, true);
       if (this.#doubtful > 0 || this.#hasRivals(candidate)) this.#store(candidate);
-    } else for (const name of inputsOf(transaction)) this.#remember(this.#inputs.get(name)!.preferred);
+    } else for (const { preferred } of inputs) this.#remember(preferred);
     return candidate;
   }
 
@@ -143,11 +157,11 @@ export class Conflicts {
     candidate.isOpen = false;
     this.changes += 1;
     this.#candidates.delete(candidate.transaction.id);
-    for (const name of inputsOf(candidate.transaction)) {
-      const input = this.#inputs.get(name)!;
-      input.spenders.delete(candidate);
+    for (const input of candidate.inputs) {
+      input.open -= 1;
       if (input.preferred === candidate) input.preferred = null;
-      if (input.spenders.size === 0) this.#inputs.delete(name);
+      if (input.open === 0) this.#inputs.delete(input.name);
+      else if (2 * input.open < input.spenders.length) input.spenders = input.spenders.filter(({ isOpen }) => isOpen);
     }
   }
 
@@ -171,8 +185,7 @@ export class Conflicts {
   /** @returns whether it could be done */
   #prefer(candidate: Candidate): boolean {
     if (candidate.isPreferred) return false;
-    const names = inputsOf(candidate.transaction);
-    const losing = new Set(names.flatMap((name) => this.#inputs.get(name)!.preferred ?? []));
+    const losing = new Set(candidate.inputs.flatMap(({ preferred }) => preferred ?? []));
     for (const { isHeld, isAccepted } of losing) if (isHeld || isAccepted) return false;
     for (const rival of losing) {
       this.#set(rival, false);
@@ -182,23 +195,31 @@ export class Conflicts {
     this.#set(candidate, true);
     this.changes += 1;
     // Transactions that conflicted only with the losers may be preferred now.
-    for (const { transaction } of losing)
-      for (const name of inputsOf(transaction))
-        if (this.#inputs.get(name)!.preferred === null) this.#complete(this.#inputs.get(name)!.spenders);
+    for (const { inputs } of losing)
+      for (const { preferred, spenders } of inputs) if (preferred === null) this.#complete(spenders);
     return true;
   }
 
   #complete(candidates: Iterable<Candidate>): void {
     for (const candidate of candidates) {
-      if (candidate.isPreferred || !this.#mayBePreferred(candidate)) continue;
+      if (!candidate.isOpen || candidate.isPreferred || !this.#mayBePreferred(candidate)) continue;
       this.#set(candidate, true);
       this.changes += 1;
       if (this.#hasRivals(candidate)) this.#store(candidate);
     }
   }
 
-  #hasRivals({ transaction }: Candidate): boolean {
-    return inputsOf(transaction).some((name) => this.#inputs.get(name)!.spenders.size > 1);
+  #inputOf(name: string): Input {
+    let input = this.#inputs.get(name);
+    if (input === undefined) {
+      input = { name, spenders: [], open: 0, preferred: null };
+      this.#inputs.set(name, input);
+    }
+    return input;
+  }
+
+  #hasRivals({ inputs }: Candidate): boolean {
+    return inputs.some(({ open }) => open > 1);
   }
 
   /** The preference counts once it is durable. */
@@ -217,24 +238,28 @@ export class Conflicts {
 
   #set(candidate: Candidate, isPreferred: boolean): void {
     candidate.isPreferred = isPreferred;
-    for (const name of inputsOf(candidate.transaction))
-      this.#inputs.get(name)!.preferred = isPreferred ? candidate : null;
+    for (const input of candidate.inputs) input.preferred = isPreferred ? candidate : null;
   }
 
-  #mayBePreferred({ transaction }: Candidate): boolean {
-    return inputsOf(transaction).every(
-      (name) => this.#inputs.get(name)!.preferred === null && !this.#contested.has(name),
-    );
+  #mayBePreferred(candidate: Candidate): boolean {
+    return candidate.inputs.every(({ preferred }) => preferred === null) && !this.#isContested(candidate);
   }
 
-  #isContested({ transaction }: Candidate): boolean {
-    return this.#contested.size > 0 && inputsOf(transaction).some((name) => this.#contested.has(name));
+  #isContested({ inputs }: Candidate): boolean {
+    return this.#contested.size > 0 && inputs.some(({ name }) => this.#contested.has(name));
   }
 }
 
 const NONE: readonly Id[] = [];
+/** Only a cache: building and hashing a name takes longer than all else that a node does with a transaction. */
+const NAMES = new WeakMap<Spending, readonly string[]>();
 
 /** Names of the inputs that a transaction spends. */
-export function inputsOf({ account, sequences }: Spending): string[] {
-  return sequences.map((sequence) => `${account}/${sequence}`);
+export function inputsOf(spending: Spending): readonly string[] {
+  let names = NAMES.get(spending);
+  if (names === undefined) {
+    names = spending.sequences.map((sequence) => [spending.account, sequence].join('/'));
+    NAMES.set(spending, names);
+  }
+  return names;
 }

@@ -5,8 +5,8 @@ import { Conflicts } from './conflicts.ts';
 import { Graph, VERTICES_OF_ISSUER_MAX } from './graph.ts';
 import { Issuer } from './issuer.ts';
 import { Outbox, Requests } from './outbox.ts';
-import { Polls } from './polls.ts';
-import { resolve } from './resolve.ts';
+import { type Asked, Polls } from './polls.ts';
+import { Resolver } from './resolve.ts';
 import { Round, type RoundParts } from './round.ts';
 import { consensusRules, type Rules } from './rules.ts';
 import { StakeSampler } from './sampler.ts';
@@ -49,6 +49,7 @@ export class Consensus implements ConsensusNode {
   readonly #issuer: Issuer;
   readonly #parts: RoundParts;
   readonly #requests: Requests;
+  readonly #resolver: Resolver;
   /** To compare them with those of others. */
   readonly #recent = new Map<Height, Certificate>();
   /** Certificates of later heights, whose content is on its way. */
@@ -64,14 +65,16 @@ export class Consensus implements ConsensusNode {
   /** Two certificates contradict each other: nothing more becomes final here until people have looked. */
   #isForked = false;
 
-  /** @param rules for tests only: what a planted bug replaces */
+  /** @param rules for tests only: what a planted bug replaces @param resolver shared by the nodes of a process */
   constructor(
     config: ConsensusConfig,
     digest: Digest,
     random: Prng,
     restored: Restored | null = null,
     rules: Partial<Rules> = {},
+    resolver = new Resolver(),
   ) {
+    this.#resolver = resolver;
     this.#config = config;
     this.#random = random;
     const allRules = { ...consensusRules, ...rules };
@@ -155,6 +158,9 @@ export class Consensus implements ConsensusNode {
       case 'submit':
         this.#issuer.submit(input.transaction);
         break;
+      case 'issue':
+        this.#issuer.issue(this.#tick, outbox);
+        break;
       case 'statement':
         this.#onStatement(input.statement, outbox);
         break;
@@ -168,7 +174,7 @@ export class Consensus implements ConsensusNode {
         this.#advance(outbox);
         break;
       case 'message':
-        this.#onMessage(input.from, input.message, outbox);
+        this.#onMessage(input, outbox);
     }
     for (const transaction of this.#conflicts.takeRemembered())
       outbox.note({ node: this.#config.index, height: this.#round.height, transaction });
@@ -203,7 +209,7 @@ export class Consensus implements ConsensusNode {
       outbox.tell({ type: 'accepted', transaction: transaction.id });
     this.#issuer.tick(this.#tick, outbox);
     const asked = this.#polls.begin(this.#tick);
-    if (asked !== null) outbox.send(asked.nodes, { type: 'query', poll: asked.poll, vertices: asked.vertices });
+    if (asked !== null) query(asked, outbox);
     if (!this.#isForked) this.#round.tick(this.#tick, outbox);
     if (this.#tick % this.#config.repeatTicks === 0) this.#repeat(outbox);
     if (this.#tick % Math.ceil(this.#config.repeatTicks / ASKED_AGAIN) === 0) this.#ask(outbox);
@@ -281,18 +287,20 @@ export class Consensus implements ConsensusNode {
 
   #attached(vertices: readonly Vertex[], outbox: Outbox): void {
     for (const vertex of vertices) {
-      this.#polls.add(vertex);
-      for (const { id } of vertex.transactions)
-        if (this.#conflicts.get(id) !== undefined)
-          outbox.tell({ type: 'processing', transaction: id, vertex: vertex.id });
+      for (const { transaction, isOpen } of this.#polls.add(vertex))
+        if (isOpen) outbox.tell({ type: 'processing', transaction: transaction.id, vertex: vertex.id });
+      // What is restored before the first tick sends nothing.
+      if (vertex.issuer === this.#config.index && this.#tick > 0)
+        for (const asked of this.#polls.beginAbout(vertex.id, this.#tick)) query(asked, outbox);
     }
   }
 
-  #onMessage(from: NodeIndex, message: Message, outbox: Outbox): void {
+  #onMessage({ from, senders = [from], message }: Input & { type: 'message' }, outbox: Outbox): void {
     switch (message.type) {
       case 'query': {
         const preferred = message.vertices.map((id) => this.#graph.votes(id));
-        outbox.send([from], { type: 'votes', poll: message.poll, preferred });
+        outbox.send(senders, { type: 'votes', poll: message.poll, preferred });
+        if (!preferred.includes(0)) break;
         outbox.want(
           message.vertices
             .filter((id, i) => preferred[i] === 0 && this.#graph.isMissing(id))
@@ -302,11 +310,11 @@ export class Consensus implements ConsensusNode {
         break;
       }
       case 'votes':
-        for (const { transaction } of this.#polls.answer(from, message.poll, message.preferred))
+        for (const { transaction } of this.#polls.answer(senders, message.poll, message.preferred))
           outbox.tell({ type: 'accepted', transaction: transaction.id });
         break;
       case 'progress':
-        this.#compare(from, message, outbox);
+        this.#compare(senders, message, outbox);
         break;
       case 'ballots':
         for (const ballot of message.ballots)
@@ -316,14 +324,20 @@ export class Consensus implements ConsensusNode {
   }
 
   /** Helps another one on that is behind, or finds out that this one is. */
-  #compare(from: NodeIndex, { height, view, last }: Message & { type: 'progress' }, outbox: Outbox): void {
+  #compare(
+    senders: readonly NodeIndex[],
+    { height, view, last }: Message & { type: 'progress' },
+    outbox: Outbox,
+  ): void {
+    const from = senders[0]!;
     const isBehind = height < this.height || (height === this.height && view > this.view);
     if (height > this.height) outbox.fallBehind(this.height + 1, from);
     // A node with a shorter chain may have a different one.
     else if (last !== (height === this.height ? this.last : (this.#recent.get(height)?.checkpoint.id ?? last)))
       outbox.fallBehind(Math.max(1, height - RECENT_HEIGHTS_MAX + 1), from);
-    else if (isBehind) outbox.send([from], { type: 'progress', height: this.height, view: this.view, last: this.last });
-    else if (view < this.view) outbox.send([from], { type: 'ballots', ballots: this.#round.admission(view) });
+    else if (isBehind)
+      outbox.send(senders, { type: 'progress', height: this.height, view: this.view, last: this.last });
+    else if (view < this.view) outbox.send(senders, { type: 'ballots', ballots: this.#round.admission(view) });
   }
 
   #onCertificate(certificate: Certificate, outbox: Outbox): void {
@@ -367,7 +381,9 @@ export class Consensus implements ConsensusNode {
       }
       return false;
     }
-    const resolution = resolve(reports, this.#chain, this.#config.stakes, (id) => this.#graph.get(id));
+    const resolution = this.#resolver.resolve(checkpoint.id, reports, this.#chain, this.#config.stakes, (id) =>
+      this.#graph.get(id),
+    );
     this.#chain.advance(checkpoint.id, resolution);
     this.#decide(resolution.final, outbox);
     // What comes now is not preferred where the checkpoint has left something contested.
@@ -405,4 +421,8 @@ export class Consensus implements ConsensusNode {
     this.#recent.set(height, certificate);
     this.#recent.delete(height - RECENT_HEIGHTS_MAX);
   }
+}
+
+function query({ nodes, poll, vertices }: Asked, outbox: Outbox): void {
+  outbox.send(nodes, { type: 'query', poll, vertices });
 }

@@ -80,8 +80,9 @@ export class Graph {
     if (attached.votesOf !== this.#conflicts.changes) {
       attached.votesOf = this.#conflicts.changes;
       attached.votes = 0;
-      for (const [bit, { id: transaction }] of attached.vertex.transactions.entries()) {
-        const candidate = this.#conflicts.get(transaction);
+      const { transactions } = attached.vertex;
+      for (let bit = 0; bit < transactions.length; bit++) {
+        const candidate = this.#conflicts.get(transactions[bit]!.id);
         if (candidate?.isPreferred === true && candidate.isStored) attached.votes |= 1 << bit;
       }
     }
@@ -170,6 +171,7 @@ export class Graph {
     this.#refresh();
     const held = new Set<Candidate>();
     const places = new Map<Candidate, TransactionPlace>();
+    if ([...this.#attached.values()].every(({ isVirtuous }) => isVirtuous)) return places;
     for (const { vertex, isVirtuous } of this.#attached.values()) {
       if (this.#guests.has(vertex.id)) continue;
       for (const [index, { id }] of vertex.transactions.entries()) {

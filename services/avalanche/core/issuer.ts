@@ -47,8 +47,12 @@ export class Issuer {
 
   tick(tick: number, outbox: Outbox): void {
     if (tick % this.#config.repeatTicks === 0) this.#findLoose(tick);
-    const isFull = this.#graph.countOf(this.#config.index) >= VERTICES_OF_ISSUER_MAX;
-    if (tick < this.#nextTick || this.#pending.size === 0 || isFull) return;
+    if (tick >= this.#nextTick) this.issue(tick, outbox);
+  }
+
+  /** Makes a vertex, if anything waits for one. */
+  issue(tick: number, outbox: Outbox): void {
+    if (this.#pending.size === 0 || this.#graph.countOf(this.#config.index) >= VERTICES_OF_ISSUER_MAX) return;
     this.#nextTick = tick + this.#config.vertexTicks;
     const transactions = this.#take(outbox);
     if (transactions.length === 0) return;

@@ -67,7 +67,7 @@ export class Requests {
 }
 
 /** Most steps put out nothing of most kinds. */
-const NONE: readonly never[] = Object.freeze([]);
+const NONE: readonly never[] = [];
 
 /** Gathers what one step puts out. */
 export class Outbox {

@@ -1,5 +1,5 @@
 /**
- * The thresholds of tier one: what they promise, in closed forms, and the choice for a number of nodes. `docs/guides/parameters.md` says it in
+ * The thresholds of tier one: what they promise, in closed forms, and the choice for a number of nodes. `services/avalanche/core/parameters.md` says it in
  * plain words and shows the simulation that the formulas are held against.
  *
  * The adversary is the strongest one: hostile nodes see all preferences, answer each node differently, and delay messages. So they can keep honest

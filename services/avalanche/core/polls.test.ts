@@ -34,18 +34,18 @@ describe('Polls', () => {
   test('asks everybody but itself, and ends as soon as the missing answers cannot change anything', () => {
     const { poll, nodes, vertices } = polls.begin(1)!;
     expect([[...nodes].sort(), vertices]).toEqual([[1, 2, 3, 4], ['v']]);
-    expect(accepted(polls.answer(1, poll, [0b11]))).toEqual([]);
-    expect(accepted(polls.answer(2, poll, [0b01]))).toEqual([]);
+    expect(accepted(polls.answer([1], poll, [0b11]))).toEqual([]);
+    expect(accepted(polls.answer([2], poll, [0b01]))).toEqual([]);
     // The same node again, and one that was not asked.
-    expect(accepted([...polls.answer(2, poll, [0b11]), ...polls.answer(7, poll, [0b11])])).toEqual([]);
+    expect(accepted([...polls.answer([2], poll, [0b11]), ...polls.answer([7], poll, [0b11])])).toEqual([]);
     // a has 4 of 5 votes; b has 2 and can still get 3.
-    expect([accepted(polls.answer(3, poll, [0b01])), polls.size]).toEqual([[], 1]);
-    expect([accepted(polls.answer(4, poll, [0b01])), polls.size]).toEqual([['a'], 0]);
+    expect([accepted(polls.answer([3], poll, [0b01])), polls.size]).toEqual([[], 1]);
+    expect([accepted(polls.answer([4], poll, [0b01])), polls.size]).toEqual([['a'], 0]);
   });
 
   test('whoever does not answer in time has said no', () => {
     const { poll } = polls.begin(1)!;
-    for (const [node, votes] of [0b11, 0b10, 0b10].entries()) polls.answer(node + 1, poll, [votes]);
+    for (const [node, votes] of [0b11, 0b10, 0b10].entries()) polls.answer([node + 1], poll, [votes]);
     expect(accepted(polls.expire(10))).toEqual([]);
     expect(accepted(polls.expire(11))).toEqual(['b']);
     expect(polls.counts).toEqual({ polls: 1, queries: 4, timeouts: 1 });

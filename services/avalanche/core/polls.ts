@@ -20,7 +20,7 @@ interface Poll {
   readonly endTick: number;
   readonly questions: readonly Question[];
   /** Units of stake drawn from each node that has not answered. */
-  readonly waitsFor: Map<NodeIndex, number>;
+  readonly waitsFor: number[];
   unitsLeft: number;
 }
 
@@ -41,6 +41,8 @@ export class Polls {
   readonly #open = new Map<number, Poll>();
   /** Vertices with transactions that have not been accepted, in the order in which they came. */
   readonly #undecided = new Map<Id, readonly Candidate[]>();
+  /** Numbers of the open polls that count for `pollsMax`. */
+  readonly #regular = new Set<number>();
   #nextTick = 0;
   #last = 0;
   readonly counts = { polls: 0, queries: 0, timeouts: 0 };
@@ -56,48 +58,47 @@ export class Polls {
     return this.#open.size;
   }
 
-  /** From now on its transactions are asked about, until they are accepted or decided. */
-  add({ id, transactions }: Vertex): void {
-    const candidates = transactions.map((transaction) => this.#conflicts.get(transaction.id));
-    if (candidates.some((candidate) => candidate !== undefined))
-      this.#undecided.set(
-        id,
-        candidates.map((candidate) => candidate ?? DECIDED),
-      );
+  /** From now on its transactions are asked about, until they are accepted or decided. @returns their candidates */
+  add({ id, transactions }: Vertex): readonly Candidate[] {
+    const candidates = transactions.map((transaction) => this.#conflicts.get(transaction.id) ?? DECIDED);
+    if (candidates.some(({ isOpen }) => isOpen)) this.#undecided.set(id, candidates);
+    return candidates;
   }
 
   /** @returns the poll that begins at this tick, if one is due */
   begin(tick: number): Asked | null {
-    const { index, sampleSize, pollsMax, pollTicks, pollTimeoutTicks } = this.#config;
-    if (tick < this.#nextTick || this.#open.size >= pollsMax || this.#undecided.size === 0) return null;
-    const { vertices, questions } = this.#ask();
-    if (questions.length === 0) return null;
+    const { pollsMax, pollTicks } = this.#config;
+    if (tick % pollTicks !== 0 || tick < this.#nextTick || this.#regular.size >= pollsMax || this.#undecided.size === 0)
+      return null;
     this.#nextTick = tick + pollTicks;
-    const waitsFor = new Map<NodeIndex, number>();
-    for (const node of this.#sampler.draw(sampleSize, this.#random)) waitsFor.set(node, (waitsFor.get(node) ?? 0) + 1);
-    const poll: Poll = { endTick: tick + pollTimeoutTicks, questions, waitsFor, unitsLeft: sampleSize };
-    this.#last += 1;
-    this.#open.set(this.#last, poll);
-    this.counts.polls += 1;
-    const own = waitsFor.get(index) ?? 0;
-    waitsFor.delete(index);
-    poll.unitsLeft -= own;
-    for (const question of questions)
-      if (question.candidate.isPreferred && question.candidate.isStored) question.votes += own;
-    const nodes = [...waitsFor.keys()];
-    this.counts.queries += nodes.length;
-    return { poll: this.#last, vertices, nodes };
+    const asked = this.#begin(tick, this.#undecided);
+    if (asked !== null) this.#regular.add(asked.poll);
+    return asked;
+  }
+
+  /** Clients wait for the node that issued their vertex, so it polls about that one at once: β times, but no more than `pollsMax`, since the adversary
+   * chooses the order in which open polls end. */
+  beginAbout(vertex: Id, tick: number): Asked[] {
+    const about = [[vertex, this.#undecided.get(vertex) ?? []]] as const;
+    return Array.from({ length: Math.min(this.#config.beta, this.#config.pollsMax) }, () =>
+      this.#begin(tick, about),
+    ).filter((asked) => asked !== null);
   }
 
   /**
    * @param preferred see the message `votes`; what is not there counts as 0
    * @returns candidates that have become accepted
    */
-  answer(from: NodeIndex, number: number, preferred: readonly number[]): Candidate[] {
+  answer(voters: readonly NodeIndex[], number: number, preferred: readonly number[]): Candidate[] {
     const poll = this.#open.get(number);
-    const units = poll?.waitsFor.get(from);
-    if (poll === undefined || units === undefined) return [];
-    poll.waitsFor.delete(from);
+    if (poll === undefined) return [];
+    const { waitsFor } = poll;
+    let units = 0;
+    for (const voter of voters) {
+      units += waitsFor[voter] ?? 0;
+      waitsFor[voter] = 0;
+    }
+    if (units === 0) return [];
     poll.unitsLeft -= units;
     for (const question of poll.questions)
       if (((preferred[question.vertex] ?? 0) >>> question.bit) & 1) question.votes += units;
@@ -116,20 +117,43 @@ export class Polls {
     return accepted;
   }
 
-  #ask(): { readonly vertices: Id[]; readonly questions: Question[] } {
+  #begin(tick: number, about: Iterable<readonly [Id, readonly Candidate[]]>): Asked | null {
+    const { index, sampleSize, pollTimeoutTicks } = this.#config;
+    const { vertices, questions } = this.#ask(about);
+    if (questions.length === 0) return null;
+    const waitsFor = this.#sampler.unitsOfEach(sampleSize, this.#random);
+    const own = waitsFor[index]!;
+    waitsFor[index] = 0;
+    for (const question of questions)
+      if (question.candidate.isPreferred && question.candidate.isStored) question.votes += own;
+    // By the tick where it can be: then the nodes of a process send equal queries.
+    this.#last = Math.max(this.#last + 1, tick);
+    this.#open.set(this.#last, { endTick: tick + pollTimeoutTicks, questions, waitsFor, unitsLeft: sampleSize - own });
+    const nodes: NodeIndex[] = [];
+    for (let node = 0; node < waitsFor.length; node++) if (waitsFor[node]! > 0) nodes.push(node);
+    this.counts.polls += 1;
+    this.counts.queries += nodes.length;
+    return { poll: this.#last, vertices, nodes };
+  }
+
+  #ask(about: Iterable<readonly [Id, readonly Candidate[]]>): {
+    readonly vertices: Id[];
+    readonly questions: Question[];
+  } {
     const vertices: Id[] = [];
     const questions: Question[] = [];
     // A transaction that was issued again is in several vertices.
-    const asked = new Set<Candidate>();
-    for (const [id, candidates] of this.#undecided) {
+    const number = this.counts.polls + 1;
+    for (const [id, candidates] of about) {
       if (vertices.length === VERTICES_MAX) break;
       const before = questions.length;
       let isOpen = false;
-      for (const [bit, candidate] of candidates.entries()) {
+      for (let bit = 0; bit < candidates.length; bit++) {
+        const candidate = candidates[bit]!;
         if (!candidate.isOpen || candidate.isAccepted) continue;
         isOpen = true;
-        if (asked.has(candidate)) continue;
-        asked.add(candidate);
+        if (candidate.askedIn === number) continue;
+        candidate.askedIn = number;
         questions.push({ candidate, vertex: vertices.length, bit, votes: 0 });
       }
       if (!isOpen) this.#undecided.delete(id);
@@ -156,9 +180,11 @@ export class Polls {
 
   #end(number: number, { questions }: Poll): Candidate[] {
     this.#open.delete(number);
-    return questions.flatMap(({ candidate, votes }) =>
-      candidate.isOpen && this.#conflicts.record(candidate, votes) ? [candidate] : [],
-    );
+    this.#regular.delete(number);
+    const accepted: Candidate[] = [];
+    for (const { candidate, votes } of questions)
+      if (candidate.isOpen && this.#conflicts.record(candidate, votes)) accepted.push(candidate);
+    return accepted;
   }
 }
 

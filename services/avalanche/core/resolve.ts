@@ -1,14 +1,7 @@
 import type { Chain, Resolution } from './chain.ts';
 import { inputsOf } from './conflicts.ts';
-import {
-  type Height,
-  type Id,
-  type NodeIndex,
-  type Report,
-  type Transaction,
-  VERTEX_HEIGHTS_MAX,
-  type Vertex,
-} from './types.ts';
+import { signersOf } from './statements.ts';
+import { type Height, type Id, type Report, type Transaction, VERTEX_HEIGHTS_MAX, type Vertex } from './types.ts';
 
 /** Reporters by their bits: bit i is the i-th report. */
 type Reporters = bigint;
@@ -65,6 +58,18 @@ export function resolve(
     .filter(({ transaction }) => inputsOf(transaction).some((name) => openInputs.get(name)!.count > 1))
     .map(({ transaction: { id, account, sequences } }) => ({ id, account, sequences }));
   return { final, contested, settled: settledAmong(below, chain) };
+}
+
+/** The latest result of `resolve`. The nodes of a process share it: the id of a checkpoint covers everything that the result depends on. */
+export class Resolver {
+  #last: { readonly checkpoint: Id; readonly resolution: Resolution } | null = null;
+
+  resolve(checkpoint: Id, ...[reports, chain, ...rest]: Parameters<typeof resolve>): Resolution {
+    if (this.#last?.checkpoint === checkpoint)
+      for (const transaction of this.#last.resolution.final) chain.spend(transaction);
+    else this.#last = { checkpoint, resolution: resolve(reports, chain, ...rest) };
+    return this.#last.resolution;
+  }
 }
 
 /** All vertices that the reports show as preferred, parents before their children. */
@@ -136,12 +141,12 @@ function inputsShown(shown: Iterable<Shown>): Map<string, { count: number; once:
 /** Most transactions are shown by the same reporters. */
 function weigher(reports: readonly Report[], stakes: readonly number[]): (by: Reporters) => number {
   const known = new Map<Reporters, number>();
-  const stakeOf = (reporter: NodeIndex) => stakes[reporter]!;
+  const ofReports = reports.map((report) => signersOf(report).reduce((sum, signer) => sum + stakes[signer]!, 0));
   return (by) => {
     let weight = known.get(by);
     if (weight !== undefined) return weight;
     weight = 0;
-    for (const [i, { reporter }] of reports.entries()) if ((by >> BigInt(i)) & 1n) weight += stakeOf(reporter);
+    for (const [i, stake] of ofReports.entries()) if ((by >> BigInt(i)) & 1n) weight += stake;
     known.set(by, weight);
     return weight;
   };

@@ -4,7 +4,8 @@ import type { Conflicts } from './conflicts.ts';
 import type { Graph } from './graph.ts';
 import type { Outbox } from './outbox.ts';
 import type { Rules } from './rules.ts';
-import { UNSIGNED } from './statements.ts';
+import { Signed } from './signed.ts';
+import { signersOf, UNSIGNED } from './statements.ts';
 import type {
   Ballot,
   Certificate,
@@ -51,7 +52,9 @@ export class Round {
   readonly #parts: RoundParts;
   readonly #agreement: Agreement;
   /** By reporter; more than one are evidence. */
-  readonly #reports = new Map<NodeIndex, Report[]>();
+  readonly #reported: Signed<Report>;
+  /** In the order in which they came. */
+  readonly #reports: Report[] = [];
   readonly #reportsById = new Map<Id, Report>();
   /** Reports with all that they show here; it stays here for the whole round. */
   readonly #complete = new Set<Report>();
@@ -74,6 +77,7 @@ export class Round {
     this.#parts = parts;
     this.height = parts.chain.height + 1;
     this.#agreement = new Agreement(parts.electorate);
+    this.#reported = new Signed(parts.config.stakes);
     this.#beginTick = tick + parts.config.checkpointTicks;
   }
 
@@ -100,8 +104,8 @@ export class Round {
     for (const statement of statements) {
       if (statement.type === 'report') this.#begin(tick);
       else if (statement.type === 'ballot') {
-        const { voter, view, kind } = statement.ballot;
-        if (voter === this.#parts.config.index) this.#castIn(view)[kind] = true;
+        const { view, kind } = statement.ballot;
+        if (this.#isOwn(statement.ballot)) this.#castIn(view)[kind] = true;
       } else if (statement.type === 'proposal') {
         const { leader, view, checkpoint } = statement.proposal;
         this.#checkpoints.set(checkpoint.id, checkpoint);
@@ -131,7 +135,7 @@ export class Round {
     else if (statement.type === 'proposal') this.#receiveProposal(statement.proposal, outbox);
     else if (statement.type === 'ballot') {
       const { ballot } = statement;
-      const isOwn = ballot.voter === this.#parts.config.index;
+      const isOwn = this.#isOwn(ballot);
       if (isOwn) this.#own.set(ballot.id, statement);
       // After a start this node is in the first view again, and these ballots come only once.
       const evidence = this.#agreement.record(ballot, isOwn || isRestored ? ballot.view : this.#view);
@@ -197,13 +201,16 @@ export class Round {
   /** Asks for what is missing of all that was said of this height. */
   askAll(outbox: Outbox): void {
     for (const { checkpoint, leader } of this.#proposals.get(this.#view) ?? []) this.ask(checkpoint, leader, outbox);
-    for (const variants of this.#reports.values())
-      for (const report of variants) this.#askFor(report, report.reporter, outbox);
+    for (const report of this.#reports) this.#askFor(report, report.reporter, outbox);
   }
 
   /** Ballots for a node that is in an earlier view. */
   admission(view: number): Ballot[] {
     return this.#agreement.admission(view, this.#view);
+  }
+
+  #isOwn(signed: Report | Ballot): boolean {
+    return signersOf(signed).includes(this.#parts.config.index);
   }
 
   #askFor(report: Report | undefined, from: NodeIndex, outbox: Outbox): void {
@@ -254,10 +261,7 @@ export class Round {
 
   /** Whether more than the Byzantine nodes alone want a checkpoint. */
   #othersReport(): boolean {
-    const { stakes, total } = this.#parts.electorate;
-    let stake = 0;
-    for (const reporter of this.#reports.keys()) stake += stakes[reporter]!;
-    return 3 * stake > total;
+    return 3 * this.#reported.stake > this.#parts.electorate.total;
   }
 
   #report(outbox: Outbox): void {
@@ -294,11 +298,17 @@ export class Round {
   /** Of all complete reports, or null while they are too few. */
   #newCheckpoint(): Checkpoint | null {
     const { electorate, chain, digest } = this.#parts;
-    const complete = [...this.#reports.values()]
-      .flatMap((variants) => variants.find((report) => this.#isComplete(report)) ?? [])
-      .sort((a, b) => a.reporter - b.reporter);
-    const stake = complete.reduce((sum, { reporter }) => sum + electorate.stakes[reporter]!, 0);
-    if (!electorate.isQuorum(stake)) return null;
+    if (!electorate.isQuorum(this.#reported.stake)) return null;
+    const counted = new Set<NodeIndex>();
+    const complete: Report[] = [];
+    for (const report of this.#reports) {
+      const signers = signersOf(report);
+      if (!this.#isComplete(report) || signers.some((signer) => counted.has(signer))) continue;
+      for (const signer of signers) counted.add(signer);
+      complete.push(report);
+    }
+    if (!electorate.isQuorum(electorate.stakeOf(counted))) return null;
+    complete.sort((a, b) => a.reporter - b.reporter);
     const content = { height: this.height, previous: chain.last, reports: complete.map(({ id }) => id) };
     return { ...content, id: digest.checkpoint(content) };
   }
@@ -318,20 +328,27 @@ export class Round {
     const isInOrder = reports.every(
       ({ reporter, height }, i) => height === this.height && (i === 0 || reports[i - 1]!.reporter < reporter),
     );
-    return isInOrder && electorate.isQuorum(reports.reduce((sum, each) => sum + electorate.stakes[each.reporter]!, 0));
+    const counted = new Signed<Report>(electorate.stakes);
+    let isRepeated = false;
+    for (const report of reports)
+      counted.add(report, (earlier) => {
+        isRepeated ||= earlier.length > 0;
+        return true;
+      });
+    return isInOrder && !isRepeated && electorate.isQuorum(counted.stake);
   }
 
   #receiveReport(report: Report, outbox: Outbox): void {
-    const { config, electorate } = this.#parts;
-    if (electorate.stakes[report.reporter]! === 0) return;
-    const variants = this.#reports.get(report.reporter) ?? [];
-    if (variants.length >= VARIANTS_MAX || variants.some(({ id }) => id === report.id)) return;
-    if (report.reporter === config.index) this.#own.set(report.id, { type: 'report', report });
-    variants.push(report);
-    this.#reports.set(report.reporter, variants);
+    const stake = this.#reported.add(report, (earlier, culprit) => {
+      if (earlier.length >= VARIANTS_MAX || earlier.some(({ id }) => id === report.id)) return false;
+      if (earlier.length > 0) outbox.accuse({ type: 'reports', culprit, pair: [earlier[0]!, report] });
+      return true;
+    });
+    if (stake === 0) return;
+    if (this.#isOwn(report)) this.#own.set(report.id, { type: 'report', report });
+    this.#reports.push(report);
     this.#reportsById.set(report.id, report);
     this.#askFor(report, report.reporter, outbox);
-    if (variants.length > 1) outbox.accuse({ type: 'reports', culprit: report.reporter, pair: [variants[0]!, report] });
   }
 
   #receiveProposal(proposal: Proposal, outbox: Outbox): void {

@@ -1,10 +1,20 @@
 /** What all kinds of statements have in common. */
-import type { Height, Id, NodeIndex, Statement } from './types.ts';
+import type { Ballot, Height, Id, NodeIndex, Report, Statement } from './types.ts';
 
 /** Whether a node has to know a statement again after a start: its own ones, proposals, and the `notarize` ballots on which others rest. */
 export function concerns(index: NodeIndex, statement: Statement): boolean {
   const isBasis = statement.type === 'ballot' && statement.ballot.kind === 'notarize';
-  return isBasis || statement.type === 'proposal' || authorOf(statement) === index;
+  return isBasis || statement.type === 'proposal' || authorsOf(statement).includes(index);
+}
+
+/** The nodes that it binds. */
+export function signersOf(signed: Report | Ballot): readonly NodeIndex[] {
+  return signed.signers ?? ['voter' in signed ? signed.voter : signed.reporter];
+}
+
+export function authorsOf(statement: Statement): readonly NodeIndex[] {
+  if (statement.type === 'report') return signersOf(statement.report);
+  return statement.type === 'ballot' ? signersOf(statement.ballot) : [authorOf(statement)];
 }
 
 /** Those that carry a signature. */
@@ -50,6 +60,7 @@ export function withSignature(statement: SignedStatement, signature: Uint8Array)
   }
 }
 
+/** The node whose key signs it. */
 export function authorOf(statement: Statement): NodeIndex {
   switch (statement.type) {
     case 'preference':

@@ -57,6 +57,8 @@ export interface TransactionPlace {
 export interface Report {
   readonly id: Id;
   readonly reporter: NodeIndex;
+  /** Present when several nodes of one process say this: all of them, ascending. The first is `reporter`, and signs for all. */
+  readonly signers?: readonly NodeIndex[];
   /** Of the checkpoint that it is for. */
   readonly height: Height;
   /** Everything in these vertices and below them is preferred. */
@@ -97,6 +99,8 @@ export interface Ballot {
   /** Of everything below but the signature. */
   readonly id: Id;
   readonly voter: NodeIndex;
+  /** Present when several nodes of one process say this: all of them, ascending. The first is `voter`, and signs for all. */
+  readonly signers?: readonly NodeIndex[];
   readonly kind: 'notarize' | 'skip' | 'finalize';
   readonly height: Height;
   readonly view: number;
@@ -150,6 +154,8 @@ export type Input =
   | { readonly type: 'tick' }
   /** A client's transaction, whose signature and id are valid. */
   | { readonly type: 'submit'; readonly transaction: Transaction }
+  /** What was submitted goes into a vertex now, instead of waiting for `vertexTicks`. */
+  | { readonly type: 'issue' }
   /**
    * A statement of any node, this one too (an own statement counts when it comes back, signed). Ids and signatures are valid, sizes within
    * bounds, and a vertex is durable here. A report or a proposal will be before any ballot that it leads to.
@@ -159,8 +165,13 @@ export type Input =
   | { readonly type: 'found'; readonly vertices: readonly Vertex[]; readonly reports: readonly Report[] }
   /** Answers to `Output.behind`: ascending, signatures valid. */
   | { readonly type: 'certificates'; readonly certificates: readonly Certificate[] }
-  /** @param from as the channel proves */
-  | { readonly type: 'message'; readonly from: NodeIndex; readonly message: Message };
+  /** `from`: as the channel proves. `senders`: all nodes that send this message, if there are several; `from` is one of them. */
+  | {
+      readonly type: 'message';
+      readonly from: NodeIndex;
+      readonly senders?: readonly NodeIndex[];
+      readonly message: Message;
+    };
 
 /** What has become of a transaction at this node. */
 export type TransactionEvent =
@@ -184,7 +195,7 @@ export interface Output {
     readonly to?: readonly NodeIndex[];
     readonly basis?: readonly Ballot[];
   }[];
-  /** To be sent now; none to this node itself. */
+  /** To be sent now. */
   readonly messages: readonly { readonly to: readonly NodeIndex[]; readonly message: Message }[];
   /** Vertices and reports that are missing; `from` is who has them for certain, if honest. Asked again after a while. */
   readonly wanted: readonly { readonly ids: readonly Id[]; readonly from: NodeIndex }[];
@@ -221,7 +232,7 @@ export interface ConsensusConfig {
   readonly alphaPreference: number;
   readonly alphaConfidence: number;
   readonly beta: number;
-  /** Polls under way at once. */
+  /** Regular polls under way at once. Those about a new vertex of the node itself do not count. */
   readonly pollsMax: number;
   /** Then what has not been answered counts as "no". */
   readonly pollTimeoutTicks: number;

@@ -5,6 +5,7 @@ import type { Verifier } from '../signatures/verifier.ts';
 
 interface Signed {
   readonly id: Id;
+  readonly signers?: readonly NodeIndex[];
   readonly signature: Uint8Array;
 }
 
@@ -12,8 +13,13 @@ interface Signed {
 export class Checks {
   readonly #verifier: Pick<Verifier, 'verify'>;
   readonly #publicKeys: readonly Uint8Array[];
+  readonly #processOf: Validators['processOf'];
 
-  constructor(verifier: Pick<Verifier, 'verify'>, { publicKeys }: Pick<Validators, 'publicKeys'>) {
+  constructor(
+    verifier: Pick<Verifier, 'verify'>,
+    { publicKeys, processOf }: Pick<Validators, 'publicKeys' | 'processOf'>,
+  ) {
+    this.#processOf = processOf;
     this.#verifier = verifier;
     this.#publicKeys = publicKeys;
   }
@@ -56,7 +62,9 @@ export class Checks {
     }
   }
 
-  async #isBy(index: NodeIndex, { id, signature }: Signed): Promise<boolean> {
+  async #isBy(index: NodeIndex, { id, signers, signature }: Signed): Promise<boolean> {
+    // The keys of a process come from one secret, so any of them may sign for its other nodes, and for no others.
+    if (signers?.some((signer) => this.#processOf(signer) !== this.#processOf(index))) return false;
     const publicKey = this.#publicKeys[index];
     return publicKey !== undefined && this.#verifier.verify(publicKey, id, signature);
   }

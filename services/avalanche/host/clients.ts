@@ -3,13 +3,14 @@ import type { Submission, TransactionBody, TransactionView } from '../api.ts';
 import type { Id, Transaction } from '../core/types.ts';
 import type { AvalancheMetrics } from '../metrics.ts';
 import type { Verifier } from '../signatures/verifier.ts';
+import { Crowd } from './crowd.ts';
 import type { Host } from './host.ts';
 import { RefusedError, readTransaction } from './submission.ts';
 import { TransactionTrace } from './tracing.ts';
 import type { Transactions } from './transactions.ts';
 
 /** For this long all transactions go to one node, so that they share a vertex; then the next node takes them. */
-const TURN_MS = 100;
+const TURN_MS = 2000;
 /** Clients are refused while the current work has waited longer than this. */
 const BACKLOG_MS_MAX = 2000;
 /** Signatures of clients that may wait for verification: 0.4 s of one core. */
@@ -29,6 +30,7 @@ export interface ClientsParts {
 export class Clients {
   readonly #parts: ClientsParts;
   #checked = 0;
+  readonly #crowd = new Crowd();
 
   constructor(parts: ClientsParts) {
     this.#parts = parts;
@@ -38,6 +40,7 @@ export class Clients {
   admit(): void {
     try {
       this.#refuseOverload();
+      this.#refuseCrowd();
     } catch (error) {
       throw this.#counted(error);
     }
@@ -108,6 +111,12 @@ export class Clients {
     } finally {
       this.#checked -= 1;
     }
+  }
+
+  #refuseCrowd(): void {
+    const waiting = this.#checked + this.#parts.transactions.unaccepted;
+    if (this.#crowd.isTooLarge(waiting))
+      throw new RefusedError('overload', `${waiting} transactions wait to be accepted here: try again later`);
   }
 
   #refuseOverload(): void {

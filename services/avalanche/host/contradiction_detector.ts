@@ -1,5 +1,5 @@
-import { heightOf } from '../core/statements.ts';
-import type { Evidence, Height, Id } from '../core/types.ts';
+import { authorsOf, heightOf } from '../core/statements.ts';
+import type { Evidence, Height, Id, NodeIndex } from '../core/types.ts';
 import type { RepeatableStatement } from './repeat_filter.ts';
 
 /** The latest pairs that were reported. */
@@ -7,19 +7,25 @@ const REPORTED_MAX = 10_000;
 
 /** Finds contradicting statements of one signer, also when it sent each of them to another node of this process. */
 export class ContradictionDetector {
-  /** By height and occasion: the first statement. */
-  readonly #first = new Map<Height, Map<string, RepeatableStatement>>();
+  /** By height, occasion and signer: the first statement. */
+  readonly #first = new Map<Height, Map<string, Map<NodeIndex, RepeatableStatement>>>();
   readonly #reported = new Set<string>();
 
   /** @param statement with a valid signature @returns the evidence, if it contradicts an earlier one */
   check(statement: RepeatableStatement): Evidence | null {
     const height = heightOf(statement);
     const occasion = occasionOf(statement);
-    const ofHeight = this.#first.get(height) ?? new Map<string, RepeatableStatement>();
+    const ofHeight = this.#first.get(height) ?? new Map<string, Map<NodeIndex, RepeatableStatement>>();
     this.#first.set(height, ofHeight);
-    const earlier = ofHeight.get(occasion);
-    if (earlier === undefined) ofHeight.set(occasion, statement);
-    return earlier === undefined ? null : contradiction(earlier, statement);
+    const first = ofHeight.get(occasion) ?? new Map<NodeIndex, RepeatableStatement>();
+    ofHeight.set(occasion, first);
+    let evidence: Evidence | null = null;
+    for (const signer of authorsOf(statement)) {
+      const earlier = first.get(signer);
+      if (earlier === undefined) first.set(signer, statement);
+      else evidence ??= contradiction(earlier, statement, signer);
+    }
+    return evidence;
   }
 
   /** False for a pair that was reported before: each node that sees both statements reports them. */
@@ -40,21 +46,21 @@ export class ContradictionDetector {
 function occasionOf(statement: RepeatableStatement): string {
   switch (statement.type) {
     case 'report':
-      return `report ${statement.report.reporter}`;
+      return 'report';
     case 'proposal':
-      return `proposal ${statement.proposal.leader} ${statement.proposal.view}`;
+      return `proposal ${statement.proposal.view}`;
     case 'ballot':
-      return `${statement.ballot.kind} ${statement.ballot.voter} ${statement.ballot.view}`;
+      return `${statement.ballot.kind} ${statement.ballot.view}`;
   }
 }
 
-function contradiction(a: RepeatableStatement, b: RepeatableStatement): Evidence | null {
+function contradiction(a: RepeatableStatement, b: RepeatableStatement, culprit: NodeIndex): Evidence | null {
   if (a.type === 'report' && b.type === 'report' && a.report.id !== b.report.id)
-    return { type: 'reports', culprit: a.report.reporter, pair: [a.report, b.report] };
+    return { type: 'reports', culprit, pair: [a.report, b.report] };
   if (a.type === 'proposal' && b.type === 'proposal' && a.proposal.id !== b.proposal.id)
-    return { type: 'proposals', culprit: a.proposal.leader, pair: [a.proposal, b.proposal] };
-  if (a.type === 'ballot' && b.type === 'ballot' && a.ballot.id !== b.ballot.id)
-    return { type: 'ballots', culprit: a.ballot.voter, pair: [a.ballot, b.ballot] };
+    return { type: 'proposals', culprit, pair: [a.proposal, b.proposal] };
+  if (a.type === 'ballot' && b.type === 'ballot' && a.ballot.checkpoint !== b.ballot.checkpoint)
+    return { type: 'ballots', culprit, pair: [a.ballot, b.ballot] };
   return null;
 }
 

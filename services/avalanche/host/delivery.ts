@@ -37,10 +37,10 @@ export class Delivery {
     this.#repeatFilter = new RepeatFilter(parts.standingOf);
   }
 
-  send(from: NodeIndex, to: readonly NodeIndex[], message: Message): void {
+  send(from: readonly NodeIndex[], to: readonly NodeIndex[], message: Message): void {
     const { scheduler, outbox } = this.#parts;
     const { here, elsewhere } = this.#split(to);
-    scheduler.deliver({ type: 'message', from, message }, here);
+    scheduler.deliver({ type: 'message', from: from[0]!, senders: from, message }, here);
     for (const [process, nodes] of elsewhere)
       if (message.type !== 'ballots') outbox.post({ type: 'messages', from, to: nodes, message }, [process]);
       else if (this.#isNews(process, message.ballots))
@@ -48,11 +48,15 @@ export class Delivery {
   }
 
   /**
-   * Delivers a signed and durable statement of a node of this process.
-   * @param place of the node, which gets it, too
+   * Delivers a signed and durable statement of nodes of this process.
+   * @param places of the nodes, which get it, too
    * @param to all nodes unless given
    */
-  publish(statement: Exclude<Statement, { type: 'preference' }>, place: number, to?: readonly NodeIndex[]): void {
+  publish(
+    statement: Exclude<Statement, { type: 'preference' }>,
+    places: readonly number[],
+    to?: readonly NodeIndex[],
+  ): void {
     const { outbox } = this.#parts;
     if (to === undefined) {
       // The nodes of this process get a vertex as soon as it is durable.
@@ -62,10 +66,12 @@ export class Delivery {
         this.#public.set(height, (this.#public.get(height) ?? new Set()).add(statement));
       }
       outbox.post({ type: 'statement', statement, to: null });
+      // The other processes check it while the nodes here take it in.
+      if (statement.type === 'vertex') outbox.flush();
       return;
     }
     const { here, elsewhere } = this.#split(to);
-    if (statement.type !== 'vertex') this.deliver(statement, here.includes(place) ? here : [place, ...here]);
+    if (statement.type !== 'vertex') this.deliver(statement, [...new Set([...places, ...here])]);
     for (const [process, nodes] of elsewhere) outbox.post({ type: 'statement', statement, to: nodes }, [process]);
   }
 

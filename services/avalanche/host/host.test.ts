@@ -47,8 +47,8 @@ beforeEach(async () => {
     ...{ validators, parameters: parametersFor(validators), recovered: null, archive, random: new Prng(1) },
     ...{ tolerantArchive: new TolerantArchive(archive, nothing), verifier: new Verifier() },
     outbox: new Outbox({ send: (_, frame) => show(frame) }, [1]),
-    onEvent: (event, place) => {
-      if (place === 0) events.push(event);
+    onEvents: (happened, place) => {
+      if (place === 0) events.push(...happened);
     },
     ...{ onCheckpoint: () => onCheckpoint(), onReport: nothing, onEvidence: nothing, onSigned: nothing },
     ...{ onVertexRefused: nothing, onMessageRefused: nothing },

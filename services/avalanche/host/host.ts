@@ -1,3 +1,4 @@
+import { joinMessages, joinStatements, type Sent, type Stated } from '../core/joint.ts';
 import type { SignedStatement } from '../core/statements.ts';
 import type {
   Certificate,
@@ -16,8 +17,10 @@ import type { NodeDecorators } from '../faults/avalanche_faults.ts';
 import type { MessageRefusal, Refusal } from '../metrics.ts';
 import type { Verifier } from '../signatures/verifier.ts';
 import type { Archive } from '../storage/archive.ts';
+import { digest } from '../wire/digest.ts';
 import { Answers } from './answers.ts';
 import { ArchiveReader } from './archive_reader.ts';
+import { Batches } from './batches.ts';
 import { Certificates, type CertificatesParts } from './certificates.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { Checks } from './checks.ts';
@@ -28,6 +31,7 @@ import { Incoming } from './incoming.ts';
 import { InputScheduler } from './input_scheduler.ts';
 import { Nodes, type NodesParts } from './nodes.ts';
 import type { Outbox } from './outbox.ts';
+import { verticesPerSecondMax } from './parameters.ts';
 import { PeerRequests } from './peer_requests.ts';
 import { Statements } from './statements.ts';
 import type { TolerantArchive } from './tolerant_archive.ts';
@@ -35,6 +39,11 @@ import { Vertices } from './vertices.ts';
 
 const TICK_MS = 10;
 const REMIND_MS = 250;
+
+interface Submitted {
+  readonly transaction: Transaction;
+  readonly place: number;
+}
 
 export interface HostParts extends NodesParts {
   readonly archive: Archive;
@@ -45,8 +54,8 @@ export interface HostParts extends NodesParts {
   readonly deliver?: NodeDecorators['deliver'];
   /** Only with `--faults`: before each input of a node. */
   readonly hinder?: NodeDecorators['hinder'];
-  /** @param place of the node that reports it */
-  readonly onEvent: (event: TransactionEvent, place: number) => void;
+  /** @param place of the node that reports them */
+  readonly onEvents: (events: readonly TransactionEvent[], place: number) => void;
   /** A checkpoint is final at the first node of this process. */
   readonly onCheckpoint: (height: Height) => void;
   /** A node of this process has begun with the next checkpoint. */
@@ -77,6 +86,10 @@ export class Host {
   readonly #statements: Statements;
   readonly #contradictions = new ContradictionDetector();
   readonly #timers: readonly NodeJS.Timeout[];
+  readonly #batches: Batches<Submitted>;
+  /** What the nodes have said about the current input. */
+  readonly #sent: Sent[] = [];
+  readonly #stated: Stated[] = [];
   readonly nodes: Nodes;
   readonly incoming: Incoming;
 
@@ -87,6 +100,8 @@ export class Host {
     this.nodes = new Nodes(parts);
     const queryMsMax = parts.parameters.pollTimeoutTicks * TICK_MS;
     this.#scheduler = new InputScheduler(this.nodes.count, (place, input) => this.#step(place, input), queryMsMax);
+    this.#scheduler.onTurn = () => this.#speak();
+    this.#batches = new Batches(verticesPerSecondMax(validators), (batch) => this.#issue(batch));
     this.#delivery = new Delivery({
       validators,
       scheduler: this.#scheduler,
@@ -163,7 +178,11 @@ export class Host {
 
   /** @param transaction a valid one @param place of the node that issues it */
   submit(transaction: Transaction, place: number): void {
-    this.#scheduler.deliver({ type: 'submit', transaction }, [place]);
+    this.#batches.add({ transaction, place });
+  }
+
+  clientConnected(): void {
+    this.#scheduler.connected();
   }
 
   /** Another process has connected. */
@@ -181,38 +200,57 @@ export class Host {
     this.#scheduler.close();
   }
 
+  #issue(batch: readonly Submitted[]): void {
+    for (const { transaction, place } of batch) this.#scheduler.deliver({ type: 'submit', transaction }, [place]);
+    this.#scheduler.deliver({ type: 'issue' }, [...new Set(batch.map(({ place }) => place))]);
+  }
+
   #step(place: number, input: Input): void {
     this.#parts.hinder?.();
     // A rival became final while it waited. The node does not report that.
     if (input.type === 'submit' && this.nodes.stateOf(input.transaction, place) === 'spent')
-      this.#show({ type: 'rejected', transaction: input.transaction.id, wasAccepted: false }, place);
+      this.#show([{ type: 'rejected', transaction: input.transaction.id, wasAccepted: false }], place);
     else this.#handle(place, this.nodes.step(place, input));
   }
 
   #handle(place: number, output: Output): void {
     const index = this.#parts.validators.first + place;
     // Preferences are stored before the checkpoint, because the order of vertices after it could lead to others.
-    const preferences = output.statements.map(({ statement }) => statement).filter(({ type }) => type === 'preference');
-    if (preferences.length > 0) void this.#keep(place, preferences);
-    // What the statements refer to comes first, so that a crash never leaves a statement without it.
-    const news = output.certificates.filter((certificate) => this.#certificates.reached(certificate));
-    if (news.length > 0) this.#checkpoints.reached(news, output.events);
-    if (output.certificates.length > 0) this.#checkpoints.passed(index, this.nodes.at(place).height);
-    for (const { to, message } of output.messages) this.#delivery.send(index, to, message);
-    for (const { statement, ...about } of output.statements)
-      if (statement.type !== 'preference') void this.#publish(place, statement, about);
-    for (const event of output.events) this.#show(event, place);
+    if (output.statements.length > 0) this.#state(place, output.statements);
+    // This comes before `#speak`, so that a crash never leaves a statement without what it refers to.
+    if (output.certificates.length > 0) {
+      const news = output.certificates.filter((certificate) => this.#certificates.reached(certificate));
+      if (news.length > 0) this.#checkpoints.reached(news, output.events);
+      this.#checkpoints.passed(index, this.nodes.at(place).height);
+    }
+    for (const { to, message } of output.messages) this.#sent.push({ nodes: [index], to, message });
+    if (output.events.length > 0) this.#show(output.events, place);
     for (const evidence of output.evidence) this.#onEvidence(evidence);
     for (const { ids, from } of output.wanted) this.#find(place, ids, from);
     if (output.behind !== null) this.#catchUp(place, output.behind);
   }
 
+  #state(place: number, statements: Output['statements']): void {
+    const preferences: Statement[] = [];
+    for (const { statement, to, basis } of statements)
+      if (statement.type === 'preference') preferences.push(statement);
+      else this.#stated.push({ statement, to, basis, nodes: [this.#parts.validators.first + place] });
+    if (preferences.length > 0) void this.#keep(place, preferences);
+  }
+
+  /** What several nodes said alike is signed, stored and sent once. */
+  #speak(): void {
+    for (const { nodes, to, message } of joinMessages(this.#sent.splice(0))) this.#delivery.send(nodes, to, message);
+    for (const { statement, ...about } of joinStatements(this.#stated.splice(0), digest))
+      if (statement.type !== 'preference') void this.#publish(statement, about);
+  }
+
   /** Clients learn of a decision when it is stored, so that a process that is killed still knows what it has told them. */
-  #show(event: TransactionEvent, place: number): void {
-    const show = () => this.#parts.onEvent(event, place);
-    const isDecision = event.type === 'final' || event.type === 'rejected';
+  #show(events: readonly TransactionEvent[], place: number): void {
+    const show = () => this.#parts.onEvents(events, place);
     // `Checkpoints` reports a failure.
-    if (isDecision) this.#checkpoints.decisionsStored.then(show, () => {});
+    if (events.some(({ type }) => type === 'final' || type === 'rejected'))
+      this.#checkpoints.decisionsStored.then(show, () => {});
     else show();
   }
 
@@ -227,11 +265,7 @@ export class Host {
     for (const statement of preferences) this.#scheduler.deliver({ type: 'statement', statement }, [place]);
   }
 
-  async #publish(
-    place: number,
-    statement: SignedStatement,
-    { to, basis }: Omit<Output['statements'][number], 'statement'>,
-  ): Promise<void> {
+  async #publish(statement: SignedStatement, { nodes, to, basis }: Omit<Stated, 'statement'>): Promise<void> {
     const { onFailure, onReport } = this.#parts;
     if (statement.type === 'report') onReport(statement.report.height);
     let signed: SignedStatement;
@@ -241,7 +275,7 @@ export class Host {
       return onFailure(error as Error);
     }
     if (signed.type === 'report') this.#cache.keepReport(signed.report);
-    this.#delivery.publish(signed, place, to);
+    this.#delivery.publish(signed, this.#delivery.placesOf(nodes), to);
   }
 
   /** Gives a node the vertices and reports that it lacks, from memory, the archive or another process. */

@@ -15,7 +15,7 @@ function frameOf(envelopes: readonly Envelope[]): Uint8Array {
 }
 
 const progress = (from: number, view = 0): Envelope => ({
-  ...{ type: 'messages', from, to: [0] },
+  ...{ type: 'messages', from: [from], to: [0] },
   message: { type: 'progress', height: 1, view, last: samples.id() },
 });
 

@@ -35,7 +35,7 @@ export interface IncomingParts {
   readonly archive: Pick<Archive, 'putReports' | 'putStatements'>;
   readonly cache: ContentCache;
   readonly peerRequests: Pick<PeerRequests, 'found'>;
-  readonly vertices: Pick<Vertices, 'take'>;
+  readonly vertices: Pick<Vertices, 'take' | 'arrived'>;
   readonly certificates: Pick<Certificates, 'take'>;
   readonly answers: Answers;
   readonly scheduler: Pick<InputScheduler, 'deliver'>;
@@ -134,12 +134,21 @@ export class Incoming {
   }
 
   async #takeMessage(process: number, { from, to, message }: Envelope & { type: 'messages' }): Promise<void> {
-    const { validators, scheduler, delivery } = this.#parts;
-    if (from >= validators.stakes.length || validators.processOf(from) !== process)
-      return this.#refuse(process, 'sender', `a message of node ${from}`);
+    const { validators, scheduler, delivery, vertices } = this.#parts;
+    const stranger = from.find((sender) => validators.processOf(sender) !== process);
+    if (stranger !== undefined || from.length === 0)
+      return this.#refuse(process, 'sender', `a message of node ${stranger ?? 'none'}`);
+    // A query follows its vertex at once. Before that is durable here, every node would answer no.
+    if (message.type === 'query') await vertices.arrived(message.vertices);
     const places = delivery.placesOf(to);
     const checked = message.type === 'ballots' ? await this.#checkedBallots(process, message) : message;
-    await new Promise<void>((done) => scheduler.deliver({ type: 'message', from, message: checked }, places, done));
+    await new Promise<void>((done) =>
+      scheduler.deliver(
+        { type: 'message', from: from[0]!, senders: [...new Set(from)], message: checked },
+        places,
+        done,
+      ),
+    );
   }
 
   async #checkedBallots(process: number, { ballots }: Message & { type: 'ballots' }): Promise<Message> {

@@ -81,3 +81,24 @@ test('when sockets take long the nodes have as much time as they', async () => {
   scheduler.close();
   expect(inOneGo).toEqual([5, 20, 20, 20, 20]);
 });
+
+test('new connections come first, for a limited time', async () => {
+  let [nowMs, steppedMs] = [0, -1];
+  const scheduler = new InputScheduler(
+    1,
+    () => {
+      steppedMs = nowMs;
+    },
+    1000,
+    () => nowMs,
+  );
+  const connect = () => {
+    nowMs += 1;
+    scheduler.connected();
+    if (steppedMs < 0) setImmediate(connect);
+  };
+  setImmediate(connect);
+  scheduler.tick();
+  await until(() => steppedMs >= 0);
+  expect(steppedMs).toBe(30);
+});

@@ -3,6 +3,8 @@ import type { Input, NodeIndex } from '../core/types.ts';
 
 /** Milliseconds for which nodes work before sockets and timers are served. It is longer when those took longer, so that nodes get half of the time. */
 const SLICE_MS = 5;
+/** For this long the nodes wait while new connections keep coming. */
+const ACCEPT_MS = 30;
 
 interface Turn {
   /** Places among the hosted nodes, from 0. */
@@ -29,10 +31,13 @@ export class InputScheduler {
   #isScheduled = false;
   #scheduledMs = 0;
   #isClosed = false;
+  #isAccepting = false;
   #isTickWaiting = false;
   #waitedMs = 0;
   /** Queries that were dropped because they were too old. */
   late = 0;
+  /** Called when all nodes that an input was for have had it. */
+  onTurn = () => {};
 
   /**
    * @param step gives one node an input
@@ -74,6 +79,11 @@ export class InputScheduler {
     this.deliver(TICK);
   }
 
+  /** A client has connected. libuv accepts one connection in each turn of the loop, so with a slice in each, a crowd would wait for seconds. */
+  connected(): void {
+    this.#isAccepting = true;
+  }
+
   /** Drops all inputs that are left. */
   close(): void {
     this.#isClosed = true;
@@ -96,8 +106,14 @@ export class InputScheduler {
   }
 
   #slice(): void {
-    this.#isScheduled = false;
     const begunMs = this.#now();
+    const isAccepting = this.#isAccepting && begunMs < this.#scheduledMs + ACCEPT_MS;
+    this.#isAccepting = false;
+    if (isAccepting) {
+      setImmediate(() => this.#slice());
+      return;
+    }
+    this.#isScheduled = false;
     const endMs = begunMs + Math.max(SLICE_MS, begunMs - this.#scheduledMs);
     while (this.#now() < endMs && this.#takeOwn(begunMs)) {}
     while (this.#now() < endMs && this.#takeQuery(begunMs)) {}
@@ -111,6 +127,7 @@ export class InputScheduler {
     const place = this.#own.next();
     if (turn.input === TICK && this.#own.first !== turn) this.#isTickWaiting = false;
     this.#step(place, turn.input);
+    if (this.#own.first !== turn) this.onTurn();
     return true;
   }
 
@@ -120,10 +137,12 @@ export class InputScheduler {
     const [from, line] = next;
     const turn = line.first!;
     const place = line.next();
-    this.#queries.delete(from);
-    if (!line.isEmpty) this.#queries.set(from, line);
     if (nowMs - turn.sinceMs > this.#queryMsMax) this.late += 1;
     else this.#step(place, turn.input);
+    if (line.first === turn) return true;
+    this.#queries.delete(from);
+    if (!line.isEmpty) this.#queries.set(from, line);
+    this.onTurn();
     return true;
   }
 }

@@ -1,6 +1,7 @@
 import type { Prng } from '../../../kit/prng.ts';
 import { type Attacks, misbehave } from '../core/byzantine/misbehave.ts';
 import { Consensus } from '../core/consensus.ts';
+import { Resolver } from '../core/resolve.ts';
 import { concerns } from '../core/statements.ts';
 import type { ConsensusNode, Input, NodeIndex, Output, Spending } from '../core/types.ts';
 import type { Validators } from '../signatures/validators.ts';
@@ -26,10 +27,13 @@ interface Hosted {
 export class Nodes {
   readonly #parts: NodesParts;
   readonly #hosted: readonly Hosted[];
+  readonly #resolver = new Resolver();
+  #honest: readonly number[];
 
   constructor(parts: NodesParts) {
     this.#parts = parts;
     this.#hosted = parts.validators.own.map((_, place) => this.#create(place));
+    this.#honest = [...this.#hosted.keys()];
   }
 
   get count(): number {
@@ -38,7 +42,7 @@ export class Nodes {
 
   /** Places of the nodes that do not misbehave. */
   get honest(): readonly number[] {
-    return this.#hosted.flatMap(({ honest, node }, place) => (honest === node ? [place] : []));
+    return this.#honest;
   }
 
   /** The node that knows the fewest checkpoints. */
@@ -71,6 +75,7 @@ export class Nodes {
       const count = validators.stakes.length;
       hosted.node = attacks === null ? honest : misbehave(honest, index, attacks, own, digest, count);
     }
+    this.#honest = this.#hosted.flatMap(({ honest, node }, place) => (honest === node ? [place] : []));
   }
 
   #create(place: number): Hosted {
@@ -81,7 +86,7 @@ export class Nodes {
       ...recovered,
       statements: recovered.statements.filter((statement) => concerns(index, statement)),
     };
-    const honest = new Consensus(config, digest, random.fork(`node ${index}`), restored);
+    const honest = new Consensus(config, digest, random.fork(`node ${index}`), restored, {}, this.#resolver);
     return { index, honest, node: honest };
   }
 }

@@ -1,6 +1,6 @@
 import { BinaryReader, BinaryWriter, MalformedError } from '../../../kit/binary.ts';
 import type { NodeDecorators } from '../faults/avalanche_faults.ts';
-import type { Transport } from '../transport/tls_transport.ts';
+import type { Transport } from '../transport/transport.ts';
 import { type Envelope, encodeEnvelope } from '../wire/envelope.ts';
 
 /** Bytes after which a frame is sent without waiting for more. */
@@ -56,13 +56,17 @@ export class Outbox {
     this.#isScheduled = true;
     setImmediate(() => {
       this.#isScheduled = false;
-      for (const [process, waiting] of this.#waiting) if (waiting.count > 0) this.#send(process, waiting);
+      this.flush();
     });
+  }
+
+  flush(): void {
+    for (const [process, waiting] of this.#waiting) if (waiting.count > 0) this.#send(process, waiting);
   }
 
   #send(process: number, { writer }: Waiting): void {
     // The transport may keep the frame until the socket takes it.
-    const frame = this.#spoil(Uint8Array.from(writer.view()));
+    const frame = this.#spoil(Buffer.from(writer.view()));
     this.#waiting.set(process, { writer, count: 0 });
     writer.clear();
     if (this.#transport.send(process, frame)) this.counts.bytes += frame.length;

@@ -2,17 +2,19 @@ import { type ChosenParameters, chooseParameters } from '../core/parameters.ts';
 import type { ConsensusConfig } from '../core/types.ts';
 import type { Validators } from '../signatures/validators.ts';
 
-/** The share of hostile nodes that acceptance tolerates, and the share of silent ones that does not slow it down: see `docs/guides/parameters.md`. */
+/** The share of hostile nodes that acceptance tolerates, and the share of silent ones that does not slow it down: see `services/avalanche/core/parameters.md`. */
 const PROMISE = { adaptiveShare: 0.15, silentShare: 0.1, failureProbability: 1e-6 } as const;
 
-/**
- * Of one core, for a question to one node and its answer: measured with three processes of 50 nodes. All polls of a process take a quarter of a core
- * while something is undecided.
- */
-const QUERY_SECONDS = 25e-6;
-const POLLING_SHARE = 0.25;
-const TICKS_PER_SECOND = 100;
+/** Nodes that no client waits for poll less often in a larger network: a poll costs each of them a message from every process. */
 const POLL_TICKS_MIN = 5;
+const POLL_TICKS_MAX = 100;
+const MESSAGES_PER_TICK = 15;
+/** With joint statements a checkpoint costs little more than each node's own work, so it can come more often than `chooseParameters` says. */
+const CHECKPOINT_TICKS_MIN = 25;
+const CHECKPOINT_TICKS_PER_NODE = 0.48;
+/** Of all processes together, up to this number of nodes: they take about half a core. */
+const VERTICES_PER_SECOND = { count: 120, nodes: 150 };
+const VERTICES_PER_SECOND_MIN = 8;
 
 export type Parameters = Omit<ConsensusConfig, 'index' | 'stakes'>;
 
@@ -24,10 +26,12 @@ export function parametersFor({ stakes, own }: Pick<Validators, 'stakes' | 'own'
     hostedNodes: own.length,
     ...PROMISE,
   });
-  const pollSeconds = (own.length * chosen.sampleSize * QUERY_SECONDS) / POLLING_SHARE;
-  const pollTicks = Math.max(POLL_TICKS_MIN, Math.ceil(pollSeconds * TICKS_PER_SECOND));
+  const messages = stakes.length ** 2 / own.length;
+  const pollTicks = Math.min(POLL_TICKS_MAX, Math.max(POLL_TICKS_MIN, Math.ceil(messages / MESSAGES_PER_TICK)));
+  const jointTicks = Math.max(CHECKPOINT_TICKS_MIN, Math.ceil(CHECKPOINT_TICKS_PER_NODE * stakes.length));
   return {
     ...chosen,
+    checkpointTicks: Math.min(chosen.checkpointTicks, jointTicks),
     pollTicks,
     pollsMax: 2,
     // A running process answers within this time, however many nodes it has. So one that is down does not delay polls for long.
@@ -35,4 +39,10 @@ export function parametersFor({ stakes, own }: Pick<Validators, 'stakes' | 'own'
     vertexTicks: 5,
     repeatTicks: 100,
   };
+}
+
+/** Of one process; see `batches.ts`. */
+export function verticesPerSecondMax({ stakes, own }: Pick<Validators, 'stakes' | 'own'>): number {
+  const ofAll = VERTICES_PER_SECOND.count * Math.min(1, VERTICES_PER_SECOND.nodes / stakes.length);
+  return Math.max(VERTICES_PER_SECOND_MIN, (ofAll * own.length) / stakes.length);
 }

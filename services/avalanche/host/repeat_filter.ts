@@ -70,6 +70,13 @@ export class RepeatFilter {
     const author = authorOf(statement);
     const count = (counts.get(author) ?? 0) + 1;
     const view = Math.max(...able.map((place) => this.#standingOf(place).view));
+    // A joint ballot counts for its first signer alone, but is remembered for each.
+    if (
+      statement.type === 'ballot' &&
+      statement.ballot.signers !== undefined &&
+      statement.ballot.view > view + VIEWS_AHEAD_MAX
+    )
+      return false;
     if (count > OF_VIEW_MAX * (view + VIEWS_AHEAD_MAX)) return false;
     counts.set(author, count);
     return true;

@@ -1,4 +1,5 @@
-import type { TransactionView } from '../api.ts';
+import { deferred } from '../../../kit/deferred.ts';
+import type { TransactionView, WaitFor } from '../api.ts';
 import type { Id, Transaction, TransactionEvent } from '../core/types.ts';
 import type { AvalancheMetrics } from '../metrics.ts';
 import type { Decisions } from '../storage/decisions.ts';
@@ -32,8 +33,14 @@ export class Transactions {
   readonly #options: TransactionsOptions;
   /** Submitted here and not decided, in their order. */
   readonly #own = new Map<Id, Followed>();
+  /** Those among them that are not accepted either. */
+  readonly #unaccepted = new Set<Followed>();
   /** All others, in the order in which they came or were decided. */
   readonly #others = new Map<Id, Followed>();
+  /** By place: the number of undecided transactions whose state at that node is shown. */
+  readonly #followed = new Map<number, number>();
+  /** Clients that wait for the next change of a transaction. */
+  readonly #waiting = new Map<Id, Set<() => void>>();
 
   constructor(options: TransactionsOptions) {
     this.#options = options;
@@ -48,6 +55,10 @@ export class Transactions {
   get unfinalAge(): number {
     for (const { submittedMs } of this.#own.values()) return (performance.now() - submittedMs!) / 1000;
     return 0;
+  }
+
+  get unaccepted(): number {
+    return this.#unaccepted.size;
   }
 
   get remembered(): number {
@@ -69,19 +80,35 @@ export class Transactions {
 
   submitted({ id }: Transaction, place: number, trace: TransactionTrace | null): void {
     const times = { submittedAt: new Date().toISOString() };
+    this.#follow(place, 1);
     this.#own.set(id, { ...foreign(id, place), trace, submittedMs: performance.now(), times });
+    this.#unaccepted.add(this.#own.get(id)!);
   }
 
   view(id: Id): TransactionView | null {
     const found = this.#find(id);
-    if (found === undefined) return null;
-    const { status, vertex, isReversed, times } = found;
-    return {
-      ...{ id, status },
-      ...(isReversed ? { reversed: true } : {}),
-      ...times,
-      ...(vertex === undefined ? {} : { vertex }),
-    };
+    return found === undefined ? null : viewOf(found);
+  }
+
+  /** Resolves when the transaction has got this far or is rejected, and when the client has given up. */
+  async wait(id: Id, until: WaitFor, givenUp: Promise<void>): Promise<TransactionView | null> {
+    const followed = this.#find(id);
+    if (followed === undefined) return null;
+    const isOver = () => followed.status === until || followed.times.decidedAt !== undefined;
+    if (isOver()) return viewOf(followed);
+    const waiting = this.#waiting.get(id) ?? new Set();
+    const { promise, resolve } = deferred<void>();
+    const look = () => isOver() && resolve();
+    void givenUp.then(resolve);
+    this.#waiting.set(id, waiting.add(look));
+    await promise;
+    if (waiting.delete(look) && waiting.size === 0) this.#waiting.delete(id);
+    return viewOf(followed);
+  }
+
+  /** Whether `happened` needs the events of this node. */
+  follows(place: number): boolean {
+    return place === this.#options.observer() || (this.#followed.get(place) ?? 0) > 0;
   }
 
   /** @param place of the node that reports it */
@@ -91,6 +118,7 @@ export class Transactions {
     if (followed?.place !== place || followed.times.decidedAt !== undefined) return;
     const at = new Date().toISOString();
     followed.trace?.happened(event.type);
+    if (event.type !== 'processing') this.#unaccepted.delete(followed);
     switch (event.type) {
       case 'processing':
         followed.vertex ??= event.vertex;
@@ -109,8 +137,14 @@ export class Transactions {
         this.#count(followed, event.type);
         if (followed.isReversed) this.#count(followed, 'reversed');
         this.#own.delete(id);
+        this.#follow(place, -1);
         this.#keep(followed);
     }
+    for (const look of this.#waiting.get(id) ?? []) look();
+  }
+
+  #follow(place: number, change: number): void {
+    this.#followed.set(place, (this.#followed.get(place) ?? 0) + change);
   }
 
   #find(id: Id): Followed | undefined {
@@ -121,6 +155,7 @@ export class Transactions {
   #newcomer(id: Id, place: number): Followed | undefined {
     if (place !== this.#options.observer()) return undefined;
     const followed = foreign(id, place);
+    this.#follow(place, 1);
     this.#keep(followed);
     return followed;
   }
@@ -143,9 +178,13 @@ export class Transactions {
   }
 }
 
+function viewOf({ id, status, vertex, isReversed, times }: Followed): TransactionView {
+  return { id, status, reversed: isReversed || undefined, ...times, vertex };
+}
+
 /** Whether nodes report nothing more about it. */
 const NOWHERE = -1;
 
 function foreign(id: Id, place: number): Followed {
-  return { ...{ id, place, trace: null, submittedMs: null, status: 'processing', isReversed: false }, times: {} };
+  return { id, place, trace: null, submittedMs: null, status: 'processing', isReversed: false, times: {} };
 }

@@ -54,8 +54,10 @@ export class Vertices {
   readonly #parts: VerticesParts;
   /** On their way to the disk. */
   readonly #storing = new Set<Id>();
+  /** Calls of `take` that have not ended. */
+  readonly #arriving = new Map<Id, Promise<void>>();
   /** Their signatures are being verified. */
-  readonly #checking = new Set<Id>();
+  readonly #checking = new Map<Id, Promise<unknown>>();
   readonly #waiting = new Map<Id, Waiting>();
   readonly #waitingOf = new Quotas(WAITING_MAX);
   /** By missing vertex: those that wait for it. */
@@ -94,14 +96,30 @@ export class Vertices {
    * Resolves when it is durable, or waits for its parents.
    * @param from the process that sent it, and should have its parents
    */
-  async take(vertex: Vertex, from: number): Promise<void> {
+  take(vertex: Vertex, from: number): Promise<void> {
+    const taken = this.#take(vertex, from);
+    const forget = () => void this.#arriving.delete(vertex.id);
+    if (!this.#arriving.has(vertex.id)) this.#arriving.set(vertex.id, taken.then(forget, forget));
+    return taken;
+  }
+
+  /** Resolves when those that are being taken have reached the nodes, wait for their parents, or were refused. */
+  async arrived(ids: readonly Id[]): Promise<void> {
+    for (const id of ids) if (this.#arriving.has(id)) await this.#arriving.get(id);
+  }
+
+  async #take(vertex: Vertex, from: number): Promise<void> {
     const { checks, cache, onRefused } = this.#parts;
     const { id, height, parents } = vertex;
     const isKnown = () => this.has(id) || this.#waiting.has(id);
     if (isKnown()) return;
     if (height > this.#height + VERTEX_HEIGHTS_MAX) return this.#leave(vertex);
-    this.#checking.add(id);
-    const isValid = await checks.vertex(vertex);
+    // After parents whose check takes longer, so that those are not asked for. Not after their syncs: a long chain shares one.
+    const checked = Promise.all([checks.vertex(vertex), ...parents.map((parent) => this.#checking.get(parent))]).then(
+      ([isValid]) => isValid,
+    );
+    this.#checking.set(id, checked);
+    const isValid = await checked;
     this.#checking.delete(id);
     if (!isValid) return onRefused('signature', from);
     if (!this.#isWelcome(vertex, from)) return onRefused('overload', from);

@@ -3,9 +3,12 @@ import type { Id } from '../core/types.ts';
 import { CONTEXT, importPublicKey } from './algorithm.ts';
 import { ThreadShare, type Urgency } from './thread_share.ts';
 
+/** Imported keys that are kept, of about 10 KB each. */
+const KEYS_MAX = 2048;
+
 export interface VerifierOptions {
   readonly share?: ThreadShare;
-  /** Valid signatures that are remembered, of about 200 bytes each; 50,000 unless given. */
+  /** Valid signatures that are remembered, of about 300 bytes each; 50,000 unless given. */
   readonly rememberedMax?: number;
 }
 
@@ -18,8 +21,8 @@ export class Verifier {
   readonly #rememberedMax: number;
   /** By key, id and signature; oldest first. */
   readonly #known = new Map<string, Promise<boolean>>();
-  /** A validator's key is the same object every time; a client's lives as long as its transaction. */
-  readonly #keys = new WeakMap<Uint8Array, KeyObject>();
+  /** By the hash of their bytes; oldest first. */
+  readonly #keys = new Map<string, KeyObject>();
   readonly #counts = { verified: 0, remembered: 0, refused: 0 };
 
   constructor({ share = new ThreadShare(), rememberedMax = 50_000 }: VerifierOptions = {}) {
@@ -34,13 +37,14 @@ export class Verifier {
 
   /** @param publicKey `PUBLIC_KEY_BYTES` */
   verify(publicKey: Uint8Array, id: Id, signature: Uint8Array, urgency?: Urgency): Promise<boolean> {
-    const name = hash('sha256', Buffer.concat([publicKey, Buffer.from(id, 'hex'), signature]), 'base64');
+    const key = hash('sha256', publicKey, 'base64');
+    const name = [key, id, hash('sha256', signature, 'base64')].join('');
     const known = this.#known.get(name);
     if (known !== undefined) {
       this.#counts.remembered += 1;
       return known;
     }
-    const result = this.#share.run(() => verifyOnThread(this.#keyOf(publicKey), id, signature), urgency);
+    const result = this.#share.run(() => verifyOnThread(this.#keyOf(key, publicKey), id, signature), urgency);
     this.#remember(name, result);
     return result;
   }
@@ -57,11 +61,11 @@ export class Verifier {
     );
   }
 
-  #keyOf(publicKey: Uint8Array): KeyObject {
-    const known = this.#keys.get(publicKey);
+  #keyOf(name: string, publicKey: Uint8Array): KeyObject {
+    const known = this.#keys.get(name);
     if (known !== undefined) return known;
     const key = importPublicKey(publicKey);
-    this.#keys.set(publicKey, key);
+    if (this.#keys.set(name, key).size > KEYS_MAX) this.#keys.delete(this.#keys.keys().next().value!);
     return key;
   }
 }

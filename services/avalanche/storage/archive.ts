@@ -61,7 +61,9 @@ export interface Remembered {
   readonly statements: Statement[];
 }
 
-const FORMAT = '1';
+const FORMAT = '2';
+/** It has no joint reports and ballots. All its records are valid in the current format. */
+const FIRST_FORMAT = '1';
 
 /**
  * What a process has to know after a crash, and what others may ask it for. Everything that is put is durable when the promise resolves, and
@@ -203,9 +205,9 @@ export class Archive {
     return found;
   }
 
-  /** Latest first. @throws ArchiveDamagedError */
-  async *decisions(): AsyncGenerator<Decisions> {
-    for await (const { key, value } of this.database.rows(heights('decisions'), { reverse: true })) {
+  /** Latest first, below `until`. @throws ArchiveDamagedError */
+  async *decisions(from?: Height, until?: Height): AsyncGenerator<Decisions> {
+    for await (const { key, value } of this.database.rows(heights('decisions', from, until), { reverse: true })) {
       const height = heightIn(key);
       yield { height, ...readRecord(this.database, `decisions ${height}`, value, decodeDecisions) };
     }
@@ -252,7 +254,8 @@ function bindingFrom(height: Height): Height {
 
 async function checkFormat(database: Database): Promise<void> {
   const [value] = await database.get([memoryKey('format')]);
-  if (value == null) return database.write([{ type: 'put', key: memoryKey('format'), value: Buffer.from(FORMAT) }]);
-  const format = Buffer.from(value).toString();
+  const format = value == null ? FIRST_FORMAT : Buffer.from(value).toString();
+  if (format === FIRST_FORMAT)
+    return database.write([{ type: 'put', key: memoryKey('format'), value: Buffer.from(FORMAT) }]);
   if (format !== FORMAT) throw new ArchiveForeignError(database.directory, format);
 }

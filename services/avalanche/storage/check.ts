@@ -1,5 +1,5 @@
 import { consensusRules } from '../core/rules.ts';
-import { heightOf } from '../core/statements.ts';
+import { heightOf, signersOf } from '../core/statements.ts';
 import {
   type Certificate,
   type Checkpoint,
@@ -144,7 +144,7 @@ class Check {
     else if (before !== null && checkpoint.previous !== before.id)
       this.#found(`${name} does not follow the one before it`);
     if (checkpoint.height !== height) this.#found(`${name} is of height ${checkpoint.height}`);
-    const voters = new Set(ballots.map(({ voter }) => voter));
+    const voters = new Set(ballots.flatMap(signersOf));
     const stake = sum([...voters].map((voter) => this.#stakes[voter] ?? 0));
     const total = sum(this.#stakes);
     if (!consensusRules.isQuorum(stake, total))

@@ -5,12 +5,13 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Checks } from '../host/checks.ts';
+import type { Validators } from '../signatures/validators.ts';
 import { Verifier } from '../signatures/verifier.ts';
 import { Archive } from './archive.ts';
 import { type CheckResult, checkArchive } from './check.ts';
 
 /** @param directory in which each process has published its validators, see `signatures/validators.ts` */
-async function readValidators(directory: string): Promise<{ publicKeys: Uint8Array[]; stakes: number[] }> {
+async function readValidators(directory: string): Promise<Pick<Validators, 'publicKeys' | 'stakes' | 'processOf'>> {
   const names = (await readdir(directory)).filter((name) => /^\d+\.json$/.test(name));
   const inOrder = names.sort((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10));
   const texts = await Promise.all(inOrder.map((name) => readFile(join(directory, name), 'utf8')));
@@ -19,6 +20,7 @@ async function readValidators(directory: string): Promise<{ publicKeys: Uint8Arr
   );
   return {
     publicKeys: validators.map(({ publicKey }) => new Uint8Array(Buffer.from(publicKey, 'base64'))),
+    processOf: (index) => Math.floor(index / (validators.length / texts.length)),
     stakes: validators.map(({ stake }) => stake),
   };
 }

@@ -4,7 +4,7 @@ import { connect, type TLSSocket } from 'node:tls';
 import { BinaryWriter } from '../../../kit/binary.ts';
 import { obtainCertificates } from '../../../kit/certificates.ts';
 import { SIGNATURE_BYTES } from '../signatures/algorithm.ts';
-import { tlsOptions } from '../transport/protocol.ts';
+import { tlsOptions } from '../transport/tls/protocol.ts';
 import { type Envelope, encodeEnvelope } from '../wire/envelope.ts';
 
 const id = () => randomBytes(32).toString('hex');
@@ -22,11 +22,11 @@ export const FLOODS: Readonly<Record<string, (from: number) => Envelope>> = {
     },
   }),
   'questions about vertices that do not exist': (from) => ({
-    ...{ type: 'messages', from, to: [0, 1] },
+    ...{ type: 'messages', from: [from], to: [0, 1] },
     message: { type: 'query', poll: 1, vertices: Array.from({ length: 500 }, id) },
   }),
   'claims to be far ahead': (from) => ({
-    ...{ type: 'messages', from, to: [0, 1] },
+    ...{ type: 'messages', from: [from], to: [0, 1] },
     message: { type: 'progress', height: 1e9, view: 0, last: id() },
   }),
   'requests for the same certificates': () => ({ type: 'wantCertificates', height: 1 }),

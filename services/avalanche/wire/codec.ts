@@ -6,6 +6,7 @@ import {
   type Checkpoint,
   type Evidence,
   type Id,
+  type NodeIndex,
   PARENTS_MAX,
   PAYLOAD_BYTES_MAX,
   type Preference,
@@ -26,6 +27,7 @@ import {
   writeCheckpointContent,
   writeId,
   writeIds,
+  writeNodes,
   writeReportContent,
   writeTransactionTerms,
 } from './contents.ts';
@@ -133,7 +135,7 @@ function refuseRivals(transactions: readonly Transaction[]): void {
 
 export function writeReport(w: BinaryWriter, report: Report): void {
   writeReportContent(w, report);
-  w.bytes(report.signature);
+  writeSigned(w, report);
 }
 
 export function readReport(r: BinaryReader): Report {
@@ -141,8 +143,8 @@ export function readReport(r: BinaryReader): Report {
   const height = readHeight(r);
   const tips = readIds(r);
   const loose = readArray(r, ID_BYTES + 1, readPlace);
-  const content = { reporter, height, tips, loose };
-  return { id: digest.report(content), ...content, signature: readSignature(r) };
+  const content = { reporter, height, tips, loose, ...readSigned(r, reporter) };
+  return { id: digest.report(content), ...content };
 }
 
 function readPlace(r: BinaryReader): TransactionPlace {
@@ -175,7 +177,7 @@ function readProposal(r: BinaryReader): Proposal {
 
 export function writeBallot(w: BinaryWriter, ballot: Ballot): void {
   writeBallotContent(w, ballot);
-  w.bytes(ballot.signature);
+  writeSigned(w, ballot);
 }
 
 export function readBallot(r: BinaryReader): Ballot {
@@ -185,7 +187,12 @@ export function readBallot(r: BinaryReader): Ballot {
   const content = { kind, voter: r.varint(), height: readHeight(r), view: r.varint(), checkpoint: readOptionalId(r) };
   if ((content.checkpoint === '') !== (kind === 'skip'))
     throw new MalformedError(`a ballot to ${kind} names ${content.checkpoint === '' ? 'no' : 'a'} checkpoint`);
-  return { id: digest.ballot(content), ...content, signature: readSignature(r) };
+  return readSignedBallot(r, content);
+}
+
+function readSignedBallot(r: BinaryReader, content: Omit<Ballot, 'id' | 'signature'>): Ballot {
+  const signed = { ...content, ...readSigned(r, content.voter) };
+  return { id: digest.ballot(signed), ...signed };
 }
 
 /** Its ballots differ in their voters and signatures only, so nothing else of them is written. */
@@ -200,7 +207,7 @@ export function writeCertificate(w: BinaryWriter, { checkpoint, ballots }: Certi
       `a ballot to ${ballot.kind} ${ballot.checkpoint} in view ${ballot.view} is in the certificate of ${checkpoint.id} in view ${view}`,
     );
     w.varint(ballot.voter);
-    w.bytes(ballot.signature);
+    writeSigned(w, ballot);
   }
 }
 
@@ -210,7 +217,7 @@ export function readCertificate(r: BinaryReader): Certificate {
   const readFinalizer = (): Ballot => {
     const { height, id } = checkpoint;
     const content = { kind: 'finalize', voter: r.varint(), height, view, checkpoint: id } as const;
-    return { id: digest.ballot(content), ...content, signature: readSignature(r) };
+    return readSignedBallot(r, content);
   };
   const ballots = readArray(r, 2, readFinalizer, { min: 1, what: 'ballots' });
   return { checkpoint, ballots };
@@ -307,8 +314,38 @@ function readHeight(r: BinaryReader): number {
   return height;
 }
 
+/** Nodes that a process can host. */
+export const HOST_NODES_MAX = 1000;
+
+export function readNodes(r: BinaryReader): NodeIndex[] {
+  return readArray(r, 1, () => r.varint(), { max: HOST_NODES_MAX, what: 'nodes' });
+}
+
+type Signed = Pick<Ballot, 'signers' | 'signature'>;
+
+/** An empty signature says that the signers follow, and then the real one. */
+function writeSigned(w: BinaryWriter, { signers, signature }: Signed): void {
+  if (signers !== undefined) {
+    w.varint(0);
+    writeNodes(w, signers);
+  }
+  w.bytes(signature);
+}
+
+function readSigned(r: BinaryReader, author: NodeIndex): Signed {
+  const bytes = r.bytes();
+  if (bytes.length > 0) return { signature: asSignature(bytes) };
+  const signers = readNodes(r);
+  if (signers.length < 2 || !signers.every((signer, i) => (i === 0 ? signer === author : signer > signers[i - 1]!)))
+    throw new MalformedError('signers: requires two or more, ascending from the author');
+  return { signers, signature: readSignature(r) };
+}
+
 function readSignature(r: BinaryReader): Uint8Array {
-  const signature = r.bytes();
+  return asSignature(r.bytes());
+}
+
+function asSignature(signature: Uint8Array): Uint8Array {
   if (signature.length !== SIGNATURE_BYTES)
     throw new MalformedError(`a signature has ${signature.length} bytes, not ${SIGNATURE_BYTES}`);
   return signature;

@@ -1,6 +1,6 @@
-import { assert } from '../../../kit/assert.ts';
+import { fail } from '../../../kit/assert.ts';
 import type { BinaryWriter } from '../../../kit/binary.ts';
-import type { Ballot, Checkpoint, Id, Report, Transaction, TransactionPlace } from '../core/types.ts';
+import type { Ballot, Checkpoint, Id, NodeIndex, Report, Transaction, TransactionPlace } from '../core/types.ts';
 
 /** Bytes of an id; it has two digits for each. */
 export const ID_BYTES = 32;
@@ -36,13 +36,18 @@ export function writeBallotContent(w: BinaryWriter, ballot: Omit<Ballot, 'id' | 
   writeOptionalId(w, ballot.checkpoint);
 }
 
+export function writeNodes(w: BinaryWriter, nodes: readonly NodeIndex[]): void {
+  w.varint(nodes.length);
+  for (const node of nodes) w.varint(node);
+}
+
 export function writeIds(w: BinaryWriter, ids: readonly Id[]): void {
   w.varint(ids.length);
   for (const id of ids) writeId(w, id);
 }
 
 export function writeId(w: BinaryWriter, id: Id): void {
-  assert(id.length === 2 * ID_BYTES, `an id has ${id.length} digits: requires ${2 * ID_BYTES}`);
+  if (id.length !== 2 * ID_BYTES) fail(`an id has ${id.length} digits: requires ${2 * ID_BYTES}`);
   w.hex(id);
 }
 

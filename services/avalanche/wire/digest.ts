@@ -1,11 +1,12 @@
 import { hash } from 'node:crypto';
 import { BinaryWriter } from '../../../kit/binary.ts';
-import type { Digest, Id, Transaction } from '../core/types.ts';
+import type { Digest, Id, NodeIndex, Transaction } from '../core/types.ts';
 import {
   writeBallotContent,
   writeCheckpointContent,
   writeId,
   writeIds,
+  writeNodes,
   writeReportContent,
   writeTransactionTerms,
 } from './contents.ts';
@@ -27,7 +28,7 @@ export const digest: Digest = {
         w.bytes(signature);
       }
     }),
-  report: (content) => digestOf('report', 512, (w) => writeReportContent(w, content)),
+  report: (content) => digestOf('report', 512, (w) => writeReportContent(w, content), content.signers),
   checkpoint: (content) => digestOf('checkpoint', 4096, (w) => writeCheckpointContent(w, content)),
   proposal: ({ leader, view, checkpoint }) =>
     digestOf('proposal', 128, (w) => {
@@ -35,7 +36,7 @@ export const digest: Digest = {
       w.varint(view);
       writeId(w, checkpoint.id);
     }),
-  ballot: (content) => digestOf('ballot', 128, (w) => writeBallotContent(w, content)),
+  ballot: (content) => digestOf('ballot', 128, (w) => writeBallotContent(w, content), content.signers),
 };
 
 /** What a client signs. */
@@ -56,9 +57,11 @@ export function transactionIdOf(account: Id, content: Pick<Transaction, 'sequenc
 }
 
 /** @param bytes about as many as the content has */
-function digestOf(kind: string, bytes: number, write: (w: BinaryWriter) => void): Id {
+function digestOf(kind: string, bytes: number, write: (w: BinaryWriter) => void, signers?: readonly NodeIndex[]): Id {
   const writer = new BinaryWriter(bytes);
   writer.text(`gameday.avalanche.${kind}`);
   write(writer);
+  // Each content shows where it ends, so these cannot be taken for a part of it.
+  if (signers !== undefined) writeNodes(writer, signers);
   return hash('sha256', writer.view(), 'hex');
 }

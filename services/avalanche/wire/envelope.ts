@@ -11,6 +11,7 @@ import {
   readCertificate,
   readId,
   readIds,
+  readNodes,
   readReport,
   readStatement,
   readType,
@@ -22,7 +23,7 @@ import {
   writeStatement,
   writeVertex,
 } from './codec.ts';
-import { ID_BYTES, writeId, writeIds } from './contents.ts';
+import { ID_BYTES, writeId, writeIds, writeNodes } from './contents.ts';
 
 /**
  * What processes send each other, on behalf of the nodes that they host. Nothing here is proven by being readable: signatures are to be
@@ -33,7 +34,8 @@ export type Envelope =
   | { readonly type: 'statement'; readonly statement: Statement; readonly to: readonly NodeIndex[] | null }
   | {
       readonly type: 'messages';
-      readonly from: NodeIndex;
+      /** Each of these sends the message. */
+      readonly from: readonly NodeIndex[];
       readonly to: readonly NodeIndex[];
       readonly message: Message;
     }
@@ -55,8 +57,6 @@ const TYPES: readonly Envelope['type'][] = [
 ];
 const MESSAGE_TYPES: readonly Message['type'][] = ['query', 'votes', 'progress', 'ballots'];
 
-/** Nodes that a process can host. */
-export const HOST_NODES_MAX = 1000;
 /** In a question to a node, which looks at each of them; the core asks about 128. */
 const VERTICES_ASKED_MAX = 512;
 
@@ -72,7 +72,7 @@ function writeEnvelope(w: BinaryWriter, envelope: Envelope): void {
       writeStatement(w, envelope.statement);
       break;
     case 'messages':
-      w.varint(envelope.from);
+      writeNodes(w, envelope.from);
       writeNodes(w, envelope.to);
       writeMessage(w, envelope.message);
       break;
@@ -100,7 +100,7 @@ function readEnvelope(r: BinaryReader): Envelope {
       return { type, to, statement: readStatement(r) };
     }
     case 'messages':
-      return { type, from: r.varint(), to: readNodes(r), message: readMessage(r) };
+      return { type, from: readNodes(r), to: readNodes(r), message: readMessage(r) };
     case 'want':
       return { type, ids: readIds(r) };
     case 'found':
@@ -160,15 +160,6 @@ function readBits(r: BinaryReader): number {
   const bits = r.varint();
   if (bits > 0xffff_ffff) throw new MalformedError(`${bits} has more bits than a vertex has transactions`);
   return bits | 0;
-}
-
-function writeNodes(w: BinaryWriter, nodes: readonly NodeIndex[]): void {
-  w.varint(nodes.length);
-  for (const node of nodes) w.varint(node);
-}
-
-function readNodes(r: BinaryReader): NodeIndex[] {
-  return readArray(r, 1, () => r.varint(), { max: HOST_NODES_MAX, what: 'nodes' });
 }
 
 function writeArray<T>(w: BinaryWriter, items: readonly T[], write: (w: BinaryWriter, item: T) => void): void {

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { freePorts } from '../../../kit/testing/ports.ts';
+import { NatsServer } from '../../../tools/testing/nats_server.ts';
 import { CounterProcess } from './counter_process.ts';
-import { NatsServer } from './nats_server.ts';
 
 /** Real servers and nodes in a directory of their own. */
 export class CounterCluster {

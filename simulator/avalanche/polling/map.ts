@@ -28,7 +28,7 @@ const SPLIT_NODES = 300;
 const ALPHA_PREFERENCE = [41, 43, 45, 47, 49, 51, 53, 55, 57, 59, 61, 63];
 const SPLIT_SHARES = [0, 5, 10, 15, 20];
 
-/** What the module chooses, and both maps: the figures of `docs/guides/parameters.md`. */
+/** What the module chooses, and both maps: the figures of `services/avalanche/core/parameters.md`. */
 export function drawAll(): string {
   return [drawChoices(), drawConfidence(), drawPreference()].join('\n\n');
 }

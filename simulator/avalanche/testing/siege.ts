@@ -18,6 +18,7 @@ const PATIENCE_MS = 600_000;
 /** How often nodes may be deceived: so often that it can be counted, which takes small samples. */
 export interface Siege extends Pick<Requirements, 'nodes' | 'failureProbability' | 'sampleSizeMax'> {
   readonly seeds: number;
+  readonly hostNodes: number;
 }
 
 /**
@@ -27,8 +28,8 @@ export interface Siege extends Pick<Requirements, 'nodes' | 'failureProbability'
  */
 export function testSieges(sieges: readonly Siege[]): void {
   test.each(sieges)(
-    'of $nodes nodes under siege no more accept what a checkpoint reverses than parameters.ts states, and hardly fewer',
-    ({ seeds, ...requirements }) => {
+    'of $nodes nodes ($hostNodes in a process) under siege no more accept what a checkpoint reverses than parameters.ts states, and hardly fewer',
+    ({ seeds, hostNodes, ...requirements }) => {
       const { nodes } = requirements;
       const parameters = chooseParameters({ ...requirements, adaptiveShare: ADAPTIVE_SHARE, silentShare: 0 });
       const polls = pollsUntilFinal(parameters.checkpointTicks);
@@ -37,7 +38,7 @@ export function testSieges(sieges: readonly Siege[]): void {
       const core = { ...parameters, stakes: Array<number>(nodes).fill(1), ...haste(polls) };
       let reversed = 0;
       for (let seed = 1; seed <= seeds; seed++) {
-        const { failure, stats } = runAvalanche(doubleSpend(seed, core));
+        const { failure, stats } = runAvalanche(doubleSpend(seed, core, hostNodes));
         expect({ seed, failure }).toEqual({ seed, failure: null });
         reversed += stats['checked.reversed']!;
       }
@@ -56,7 +57,7 @@ function haste(polls: number) {
   return { ...soon, pollsMax: 4, pollTimeoutTicks: 4, repeatTicks: 20, viewTicks: 2 * (polls - 1) };
 }
 
-function doubleSpend(seed: number, core: AvalancheSetup['core']): AvalanchePlan {
+function doubleSpend(seed: number, core: AvalancheSetup['core'], hostNodes: number): AvalanchePlan {
   const nodes = core.stakes.length;
   const adversaries = Math.floor(ADAPTIVE_SHARE * nodes);
   const plan = generateAvalanchePlan(seed, { kind: 'acceptance', nodes });
@@ -73,7 +74,7 @@ function doubleSpend(seed: number, core: AvalancheSetup['core']): AvalanchePlan 
     schedule: 'siege',
     repents: false,
   } as const;
-  return { ...calm, operations, setup: { ...calm.setup, core, adversary, isAcceptanceSafe: false } };
+  return { ...calm, operations, setup: { ...calm.setup, core, hostNodes, adversary, isAcceptanceSafe: false } };
 }
 
 function firstLeaders(stakes: readonly number[], count: number): number[] {

@@ -47,7 +47,7 @@ export function allCases(): Case[] {
   const envelopes: Envelope[] = [
     { type: 'statement', to: null, statement: { type: 'report', report: samples.report() } },
     { type: 'statement', to: [1, 300], statement: { type: 'vertex', vertex: samples.vertex() } },
-    ...messages.map((message): Envelope => ({ type: 'messages', from: 149, to: [0, 1, 9999], message })),
+    ...messages.map((message): Envelope => ({ type: 'messages', from: [149], to: [0, 1, 9999], message })),
     { type: 'want', ids: [samples.id()] },
     { type: 'found', vertices: [samples.vertex()], reports: [samples.report(), samples.report()] },
     { type: 'wantCertificates', height: 12 },
@@ -58,6 +58,7 @@ export function allCases(): Case[] {
     caseOf('vertex', codec.encodeVertex, codec.decodeVertex, samples.vertex()),
     caseOf('vertex without parents', codec.encodeVertex, codec.decodeVertex, samples.vertex({ parents: [] })),
     caseOf('report', codec.encodeReport, codec.decodeReport, samples.report()),
+    caseOf('joint report', codec.encodeReport, codec.decodeReport, samples.report({ signers: [5, 6, 300] })),
     caseOf('empty report', codec.encodeReport, codec.decodeReport, samples.report({ tips: [], loose: [] })),
     caseOf('checkpoint', codec.encodeCheckpoint, codec.decodeCheckpoint, samples.checkpoint()),
     caseOf('first checkpoint', codec.encodeCheckpoint, codec.decodeCheckpoint, samples.checkpoint(1)),

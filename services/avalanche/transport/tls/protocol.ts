@@ -1,10 +1,7 @@
 import type { TLSSocket } from 'node:tls';
-import { type NodeCertificates, peerIdentity } from '../../../kit/certificates.ts';
+import { type NodeCertificates, peerIdentity } from '../../../../kit/certificates.ts';
+import { PROTOCOL } from '../transport.ts';
 
-/** Said in the handshake (ALPN): one who speaks another version gets no connection. */
-export const PROTOCOL = 'gameday-avalanche/1';
-/** No frame is longer. A certificate of 1,500 nodes has 3.3 MB. */
-export const FRAME_BYTES_MAX = 8 * 1024 * 1024;
 /** The only key exchange: classical and quantum-resistant at once (draft-ietf-tls-ecdhe-mlkem). */
 const GROUP = 'X25519MLKEM768';
 

@@ -5,15 +5,15 @@ import { tmpdir } from 'node:os';
 import { Transform } from 'node:stream';
 import { type ConnectionOptions, connect, createServer, type TLSSocket } from 'node:tls';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
-import { BinaryReader } from '../../../kit/binary.ts';
-import { type NodeCertificates, obtainCertificates } from '../../../kit/certificates.ts';
-import { Prng } from '../../../kit/prng.ts';
-import { freePorts } from '../../../kit/testing/ports.ts';
-import { withUncheckedTls } from '../../../kit/testing/unchecked_tls.ts';
-import { until } from '../../../kit/until.ts';
-import { QUEUE_BYTES_MAX } from './peer_link.ts';
-import { ANSWER, FRAME_BYTES_MAX, tlsOptions } from './protocol.ts';
-import { openTlsTransport, type TlsTransportOptions, type Transport } from './tls_transport.ts';
+import { BinaryReader } from '../../../../kit/binary.ts';
+import { type NodeCertificates, obtainCertificates } from '../../../../kit/certificates.ts';
+import { Prng } from '../../../../kit/prng.ts';
+import { freePorts } from '../../../../kit/testing/ports.ts';
+import { withUncheckedTls } from '../../../../kit/testing/unchecked_tls.ts';
+import { until } from '../../../../kit/until.ts';
+import { FRAME_BYTES_MAX, QUEUE_BYTES_MAX, type Transport, type TransportOptions } from '../transport.ts';
+import { ANSWER, tlsOptions } from './protocol.ts';
+import { openTlsTransport } from './tls_transport.ts';
 
 let base: string;
 /** Of processes 0 to 2, and of a process 0 elsewhere. */
@@ -45,7 +45,7 @@ async function start(
   process: number,
   port: number,
   peers: readonly [process: number, port: number][],
-  changes: Partial<TlsTransportOptions> = {},
+  changes: Partial<TransportOptions> = {},
 ): Promise<Process> {
   const frames: [number, Buffer][] = [];
   const reasons: string[] = [];
@@ -71,7 +71,7 @@ async function start(
 const isConnected = ({ transport }: Process) => transport.peers()[0]!.connected;
 
 /** Processes 0 and 1, connected. */
-async function pair(changes: Partial<TlsTransportOptions> = {}): Promise<[Process, Process]> {
+async function pair(changes: Partial<TransportOptions> = {}): Promise<[Process, Process]> {
   const [a, b] = (await freePorts(2)) as [number, number];
   const processes: [Process, Process] = [await start(0, a, [[1, b]], changes), await start(1, b, [[0, a]], changes)];
   await until(() => processes.every(isConnected), { what: 'a connection both ways' });
@@ -142,10 +142,10 @@ test('who may speak: TLS 1.3, the one group, a certificate of the one authority,
   expect(await dial(port, { ...right, cert: undefined, key: undefined })).toMatch(/CERTIFICATE_REQUIRED/);
   const { cert, key } = tlsOptions(foreign);
   expect(await dial(port, { ...right, cert, key })).not.toBe('answered');
-  expect(await dial(port, { ...right, ALPNProtocols: ['gameday-avalanche/2'] })).toMatch(/NO_APPLICATION_PROTOCOL/);
+  expect(await dial(port, { ...right, ALPNProtocols: ['gameday-avalanche/1'] })).toMatch(/NO_APPLICATION_PROTOCOL/);
   expect(await dial(port, { ...right, ALPNProtocols: undefined as never })).toBe('closed');
   expect(await dial(port, tlsOptions(certificates[2]!))).toBe('closed');
-  expect(reasons.slice(-2)).toEqual(['process 1 does not speak gameday-avalanche/1', 'there is no process 2']);
+  expect(reasons.slice(-2)).toEqual(['process 1 does not speak gameday-avalanche/2', 'there is no process 2']);
 });
 
 test('a listener that offers less, is of another authority or is another process is not spoken to, whatever NODE_TLS_REJECT_UNAUTHORIZED says', async () => {

@@ -1,9 +1,10 @@
 import { createServer, type Server, type TLSSocket } from 'node:tls';
-import { MalformedError } from '../../../kit/binary.ts';
-import type { NodeCertificates } from '../../../kit/certificates.ts';
-import { FrameSplitter } from '../../../kit/frame_splitter.ts';
-import { PeerSockets } from '../../../kit/peer_sockets.ts';
-import { ANSWER, FRAME_BYTES_MAX, PROTOCOL, processOf, tlsOptions } from './protocol.ts';
+import { MalformedError } from '../../../../kit/binary.ts';
+import type { NodeCertificates } from '../../../../kit/certificates.ts';
+import { FrameSplitter } from '../../../../kit/frame_splitter.ts';
+import { PeerSockets } from '../../../../kit/peer_sockets.ts';
+import { FRAME_BYTES_MAX, PROTOCOL } from '../transport.ts';
+import { ANSWER, processOf, tlsOptions } from './protocol.ts';
 
 export interface PeerListenerEvents {
   /** A peer has connected; false refuses it: no such process exists. */

@@ -1,50 +1,11 @@
-import { obtainCertificates } from '../../../kit/certificates.ts';
-import type { Logger } from '../../../kit/logger.ts';
+import { obtainCertificates } from '../../../../kit/certificates.ts';
+import { CHECK_MS, type Transport, type TransportOptions } from '../transport.ts';
 import { PeerLink, type PeerPlace } from './peer_link.ts';
 import { PeerListener } from './peer_listener.ts';
 
-/** Frames between processes. They may be lost, never changed; those of one process arrive in order. */
-export interface Transport {
-  /** @param frame is not to be changed afterwards. @returns false when it was dropped: the peer is away, or its queue is full */
-  send(process: number, frame: Uint8Array): boolean;
-  peers(): readonly PeerStatus[];
-  close(): Promise<void>;
-}
-
-export interface PeerStatus {
-  readonly process: number;
-  /** HOST:PORT */
-  readonly address: string;
-  /** It takes frames. */
-  readonly connected: boolean;
-  /** The key exchange that was negotiated; null while there is no connection. */
-  readonly group: string | null;
-  readonly protocol: string | null;
-}
-
-export interface TlsTransportOptions {
-  readonly process: number;
-  readonly host: string;
-  readonly port: number;
-  /** All others; `address` is HOST:PORT. */
-  readonly peers: readonly { readonly process: number; readonly address: string }[];
-  /** Of the certificate authority that all processes share; made by whichever starts first. */
-  readonly directory: string;
-  readonly logger: Pick<Logger, 'info' | 'warn'>;
-  /**
-   * Called for each frame, in order; a view of a larger buffer, so what is kept of it should be copied. Nothing more is read from this process until
-   * what it returns has resolved. A `MalformedError` that it throws ends the connection.
-   */
-  readonly onFrame: (process: number, frame: Uint8Array) => Promise<void> | null;
-  /** Frames can be sent to it from now on, or no longer. */
-  readonly onPeer?: (process: number, connected: boolean) => void;
-  /** Between two signs of life; 1,000 unless given. */
-  readonly checkMs?: number;
-}
-
 /** Mutual TLS 1.3, quantum-resistant in key exchange and certificates. @throws CertificateError, and when the port is taken */
-export async function openTlsTransport(options: TlsTransportOptions): Promise<Transport> {
-  const { process, host, port, peers, directory, logger, onFrame, onPeer, checkMs = 1000 } = options;
+export async function openTlsTransport(options: TransportOptions): Promise<Transport> {
+  const { process, host, port, peers, directory, logger, onFrame, onPeer, checkMs = CHECK_MS } = options;
   const certificates = await obtainCertificates(directory, process, 'ML-DSA-65');
   const links = new Map<number, PeerLink>();
   const listener = new PeerListener(certificates, checkMs, {

@@ -1,6 +1,7 @@
 import { connect, type TLSSocket } from 'node:tls';
-import type { NodeCertificates } from '../../../kit/certificates.ts';
-import { FRAME_BYTES_MAX, groupOf, NOTHING, processOf, tlsOptions } from './protocol.ts';
+import type { NodeCertificates } from '../../../../kit/certificates.ts';
+import { FRAME_BYTES_MAX, QUEUE_BYTES_MAX, SILENT_CHECKS_MAX } from '../transport.ts';
+import { groupOf, NOTHING, processOf, tlsOptions } from './protocol.ts';
 import { WriteQueue } from './write_queue.ts';
 
 export interface PeerPlace {
@@ -17,12 +18,8 @@ export interface PeerLinkOptions {
   readonly onState: (isOpen: boolean, reason: string | null) => void;
 }
 
-/** More unsent bytes than this, and frames are dropped: what they say is old when they arrive, and memory does not come back. */
-export const QUEUE_BYTES_MAX = 2 * FRAME_BYTES_MAX;
 const BACKOFF_MS_MIN = 50;
 const BACKOFF_MS_MAX = 1000;
-/** A connection is closed after this number of checks without a sign of life. TCP would wait much longer. */
-const SILENT_CHECKS_MAX = 5;
 const CLOSE_MS_MAX = 500;
 
 /**

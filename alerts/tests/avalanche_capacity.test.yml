@@ -1,0 +1,189 @@
+# The alerts on capacity: silent while healthy, silent before their `for` has passed, firing after it.
+rule_files:
+  - ../avalanche.rules.yml
+evaluation_interval: 1s
+tests:
+  - name: AvalancheOverloaded, from 10 s to 30 s
+    interval: 1s
+    input_series:
+      - series: avalanche_refused_total{job="avalanche", reason="overload"}
+        values: "0x10 10+10x19 200x20"
+    alert_rule_test:
+      - { alertname: AvalancheOverloaded, eval_time: 9s, exp_alerts: [] }
+      - { alertname: AvalancheOverloaded, eval_time: 12s, exp_alerts: [] }
+      - { alertname: AvalancheOverloaded, eval_time: 40s, exp_alerts: [] }
+      - alertname: AvalancheOverloaded
+        eval_time: 25s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ticket, system: avalanche, job: avalanche }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "10 requests a second are refused as overload. They have no effect, and clients may send them again. Lower the rate, or add processors."
+              drill: avalanche/drills/overload
+              runbook_url: docs/runbooks/AvalancheOverloaded.md
+              summary: Transactions are refused because processes have too much to do.
+  - name: AvalancheGoodputLow, half of the peak succeeds
+    interval: 1s
+    input_series:
+      - series: gameday_phase{phase="loading"}
+        values: "1x60"
+      - series: gameday_objective_goodput_ratio
+        values: "0.8x60"
+      - series: k6_operations_total{run_id="r", outcome="ok"}
+        values: "0+100x20 2050+50x39"
+      - series: k6_operations_total{run_id="r", outcome="failed"}
+        values: "0x20 150+150x39"
+    alert_rule_test:
+      - { alertname: AvalancheGoodputLow, eval_time: 19s, exp_alerts: [] }
+      - { alertname: AvalancheGoodputLow, eval_time: 25s, exp_alerts: [] }
+      - alertname: AvalancheGoodputLow
+        eval_time: 40s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "Clients get 50% of the best rate of the last 45 s, although they offer more. Look at what else uses the processors."
+              drill: avalanche/drills/overload
+              runbook_url: docs/runbooks/AvalancheGoodputLow.md
+              summary: Under overload, fewer transactions succeed than the objective allows.
+  - name: AvalancheGoodputLow, the load itself falls
+    interval: 1s
+    input_series:
+      - series: gameday_phase{phase="loading"}
+        values: "1x60"
+      - series: gameday_objective_goodput_ratio
+        values: "0.8x60"
+      - series: k6_operations_total{run_id="r", outcome="ok"}
+        values: "0+100x20 2050+50x39"
+    alert_rule_test:
+      - { alertname: AvalancheGoodputLow, eval_time: 40s, exp_alerts: [] }
+  - name: AvalancheRefusalSlow, refusals take 1 to 2 s
+    interval: 1s
+    input_series:
+      - series: gameday_objective_refusal_p95_seconds
+        values: "5x9 0.5x30"
+      - series: k6_http_req_duration_seconds{run_id="r", status="503"}
+        values: "{{schema:0 count:1 sum:1.5 offset:1 buckets:[1]}}+{{schema:0 count:1 sum:1.5 offset:1 buckets:[1]}}x40"
+    alert_rule_test:
+      - { alertname: AvalancheRefusalSlow, eval_time: 9s, exp_alerts: [] }
+      - { alertname: AvalancheRefusalSlow, eval_time: 12s, exp_alerts: [] }
+      - alertname: AvalancheRefusalSlow
+        eval_time: 25s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "One refusal in twenty takes 1.932s or more. Look at the lag of the event loops."
+              drill: avalanche/drills/overload
+              runbook_url: docs/runbooks/AvalancheRefusalSlow.md
+              summary: Refused clients wait longer than the objective allows.
+  - name: AvalancheProcessorsBusy, all are in use from 10 s to 30 s
+    interval: 1s
+    input_series:
+      - series: gameday_objective_processors_ratio
+        values: "0.95x60"
+      - series: gameday_machine_processors_ratio{by="run"}
+        values: "0.5x9 1x20 0.5x20"
+    alert_rule_test:
+      - { alertname: AvalancheProcessorsBusy, eval_time: 9s, exp_alerts: [] }
+      - { alertname: AvalancheProcessorsBusy, eval_time: 15s, exp_alerts: [] }
+      - { alertname: AvalancheProcessorsBusy, eval_time: 40s, exp_alerts: [] }
+      - alertname: AvalancheProcessorsBusy
+        eval_time: 25s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "100% of the processors are in use. Latency rises from here on, and throughput hardly does."
+              drill: avalanche/drills/growth
+              stays: it fires until the use is within the objective, and that of the drill allows almost none
+              runbook_url: docs/runbooks/AvalancheProcessorsBusy.md
+              summary: The processors of the machine are busier than the objective allows.
+  - name: AvalancheResourceGrowing, memory
+    interval: 1s
+    input_series:
+      - series: gameday_objective_time_to_limit_seconds
+        values: "60x9 3600x120"
+      - series: gameday_node_memory_limit_bytes{job="avalanche"}
+        values: "1000.5x120"
+      - series: process_resident_memory_bytes{job="avalanche"}
+        values: "0+1x120"
+    alert_rule_test:
+      - { alertname: AvalancheResourceGrowing, eval_time: 9s, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 69s, exp_alerts: [] }
+      - alertname: AvalancheResourceGrowing
+        eval_time: 100s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, job: avalanche, resource: memory }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "At the pace of the last two minutes it reaches its limit in 15m 0s. Look at the soak dashboard."
+              drill: avalanche/drills/growth
+              stays: it fires until the use is within the objective, and that of the drill allows almost none
+              runbook_url: docs/runbooks/AvalancheResourceGrowing.md
+              summary: The use of memory grows faster than the objective allows.
+  - name: AvalancheResourceGrowing, descriptors
+    interval: 1s
+    input_series:
+      - series: gameday_objective_time_to_limit_seconds
+        values: "60x9 3600x120"
+      - series: process_max_fds{job="avalanche"}
+        values: "1000.5x120"
+      - series: process_open_fds{job="avalanche"}
+        values: "0+1x120"
+    alert_rule_test:
+      - { alertname: AvalancheResourceGrowing, eval_time: 9s, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 69s, exp_alerts: [] }
+      - alertname: AvalancheResourceGrowing
+        eval_time: 100s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, job: avalanche, resource: descriptors }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "At the pace of the last two minutes it reaches its limit in 15m 0s. Look at the soak dashboard."
+              drill: avalanche/drills/growth
+              stays: it fires until the use is within the objective, and that of the drill allows almost none
+              runbook_url: docs/runbooks/AvalancheResourceGrowing.md
+              summary: The use of descriptors grows faster than the objective allows.
+  - name: AvalancheResourceGrowing, disk
+    interval: 1s
+    input_series:
+      - series: gameday_objective_time_to_limit_seconds
+        values: "60x9 3600x120"
+      - series: avalanche_disk_free_bytes{job="avalanche"}
+        values: "1000.5-1x120"
+    alert_rule_test:
+      - { alertname: AvalancheResourceGrowing, eval_time: 9s, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 69s, exp_alerts: [] }
+      - alertname: AvalancheResourceGrowing
+        eval_time: 100s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, job: avalanche, resource: disk }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "At the pace of the last two minutes it reaches its limit in 15m 0s. Look at the soak dashboard."
+              drill: avalanche/drills/growth
+              stays: it fires until the use is within the objective, and that of the drill allows almost none
+              runbook_url: docs/runbooks/AvalancheResourceGrowing.md
+              summary: The use of disk grows faster than the objective allows.
+  - name: AvalancheResourceGrowing, event loop lag
+    interval: 1s
+    input_series:
+      - series: gameday_objective_time_to_limit_seconds
+        values: "60x9 3600x120"
+      - series: nodejs_eventloop_lag_mean_seconds{job="avalanche"}
+        values: "0+0.0009995x120"
+    alert_rule_test:
+      - { alertname: AvalancheResourceGrowing, eval_time: 9s, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 69s, exp_alerts: [] }
+      - alertname: AvalancheResourceGrowing
+        eval_time: 100s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, job: avalanche, resource: event loop lag }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "At the pace of the last two minutes it reaches its limit in 15m 0s. Look at the soak dashboard."
+              drill: avalanche/drills/growth
+              stays: it fires until the use is within the objective, and that of the drill allows almost none
+              runbook_url: docs/runbooks/AvalancheResourceGrowing.md
+              summary: The use of event loop lag grows faster than the objective allows.

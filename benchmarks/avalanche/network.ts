@@ -1,0 +1,107 @@
+/** Real processes of QR-Avalanche under k6. */
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { until } from '../../kit/until.ts';
+import type { ProcessCluster } from '../../orchestrator/cluster/process_cluster.ts';
+import { watchUsage } from '../kv/process_usage.ts';
+import { logTail, type Programs } from '../kv/programs.ts';
+
+export interface Load {
+  readonly wait: 'accepted' | 'final';
+  /** Transactions a second; 0: as fast as `clients` are answered. */
+  readonly rate: number;
+  readonly clients: number;
+  /** Transactions before those that are measured. */
+  readonly warmUp: number;
+  readonly count: number;
+}
+
+export interface Measured {
+  readonly perSecond: number;
+  readonly p50Seconds: number;
+  readonly p95Seconds: number;
+  /** Cores in use, in words. */
+  readonly cores: string;
+}
+
+type Summary = Readonly<Record<string, { readonly values: Readonly<Record<string, number>> } | undefined>>;
+
+const FINAL_TIMEOUT_MS = 120_000;
+
+export class Network {
+  readonly #cluster: ProcessCluster;
+  readonly #programs: Programs;
+  readonly #directory: string;
+  readonly #bodies: readonly string[];
+  #sent = 0;
+
+  /** @param bodies signed transactions, enough for all loads */
+  constructor(cluster: ProcessCluster, programs: Programs, directory: string, bodies: readonly string[]) {
+    this.#cluster = cluster;
+    this.#programs = programs;
+    this.#directory = directory;
+    this.#bodies = bodies;
+  }
+
+  /** Rejects unless every transaction becomes final. */
+  async measure(load: Load): Promise<Measured> {
+    const [begunMs, usageSince] = [performance.now(), watchUsage(this.#cluster.nodes.map(({ pid }) => pid!))];
+    const summary = await this.#run(load);
+    const seconds = (performance.now() - begunMs) / 1000;
+    const cores = Object.entries(usageSince()).map(([who, used]) => `${who} ${(used / seconds).toFixed(2)}`);
+    await until(async () => (await this.sum('avalanche_transactions_total{outcome="final"}')) === this.#sent, {
+      ...{ withinMs: FINAL_TIMEOUT_MS, everyMs: 200, what: `finality of ${this.#sent} transactions` },
+    });
+    const [waited, ended] = [summary.waited_ms!.values, summary.ended_ms!.values];
+    return {
+      perSecond: (1000 * ended.count!) / (ended.max! - ended.min! + waited.med!),
+      p50Seconds: waited.med! / 1000,
+      p95Seconds: waited['p(95)']! / 1000,
+      cores: cores.join(', '),
+    };
+  }
+
+  /** Over all processes. @param series as it stands in the text of a scrape */
+  async sum(series: string): Promise<number> {
+    let sum = 0;
+    for (const { url } of this.#cluster.nodes) {
+      const text = await (await fetch(`${url}/metrics`)).text();
+      const line = text.split('\n').find((each) => each.startsWith(`${series} `));
+      if (line === undefined) throw new Error(`${url}/metrics has no ${series}`);
+      sum += Number.parseFloat(line.slice(series.length));
+    }
+    return sum;
+  }
+
+  async #run({ wait, rate, clients, warmUp, count }: Load): Promise<Summary> {
+    const file = (ending: string) => join(this.#directory, `k6-${this.#sent}.${ending}`);
+    const [TRANSACTIONS, SUMMARY, logFile] = [file('ndjson'), file('json'), file('log')];
+    writeFileSync(TRANSACTIONS, this.#bodies.slice(this.#sent, this.#sent + warmUp + count).join('\n'), {
+      flush: true,
+    });
+    this.#sent += warmUp + count;
+    await this.#programs.run({
+      ...{ name: 'k6', command: this.#programs.k6, logFile },
+      arguments: [
+        'run',
+        '--quiet',
+        '--no-color',
+        '--no-usage-report',
+        '--address',
+        '',
+        this.#programs.script('avalanche/bench.ts'),
+      ],
+      environment: {
+        ...{ TRANSACTIONS, SUMMARY, TARGETS: this.#cluster.nodes.map(({ url }) => url).join(), GOGC: '400' },
+        ...{ WAIT: wait, RATE: String(rate), VUS: String(clients), WARM_UP: String(warmUp) },
+      },
+    });
+    rmSync(TRANSACTIONS);
+    const { metrics } = JSON.parse(readFileSync(SUMMARY, 'utf8')) as { metrics: Summary };
+    const [failed, dropped] = [metrics.failures?.values.count ?? 0, metrics.dropped_iterations?.values.count ?? 0];
+    if (failed + dropped === 0) return metrics;
+    throw new Error(
+      `${failed} transactions failed, and ${dropped} found no free client. Is the machine busy?\n${logTail(logFile)}`,
+    );
+  }
+}

@@ -1,0 +1,43 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# In polls they answer at random. In checkpoints they send nothing, since random ballots would count for nothing. With 34 finality halts
+# safely. The report shows the latency at each share.
+version: 2
+id: BF-001
+title: "Random votes: 10, 20, 30, 33 and 34 of 100 nodes"
+system: avalanche
+nodes: 100
+host_nodes: 50
+
+load: { script: avalanche/transactions.ts, rate: 20/s, duration: 17m, deadline: 10s }
+settle: 10s
+
+objectives: { recovery: 30s }
+
+faults:
+  - { name: polls-10-nodes, at: 1m, misbehave: all, as: votes_random, share: 10%, heal_after: 2m }
+  - { name: checkpoints-10-nodes, at: 1m, misbehave: all, as: checkpoints_withhold, share: 10%, heal_after: 2m }
+  - { name: polls-20-nodes, at: 4m, misbehave: all, as: votes_random, share: 20%, heal_after: 2m }
+  - { name: checkpoints-20-nodes, at: 4m, misbehave: all, as: checkpoints_withhold, share: 20%, heal_after: 2m }
+  - { name: polls-30-nodes, at: 7m, misbehave: all, as: votes_random, share: 30%, heal_after: 2m }
+  - { name: checkpoints-30-nodes, at: 7m, misbehave: all, as: checkpoints_withhold, share: 30%, heal_after: 2m }
+  - { name: polls-33-nodes, at: 10m, misbehave: all, as: votes_random, share: 33%, heal_after: 2m }
+  - { name: checkpoints-33-nodes, at: 10m, misbehave: all, as: checkpoints_withhold, share: 33%, heal_after: 2m }
+  - { name: polls-34-nodes, at: 13m, misbehave: all, as: votes_random, share: 34%, heal_after: 2m }
+  - { name: checkpoints-34-nodes, at: 13m, misbehave: all, as: checkpoints_withhold, share: 34%, heal_after: 2m }
+
+criteria:
+  - { alert: AvalancheFinalityStalled, expect: firing, during: checkpoints-34-nodes }
+
+ci:
+  load: { rate: 5/s, duration: 78s }
+  faults:
+    - { name: polls-10-nodes, at: 6s, heal_after: 6s }
+    - { name: checkpoints-10-nodes, at: 6s, heal_after: 6s }
+    - { name: polls-20-nodes, at: 14s, heal_after: 6s }
+    - { name: checkpoints-20-nodes, at: 14s, heal_after: 6s }
+    - { name: polls-30-nodes, at: 22s, heal_after: 6s }
+    - { name: checkpoints-30-nodes, at: 22s, heal_after: 6s }
+    - { name: polls-33-nodes, at: 30s, heal_after: 6s }
+    - { name: checkpoints-33-nodes, at: 30s, heal_after: 6s }
+    - { name: polls-34-nodes, at: 38s, heal_after: 28s }
+    - { name: checkpoints-34-nodes, at: 38s, heal_after: 28s }

@@ -1,0 +1,32 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# In polls they vote for everything. In checkpoints they are honest, so finality never halts. The report shows the latency at each share.
+version: 2
+id: BF-003
+title: "Always accept: 10, 20, 30, 33 and 34 of 100 nodes"
+system: avalanche
+nodes: 100
+host_nodes: 50
+
+load: { script: avalanche/transactions.ts, rate: 20/s, duration: 17m, deadline: 10s }
+settle: 10s
+
+objectives: { recovery: 30s }
+
+faults:
+  - { name: polls-10-nodes, at: 1m, misbehave: all, as: votes_accept, share: 10%, heal_after: 2m }
+  - { name: polls-20-nodes, at: 4m, misbehave: all, as: votes_accept, share: 20%, heal_after: 2m }
+  - { name: polls-30-nodes, at: 7m, misbehave: all, as: votes_accept, share: 30%, heal_after: 2m }
+  - { name: polls-33-nodes, at: 10m, misbehave: all, as: votes_accept, share: 33%, heal_after: 2m }
+  - { name: polls-34-nodes, at: 13m, misbehave: all, as: votes_accept, share: 34%, heal_after: 2m }
+
+criteria:
+  - { alert: AvalancheFinalityStalled, expect: silent }
+
+ci:
+  load: { rate: 5/s, duration: 74s }
+  faults:
+    - { name: polls-10-nodes, at: 6s, heal_after: 6s }
+    - { name: polls-20-nodes, at: 14s, heal_after: 6s }
+    - { name: polls-30-nodes, at: 22s, heal_after: 6s }
+    - { name: polls-33-nodes, at: 30s, heal_after: 6s }
+    - { name: polls-34-nodes, at: 38s, heal_after: 24s }

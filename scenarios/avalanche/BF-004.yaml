@@ -1,0 +1,48 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# In polls they all vote alike. In checkpoints they sign one thing for half of the nodes and another for the rest. Beyond a third two
+# checkpoints can be certified, and nodes that see both stop. The report shows the latency at each share.
+# With 34 that needs exactly 33 honest nodes on each side, which this attack does not arrange.
+version: 2
+id: BF-004
+title: "Collusion: 10, 20, 30, 33, 34 and 60 of 100 nodes"
+system: avalanche
+nodes: 100
+host_nodes: 50
+
+load: { script: avalanche/transactions.ts, rate: 20/s, duration: 20m, deadline: 10s }
+settle: 10s
+
+objectives: { recovery: 30s }
+
+faults:
+  - { name: polls-10-nodes, at: 1m, misbehave: all, as: votes_collude, share: 10%, heal_after: 2m }
+  - { name: checkpoints-10-nodes, at: 1m, misbehave: all, as: checkpoints_equivocate, share: 10%, heal_after: 2m }
+  - { name: polls-20-nodes, at: 4m, misbehave: all, as: votes_collude, share: 20%, heal_after: 2m }
+  - { name: checkpoints-20-nodes, at: 4m, misbehave: all, as: checkpoints_equivocate, share: 20%, heal_after: 2m }
+  - { name: polls-30-nodes, at: 7m, misbehave: all, as: votes_collude, share: 30%, heal_after: 2m }
+  - { name: checkpoints-30-nodes, at: 7m, misbehave: all, as: checkpoints_equivocate, share: 30%, heal_after: 2m }
+  - { name: polls-33-nodes, at: 10m, misbehave: all, as: votes_collude, share: 33%, heal_after: 2m }
+  - { name: checkpoints-33-nodes, at: 10m, misbehave: all, as: checkpoints_equivocate, share: 33%, heal_after: 2m }
+  - { name: polls-34-nodes, at: 13m, misbehave: all, as: votes_collude, share: 34%, heal_after: 2m }
+  - { name: checkpoints-34-nodes, at: 13m, misbehave: all, as: checkpoints_equivocate, share: 34%, heal_after: 2m }
+  - { name: checkpoints-60-nodes, at: 16m, misbehave: all, as: checkpoints_equivocate, share: 60%, heal_after: 2m }
+
+criteria:
+  - { alert: AvalancheEquivocation, expect: firing, during: checkpoints-10-nodes }
+  - { alert: AvalancheConflictingFinality, expect: firing, during: checkpoints-60-nodes }
+  - { alert: others, not_judged: after two certificates for one height nothing is promised }
+
+ci:
+  load: { rate: 5/s, duration: 101s }
+  faults:
+    - { name: polls-10-nodes, at: 6s, heal_after: 6s }
+    - { name: checkpoints-10-nodes, at: 6s, heal_after: 6s }
+    - { name: polls-20-nodes, at: 14s, heal_after: 6s }
+    - { name: checkpoints-20-nodes, at: 14s, heal_after: 6s }
+    - { name: polls-30-nodes, at: 22s, heal_after: 6s }
+    - { name: checkpoints-30-nodes, at: 22s, heal_after: 6s }
+    - { name: polls-33-nodes, at: 30s, heal_after: 6s }
+    - { name: checkpoints-33-nodes, at: 30s, heal_after: 6s }
+    - { name: polls-34-nodes, at: 38s, heal_after: 6s }
+    - { name: checkpoints-34-nodes, at: 38s, heal_after: 6s }
+    - { name: checkpoints-60-nodes, at: 46s, heal_after: 45s }

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../scenario.schema.json
+version: 2
+id: LT-001
+title: "Baseline: 100 transactions a second"
+system: avalanche
+nodes: 1000
+host_nodes: 50
+
+load: { script: avalanche/transactions.ts, rate: 100/s, duration: 60m, segment: 5m }
+settle: 10s
+
+objectives: { availability: 99.9%, acceptance_p95: 100ms, finality_p95: 10s }
+
+ci:
+  nodes: 100
+  load: { rate: 35/s, duration: 40s }

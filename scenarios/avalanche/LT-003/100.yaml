@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+# `gameday run avalanche/LT-003` runs all sizes, and ends with their latencies side by side.
+version: 2
+id: LT-003-100
+title: "The same load on 100 nodes"
+system: avalanche
+nodes: 100
+host_nodes: 20
+
+load: { script: avalanche/transactions.ts, rate: 100/s, duration: 5m, deadline: 10s }
+settle: 10s
+
+objectives: { availability: 99.9%, finality_p95: 10s }
+
+ci:
+  load: { rate: 20/s, duration: 25s }

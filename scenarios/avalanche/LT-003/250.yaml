@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+# `gameday run avalanche/LT-003` runs all sizes, and ends with their latencies side by side.
+version: 2
+id: LT-003-250
+title: "The same load on 250 nodes"
+system: avalanche
+nodes: 250
+host_nodes: 50
+
+load: { script: avalanche/transactions.ts, rate: 100/s, duration: 5m, deadline: 10s }
+settle: 10s
+
+objectives: { availability: 99.9%, finality_p95: 10s }
+
+ci:
+  load: { rate: 20/s, duration: 25s }

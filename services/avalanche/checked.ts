@@ -1,0 +1,20 @@
+/** How the checkers read a process after the load: each spent input is an entry, with the id of the final transaction that spent it. */
+import { ask, pages } from '../../kit/pages.ts';
+import type { SystemCheckers } from '../../kit/system.ts';
+import type { AvalancheStatus, LedgerPage } from './api.ts';
+
+export const checkers: SystemCheckers = {
+  model: 'ledger',
+  async *readAll(nodeUrl, signal) {
+    for await (const response of pages(nodeUrl, '/ledger?from=0', signal))
+      for (const { input, transaction } of ((await response.json()) as LedgerPage).spends)
+        yield { key: input, value: transaction };
+  },
+  async state(nodeUrl, signal) {
+    const { height, last, underWay, unfinalTransactions } = (await (
+      await ask(`${nodeUrl}/status`, signal)
+    ).json()) as AvalancheStatus;
+    if (underWay.transactions + unfinalTransactions > 0) throw new Error('transactions are still undecided');
+    return { appliedIndex: height, hash: last || 'none' };
+  },
+};

@@ -1,0 +1,31 @@
+/** Transactions on their way to acceptance. In a busy process more would only wait longer, and take the time that the others need. */
+const WAITING_MAX = 96;
+/** A burst that is over within this time is taken whole. */
+const LOOK_MS = 500;
+/** A process that is less busy waits for the network or for a checkpoint, and can take more. */
+const BUSY_SHARE = 0.4;
+
+/** Tells a lasting overload from a burst, and from a network that is slow to accept. */
+export class Crowd {
+  readonly #busyMs: () => number;
+  readonly #now: () => number;
+  #last = { atMs: Number.NEGATIVE_INFINITY, busyMs: 0 };
+  #isOverloaded = false;
+
+  constructor(busyMs = () => performance.eventLoopUtilization().active, now = () => performance.now()) {
+    this.#busyMs = busyMs;
+    this.#now = now;
+  }
+
+  isTooLarge(waiting: number): boolean {
+    if (waiting < WAITING_MAX) return false;
+    const atMs = this.#now();
+    const sinceMs = atMs - this.#last.atMs;
+    if (sinceMs >= LOOK_MS) {
+      const busyMs = this.#busyMs();
+      this.#isOverloaded = sinceMs < 4 * LOOK_MS && busyMs - this.#last.busyMs > BUSY_SHARE * sinceMs;
+      this.#last = { atMs, busyMs };
+    }
+    return this.#isOverloaded;
+  }
+}

@@ -1,0 +1,77 @@
+import { Queue } from '../../../kit/queue.ts';
+import { type PeerStatus, QUEUE_BYTES_MAX, SILENT_CHECKS_MAX, type TransportOptions } from './transport.ts';
+
+/** What a waiting frame costs beside its bytes. */
+const FRAME_OVERHEAD_BYTES = 256;
+
+/** Another process, for transports that cannot slow a sender down: whether it is there, and a bounded queue of its frames. */
+export class Peer {
+  readonly process: number;
+  readonly address: string;
+  readonly #options: TransportOptions;
+  readonly #frames = new Queue<Uint8Array>();
+  #bytes = 0;
+  #isBusy = false;
+  #silentChecks = 0;
+  #isConnected = false;
+
+  constructor({ process, address }: TransportOptions['peers'][number], options: TransportOptions) {
+    this.process = process;
+    this.address = address;
+    this.#options = options;
+  }
+
+  get isConnected(): boolean {
+    return this.#isConnected;
+  }
+
+  status(protocol: string, group: string | null = null): PeerStatus {
+    const { process, address, isConnected: connected } = this;
+    return { process, address, connected, group: connected ? group : null, protocol: connected ? protocol : null };
+  }
+
+  heard(): void {
+    this.#silentChecks = 0;
+    if (this.#isConnected) return;
+    this.#isConnected = true;
+    this.#options.logger.info({ peer: this.process }, 'connected to a peer');
+    this.#options.onPeer?.(this.process, true);
+  }
+
+  /** To be called every `checkMs`. @returns whether it has been silent for too long */
+  check(): boolean {
+    if (++this.#silentChecks <= SILENT_CHECKS_MAX) return false;
+    this.#silentChecks = 0;
+    this.lost(`no sign of life in ${SILENT_CHECKS_MAX} checks`);
+    return true;
+  }
+
+  lost(reason: string): void {
+    if (!this.#isConnected) return;
+    this.#isConnected = false;
+    this.#options.logger.warn({ peer: this.process, reason }, 'no connection to a peer');
+    this.#options.onPeer?.(this.process, false);
+  }
+
+  /** @returns false when the frame was dropped */
+  receive(frame: Uint8Array): boolean {
+    if (this.#bytes + frame.length > QUEUE_BYTES_MAX) return false;
+    this.#frames.push(frame);
+    this.#bytes += frame.length + FRAME_OVERHEAD_BYTES;
+    if (!this.#isBusy) void this.#deliver();
+    return true;
+  }
+
+  async #deliver(): Promise<void> {
+    this.#isBusy = true;
+    for (let frame = this.#frames.shift(); frame !== undefined; frame = this.#frames.shift()) {
+      this.#bytes -= frame.length + FRAME_OVERHEAD_BYTES;
+      await this.#options.onFrame(this.process, frame);
+    }
+    this.#isBusy = false;
+  }
+}
+
+export function peersOf(options: TransportOptions): ReadonlyMap<number, Peer> {
+  return new Map(options.peers.map((peer) => [peer.process, new Peer(peer, options)]));
+}

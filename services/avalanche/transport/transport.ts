@@ -1,0 +1,53 @@
+/** What every transport offers. `contract.integration.test.ts` holds all of them to it. */
+import type { Logger } from '../../../kit/logger.ts';
+
+/** Processes of another version get no connection. */
+export const PROTOCOL = 'gameday-avalanche/2';
+/** No frame is longer. A certificate of 1,500 nodes that each sign alone has 3.3 MB. */
+export const FRAME_BYTES_MAX = 8 * 1024 * 1024;
+/** More waiting bytes than this, and frames are dropped: what they say is old when they arrive, and memory does not come back. */
+export const QUEUE_BYTES_MAX = 2 * FRAME_BYTES_MAX;
+/** A peer counts as away after this number of checks without a sign of life. TCP would wait much longer. */
+export const SILENT_CHECKS_MAX = 5;
+export const CHECK_MS = 1000;
+
+/** Frames between processes. They may be lost, never changed; those of one process arrive in order. */
+export interface Transport {
+  /** @param frame is not to be changed afterwards. @returns false when it was dropped: the peer is away, or its queue is full */
+  send(process: number, frame: Uint8Array): boolean;
+  peers(): readonly PeerStatus[];
+  close(): Promise<void>;
+}
+
+export type OpenTransport = (options: TransportOptions) => Promise<Transport>;
+
+export interface PeerStatus {
+  readonly process: number;
+  /** HOST:PORT */
+  readonly address: string;
+  /** It takes frames. */
+  readonly connected: boolean;
+  /** The key exchange that was negotiated; null without one. */
+  readonly group: string | null;
+  readonly protocol: string | null;
+}
+
+export interface TransportOptions {
+  readonly process: number;
+  readonly host: string;
+  readonly port: number;
+  /** All others; `address` is HOST:PORT. */
+  readonly peers: readonly { readonly process: number; readonly address: string }[];
+  /** Shared by all processes, for their identities; made by whichever starts first. */
+  readonly directory: string;
+  readonly logger: Pick<Logger, 'info' | 'warn'>;
+  /**
+   * Called for each frame, in order; a view of a larger buffer, so what is kept of it should be copied. Nothing more is read from this process until
+   * what it returns has resolved.
+   */
+  readonly onFrame: (process: number, frame: Uint8Array) => Promise<void> | null;
+  /** Frames can be sent to it from now on, or no longer. */
+  readonly onPeer?: (process: number, connected: boolean) => void;
+  /** Between two signs of life; `CHECK_MS` unless given. */
+  readonly checkMs?: number;
+}
