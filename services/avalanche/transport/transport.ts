@@ -1,4 +1,4 @@
-/** What every transport offers. `contract.integration.test.ts` holds all of them to it. */
+/** What every transport offers. `contract.full.test.ts` holds all of them to it. */
 import type { Logger } from '../../../kit/logger.ts';
 
 /** Processes of another version get no connection. */
