@@ -46,7 +46,7 @@ function targetOf({ name, value, ratio }: Metric): string {
 }
 
 function bound({ bound: limit }: Target): string {
-  return limit.toLocaleString('en');
+  return limit.toLocaleString('en', { maximumFractionDigits: 6 });
 }
 
 /** In the unit that a person would choose. */
