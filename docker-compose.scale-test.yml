@@ -284,6 +284,7 @@ services:
     depends_on: { prometheus: { condition: service_healthy }, signer: { condition: service_completed_successfully } }
     environment:
       <<: *k6_environment
+      AVALANCHE_INPUTS: /load/inputs-1.ndjson
       AVALANCHE_TRANSACTIONS: /load/transactions-1.ndjson
       GAMEDAY_LOAD: >-
         {"runId": "avalanche-STARTED", "seed": 1, "profile": "steady", "ratePerSecond": ${LOAD_RATE}, "durationSeconds": ${LOAD_SECONDS}, "history": false,

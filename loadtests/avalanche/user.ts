@@ -17,8 +17,8 @@ declare const console: { log(line: string): void };
 
 /** Inputs that were spent twice: two processes called a transaction of theirs final. */
 const doubleSpends = new Counter('double_spends');
-/** As JSON, in the order of the transactions. */
-const inputs = signedTransactions('AVALANCHE_INPUTS');
+/** As JSON, in the order of the transactions. Only a history needs them. */
+const inputs = __ENV.AVALANCHE_INPUTS === undefined ? [] : signedTransactions('AVALANCHE_INPUTS');
 
 type Result = OperationResult<TransactionReply>;
 
