@@ -43,7 +43,7 @@ export async function collectPerformance(api: RangeQueries, record: RunRecord): 
   const { profile, ratePerSecond, durationMs } = scenario.load;
   const size = { profile, ratePerSecond, durationSeconds: durationMs / 1000 };
   const isRising = RISING.includes(profile);
-  const spans = isRising ? steps(load.from, durationMs) : faults(record, load.from);
+  const spans = isRising ? steps(load.from, Math.min(durationMs, load.to - load.from)) : faults(record, load.from);
   const periods: Period[] = [];
   for (const { name, from, to } of spans.filter((span) => span.to - span.from >= PERIOD_MS_MIN).slice(0, PERIODS_MAX)) {
     const figures = Object.entries(QUERIES).map(async ([figure, query]) => {
