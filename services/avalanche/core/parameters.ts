@@ -41,7 +41,7 @@ const TICKS_PER_SECOND = 100;
 /** Of each node for each checkpoint: a report, and the ballots `notarize` and `finalize`. */
 const STATEMENTS_PER_CHECKPOINT = 3;
 /** Below this, round trips and syncs of the disk take longer than signatures. */
-const CHECKPOINT_TICKS_MIN = 25;
+export const CHECKPOINT_TICKS_MIN = 25;
 const VIEW_TICKS_MIN = 50;
 
 /**

@@ -1,4 +1,4 @@
-import { type ChosenParameters, chooseParameters } from '../core/parameters.ts';
+import { CHECKPOINT_TICKS_MIN, type ChosenParameters, chooseParameters } from '../core/parameters.ts';
 import type { ConsensusConfig } from '../core/types.ts';
 import type { Validators } from '../signatures/validators.ts';
 
@@ -10,9 +10,8 @@ const POLL_TICKS_MIN = 5;
 const POLL_TICKS_MAX = 100;
 const MESSAGES_PER_TICK = 15;
 /** With joint statements a checkpoint costs little more than each node's own work, so it can come more often than `chooseParameters` says. */
-const CHECKPOINT_TICKS_MIN = 25;
 const CHECKPOINT_TICKS_PER_NODE = 0.48;
-/** Of all processes together, up to this number of nodes: they take about half a core. */
+/** The limit for all processes together. Above this number of nodes it falls in proportion. */
 const VERTICES_PER_SECOND = { count: 120, nodes: 150 };
 const VERTICES_PER_SECOND_MIN = 8;
 

@@ -114,7 +114,7 @@ export class Vertices {
     const isKnown = () => this.has(id) || this.#waiting.has(id);
     if (isKnown()) return;
     if (height > this.#height + VERTEX_HEIGHTS_MAX) return this.#leave(vertex);
-    // After parents whose check takes longer, so that those are not asked for. Not after their syncs: a long chain shares one.
+    // Wait for parents that are being verified, so that they are not requested. Do not wait for their syncs: a chain shares one.
     const checked = Promise.all([checks.vertex(vertex), ...parents.map((parent) => this.#checking.get(parent))]).then(
       ([isValid]) => isValid,
     );
