@@ -4,10 +4,10 @@ version: 2
 id: avalanche-drill-lagging
 title: "Drill: the processor of one process is too slow"
 system: avalanche
-nodes: 20
-host_nodes: 5
+nodes: 40
+host_nodes: 10
 
-load: { script: avalanche/transactions.ts, profile: steady, rate: 10/s, duration: 40s, deadline: 10s, history: false }
+load: { script: avalanche/transactions.ts, profile: steady, rate: 20/s, duration: 40s, deadline: 10s, history: false }
 settle: 15s
 
 objectives: { recovery: 30s }
