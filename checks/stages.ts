@@ -95,15 +95,14 @@ const rules: Stage = {
       return { ok: false, summary: 'nothing to test', output };
     }
     const promtool = (await toolPath('promtool', context.signal)) ?? 'promtool';
-    const outputs: string[] = [];
-    for (const parameters of [
+    onStep('promtool');
+    const commands = [
       ['check', 'rules', '--lint=all', '--lint-fatal', ...ruleFiles],
-      ['test', 'rules', ...new Set(testFiles)],
-    ]) {
-      onStep(`promtool ${parameters.slice(0, 2).join(' ')}`);
-      const { code, output } = await processes.run(promtool, parameters);
-      if (code !== 0) outputs.push(output);
-    }
+      // One promtool uses one core.
+      ...[...new Set(testFiles)].map((file) => ['test', 'rules', file]),
+    ];
+    const ended = await Promise.all(commands.map((parameters) => processes.run(promtool, parameters)));
+    const outputs = ended.filter(({ code }) => code !== 0).map(({ output }) => output);
     const summary = `${counted(ruleFiles.length, 'rule file')}, ${counted(new Set(testFiles).size, 'rule test')}`;
     return { ok: outputs.length === 0, summary, output: outputs.join('\n') };
   },
@@ -116,10 +115,10 @@ const unit = jest(
   (path) => !/\.(integration|timed|full)\.test\.ts$/.test(path),
 );
 // They wait for processes most of the time: more at once than there are cores.
-const integration = jest('integration', ['--maxWorkers=3'], (path) => path.endsWith('.integration.test.ts'));
+const integration = jest('integration', ['--maxWorkers=4'], (path) => path.endsWith('.integration.test.ts'));
 /** They judge how fast something is, which another test beside them would spoil. */
 const timed = jest('timed', ['--runInBand'], (path) => path.endsWith('.timed.test.ts'));
-const full = jest('full', ['--maxWorkers=2'], (path) => path.endsWith('.full.test.ts'));
+const full = jest('full', ['--maxWorkers=3'], (path) => path.endsWith('.full.test.ts'));
 
 export const everything: readonly Stage[] = [types, lint, unit, tools, rules, integration, timed, full];
 
