@@ -45,7 +45,7 @@ async function ask(nodeUrl: string, token: string, set?: NodeFaultSet): Promise<
   const response = await fetch(nodeUrl + PATH, {
     method: set === undefined ? 'GET' : 'PUT',
     headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
-    ...(set === undefined ? {} : { body: JSON.stringify(set) }),
+    body: set === undefined ? undefined : JSON.stringify(set),
     signal: AbortSignal.timeout(ANSWER_MS_MAX),
   }).catch(({ message, cause }: Error) => {
     // fetch says only that it failed.

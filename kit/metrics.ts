@@ -90,7 +90,7 @@ export function createMetrics(options: MetricsOptions): Metrics {
     new Histogram({
       ...configuration(description),
       buckets: [...description.buckets],
-      ...(description.exemplars ? { enableExemplars: true } : {}),
+      enableExemplars: description.exemplars,
     });
 
   gauge({

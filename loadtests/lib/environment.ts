@@ -145,7 +145,7 @@ export function readLoadInput(
     profile,
     ratePerSecond: counted ? 0 : number(document, 'ratePerSecond', Number.MIN_VALUE),
     durationSeconds: counted ? number(document, 'durationSeconds', 0, 0) : number(document, 'durationSeconds', 1),
-    ...(counted ? { closed: closedLoad(document, defaults) } : {}),
+    closed: counted ? closedLoad(document, defaults) : undefined,
     readShare: share(document, 'readShare', defaults.readShare ?? READ_SHARE_DEFAULT),
     traceShare: document.traceShare === undefined ? undefined : share(document, 'traceShare', 0),
     history: document.history !== false,

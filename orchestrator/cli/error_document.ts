@@ -25,7 +25,7 @@ export function errorDocument(
     error: {
       code: error instanceof CommanderError ? 'USAGE' : typeof code === 'string' ? code : 'INTERNAL',
       message: typed(message.replace(/^error: /, '')),
-      ...(error instanceof ScenarioError ? { problems: error.problems } : {}),
+      problems: error instanceof ScenarioError ? error.problems : undefined,
     },
   };
 }

@@ -21,8 +21,8 @@ export async function prepareForFaults(
   if (flags.faults && nodeFaults === undefined)
     throw new UsageError(`--faults: the nodes of ${name} have no fault endpoints (its manifest has no \`nodeFaults\`)`);
   return {
-    ...(flags.links ? { openLinks: await linkOpener(context) } : {}),
-    ...(flags.faults ? { faultToken: newFaultToken() } : {}),
+    openLinks: flags.links ? await linkOpener(context) : undefined,
+    faultToken: flags.faults ? newFaultToken() : undefined,
   };
 }
 

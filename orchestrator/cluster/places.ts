@@ -1,5 +1,5 @@
 /** The places where nodes can run. */
-import type { SystemManifest } from '../../kit/system.ts';
+import { type Place, placeOf } from '../place.ts';
 import { connectElsewhere } from './elsewhere.ts';
 import { ProcessCluster } from './process_cluster.ts';
 import type { Cluster, ClusterOptions } from './types.ts';
@@ -10,12 +10,8 @@ type StartCluster = (options: ClusterOptions) => Promise<Cluster>;
 const PLACES = {
   processes: ProcessCluster.start,
   elsewhere: connectElsewhere,
-} satisfies Record<string, StartCluster>;
+} satisfies Record<Place['name'], StartCluster>;
 
 export function startCluster(options: ClusterOptions): Promise<Cluster> {
-  return PLACES[placeOf(options.manifest)](options);
-}
-
-function placeOf({ start }: SystemManifest): keyof typeof PLACES {
-  return start === undefined ? 'elsewhere' : 'processes';
+  return PLACES[placeOf(options.manifest).name](options);
 }

@@ -143,7 +143,7 @@ function planOf(
   return {
     nodes: placesOf(dataDirectory, 'node', ports.slice(0, count)),
     hostNodes,
-    ...(backing ? { backing: placesOf(dataDirectory, backing.name, ports.slice(count)) } : {}),
+    backing: backing ? placesOf(dataDirectory, backing.name, ports.slice(count)) : undefined,
     ...{ sharedDirectory: dataDirectory, tools },
     ...{ links, faultToken, otlpEndpoint, traceRatio },
   };

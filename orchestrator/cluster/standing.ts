@@ -197,7 +197,7 @@ export class StandingClusters {
       nodes,
       hostNodes,
       observers,
-      ...(cluster.backing.length === 0 ? {} : { backing: cluster.backing.map(standingNode) }),
+      backing: cluster.backing.length === 0 ? undefined : cluster.backing.map(standingNode),
       links,
       manifestFile,
       tools,

@@ -58,7 +58,7 @@ export function loadInput(options: LoadEnvironmentOptions): LoadInput {
     profile: scenario.load.profile,
     ratePerSecond: scenario.load.ratePerSecond,
     durationSeconds: scenario.load.durationMs / 1000,
-    ...(closed === undefined ? {} : { closed: closedInput(closed) }),
+    closed: closed === undefined ? undefined : closedInput(closed),
     readShare,
     traceShare: options.traceShare,
     history: scenario.load.history,

@@ -459,8 +459,8 @@ class Observation {
     const nodes = this.#cluster?.nodes.map((node) => ({
       ...{ index: node.index, url: node.url, ports: node.place.ports },
       pid: node.pid,
-      ...(node.logFile === undefined ? {} : { log: relative(this.#journal.directory.path, node.logFile) }),
-      ...(isScraped ? {} : { scraped: false as const }),
+      log: node.logFile === undefined ? undefined : relative(this.#journal.directory.path, node.logFile),
+      scraped: isScraped ? undefined : (false as const),
     }));
     if (nodes) this.#journal.update({ nodes });
   }

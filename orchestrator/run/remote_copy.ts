@@ -86,7 +86,7 @@ export class RemoteCopy {
         url: this.#endpoint.shown,
         sent,
         missing,
-        ...(missing > 0 ? { reason: await this.#reason() } : {}),
+        reason: missing > 0 ? await this.#reason() : undefined,
       };
     }
   }

@@ -18,6 +18,7 @@ import { startToxiproxy, type ToxiproxyApi, ToxiproxyError } from '../faults/tox
 import type { DialledLink, Link } from '../links.ts';
 import { type FaultRecord, RUN_FILES } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
+import { placeOf } from '../place.ts';
 import { isLinkFault, isNodeFault } from '../scenario/fault_kinds.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
 import type { Tools } from './options.ts';
@@ -48,7 +49,7 @@ function needsObedience({ faults }: Scenario): boolean {
 
 /** The tools without which the scenario's faults cannot be injected. */
 export function faultTools({ scenario, manifest }: LoadedScenario): ToolName[] {
-  return needsLinks(scenario) && manifest.start !== undefined ? ['toxiproxy-server'] : [];
+  return needsLinks(scenario) && placeOf(manifest).ownsProcesses ? ['toxiproxy-server'] : [];
 }
 
 /** A secret of one cluster, in the environment of its nodes and nowhere else. */
@@ -82,8 +83,8 @@ export class RunFaults {
   } {
     const { scenario } = this.#options.loaded;
     return {
-      ...(needsLinks(scenario) ? { openLinks: (dialled) => this.#openLinks(dialled) } : {}),
-      ...(needsObedience(scenario) ? { faultToken: newFaultToken() } : {}),
+      openLinks: needsLinks(scenario) ? (dialled) => this.#openLinks(dialled) : undefined,
+      faultToken: needsObedience(scenario) ? newFaultToken() : undefined,
     };
   }
 

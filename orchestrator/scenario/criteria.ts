@@ -35,7 +35,7 @@ function criterion({ alert, expect, during, outside, within, stretch }: Criterio
     expect: expect!,
     during,
     outside,
-    ...(within === undefined ? {} : { withinMs: parseDuration(within)! }),
+    withinMs: within === undefined ? undefined : parseDuration(within)!,
     stretch,
   };
 }

@@ -14,6 +14,7 @@ import {
   type ProcessFaultKind,
   type SystemManifest,
 } from '../../kit/system.ts';
+import { placeOf } from '../place.ts';
 
 export const FAULT_KINDS: readonly FaultKind[] = [
   ...PROCESS_FAULTS,
@@ -117,18 +118,19 @@ export function missingHooks(
 
 /** What the manifest would need to take the fault, in words; undefined when it takes it. */
 export function lackFor(kind: FaultKind, manifest: SystemManifest): string | undefined {
-  const { start, elsewhere, faults = [], links, nodeFaults, rejoin, operations, backing } = manifest;
+  const { ownsProcesses } = placeOf(manifest);
+  const { elsewhere, faults = [], links, nodeFaults, rejoin, operations, backing } = manifest;
   if (isProcessFault(kind)) {
-    const hooks = start === undefined ? missingHooks(kind, elsewhere) : [];
+    const hooks = ownsProcesses ? [] : missingHooks(kind, elsewhere);
     if (hooks === null) return '`start`';
     const lacking = hooks.map((hook) => `\`elsewhere.${hook}\``);
     return all([...(faults.includes(kind) ? [] : [`"${kind}" in \`faults\``]), ...lacking]);
   }
   if (kind === 'operate') return all(operations === undefined ? ['`operations`'] : []);
   if (kind === 'silence') return undefined;
-  if (kind === 'partition' && start === undefined && missingHooks(kind, elsewhere)?.length === 0) return undefined;
+  if (kind === 'partition' && !ownsProcesses && missingHooks(kind, elsewhere)?.length === 0) return undefined;
   // What stands between the nodes, and what they obey, is there before they start.
-  const started = start === undefined ? ['`start`'] : [];
+  const started = ownsProcesses ? [] : ['`start`'];
   const lacksLinks = links === undefined && (backing?.links === undefined || kind === 'packet_loss');
   if (!isNodeFault(kind)) return all([...(lacksLinks ? ['`links`'] : []), ...started]);
   return all([

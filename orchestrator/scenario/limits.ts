@@ -1,5 +1,6 @@
 /** What a manifest leaves out, and what can then not be judged or done. It is said before a run, since an alert that cannot fire proves nothing. */
 import type { SystemCheckers, SystemManifest } from '../../kit/system.ts';
+import { placeOf } from '../place.ts';
 
 /** An alerting rule and the metrics without which it cannot be decided. */
 export interface JudgedRule {
@@ -51,13 +52,13 @@ function isOfNodes(metric: string): boolean {
 
 /** One sentence for each thing that the manifest leaves out; empty when everything can be judged. */
 export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>): string[] {
-  const { start, elsewhere, paths, metrics, checkers, roles, faults } = manifest;
+  const { elsewhere, paths, metrics, checkers, roles, faults } = manifest;
   const rules = [...alerts];
   const reading = (isLost: (metric: string) => boolean) =>
     named(rules.filter((rule) => rule.metrics.some(isLost)).map(({ name }) => name));
   const asks = (field: 'readAll' | 'state') => (metric: string) => CHECKER_RESULTS[metric] === field;
   const limits: [boolean, string][] = [
-    [start === undefined && elsewhere?.up === undefined, whereTheyRun(elsewhere)],
+    [!placeOf(manifest).isStarted, whereTheyRun(elsewhere)],
     [metrics === undefined, `no \`metrics\`: alerts on metrics of the nodes cannot be judged${reading(isOfNodes)}`],
     [
       paths?.ready === undefined && paths?.health === undefined,

@@ -21,7 +21,7 @@ export function loadPlan(source: LoadSource, overlay: OverlaySource['load'], tim
     deadlineMs: parsed(source.deadline, parseDuration),
     history: source.history,
     ...segment(overlay?.segment ?? source.segment, durationMs, timeScale),
-    ...(source.read_share === undefined ? {} : { readShare: parsed(source.read_share, parsePercent) }),
+    readShare: source.read_share === undefined ? undefined : parsed(source.read_share, parsePercent),
   };
   if (profile !== 'count') {
     return { ...shared, ratePerSecond: parsed(overlay?.rate ?? source.rate ?? '', parseRate) };

@@ -71,12 +71,12 @@ function faultPlan(
     name: fault.name,
     kind,
     target: typeof target === 'string' ? target : groupsText(target),
-    ...(typeof target === 'string' ? {} : { groups: faultGroups(target, nodes) }),
+    groups: typeof target === 'string' ? undefined : faultGroups(target, nodes),
     parameters: faultParameters(fault, kind),
     atMs: scaled(changes?.at ?? fault.at),
     healAfterMs: scaled(changes?.heal_after ?? fault.heal_after),
     // One without the other is a problem that the checks report.
-    ...(every === undefined || count === undefined ? {} : { repeat: { everyMs: scaled(every), count } }),
+    repeat: every === undefined || count === undefined ? undefined : { everyMs: scaled(every), count },
   };
 }
 

@@ -434,7 +434,7 @@ export function verdictOf(
   return {
     result,
     criteria,
-    ...(notJudged.length === 0 ? {} : { notJudged }),
+    notJudged: notJudged.length === 0 ? undefined : notJudged,
     reasons: [...failed, ...open, ...ofRun],
     failures: failed.length,
     judgedAt: Date.now(),

@@ -37,7 +37,7 @@ async function open(config: AvalancheConfig, { version, logger, lifecycle, onFai
   const node = await AvalancheNode.open(config, {
     ...{ logger, metrics, version, random, onFailure },
     openTransport: await chooseTransport(config.transport, config.natsUrl),
-    ...(faults === null ? {} : { decorators: faults.decorators }),
+    decorators: faults?.decorators,
   });
   lifecycle.opened('node', () => node.close());
   faults?.rule(node);

@@ -143,8 +143,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     const observation = new Observation(metrics);
     this.#host = new Host({
       ...{ validators, parameters, recovered, archive, tolerantArchive: this.#tolerantArchive, verifier, outbox },
-      ...{ random: parts.random },
-      ...(decorators === undefined ? {} : { deliver: decorators.deliver, hinder: decorators.hinder }),
+      ...{ random: parts.random, deliver: decorators?.deliver, hinder: decorators?.hinder },
       onFailure: (error) => {
         // All that is under way fails as well; and what is under way at the end finds the archive closed.
         if (this.#hasFailed || this.#isClosing) return;

@@ -236,7 +236,7 @@ function readRecord(bytes: Buffer, at: number): { operations: JournaledOperation
       return {
         name,
         amount: isNegative ? -amount : amount,
-        ...(key ? { key } : {}),
+        key: key ?? undefined,
         journal: { id, number: number++ },
       };
     });

@@ -33,7 +33,7 @@ async function open(config: CounterConfig, { version, logger, lifecycle, onFailu
   const faults = config.adminToken === null ? null : createFaults(logger, metrics);
   const node = await CounterNode.open(config, {
     ...{ logger, metrics, version, onFailure },
-    ...(faults === null ? {} : { decorators: faults.decorators }),
+    decorators: faults?.decorators,
   });
   lifecycle.opened('node', () => node.close());
   const app = await createCounterApp({ config, node, logger, metrics, tracing: telemetry.tracing, faults });

@@ -109,7 +109,7 @@ export class CounterNode implements CounterNodeApi {
     const { idempotencyKey } = options;
     const operation: Operation = {
       ...{ name, amount },
-      ...(idempotencyKey === undefined ? {} : { key: wordsOf(idempotencyKey, name, amount) }),
+      key: idempotencyKey === undefined ? undefined : wordsOf(idempotencyKey, name, amount),
     };
     try {
       const answer = await this.#add(operation, options);

@@ -121,7 +121,7 @@ export class GraphClient {
         ...(this.#seen.time === 0 ? {} : { 'graph-time': String(this.#seen.time) }),
         ...headers,
       },
-      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+      body: body === undefined ? undefined : JSON.stringify(body),
     });
     const answer: unknown = await response.json();
     this.#seen.time = Math.max(this.#seen.time, Number(response.headers.get('graph-time') ?? 0));

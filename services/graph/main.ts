@@ -31,7 +31,7 @@ async function open(config: GraphConfig, { version, logger, lifecycle, onFailure
   const { GraphNode } = await greeted(logger, () => import('./node.ts'));
   const node = await GraphNode.open(config, {
     ...{ logger, metrics, version, onFailure },
-    ...(faults === null ? {} : { decorators: faults.decorators }),
+    decorators: faults?.decorators,
   });
   lifecycle.opened('node', () => node.close());
   const app = await createGraphApp({ config, node, logger, metrics, tracing: telemetry.tracing, faults });

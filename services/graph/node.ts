@@ -180,7 +180,7 @@ export class GraphNode implements GraphNodeApi {
     return {
       elements: elements.map(({ id, state }) => this.#view(id, state)),
       count: isCut || after !== undefined ? replica.count(kind, filter) : elements.length,
-      ...(isCut ? { next: elements.at(-1)!.id } : {}),
+      next: isCut ? elements.at(-1)!.id : undefined,
     };
   }
 

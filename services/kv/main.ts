@@ -49,7 +49,7 @@ async function open(config: KvConfig, { version, logger, lifecycle, onFailure }:
     logger,
     metrics,
     version,
-    ...(faults === null ? {} : { decorators: faults.decorators }),
+    decorators: faults?.decorators,
     onFailure,
   });
   lifecycle.opened('node', () => node.close());

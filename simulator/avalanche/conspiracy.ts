@@ -108,8 +108,8 @@ export class Conspiracy {
     if (!this.owns(index) || (this.#isHealed && repents)) return core;
     const nodes = this.#setup.core.stakes.length;
     const attacks = {
-      ...(polls === null || isAdaptive(polls) ? {} : { votes: polls }),
-      ...(checkpoints === 'withhold' || checkpoints === 'equivocate' ? { checkpoints } : {}),
+      votes: polls === null || isAdaptive(polls) ? undefined : polls,
+      checkpoints: checkpoints === 'withhold' || checkpoints === 'equivocate' ? checkpoints : undefined,
     };
     const plain = misbehave(core, index, attacks, this.#random.fork(`node ${node.number}`), simulatedDigest, nodes);
     const voter = polls !== null && isAdaptive(polls) ? new AdaptiveVoter(plain, polls, this.#insight) : plain;

@@ -68,7 +68,7 @@ export class Clients extends StarClients<Request, SimulatedNode, SimulatedOperat
     tracked.state = 'open';
     const attempt = request.attempts;
     const answer = (outcome: Outcome) => this.#answered(request, attempt, node, outcome);
-    const asked: SimulatedOperation = { name, amount, answer, ...(key === undefined ? {} : { key }) };
+    const asked: SimulatedOperation = { name, amount, answer, key };
     this.wait(request, node, asked);
     node.add(asked);
   }

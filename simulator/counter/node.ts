@@ -230,7 +230,7 @@ export class SimulatedNode {
   }
 
   #record({ name, amount, key }: Operation): Operation {
-    const recorded = { name, amount, ...(key ? { key } : {}), journal: this.#nextPlace() };
+    const recorded = { name, amount, key, journal: this.#nextPlace() };
     this.#journal.push(recorded);
     return recorded;
   }

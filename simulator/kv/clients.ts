@@ -148,7 +148,7 @@ export class Clients {
       requestId,
       timestampMs,
       sourceNode: node.id,
-      ...(key === undefined ? {} : { idempotencyKey: key }),
+      idempotencyKey: key,
     };
     const id = idOf(register);
     if (type === 'create') return { ...request, type, id, key: `r${register}`, value: value! };

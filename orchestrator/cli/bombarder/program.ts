@@ -187,7 +187,7 @@ function addStorm(program: Command, run: (name: 'storm', flags: LoadFlags) => Pr
       return run('storm', {
         ...{ json, count, concurrency, readShare: readPct / 100 },
         nodes,
-        ...(flags.chaos ? { chaos: { intervalSeconds: killInterval, kills: flags.kills } } : {}),
+        chaos: flags.chaos ? { intervalSeconds: killInterval, kills: flags.kills } : undefined,
       });
     });
 }

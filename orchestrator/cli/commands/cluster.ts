@@ -8,6 +8,7 @@ import { readyTimeoutMs, waitUntilReady } from '../../cluster/readiness.ts';
 import { hostingMistake, processesOf } from '../../hosting.ts';
 import { OBSERVER_TOOLS } from '../../observers/programs.ts';
 import { answers, describeObserver, startObservers } from '../../observers/start.ts';
+import { placeOf } from '../../place.ts';
 import { isLocked } from '../../run/directory.ts';
 import { systemTools, toolPaths } from '../../run/systems.ts';
 import { allClusters, basesSeen, clustersSeen, leftoversOf, leftoversSeen } from '../clusters_seen.ts';
@@ -36,7 +37,7 @@ export interface UpFlags {
 export async function upCommand(command: Context, word: string | undefined, flags: UpFlags): Promise<ExitCode> {
   const { context, name: system } = await oneSystem(command, oneOf(command, word, flags.system));
   const manifest = await context.systems.manifest(system);
-  if (manifest.start === undefined)
+  if (!placeOf(manifest).ownsProcesses)
     throw new UsageError(`the manifest of ${system} has no \`start\`: its nodes can only be started elsewhere`);
   if (flags.replace !== undefined) return replaceNode(context, manifest, flags.replace);
   const nodes = flags.nodes ?? manifest.nodes.default;
@@ -254,7 +255,7 @@ async function statusOf(command: Context, word: string): Promise<SeenSystem> {
     system,
     nodes: await Promise.all(nodes),
     observers: observers && (await Promise.all(observers)),
-    ...(backing.length === 0 ? {} : { backing: await Promise.all(backing) }),
+    backing: backing.length === 0 ? undefined : await Promise.all(backing),
   };
   return { context, manifest, status };
 }

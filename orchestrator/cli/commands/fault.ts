@@ -165,7 +165,7 @@ async function faultsOn(
     `the cluster was started without ${flag}: run \`${commandFor(context, 'down', manifest.name)}\`, then \`${commandFor(context, 'up', manifest.name, flag)}\``;
   return createFaults({
     ...{ manifest, desk, nodesObey: faultToken !== undefined },
-    ...(standing.links ? { links: { api: new ToxiproxyApi(standing.links.api), dialled: standing.links.plan } } : {}),
+    links: standing.links ? { api: new ToxiproxyApi(standing.links.api), dialled: standing.links.plan } : undefined,
     remedy: { links: restart('--links'), nodes: restart('--faults') },
   });
 }

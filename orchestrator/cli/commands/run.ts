@@ -3,6 +3,7 @@ import { randomInt } from 'node:crypto';
 import { join, relative, resolve } from 'node:path';
 import { findLeftovers } from '../../cluster/leftovers.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import { placeOf } from '../../place.ts';
 import { formatProblem } from '../../problems.ts';
 import { conduct, type RunResult } from '../../run/conductor.ts';
 import type { RunEvent } from '../../run/events.ts';
@@ -116,7 +117,7 @@ async function loadAll(
 }
 
 function refuseNowhere({ manifest }: LoadedScenario): void {
-  if (manifest.start === undefined && manifest.elsewhere === undefined)
+  if (!placeOf(manifest).hasNodes)
     throw new UsageError(
       `the manifest of ${manifest.name} has no \`start\`: give the addresses of running nodes, such as --targets http://10.0.0.1:2379, or set \`elsewhere\` in the manifest`,
     );

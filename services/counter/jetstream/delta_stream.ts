@@ -107,7 +107,7 @@ export class DeltaStream {
       const { seq, duplicate } = await this.#client.publish(`${this.#options.stream}.${node}`, bytes, {
         msgID: id,
         expect: { lastSubjectSequence: after },
-        ...(headers === undefined ? {} : { headers }),
+        headers,
       });
       return { kind: duplicate ? 'dropped' : 'stored', sequence: seq };
     } catch (error) {

@@ -146,7 +146,7 @@ function asServiceError(error: CallError): ServiceError {
   }
   const { code, message = error.message, definite, details } = body;
   return new ServiceError(code as ErrorCode, message, {
-    ...(definite === undefined ? {} : { definite }),
-    ...(details === undefined ? {} : { details }),
+    definite,
+    details,
   });
 }
