@@ -141,17 +141,30 @@ const LAYERS: readonly Layer[] = [
     why: 'a simulated driver imports the engine and what is pure of its system',
   },
   {
+    files: 'simulator/cluster/',
+    may: [...CORE_BASICS, 'simulator/'],
+    mayTypes: ['kit/'],
+    packages: /^$/,
+    why: 'simulated machines know no system',
+  },
+  {
+    files: 'simulator/<name>/cluster/',
+    may: ['kit/', 'simulator/', 'services/<name>/', 'loadtests/lib/operation.ts'],
+    packages: /^$/,
+    why: "a simulated process is made of the parts of its system's real one",
+  },
+  {
     files: 'simulator/<name>/',
     may: [...CORE_BASICS, 'simulator/', 'services/<name>/core/'],
     packages: /^$/,
     why: 'a simulated driver imports the engine and what is pure of its system',
   },
-  {
-    files: 'simulator/systems.ts',
+  ...['simulator/systems.ts', 'simulator/cluster_models.ts'].map((files) => ({
+    files,
     may: ['simulator/'],
     packages: /^$/,
     why: 'the registry of simulated systems knows what is simulated only',
-  },
+  })),
   {
     files: 'simulator/',
     may: CORE_BASICS,
@@ -192,6 +205,12 @@ const LAYERS: readonly Layer[] = [
     may: ['orchestrator/', 'simulator/', 'benchmarks/', 'kit/', 'tools/', 'services/index.ts', 'package.json'],
     packages: 'all',
     why: 'the command line knows the orchestrator, the simulator and the benchmarks; it knows a system through its manifest only',
+  },
+  {
+    files: 'orchestrator/simulated/',
+    may: ['orchestrator/', 'simulator/cluster/', 'simulator/cluster_models.ts', 'kit/', 'loadtests/profiles.ts'],
+    packages: 'all',
+    why: 'a simulated run knows a system through its manifest and its model only',
   },
   {
     files: 'orchestrator/init/templates/',

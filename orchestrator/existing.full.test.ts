@@ -12,6 +12,7 @@ import { conduct } from './run/conductor.ts';
 import { RunDirectories } from './run/directory.ts';
 import { parseEndpoint } from './run/endpoint.ts';
 import type { ExistingSystem } from './run/existing.ts';
+import { existingSystem } from './run/existing.ts';
 import { PROJECT_ROOT, scenarioLoader } from './run/project.ts';
 import { judgeStage } from './run/stages.ts';
 import { Systems } from './run/systems.ts';
@@ -159,11 +160,11 @@ async function judged(
     signal: new AbortController().signal,
     emit: () => undefined,
     report: async () => undefined,
-    existing: {
+    source: existingSystem({
       ...{ window, match: parseMatch('cluster="prod"') },
       prometheus: parseEndpoint(url, '--prometheus', 'GAMEDAY_PROMETHEUS', environment),
       ...rest,
-    },
+    }),
   });
   return record;
 }

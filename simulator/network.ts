@@ -12,6 +12,9 @@ interface Link {
   busyUntil: Micros;
   /** When the last message that was not held back arrives. */
   lastArrival: Micros;
+  /** Added by faults. */
+  delayUs: Micros;
+  jitterUs: Micros;
 }
 
 /** Chances in force on top of the weather's. */
@@ -78,6 +81,13 @@ export class Network {
     this.#cutsTotal -= 1;
   }
 
+  /** Adds to the latency of one direction; negative times take that back. */
+  delay(from: NodeNumber, to: NodeNumber, delayUs: Micros, jitterUs: Micros): void {
+    const link = this.#links[from]![to] ?? this.#link(from, to);
+    link.delayUs += delayUs;
+    link.jitterUs += jitterUs;
+  }
+
   begin(storm: Storm): void {
     this.#storms.add(storm);
     this.#sum();
@@ -109,7 +119,8 @@ export class Network {
       leaves = Math.max(now, link.busyUntil) + Math.ceil((bytes * 1_000_000) / bytesPerSecond);
       link.busyUntil = leaves;
     }
-    const arrives = leaves + this.#latency.sample(random);
+    const jitterUs = link.jitterUs && random.integer(0, 2 * link.jitterUs) - link.jitterUs;
+    const arrives = leaves + this.#latency.sample(random) + Math.max(0, link.delayUs + jitterUs);
     if (happens(random, this.#reordering)) return arrives + this.#heldBack.sample(random);
     if (!ordered) return arrives;
     link.lastArrival = Math.max(link.lastArrival, arrives);
@@ -126,7 +137,7 @@ export class Network {
   }
 
   #link(from: NodeNumber, to: NodeNumber): Link {
-    const link = { random: this.#random.fork(`${from}→${to}`), busyUntil: 0, lastArrival: 0 };
+    const link = { random: this.#random.fork(`${from}→${to}`), busyUntil: 0, lastArrival: 0, delayUs: 0, jitterUs: 0 };
     this.#links[from]![to] = link;
     return link;
   }

@@ -169,8 +169,11 @@ const AS_JSON = 'Print JSON';
 function withRunFlags(command: Command): Command {
   return withTargets(command)
     .addOption(
-      new Option('--backend <where>', 'Run nodes as processes, or in the containers of docker-compose.scale-test.yml')
-        .choices(['processes', 'compose'])
+      new Option(
+        '--backend <where>',
+        'Run nodes as processes, in the containers of docker-compose.scale-test.yml, or in virtual time',
+      )
+        .choices(['processes', 'compose', 'simulator'])
         .default('processes'),
     )
     .option('--ci', "Use the scenario's smaller and shorter version for CI", false)

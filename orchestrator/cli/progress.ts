@@ -160,10 +160,9 @@ export class RunProgress {
     this.#line('load', text);
   }
 
-  #fault({ step, outcome, loadStartedAt }: RunEvent & { type: 'fault' }): void {
+  #fault({ step, outcome, loadStartedAt, at = this.#now() }: RunEvent & { type: 'fault' }): void {
     const { errColors } = this.#terminal;
-    const at = clock(this.#now() - loadStartedAt);
-    const text = `${at} ${injectionName(outcome)}: ${describeFault(step, outcome)}`;
+    const text = `${clock(at - loadStartedAt)} ${injectionName(outcome)}: ${describeFault(step, outcome)}`;
     const paint = step === 'injected' || step === 'failed' ? errColors.yellow : errColors.green;
     this.#line('fault', paint(text));
   }

@@ -2,6 +2,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import type { Span } from '../model/verdict.ts';
 import { parseEndpoint } from '../run/endpoint.ts';
+import type { ExistingSystem } from '../run/existing.ts';
 import { withoutFaults } from '../run/existing.ts';
 import type { ConductOptions } from '../run/options.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
@@ -40,7 +41,7 @@ export function prometheusOptions(
   flags: PrometheusFlags,
   environment: Readonly<Record<string, string | undefined>>,
   now: number,
-): Pick<ConductOptions, 'existing' | 'remoteWrite'> {
+): Pick<ConductOptions, 'remoteWrite'> & { readonly existing?: ExistingSystem } {
   if (flags.prometheus === undefined) {
     const [alone] = (['since', 'from', 'to', 'match'] as const).filter((name) => flags[name] !== undefined);
     if (alone !== undefined) throw new UsageError(`--${alone} needs --prometheus <url>`);

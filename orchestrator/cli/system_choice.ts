@@ -19,7 +19,7 @@ export interface SystemFlags {
   /** Base URLs of nodes that run elsewhere. */
   readonly targets?: readonly string[];
   /** Where the nodes run; as processes unless given. */
-  readonly backend?: 'processes' | 'compose';
+  readonly backend?: 'processes' | 'compose' | 'simulator';
 }
 
 /** What else a command line names, and what may belong to Gameday's own systems. */
@@ -68,14 +68,13 @@ function on(context: Context, systems: Systems): Context {
  */
 export async function contextOf(
   context: Context,
-  { system, targets, backend }: SystemFlags,
+  { system, targets, backend = 'processes' }: SystemFlags,
   named: Named = {},
 ): Promise<Context> {
   const chosen = system === undefined ? await contextHere(context, named) : (await oneSystem(context, system)).context;
-  if (backend === 'compose') {
-    if (targets !== undefined) throw new UsageError('give either --backend compose or --targets');
-    return on(chosen, await chosen.systems.inContainers());
-  }
+  if (backend !== 'processes' && targets !== undefined)
+    throw new UsageError(`give either --backend ${backend} or --targets`);
+  if (backend === 'compose') return on(chosen, await chosen.systems.inContainers());
   return targets === undefined ? chosen : on(chosen, await chosen.systems.at(targets));
 }
 

@@ -1,4 +1,4 @@
-/** The places where nodes can run. */
+/** The places where real nodes can run. Containers are a case of `elsewhere`; `simulated/cluster.ts` has a clock of its own. */
 import { type Place, placeOf } from '../place.ts';
 import { connectElsewhere } from './elsewhere.ts';
 import { ProcessCluster } from './process_cluster.ts';

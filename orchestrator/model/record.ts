@@ -123,6 +123,8 @@ export interface RunRecord {
   readonly load: LoadRecord | null;
   /** Present when an existing system was judged; then `startedAt` is the beginning of the window. */
   readonly observed?: ObservedRecord;
+  /** Of a run in virtual time: what its figures assume. Its times are moved into the past. */
+  readonly simulated?: string;
   readonly remoteWrite?: RemoteWriteRecord;
   /** Present when the alerts were sent through Alertmanager. */
   readonly paging?: PagingRecord;

@@ -185,6 +185,7 @@ export function renderMarkdown(input: ReportInput): string {
     ...(record.observed
       ? ['', ...observedText(record.observed, shownWindowOf(record)).map((text) => `- ${asWritten(text)}`)]
       : []),
+    ...(record.simulated ? ['', asWritten(record.simulated)] : []),
     ...(record.pauses ? ['', pausesText(record)!] : []),
     ...numbers(input),
     ...notMet(input),

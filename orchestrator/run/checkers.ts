@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../kit/errors.ts';
-import type { SystemCheckers } from '../../kit/system.ts';
+import type { SystemCheckers, SystemManifest } from '../../kit/system.ts';
 import { within } from '../../kit/within.ts';
 import { answered } from '../checkers/answered.ts';
 import type { History } from '../checkers/history.ts';
@@ -17,7 +17,7 @@ import { MODELS } from '../checkers/models.ts';
 import { HistoryReader } from '../checkers/read_history.ts';
 import { compareStates } from '../checkers/states.ts';
 import type { CheckersRecord, NodeState, StateComparison } from '../model/checkers.ts';
-import { type CheckerName, FINAL_READER, type RunRecord } from '../model/record.ts';
+import { CHECKERS, type CheckerName, FINAL_READER, type RunRecord } from '../model/record.ts';
 import type { CheckerMetrics } from './checker_metrics.ts';
 import {
   FINAL_FILE,
@@ -167,7 +167,7 @@ class CheckersStage {
       return Promise.resolve(null);
     }
     const begin = performance.now();
-    const deadline = begin + EQUAL_INDEX_MS_MAX;
+    const deadline = begin + (this.#options.equalWithinMs ?? EQUAL_INDEX_MS_MAX);
     return this.attempt('states', async () => {
       if (this.#options.nodes.length === 1) throw new NothingToCheck('one node alone has nothing to differ from');
       for (;;) {
@@ -321,4 +321,12 @@ function incompleteness({ length, clockSteps, files }: History, counts: Counts):
   if (length < counts.operations_succeeded)
     return `${counts.operations_succeeded} operations succeeded, but the history has only ${length}: the load script does not record all of them`;
   return null;
+}
+
+/** The checkers that will have a result, if all goes well. */
+export function expectedCheckers({ checkers }: SystemManifest): readonly CheckerName[] {
+  if (checkers === undefined) return [];
+  const { isLinearizable, reads } = MODELS[checkers.model];
+  const has = { linearizability: isLinearizable, reads, durability: true, states: checkers.state };
+  return CHECKERS.filter((name) => has[name] !== undefined);
 }

@@ -5,17 +5,16 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { obtain, type ToolName } from '../../tools/obtain.ts';
+import { obtain } from '../../tools/obtain.ts';
 import { ClusterStartError } from '../cluster/readiness.ts';
 import { ProcessRegistry, type RegisteredProcess } from '../cluster/registry.ts';
 import { LivePage } from '../live/page.ts';
 import { Interruption } from '../model/interruption.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { lockDirectory, type RunDirectory } from './directory.ts';
-import { copyExisting } from './existing.ts';
 import { Journal, newRecord } from './journal.ts';
 import { observe } from './observation.ts';
-import type { ConductOptions, StageInput, Tools } from './options.ts';
+import type { ConductOptions, SeriesSource, StageInput, Tools } from './options.ts';
 import { limitsOfSystem, projectVersion, rulesOf } from './project.ts';
 import { faultTools } from './run_faults.ts';
 import { liveStage } from './stages.ts';
@@ -26,7 +25,20 @@ export interface RunResult {
   readonly directory: RunDirectory;
 }
 
-const TOOLS: readonly ToolName[] = ['k6', 'prometheus'];
+const REAL_NODES: SeriesSource = {
+  isLive: true,
+  tools: ({ loaded, routes }) => [
+    'k6',
+    'prometheus',
+    ...faultTools(loaded),
+    ...systemTools(loaded.manifest),
+    ...(routes ? ['alertmanager' as const] : []),
+  ],
+  gather: observe,
+};
+
+const sourceOf = ({ source = REAL_NODES }: ConductOptions) => source;
+
 /** What is left of the seven seconds that an interrupted run has, once the children are gone. */
 const PARTIAL_REPORT_MS = 2500;
 
@@ -45,7 +57,7 @@ export async function conduct(options: ConductOptions): Promise<RunResult> {
     const record = orphan?.record ?? newRecord({ directory, loaded, manifestFile, seed, gamedayVersion, startedAt });
     const journal = new Journal(directory, record);
     options.emit({ type: 'created', record: journal.record, directory: directory.path });
-    if (options.existing === undefined) {
+    if (sourceOf(options).isLive) {
       page = new LivePage((version) => liveStage({ root, directory, record: journal.record }, version));
       options.emit({ type: 'live', url: await page.start() });
     }
@@ -62,18 +74,15 @@ export async function conduct(options: ConductOptions): Promise<RunResult> {
 async function perform(options: ConductOptions, journal: Journal, registry: ProcessRegistry): Promise<void> {
   let tools: Tools = new Map();
   try {
-    const { loaded, existing } = options;
-    if (existing === undefined) await sayLimits(options, journal);
-    const started: ToolName[] = [...TOOLS, ...faultTools(loaded), ...systemTools(loaded.manifest)];
-    if (options.routes !== undefined) started.push('alertmanager');
+    const source = sourceOf(options);
+    if (source.isLive) await sayLimits(options, journal);
     await options.orphan?.lastSeen();
-    tools = await obtain(existing === undefined ? started : ['prometheus'], {
+    tools = await obtain(source.tools(options), {
       signal: options.signal,
       onProgress: (progress) => options.emit({ type: 'tool', progress }),
     });
     journal.update({ tools: Object.fromEntries([...tools.values()].map(({ name, version }) => [name, version])) });
-    if (existing === undefined) await observe(options, journal, registry, tools);
-    else await copyExisting(options, existing, journal, registry, tools);
+    await source.gather(options, journal, registry, tools);
     await judgeRun(options, journal, registry, tools);
   } catch (error) {
     // Nothing was taken over yet, so the run can still be resumed.
@@ -97,8 +106,8 @@ async function judgeRun(
   registry: ProcessRegistry,
   tools: Tools,
 ): Promise<void> {
-  // The phases of an existing system are those of its window, which is over.
-  if (options.existing === undefined) journal.enter('judging');
+  // The phases of other runs lie in the past.
+  if (sourceOf(options).isLive) journal.enter('judging');
   options.emit({ type: 'phase', phase: 'judging', expectedMs: 0 });
   journal.update({ verdict: await options.judge(stageInput(options, journal, registry, tools, options.signal)) });
 }

@@ -21,7 +21,14 @@ export type RunEvent =
       readonly failed: number;
       readonly ratePerSecond: number;
     }
-  | { readonly type: 'fault'; readonly step: FaultStep; readonly outcome: FaultRecord; readonly loadStartedAt: number }
+  | {
+      readonly type: 'fault';
+      readonly step: FaultStep;
+      readonly outcome: FaultRecord;
+      readonly loadStartedAt: number;
+      /** Now, unless the run has a clock of its own. */
+      readonly at?: number;
+    }
   | { readonly type: 'notified'; readonly notification: Notification }
   | { readonly type: 'nodeEnded'; readonly name: string; readonly how: string }
   | { readonly type: 'checking'; readonly what: string }

@@ -2,10 +2,8 @@
  * An existing system takes the place of a run: what its own Prometheus has stored of it is copied into the run directory, with the rules and
  * the objectives of the scenario, and judged from there as every run is. Nothing is started, loaded or broken.
  */
-import { rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { ProcessRegistry } from '../cluster/registry.ts';
-import { type ObservedRecord, RUN_FILES } from '../model/record.ts';
+import type { ObservedRecord } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { Span } from '../model/verdict.ts';
 import { observedText } from '../observed_text.ts';
@@ -14,18 +12,14 @@ import { PromApi } from '../verdict/api.ts';
 import { type Copy, copySeries } from '../verdict/copy.ts';
 import { VerdictError } from '../verdict/errors.ts';
 import { type LabelMatcher, type Selector, selectorsOf } from '../verdict/expression.ts';
-import { store } from '../verdict/materialise.ts';
-import { judgeConfiguration, startPrometheus } from '../verdict/prometheus.ts';
 import type { WrittenSeries } from '../verdict/remote_write.ts';
 import { type AlertingRule, dependencies, type RuleSet, reactionTime } from '../verdict/rules.ts';
+import { backfill, writeRules } from './backfill.ts';
 import { authorization, type Endpoint } from './endpoint.ts';
 import type { Journal } from './journal.ts';
-import type { ConductOptions, Tools } from './options.ts';
+import type { ConductOptions, SeriesSource, Tools } from './options.ts';
 import { rulesOf } from './project.ts';
-import { writePrometheusFiles } from './prometheus_files.ts';
-import { seriesRules } from './series_rules.ts';
 import { isObjective, type StandIn, standIns } from './stand_ins.ts';
-import { ruleFiles } from './systems.ts';
 
 export interface ExistingSystem {
   readonly prometheus: Endpoint;
@@ -43,8 +37,16 @@ const LOOKBACK_MS = 300_000;
 /** Where no series tells how often there is a sample, there is nothing to evaluate either. */
 const INTERVAL_MS = 15_000;
 
+export function existingSystem(existing: ExistingSystem): SeriesSource {
+  return {
+    isLive: false,
+    tools: () => ['prometheus'],
+    gather: (options, ...rest) => copyExisting(options, existing, ...rest),
+  };
+}
+
 /** Leaves the run directory as a run does: rules, series, and `run.json` up to the verdict. Throws VerdictError. */
-export async function copyExisting(
+async function copyExisting(
   options: ConductOptions,
   existing: ExistingSystem,
   journal: Journal,
@@ -62,7 +64,7 @@ export async function copyExisting(
   const substitutes = standIns(scenario, copy.found);
   writeRules(options, journal.directory.path, intervalMs);
   const series = [...copy.series, ...substitutes.map((standIn) => written(standIn, data, intervalMs))];
-  await storeSeries(series, journal.directory.path, { options, registry, tools });
+  await backfill(journal.directory.path, { signal: options.signal, registry, tools }, (write) => write(series));
   const observed: ObservedRecord = {
     prometheus: prometheus.shown,
     match: match.map(({ text }) => text),
@@ -164,18 +166,6 @@ function withAdvice(error: unknown): unknown {
   return more === undefined ? error : new VerdictError(error.code, `${error.message}: ${more}`, { cause: error.cause });
 }
 
-/** The rules are evaluated as often as there is a sample, and look at the moment itself: whatever came late has come. */
-function writeRules({ root, loaded }: ConductOptions, runDirectory: string, intervalMs: number): void {
-  const { home, manifest } = loaded;
-  const files = ruleFiles(root, home, manifest.files.rules);
-  writePrometheusFiles(root, runDirectory, files, seriesRules(manifest), (document) => {
-    for (const key of ['scrape_interval', 'scrape_timeout', 'evaluation_interval'])
-      document.setIn(['global', key], `${intervalMs}ms`);
-    document.setIn(['global', 'rule_query_offset'], '0s');
-    document.delete('scrape_configs');
-  });
-}
-
 /** Visibly no series of the system: `instance="stand-in"`. */
 function written({ name, labels, value }: StandIn, data: Span, intervalMs: number): WrittenSeries {
   const count = Math.floor((data.to - data.from) / intervalMs) + 1;
@@ -183,33 +173,4 @@ function written({ name, labels, value }: StandIn, data: Span, intervalMs: numbe
     labels: { __name__: name, job: 'gameday', instance: 'stand-in', ...labels },
     samples: Array.from({ length: count }, (_, i) => ({ timeMs: data.from + i * intervalMs, value })),
   };
-}
-
-async function storeSeries(
-  series: readonly WrittenSeries[],
-  runDirectory: string,
-  {
-    options,
-    registry,
-    tools,
-  }: { readonly options: ConductOptions; readonly registry: ProcessRegistry; readonly tools: Tools },
-): Promise<void> {
-  const configFile = join(runDirectory, RUN_FILES.prometheus, 'copy.yml');
-  await writeFile(configFile, judgeConfiguration());
-  const prometheus = await startPrometheus({
-    binary: tools.get('prometheus')!.path,
-    directory: join(runDirectory, RUN_FILES.tsdb),
-    configFile,
-    logFile: join(runDirectory, RUN_FILES.logs, 'prometheus.log'),
-    mode: 'judge',
-    signal: options.signal,
-    environment: registry.environment(),
-    onProcess: (pid) => registry.add('prometheus (copy)', pid),
-  });
-  try {
-    await store(series, prometheus.api);
-  } finally {
-    await prometheus.stop();
-    await rm(configFile, { force: true });
-  }
 }

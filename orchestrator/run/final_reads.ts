@@ -65,6 +65,7 @@ async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
   const ready: ReadNode[] = [];
   for (const node of nodes) {
     if (await node.isReady()) ready.push(node);
+    else if (MODELS[checkers.model].isReadEverywhere) throw new Error(`node ${node.index} is not ready`);
     // The nodes say themselves whether they hold the same.
     if (ready.length > 0 && checkers.state !== undefined && !MODELS[checkers.model].isReadEverywhere) break;
   }

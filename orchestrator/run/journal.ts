@@ -1,6 +1,6 @@
 /** Keeps `run.json` up to date: every change is on disk before the run goes on. */
 import { cpus, totalmem } from 'node:os';
-import { type PhaseName, plannedInjections, type RunRecord } from '../model/record.ts';
+import { type FaultRecord, injectionName, type PhaseName, plannedInjections, type RunRecord } from '../model/record.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
 import { scrapeTimes } from '../scrape_times.ts';
 import { type RunDirectory, writeRecord } from './directory.ts';
@@ -22,6 +22,14 @@ export class Journal {
   update(change: Partial<RunRecord>): void {
     this.#record = { ...this.#record, ...change };
     writeRecord(this.directory.path, this.#record);
+  }
+
+  /** @returns what was known of this injection before */
+  fault(outcome: FaultRecord): FaultRecord | undefined {
+    const { faults } = this.#record;
+    const before = faults.find((fault) => injectionName(fault) === injectionName(outcome));
+    this.update({ faults: faults.map((fault) => (fault === before ? outcome : fault)) });
+    return before;
   }
 
   /** Ends the current phase and begins the next at one moment. `done` only ends. */

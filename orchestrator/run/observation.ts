@@ -5,7 +5,6 @@
 import { join, relative } from 'node:path';
 import { messageOf } from '../../kit/errors.ts';
 import type { SystemManifest } from '../../kit/system.ts';
-import { MODELS } from '../checkers/models.ts';
 import { startCluster } from '../cluster/places.ts';
 import { manifestOf, obtainPreviousVersion } from '../cluster/previous_version.ts';
 import { readyTimeoutMs } from '../cluster/readiness.ts';
@@ -15,14 +14,7 @@ import type { Cluster, ClusterNode, ClusterOptions } from '../cluster/types.ts';
 import { systemClock } from '../faults/clock.ts';
 import { processesOf } from '../hosting.ts';
 import { ignoredOptions } from '../load/k6_environment.ts';
-import {
-  CHECKERS,
-  type CheckerName,
-  type FaultRecord,
-  injectionName,
-  type PhaseName,
-  RUN_FILES,
-} from '../model/record.ts';
+import { type FaultRecord, type PhaseName, RUN_FILES } from '../model/record.ts';
 import { loadFiles, segmentFiles } from '../model/segment.ts';
 import { Rehearsal } from '../paging/rehearsal.ts';
 import type { Orphan } from '../resume/orphan.ts';
@@ -32,7 +24,7 @@ import { type ScrapeTimes, scrapeTimes } from '../scrape_times.ts';
 import { receiveSpans, type SpanReceiver } from '../traces/receiver.ts';
 import { trustForGo } from '../trust.ts';
 import { type Prometheus, startPrometheus } from '../verdict/prometheus.ts';
-import { runCheckers } from './checkers.ts';
+import { expectedCheckers, runCheckers } from './checkers.ts';
 import { ClockWatch } from './clock_watch.ts';
 import { faultStep } from './events.ts';
 import type { Journal } from './journal.ts';
@@ -432,9 +424,7 @@ class Observation {
   }
 
   #faultChanged(outcome: FaultRecord): void {
-    const isSame = (fault: FaultRecord) => injectionName(fault) === injectionName(outcome);
-    const before = this.#journal.record.faults.find(isSame);
-    this.#journal.update({ faults: this.#journal.record.faults.map((fault) => (isSame(fault) ? outcome : fault)) });
+    const before = this.#journal.fault(outcome);
     this.#metrics.fault(outcome);
     if (outcome.healedAt !== before?.healedAt) this.#saveState();
     const step = faultStep(before, outcome);
@@ -464,12 +454,4 @@ class Observation {
     }));
     if (nodes) this.#journal.update({ nodes });
   }
-}
-
-/** The checkers that will have a result, if all goes well. */
-function expectedCheckers({ checkers }: SystemManifest): readonly CheckerName[] {
-  if (checkers === undefined) return [];
-  const { isLinearizable, reads } = MODELS[checkers.model];
-  const has = { linearizability: isLinearizable, reads, durability: true, states: checkers.state };
-  return CHECKERS.filter((name) => has[name] !== undefined);
 }

@@ -9,7 +9,7 @@ import type { LoadedScenario } from '../scenario/load.ts';
 import type { RunDirectories, RunDirectory } from './directory.ts';
 import type { Endpoint } from './endpoint.ts';
 import type { RunEvent } from './events.ts';
-import type { ExistingSystem } from './existing.ts';
+import type { Journal } from './journal.ts';
 import type { Systems } from './systems.ts';
 
 export type Tools = ReadonlyMap<ToolName, ObtainedTool>;
@@ -27,6 +27,15 @@ export interface StageInput {
   readonly program?: string;
 }
 
+/** Where the series of a run come from. */
+export interface SeriesSource {
+  /** Whether the run happens now, by the real clock. */
+  readonly isLive: boolean;
+  tools(options: ConductOptions): ToolName[];
+  /** Leaves rules, series, and `run.json` up to the verdict. */
+  gather(options: ConductOptions, journal: Journal, registry: ProcessRegistry, tools: Tools): Promise<void>;
+}
+
 export interface ConductOptions {
   readonly root: string;
   readonly directories: RunDirectories;
@@ -35,8 +44,8 @@ export interface ConductOptions {
   readonly seed: number;
   /** Never delete this run. */
   readonly keep: boolean;
-  /** Judge this, instead of starting nodes and load. */
-  readonly existing?: ExistingSystem;
+  /** Real nodes under load, unless given. */
+  readonly source?: SeriesSource;
   /** Where a copy of every sample is sent as well. */
   readonly remoteWrite?: Endpoint;
   /** Send the alerts through an Alertmanager with these routes. */

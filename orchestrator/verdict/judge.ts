@@ -212,7 +212,7 @@ async function asItWas(
   const { observed, scrapeIntervalMs = configuration.scrapeIntervalMs } = record;
   const data = { from: observed?.dataFrom ?? record.startedAt, to: window.to };
   const live =
-    options.live === false || observed !== undefined
+    options.live === false || observed !== undefined || record.simulated !== undefined
       ? null
       : { rules: liveRules, heartbeats: await readHeartbeats(api, data.from, data.to) };
   const run: RunFacts = {

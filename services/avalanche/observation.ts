@@ -53,33 +53,38 @@ export class Observation {
   }
 
   show({ host, transactions, outbox, verifier, peers }: Observed): void {
-    const { honest, count } = host.nodes;
     const metrics = this.#metrics;
-    const nodes = Array.from({ length: count }, (_, place) => host.nodes.at(place));
-    const looked = honest.length === 0 ? nodes : honest.map((place) => host.nodes.at(place));
-    metrics.hostedNodes.set(count);
-    metrics.byzantineNodes.set(count - honest.length);
-    metrics.height.set(Math.min(...looked.map(({ height }) => height)));
-    metrics.view.set(looked[0]!.view);
+    this.showNodes(host.nodes);
     metrics.unfinal.set(transactions.unfinal);
     metrics.unfinalAge.set(transactions.unfinalAge);
     metrics.peers.set(peers.length);
     metrics.peersConnected.set(peers.filter(({ connected }) => connected).length);
     metrics.backlog.set(host.backlogMs / 1000);
-    const sum = (count: 'polls' | 'queries' | 'timeouts') => nodes.reduce((all, { counts }) => all + counts[count], 0);
-    const underWay = nodes.reduce((all, node) => all + node.underWay.polls, 0);
-    const timeouts = sum('timeouts');
     const { verified, refused, remembered } = verifier.counts;
-    this.#count('timeout', timeouts, (more) => metrics.polls.inc({ outcome: 'timeout' }, more));
-    this.#count('answered', sum('polls') - timeouts - underWay, (more) =>
-      metrics.polls.inc({ outcome: 'answered' }, more),
-    );
-    this.#count('queries', sum('queries'), (more) => metrics.queries.inc(more));
     this.#count('verify', verified + refused, (more) => metrics.signatures.inc({ operation: 'verify' }, more));
     this.#count('remembered', remembered, (more) => metrics.signatures.inc({ operation: 'remembered' }, more));
     this.#count('late', host.lateQueries, (more) => metrics.messagesRefused.inc({ reason: 'overload' }, more));
     this.#count('bytes', outbox.counts.bytes, (more) => metrics.sentBytes.inc(more));
     this.#count('frames', outbox.counts.droppedFrames, (more) => metrics.dropped.inc(more));
+  }
+
+  showNodes(hosted: Host['nodes']): void {
+    const { honest, count } = hosted;
+    const metrics = this.#metrics;
+    const nodes = Array.from({ length: count }, (_, place) => hosted.at(place));
+    const looked = honest.length === 0 ? nodes : honest.map((place) => hosted.at(place));
+    metrics.hostedNodes.set(count);
+    metrics.byzantineNodes.set(count - honest.length);
+    metrics.height.set(Math.min(...looked.map(({ height }) => height)));
+    metrics.view.set(looked[0]!.view);
+    const sum = (count: 'polls' | 'queries' | 'timeouts') => nodes.reduce((all, { counts }) => all + counts[count], 0);
+    const underWay = nodes.reduce((all, node) => all + node.underWay.polls, 0);
+    const timeouts = sum('timeouts');
+    this.#count('timeout', timeouts, (more) => metrics.polls.inc({ outcome: 'timeout' }, more));
+    this.#count('answered', sum('polls') - timeouts - underWay, (more) =>
+      metrics.polls.inc({ outcome: 'answered' }, more),
+    );
+    this.#count('queries', sum('queries'), (more) => metrics.queries.inc(more));
   }
 
   #count(name: string, total: number, add: (more: number) => void): void {

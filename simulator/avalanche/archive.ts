@@ -62,6 +62,10 @@ export class Archive {
     }
   }
 
+  get vertices(): Iterable<Vertex> {
+    return this.#vertices.values();
+  }
+
   has(vertex: Id): boolean {
     return this.#vertices.has(vertex);
   }

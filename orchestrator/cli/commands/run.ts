@@ -7,7 +7,8 @@ import { placeOf } from '../../place.ts';
 import { formatProblem } from '../../problems.ts';
 import { conduct, type RunResult } from '../../run/conductor.ts';
 import type { RunEvent } from '../../run/events.ts';
-import type { ConductOptions } from '../../run/options.ts';
+import { existingSystem } from '../../run/existing.ts';
+import type { ConductOptions, SeriesSource } from '../../run/options.ts';
 import { scenarioLoader } from '../../run/project.ts';
 import { judgeStage, reportStage } from '../../run/stages.ts';
 import type { CatalogueEntry } from '../../scenario/catalogue.ts';
@@ -51,18 +52,22 @@ async function defaultScenarios({ systems }: Context): Promise<string[]> {
 export async function runCommand(command: Context, words: readonly string[], flags: RunFlags): Promise<ExitCode> {
   if (words.length === 0 && flags.system === undefined && manifestHere(command) === undefined)
     throw new UsageError(`name a scenario: \`${programName(command)} list\` shows them`);
-  const elsewhere = prometheusOptions(flags, process.env, Date.now());
+  const { existing, remoteWrite } = prometheusOptions(flags, process.env, Date.now());
   const context = await contextOf(command, flags, { scenarios: words });
   const wanted = words.length > 0 ? words : await defaultScenarioOf(context, flags.system);
   const entries = context.catalogue.find(wanted, context.workingDirectory);
   // All are checked before the first is run: a mistake in the last one should not show after an hour.
   const scenarios = await loadAll(context, entries, flags);
+  const source =
+    flags.backend === 'simulator'
+      ? await simulationOf(context, scenarios, flags)
+      : existing && existingSystem(existing);
   warnOfLeftovers(context);
   const results: RunResult[] = [];
   for (const loaded of scenarios) {
     if (context.signals.signal.aborted) break;
     const result = await runOne(context, loaded, flags, {
-      ...elsewhere,
+      ...{ source, remoteWrite },
       traceShare: flags.traces ?? traceShare(loaded.scenario.load),
     });
     const isRepeatable = result.record.verdict?.result !== 'pass' && flags.prometheus === undefined;
@@ -116,6 +121,23 @@ async function loadAll(
   return scenarios;
 }
 
+async function simulationOf(
+  { systems }: Context,
+  scenarios: readonly LoadedScenario[],
+  flags: RunFlags,
+): Promise<SeriesSource> {
+  const others = { '--prometheus': flags.prometheus, '--remote-write': flags.remoteWrite, '--traces': flags.traces };
+  for (const [flag, value] of Object.entries(others))
+    if (value) throw new UsageError(`give either --backend simulator or ${flag}`);
+  const { whyNotSimulated } = await import('../../simulated/limits.ts');
+  for (const { scenario } of scenarios) {
+    const reason =
+      systems.manifestFile === undefined ? whyNotSimulated(scenario) : "it runs Gameday's own systems only";
+    if (reason !== undefined) throw new UsageError(`the simulator cannot run ${scenario.id}: ${reason}`);
+  }
+  return (await import('../../simulated/run.ts')).simulation;
+}
+
 function refuseNowhere({ manifest }: LoadedScenario): void {
   if (!placeOf(manifest).hasNodes)
     throw new UsageError(
@@ -128,7 +150,7 @@ export async function runOne(
   context: Context,
   loaded: LoadedScenario,
   flags: Pick<RunFlags, 'seed' | 'keep'>,
-  elsewhere: Pick<ConductOptions, 'existing' | 'remoteWrite' | 'routes' | 'traceShare' | 'orphan'> = {},
+  elsewhere: Pick<ConductOptions, 'source' | 'remoteWrite' | 'routes' | 'traceShare' | 'orphan'> = {},
 ): Promise<RunResult> {
   const progress = new RunProgress(context.terminal);
   const emit = (event: RunEvent) => {
@@ -154,7 +176,7 @@ export async function runOne(
 
 /** What makes the same choices again, typed here. */
 function repetition(context: Context, { record }: RunResult, flags: RunFlags): string {
-  const { ci, nodes, hostNodes, timeScale, system, targets, backend } = flags;
+  const { ci, nodes, hostNodes, timeScale, system, targets, backend = 'processes' } = flags;
   const { catalogue, systems } = context;
   const { scenarioPath } = record;
   const words = [
@@ -163,7 +185,7 @@ function repetition(context: Context, { record }: RunResult, flags: RunFlags): s
     ),
     ...(system === undefined || system === manifestHere(context) ? [] : [`--system ${shellWord(system)}`]),
     ...(targets === undefined ? [] : [`--targets ${shellWord(targets.join(','))}`]),
-    ...(backend === 'compose' ? ['--backend compose'] : []),
+    ...(backend === 'processes' ? [] : [`--backend ${backend}`]),
     `--seed ${record.seed}`,
     ...(ci ? ['--ci'] : []),
     ...(nodes === undefined ? [] : [`--nodes ${nodes}`]),

@@ -42,7 +42,7 @@ export function renderEnvironment({ record, program = 'gameday' }: ReportInput):
 <h3>What next</h3><dl class="commands">${next.map(([what, command]) => html`<dt>${what}</dt><dd><code>${program} ${command}</code></dd>`)}</dl></section>`;
 }
 
-function repetition({ scenarioPath, manifestFile, seed }: RunRecord): string {
+function repetition({ scenarioPath, manifestFile, seed, simulated }: RunRecord): string {
   const system = manifestFile === undefined ? '' : ` --system ${shellWord(manifestFile)}`;
-  return `run ${shellWord(scenarioPath)}${system} --seed ${seed}`;
+  return `run ${shellWord(scenarioPath)}${system} --seed ${seed}${simulated ? ' --backend simulator' : ''}`;
 }

@@ -56,6 +56,8 @@ export function renderLoad({ record, load }: ReportInput): Markup {
       : `${record.load.script}, profile ${record.scenario.load.profile}, exit code ${record.load.exitCode ?? 'none'}.${chain(record)}`;
   if (record.observed !== undefined)
     return html`<section id="load"><h2>Load</h2><p>No load was started: an existing system was judged.</p></section>`;
+  if (record.simulated !== undefined)
+    return html`<section id="load"><h2>Load</h2><p>Simulated clients took the place of k6 and ${record.scenario.load.script}.</p>${others(load?.metrics ?? [])}</section>`;
   if (load === null) return html`<section id="load"><h2>Load (k6)</h2><p>${started} k6 wrote no summary.</p></section>`;
   const thresholds =
     load.thresholds.length > 0 &&

@@ -5,6 +5,17 @@ const RATE_MS = 1000;
 /** Under the highest load, batches come this many times less often than `perSecondMax`, unless they are full. */
 const SLOWDOWN_MAX = 6;
 
+interface Clock {
+  /** Milliseconds. */
+  now(): number;
+  after(delayMs: number, action: () => void): void;
+}
+
+const REAL_TIME: Clock = {
+  now: () => performance.now(),
+  after: (delayMs, action) => setTimeout(action, delayMs).unref(),
+};
+
 /**
  * Gathers transactions for a vertex, which costs a signature, and a sync at every process. At a low rate none waits. The pause between two
  * batches grows with the rate, so that a busy process spends its time on transactions.
@@ -12,32 +23,34 @@ const SLOWDOWN_MAX = 6;
 export class Batches<T> {
   readonly #perSecondMax: number;
   readonly #onBatch: (items: readonly T[]) => void;
+  readonly #clock: Clock;
   #items: T[] = [];
   #perSecond = 0;
   #addedMs = 0;
   #flushedMs = Number.NEGATIVE_INFINITY;
-  #timer: NodeJS.Timeout | undefined;
 
   /** @param perSecondMax of batches that are not full */
-  constructor(perSecondMax: number, onBatch: (items: readonly T[]) => void) {
+  constructor(perSecondMax: number, onBatch: (items: readonly T[]) => void, clock = REAL_TIME) {
+    this.#clock = clock;
     this.#perSecondMax = perSecondMax;
     this.#onBatch = onBatch;
   }
 
   add(item: T): void {
-    const nowMs = performance.now();
+    const nowMs = this.#clock.now();
     this.#perSecond = this.#perSecond * Math.exp((this.#addedMs - nowMs) / RATE_MS) + 1000 / RATE_MS;
     this.#addedMs = nowMs;
     const pauseMs = (1000 / this.#perSecondMax) * Math.min(SLOWDOWN_MAX, this.#perSecond / this.#perSecondMax);
     const leftMs = this.#flushedMs + pauseMs - nowMs;
-    if (this.#items.push(item) === TRANSACTIONS_MAX || leftMs <= 0) this.#flush();
-    else this.#timer ??= setTimeout(() => this.#flush(), leftMs).unref();
+    const items = this.#items;
+    if (items.push(item) === TRANSACTIONS_MAX || leftMs <= 0) this.#flush();
+    else if (items.length === 1) this.#clock.after(leftMs, () => items === this.#items && this.#flush());
   }
 
   #flush(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
-    this.#flushedMs = performance.now();
-    this.#onBatch(this.#items.splice(0));
+    const items = this.#items;
+    this.#items = [];
+    this.#flushedMs = this.#clock.now();
+    this.#onBatch(items);
   }
 }

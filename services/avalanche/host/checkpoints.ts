@@ -1,9 +1,7 @@
 import type { Certificate, Height, NodeIndex, TransactionEvent } from '../core/types.ts';
 import type { Archive } from '../storage/archive.ts';
 import type { Nodes } from './nodes.ts';
-
-/** A start goes through all certificates since the last snapshot. */
-const SNAPSHOT_HEIGHTS = 16;
+import { SNAPSHOT_HEIGHTS } from './parameters.ts';
 
 export interface CheckpointsParts {
   readonly archive: Pick<Archive, 'putCertificate' | 'putDecisions' | 'putPassed' | 'putSnapshot'>;

@@ -9,8 +9,6 @@ import { RefusedError, readTransaction } from './submission.ts';
 import { TransactionTrace } from './tracing.ts';
 import type { Transactions } from './transactions.ts';
 
-/** For this long all transactions go to one node, so that they share a vertex; then the next node takes them. */
-const TURN_MS = 2000;
 /** Clients are refused while the current work has waited longer than this. */
 const BACKLOG_MS_MAX = 2000;
 /** Signatures of clients that may wait for verification: 0.4 s of one core. */
@@ -76,7 +74,7 @@ export class Clients {
     // The same transaction may have arrived meanwhile.
     const meanwhile = this.#known(id);
     if (meanwhile !== null) return meanwhile;
-    const place = this.#taker();
+    const place = host.nodes.takerAt(performance.now());
     const state = host.nodes.stateOf(transaction, place);
     if (state === 'spent')
       throw new RefusedError(
@@ -132,11 +130,5 @@ export class Clients {
     const { backlogMs } = host;
     if (backlogMs > BACKLOG_MS_MAX)
       throw new RefusedError('overload', `this process is ${Math.round(backlogMs)} ms behind with its work`);
-  }
-
-  /** The place of the node that takes what is submitted now. */
-  #taker(): number {
-    const { honest } = this.#parts.host.nodes;
-    return honest[Math.floor(performance.now() / TURN_MS) % honest.length] ?? 0;
   }
 }

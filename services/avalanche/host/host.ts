@@ -15,6 +15,7 @@ import type {
 } from '../core/types.ts';
 import type { NodeDecorators } from '../faults/avalanche_faults.ts';
 import type { MessageRefusal, Refusal } from '../metrics.ts';
+import type { Validators } from '../signatures/validators.ts';
 import type { Verifier } from '../signatures/verifier.ts';
 import type { Archive } from '../storage/archive.ts';
 import { digest } from '../wire/digest.ts';
@@ -31,13 +32,13 @@ import { Incoming } from './incoming.ts';
 import { InputScheduler } from './input_scheduler.ts';
 import { Nodes, type NodesParts } from './nodes.ts';
 import type { Outbox } from './outbox.ts';
-import { verticesPerSecondMax } from './parameters.ts';
+import { TICK_MS, verticesPerSecondMax } from './parameters.ts';
 import { PeerRequests } from './peer_requests.ts';
+import type { Recovered } from './recovery.ts';
 import { Statements } from './statements.ts';
 import type { TolerantArchive } from './tolerant_archive.ts';
 import { Vertices } from './vertices.ts';
 
-const TICK_MS = 10;
 const REMIND_MS = 250;
 
 interface Submitted {
@@ -46,6 +47,8 @@ interface Submitted {
 }
 
 export interface HostParts extends NodesParts {
+  readonly validators: Validators;
+  readonly recovered: Recovered | null;
   readonly archive: Archive;
   readonly tolerantArchive: TolerantArchive;
   readonly verifier: Verifier;
@@ -97,7 +100,7 @@ export class Host {
     this.#parts = parts;
     const { validators, archive, tolerantArchive, verifier, outbox, recovered, onFailure } = parts;
     const checks = new Checks(verifier, validators);
-    this.nodes = new Nodes(parts);
+    this.nodes = new Nodes(parts, digest);
     const queryMsMax = parts.parameters.pollTimeoutTicks * TICK_MS;
     this.#scheduler = new InputScheduler(this.nodes.count, (place, input) => this.#step(place, input), queryMsMax);
     this.#scheduler.onTurn = () => this.#speak();

@@ -3,16 +3,16 @@ import { type Attacks, misbehave } from '../core/byzantine/misbehave.ts';
 import { Consensus } from '../core/consensus.ts';
 import { Resolver } from '../core/resolve.ts';
 import { concerns } from '../core/statements.ts';
-import type { ConsensusNode, Input, NodeIndex, Output, Spending } from '../core/types.ts';
-import type { Validators } from '../signatures/validators.ts';
-import { digest } from '../wire/digest.ts';
-import type { Parameters } from './parameters.ts';
-import type { Recovered } from './recovery.ts';
+import type { ConsensusNode, Digest, Input, NodeIndex, Output, Restored, Spending } from '../core/types.ts';
+import type { Parameters, Size } from './parameters.ts';
+
+/** For this long all transactions go to one node, so that they share a vertex; then the next node takes them. */
+const TURN_MS = 2000;
 
 export interface NodesParts {
-  readonly validators: Validators;
+  readonly validators: Size & { readonly first: NodeIndex };
   readonly parameters: Parameters;
-  readonly recovered: Recovered | null;
+  readonly recovered: Restored | null;
   readonly random: Prng;
 }
 
@@ -26,13 +26,15 @@ interface Hosted {
 /** The consensus nodes of a process. Each has a place among them, from 0. */
 export class Nodes {
   readonly #parts: NodesParts;
+  readonly #digest: Digest;
   readonly #hosted: readonly Hosted[];
   readonly #resolver = new Resolver();
   #honest: readonly number[];
 
-  constructor(parts: NodesParts) {
+  constructor(parts: NodesParts, digest: Digest) {
+    this.#digest = digest;
     this.#parts = parts;
-    this.#hosted = parts.validators.own.map((_, place) => this.#create(place));
+    this.#hosted = Array.from({ length: parts.validators.own.length }, (_, place) => this.#create(place));
     this.#honest = [...this.#hosted.keys()];
   }
 
@@ -57,6 +59,11 @@ export class Nodes {
     return this.#hosted[place]!.honest;
   }
 
+  /** The place of the node that takes what is submitted at this time. */
+  takerAt(nowMs: number): number {
+    return this.#honest[Math.floor(nowMs / TURN_MS) % this.#honest.length] ?? 0;
+  }
+
   stateOf(transaction: Spending, place: number): 'open' | 'spent' | 'premature' {
     return this.at(place).stateOf(transaction);
   }
@@ -73,7 +80,7 @@ export class Nodes {
       const attacks = attacksOf(index);
       const own = random.fork(`misbehaviour of ${index}`);
       const count = validators.stakes.length;
-      hosted.node = attacks === null ? honest : misbehave(honest, index, attacks, own, digest, count);
+      hosted.node = attacks === null ? honest : misbehave(honest, index, attacks, own, this.#digest, count);
     }
     this.#honest = this.#hosted.flatMap(({ honest, node }, place) => (honest === node ? [place] : []));
   }
@@ -86,7 +93,7 @@ export class Nodes {
       ...recovered,
       statements: recovered.statements.filter((statement) => concerns(index, statement)),
     };
-    const honest = new Consensus(config, digest, random.fork(`node ${index}`), restored, {}, this.#resolver);
+    const honest = new Consensus(config, this.#digest, random.fork(`node ${index}`), restored, {}, this.#resolver);
     return { index, honest, node: honest };
   }
 }

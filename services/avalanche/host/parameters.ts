@@ -1,6 +1,15 @@
 import { CHECKPOINT_TICKS_MIN, type ChosenParameters, chooseParameters } from '../core/parameters.ts';
 import type { ConsensusConfig } from '../core/types.ts';
-import type { Validators } from '../signatures/validators.ts';
+
+export const TICK_MS = 10;
+/** A start goes through all certificates since the last snapshot. */
+export const SNAPSHOT_HEIGHTS = 16;
+
+/** The stakes of all nodes, and the nodes of this process. */
+export interface Size {
+  readonly stakes: readonly number[];
+  readonly own: { readonly length: number };
+}
 
 /** The share of hostile nodes that acceptance tolerates, and the share of silent ones that does not slow it down: see `services/avalanche/core/parameters.md`. */
 const PROMISE = { adaptiveShare: 0.15, silentShare: 0.1, failureProbability: 1e-6 } as const;
@@ -18,7 +27,7 @@ const VERTICES_PER_SECOND_MIN = 8;
 export type Parameters = Omit<ConsensusConfig, 'index' | 'stakes'>;
 
 /** The same at all processes. */
-export function parametersFor({ stakes, own }: Pick<Validators, 'stakes' | 'own'>): Parameters {
+export function parametersFor({ stakes, own }: Size): Parameters {
   const chosen: ChosenParameters = chooseParameters({
     nodes: stakes.length,
     stake: stakes.reduce((sum, stake) => sum + stake, 0),
@@ -41,7 +50,7 @@ export function parametersFor({ stakes, own }: Pick<Validators, 'stakes' | 'own'
 }
 
 /** Of one process; see `batches.ts`. */
-export function verticesPerSecondMax({ stakes, own }: Pick<Validators, 'stakes' | 'own'>): number {
+export function verticesPerSecondMax({ stakes, own }: Size): number {
   const ofAll = VERTICES_PER_SECOND.count * Math.min(1, VERTICES_PER_SECOND.nodes / stakes.length);
   return Math.max(VERTICES_PER_SECOND_MIN, (ofAll * own.length) / stakes.length);
 }

@@ -1,0 +1,48 @@
+/** Gives a run directory rules and series that no Prometheus has watched live. */
+import { rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { RUN_FILES } from '../model/record.ts';
+import { store } from '../verdict/materialise.ts';
+import { judgeConfiguration, startPrometheus } from '../verdict/prometheus.ts';
+import type { WrittenSeries } from '../verdict/remote_write.ts';
+import type { ConductOptions, StageInput } from './options.ts';
+import { writePrometheusFiles } from './prometheus_files.ts';
+import { seriesRules } from './series_rules.ts';
+import { ruleFiles } from './systems.ts';
+
+/** The rules are evaluated as often as there is a sample, and look at the moment itself: whatever came late has come. */
+export function writeRules({ root, loaded }: ConductOptions, runDirectory: string, intervalMs: number): void {
+  const { home, manifest } = loaded;
+  const files = ruleFiles(root, home, manifest.files.rules);
+  writePrometheusFiles(root, runDirectory, files, seriesRules(manifest), (document) => {
+    for (const key of ['scrape_interval', 'scrape_timeout', 'evaluation_interval'])
+      document.setIn(['global', key], `${intervalMs}ms`);
+    document.setIn(['global', 'rule_query_offset'], '0s');
+    document.delete('scrape_configs');
+  });
+}
+
+export async function backfill(
+  runDirectory: string,
+  { signal, registry, tools }: Pick<StageInput, 'signal' | 'registry' | 'tools'>,
+  fill: (write: (series: readonly WrittenSeries[]) => Promise<void>) => Promise<void>,
+): Promise<void> {
+  const configFile = join(runDirectory, RUN_FILES.prometheus, 'copy.yml');
+  await writeFile(configFile, judgeConfiguration());
+  const prometheus = await startPrometheus({
+    binary: tools.get('prometheus')!.path,
+    directory: join(runDirectory, RUN_FILES.tsdb),
+    configFile,
+    logFile: join(runDirectory, RUN_FILES.logs, 'prometheus.log'),
+    mode: 'judge',
+    signal,
+    environment: registry.environment(),
+    onProcess: (pid) => registry.add('prometheus (copy)', pid),
+  });
+  try {
+    await fill((series) => store(series, prometheus.api));
+  } finally {
+    await prometheus.stop();
+    await rm(configFile, { force: true });
+  }
+}

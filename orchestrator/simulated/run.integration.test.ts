@@ -1,0 +1,68 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { Playground } from '../testing/cli.ts';
+
+const playground = new Playground();
+afterAll(() => playground.remove());
+const simulate = (...words: string[]) => playground.start('run', ...words, '--backend', 'simulator', '--seed', '1');
+
+function scenario(criteria: string): string {
+  const file = join(playground.directory, 'faults.yaml');
+  writeFileSync(
+    file,
+    `version: 2
+id: faults
+title: Faults
+system: avalanche
+nodes: 8
+host_nodes: 2
+load: { script: avalanche/double_spends.ts, rate: 2/s, duration: 70s, deadline: 10s }
+objectives: { recovery: 30s }
+faults:
+  - { name: dies, at: 2s, kill: any, heal_after: 8s }
+  - { name: lossy, at: 14s, message_loss: all, probability: 10%, heal_after: 5s }
+  - { name: split, at: 25s, partition: [50%, 50%], heal_after: 28s }
+criteria:
+  - { alert: TargetMissing, expect: firing, during: dies }
+  - { alert: AvalanchePeersAway, expect: silent, outside: faults }
+  - { alert: AvalancheLagging, expect: silent, outside: faults }
+  ${criteria}`,
+  );
+  return file;
+}
+
+test('the rules of real runs judge a simulated one, and a seed repeats it', async () => {
+  const stalls = '- { alert: AvalancheFinalityStalled, expect: firing, during: split }';
+  const { code } = await simulate(scenario(stalls)).ended;
+  const { verdict, checkers } = playground.record();
+  expect([code, verdict!.reasons]).toEqual([0, []]);
+  expect(checkers).toMatchObject({ durability: { durable: true }, states: { result: 'equal' } });
+  expect(verdict!.notJudged!.map(({ alert }) => alert)).toContain('AvalancheCorruptRecord');
+  expect(readFileSync(join(playground.runDirectory, 'report.md'), 'utf8')).toContain('Simulated in virtual time');
+  expect((await playground.run('recheck')).code).toBe(0);
+
+  const failed = await simulate(scenario('')).ended;
+  expect(failed.code).toBe(1);
+  expect(failed.stdout).toContain('--backend simulator --seed 1');
+  expect(playground.record().verdict!.reasons).toEqual([expect.stringContaining('AvalancheFinalityStalled')]);
+  expect(playground.record().checkers!.states).toEqual(checkers!.states);
+});
+
+test('Ctrl-C leaves no verdict and no process', async () => {
+  const run = simulate('avalanche/CT-004');
+  await run.says('running for');
+  run.signal('SIGINT');
+  expect((await run.ended).code).toBe(130);
+  expect(playground.record().verdict).toBeUndefined();
+  expect(playground.processes()).toEqual([]);
+});
+
+test.each([
+  ['kv/smoke', 'it runs scenarios of avalanche only'],
+  ['avalanche/ST-001', 'it has no clients for avalanche/overload.ts'],
+  ['avalanche/drills/lagging', 'fault "slow-processor" is dawdle'],
+  ['avalanche/SK-001', 'use --ci or --time-scale'],
+])('%s is refused', async (name, reason) => {
+  expect(await simulate(name).ended).toMatchObject({ code: 2, stderr: expect.stringContaining(reason) });
+});

@@ -1,0 +1,95 @@
+import type { Prng } from '../../../kit/prng.ts';
+import { backoffSeconds } from '../../../loadtests/lib/operation.ts';
+import { inputsOf } from '../../../services/avalanche/core/conflicts.ts';
+import { SEQUENCE_WINDOW, type Transaction } from '../../../services/avalanche/core/types.ts';
+import type { ModelClients } from '../../cluster/types.ts';
+import type { Micros } from '../../types.ts';
+import { transactionOf } from '../digest.ts';
+import type { Network } from './host.ts';
+import type { Answer } from './requests.ts';
+
+export const SCRIPTS = { 'avalanche/transactions.ts': 'spend', 'avalanche/double_spends.ts': 'spendTwice' } as const;
+
+/** The share of the deadline that one attempt may take, as in `loadtests/lib/environment.ts`. */
+const ATTEMPT_SHARE = 0.4;
+
+type OnEnd = Parameters<ModelClients['iterate']>[0];
+
+/** Does what the users of `loadtests/avalanche/user.ts` do. */
+export class Clients implements ModelClients {
+  readonly #network: Network;
+  readonly #random: Prng;
+  readonly #deadlineUs: Micros;
+  #iterations = 0;
+  readonly counts: Record<string, number> = {};
+  readonly iterate: ModelClients['iterate'];
+
+  constructor(network: Network, script: string, deadlineUs: Micros) {
+    this.#network = network;
+    this.#random = network.machines.fork('clients');
+    this.#deadlineUs = deadlineUs;
+    this.iterate = this[SCRIPTS[script as keyof typeof SCRIPTS]];
+  }
+
+  spend(onEnd: OnEnd): void {
+    const { machines } = this.#network;
+    const [transaction] = this.#next(1) as [Transaction];
+    const endUs = machines.now + this.#deadlineUs;
+    const attempt = (node: number, number: number) => {
+      const timeoutUs = Math.min(Math.round(ATTEMPT_SHARE * this.#deadlineUs), endUs - machines.now);
+      this.#ask(node, transaction, 'accepted', timeoutUs, (answer) => {
+        if (answer === 'accepted' || answer === 'final') return onEnd(true, [entryOf(transaction, node)]);
+        const waitUs = Math.round(1e6 * backoffSeconds(number, this.#random));
+        if (answer === 'rejected' || machines.now + waitUs >= endUs) return onEnd(false, []);
+        machines.after(waitUs, () => attempt((node + 1) % machines.count, number + 1));
+      });
+    };
+    attempt(this.#random.integer(0, machines.count), 1);
+  }
+
+  spendTwice(onEnd: OnEnd): void {
+    const { count } = this.#network.machines;
+    const first = this.#random.integer(0, count);
+    const answers: Answer[] = [];
+    const final: ReturnType<typeof entryOf>[] = [];
+    for (const [place, transaction] of this.#next(2).entries()) {
+      const node = (first + place) % count;
+      this.#ask(node, transaction, 'final', this.#deadlineUs, (answer) => {
+        if (answer === 'final') final.push(entryOf(transaction, node));
+        if (answers.push(answer) < 2) return;
+        this.counts.double_spends = (this.counts.double_spends ?? 0) + (final.length === 2 ? 1 : 0);
+        onEnd(final.length === 1 && answers.includes('rejected'), final);
+      });
+    }
+  }
+
+  /** Transactions that spend the same new input. */
+  #next(length: number): Transaction[] {
+    const number = this.#iterations++;
+    const [account, sequence] = [Math.floor(number / SEQUENCE_WINDOW), number % SEQUENCE_WINDOW];
+    return Array.from({ length }, (_, payload) => transactionOf(account, [sequence], payload));
+  }
+
+  /** Calls back once. */
+  #ask(
+    node: number,
+    transaction: Transaction,
+    until: Answer,
+    timeoutUs: Micros,
+    onAnswer: (answer: Answer) => void,
+  ): void {
+    const { machines, hosts } = this.#network;
+    let isOver = false;
+    const hear = (answer: Answer) => {
+      if (isOver || (answer === 'accepted' && until === 'final')) return;
+      isOver = true;
+      onAnswer(answer);
+    };
+    machines.after(machines.isUp(node) ? timeoutUs : 0, () => hear('broken'));
+    if (machines.isUp(node)) hosts[node]!.submit(transaction, hear);
+  }
+}
+
+function entryOf(transaction: Transaction, node: number) {
+  return { key: inputsOf(transaction)[0]!, value: transaction.id, node };
+}
