@@ -1,7 +1,7 @@
 import { groupBy } from '../../../kit/group_by.ts';
 import type { Metrics } from '../../../kit/metrics.ts';
 import { joinMessages, joinStatements, type Sent, type Stated } from '../../../services/avalanche/core/joint.ts';
-import { isSigned, type SignedStatement, withSignature } from '../../../services/avalanche/core/statements.ts';
+import { isSigned, withSignature } from '../../../services/avalanche/core/statements.ts';
 import type {
   Evidence,
   Height,
@@ -10,6 +10,7 @@ import type {
   NodeIndex,
   Output,
   Transaction,
+  Vertex,
 } from '../../../services/avalanche/core/types.ts';
 import { Batches } from '../../../services/avalanche/host/batches.ts';
 import { ContradictionDetector } from '../../../services/avalanche/host/contradiction_detector.ts';
@@ -20,7 +21,7 @@ import {
   TICK_MS,
   verticesPerSecondMax,
 } from '../../../services/avalanche/host/parameters.ts';
-import { RepeatFilter } from '../../../services/avalanche/host/repeat_filter.ts';
+import { type RepeatableStatement, RepeatFilter } from '../../../services/avalanche/host/repeat_filter.ts';
 import { type AvalancheMetrics, createAvalancheMetrics } from '../../../services/avalanche/metrics.ts';
 import { Observation } from '../../../services/avalanche/observation.ts';
 import type { Machines } from '../../cluster/machines.ts';
@@ -60,6 +61,8 @@ export class Host {
   readonly #sent: Sent[] = [];
   readonly #stated: Stated[] = [];
   readonly #asked = new Set<string>();
+  /** Vertices that are being verified and stored, with what waits for each. */
+  readonly #arriving = new Map<Id, (() => void)[]>();
   #height: Height;
   #snapshotHeight: Height;
   readonly nodes: Nodes;
@@ -154,7 +157,9 @@ export class Host {
     for (const place of places) this.#handle(place, this.nodes.step(place, input));
     for (const { nodes, to, message } of joinMessages(this.#sent.splice(0))) {
       const letter: Input = { type: 'message', from: nodes[0]!, senders: nodes, message };
-      this.#sendToNodes(to, (host, there) => host.#turn(letter, there));
+      // A query follows its vertex at once. Before that is durable there, every node would answer no.
+      const about = message.type === 'query' ? message.vertices : [];
+      this.#sendToNodes(to, (host, there) => host.#whenArrived(about, () => host.#turn(letter, there)));
     }
     for (const stated of joinStatements(this.#stated.splice(0), simulatedDigest)) this.#publish(stated);
   }
@@ -203,7 +208,9 @@ export class Host {
     const signed = withSignature(statement, SIGNATURE);
     const send = () =>
       this.#sendToNodes(to && [...new Set([...to, ...nodes])], (host, places) =>
-        host.#after(host === this ? 0 : VERIFY_US * signaturesIn(signed), () => host.#receive(signed, places)),
+        signed.type === 'vertex'
+          ? host.#take(signed.vertex)
+          : host.#after(host === this ? 0 : VERIFY_US, () => host.#receive(signed, places)),
       );
     const bound = [...basis.map((ballot) => ({ type: 'ballot', ballot }) as const), signed];
     const store = () =>
@@ -215,20 +222,36 @@ export class Host {
     else this.#after(SIGN_US, store);
   }
 
-  #receive(statement: SignedStatement, places: readonly number[]): void {
-    const input: Input = { type: 'statement', statement };
-    if (statement.type === 'vertex') {
-      if (this.#disk.archive.has(statement.vertex.id)) this.#turn(input);
-      else this.#disk.write([{ kind: 'vertices', vertices: [statement.vertex] }], () => this.#turn(input));
-      return;
-    }
+  #take(vertex: Vertex): void {
+    const { id, parents, transactions } = vertex;
+    if (this.#arriving.has(id)) return;
+    const waiting: (() => void)[] = [];
+    this.#arriving.set(id, waiting);
+    const deliver = () => {
+      this.#arriving.delete(id);
+      this.#turn({ type: 'statement', statement: { type: 'vertex', vertex } });
+      for (const action of waiting) action();
+    };
+    const store = () =>
+      this.#disk.write([{ kind: 'vertices', vertices: [vertex] }], () => this.#whenArrived(parents, deliver));
+    if (this.#disk.archive.has(id)) deliver();
+    else this.#after(VERIFY_US * (1 + transactions.length), store);
+  }
+
+  #whenArrived(ids: readonly Id[], action: () => void): void {
+    const late = ids.find((id) => this.#arriving.has(id));
+    if (late === undefined) action();
+    else this.#arriving.get(late)!.push(() => this.#whenArrived(ids, action));
+  }
+
+  #receive(statement: RepeatableStatement, places: readonly number[]): void {
     if (this.#repeats.recall(statement) === undefined) {
       const evidence = this.#contradictions.check(statement);
       if (evidence !== null) this.#accuse(evidence);
       if (statement.type === 'report') this.#disk.write([{ kind: 'reports', reports: [statement.report] }]);
       if (statement.type === 'proposal') this.#disk.write([{ kind: 'binding', statement }]);
     }
-    this.#turn(input, this.#repeats.lacking(statement, places));
+    this.#turn({ type: 'statement', statement }, this.#repeats.lacking(statement, places));
   }
 
   #find(place: number, ids: readonly Id[], peer: number): void {
@@ -280,8 +303,4 @@ export class Host {
     this.#metrics.peers.set(this.#network.machines.count - 1);
     this.#metrics.peersConnected.set(this.peersConnected);
   }
-}
-
-function signaturesIn(statement: SignedStatement): number {
-  return statement.type === 'vertex' ? 1 + statement.vertex.transactions.length : 1;
 }
