@@ -35,3 +35,21 @@ test('two stored values fail although no client was told of either', () => {
     { reason: 'k was written twice: "a and b"' },
   ]);
 });
+
+test('two nodes with different values fail although no client was told of either', () => {
+  const history = historyOf(
+    ['a', 'b'].map((value, node) => ({
+      process: -1,
+      node,
+      operation: 'read',
+      key: 'k',
+      value,
+      start: 0,
+      end: 1,
+      outcome: 'ok',
+    })),
+  );
+  expect(checkLedger(history, new Map([['k', 'a']])).lost).toMatchObject([
+    { reason: 'k was written twice: "a and b"' },
+  ]);
+});

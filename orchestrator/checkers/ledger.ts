@@ -23,8 +23,10 @@ export function checkLedger(history: History, finalState: ReadonlyMap<string, st
     const operation = operationAt(history, row);
     const { key, value, node } = operation;
     const found = finalState.get(key!) ?? null;
-    if ((isWrite ? found === value : !found?.includes(BETWEEN)) || lostWrites++ >= DESCRIBED_MAX) continue;
-    const stored = found === null ? 'nothing' : JSON.stringify(found.replaceAll(BETWEEN, ' and '));
+    // The last reads of all nodes are in the history, so a read may have another value than this node.
+    const values = isWrite || found === null ? found : (value ?? found).split(BETWEEN).reduce(withValue, found);
+    if ((isWrite ? found === value : !values?.includes(BETWEEN)) || lostWrites++ >= DESCRIBED_MAX) continue;
+    const stored = values === null ? 'nothing' : JSON.stringify(values.replaceAll(BETWEEN, ' and '));
     lost.push({
       operation,
       found,
