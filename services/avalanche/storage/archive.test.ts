@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { until } from '../../../kit/until.ts';
 import { type Statement, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 import { Archive, type ArchiveOptions } from './archive.ts';
+import { memoryKey } from './keys.ts';
 import type { Datasync } from './log_sync.ts';
 import { type Era, History } from './testing/history.ts';
 
@@ -157,4 +158,18 @@ test('what is old is deleted, but nothing that the next start needs', async () =
   // Vertices of an era are one height lower than its reports.
   await until(async () => (await found(0, 19)).join() === '0,0,20');
   expect(await found(20, 30)).toEqual([40, 40, 20]);
+});
+
+test('format 1 becomes 2 unless it is only read, and a later format is refused', async () => {
+  const key = memoryKey('format');
+  const reopened = async (format: string, options?: ArchiveOptions) => {
+    await archive.database.write([{ type: 'put', key, value: Buffer.from(format) }]);
+    await archive.close();
+    const [value] = await (await open(options)).database.get([key]);
+    return Buffer.from(value!).toString();
+  };
+  await open();
+  expect(await reopened('1', { keepsFormat: true })).toBe('1');
+  expect(await reopened('1')).toBe('2');
+  await expect(reopened('3')).rejects.toMatchObject({ name: 'ArchiveForeignError' });
 });

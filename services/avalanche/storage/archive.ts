@@ -49,6 +49,8 @@ export interface ArchiveOptions extends DatabaseOptions {
   readonly retentionCheckpoints?: number;
   /** Told of every group commit: how long it took until it was durable. */
   readonly onCommit?: (seconds: number) => void;
+  /** For a reader: an archive of the first format keeps its mark, so the release that wrote it can still open it. */
+  readonly keepsFormat?: boolean;
 }
 
 /** What a process that starts again needs. */
@@ -85,7 +87,7 @@ export class Archive {
   static async open(directory: string, options: ArchiveOptions = {}): Promise<Archive> {
     const database = await Database.open(directory, options);
     try {
-      await checkFormat(database);
+      await checkFormat(database, options);
       const writer = await Writer.open(database, options.onCommit ?? (() => {}));
       const checkpoints = options.retentionCheckpoints ?? Number.POSITIVE_INFINITY;
       return new Archive(database, writer, await Retention.open(database, writer, checkpoints));
@@ -252,10 +254,10 @@ function bindingFrom(height: Height): Height {
   return Math.max(0, height - VERTEX_HEIGHTS_MAX);
 }
 
-async function checkFormat(database: Database): Promise<void> {
+async function checkFormat(database: Database, { keepsFormat }: ArchiveOptions): Promise<void> {
   const [value] = await database.get([memoryKey('format')]);
   const format = value == null ? FIRST_FORMAT : Buffer.from(value).toString();
-  if (format === FIRST_FORMAT)
-    return database.write([{ type: 'put', key: memoryKey('format'), value: Buffer.from(FORMAT) }]);
-  if (format !== FORMAT) throw new ArchiveForeignError(database.directory, format);
+  if (format === FORMAT) return;
+  if (format !== FIRST_FORMAT) throw new ArchiveForeignError(database.directory, format);
+  if (!keepsFormat) await database.write([{ type: 'put', key: memoryKey('format'), value: Buffer.from(FORMAT) }]);
 }
