@@ -7,7 +7,7 @@ system: avalanche
 nodes: 100
 host_nodes: 50
 
-load: { script: avalanche/transactions.ts, rate: 20/s, duration: 17m, deadline: 10s }
+load: { script: avalanche/double_spends.ts, rate: 20/s, duration: 17m, deadline: 10s }
 settle: 10s
 
 objectives: { recovery: 30s }
@@ -22,11 +22,12 @@ faults:
 criteria:
   - { alert: AvalancheFinalityStalled, expect: silent }
 
+# AvalancheFinalityStalled needs 22 s, so the shorter phases show only latency.
 ci:
-  load: { rate: 5/s, duration: 74s }
+  load: { rate: 5/s, duration: 94s }
   faults:
     - { name: polls-10-nodes, at: 6s, heal_after: 6s }
     - { name: polls-20-nodes, at: 14s, heal_after: 6s }
     - { name: polls-30-nodes, at: 22s, heal_after: 6s }
-    - { name: polls-33-nodes, at: 30s, heal_after: 6s }
-    - { name: polls-34-nodes, at: 38s, heal_after: 24s }
+    - { name: polls-33-nodes, at: 30s, heal_after: 26s }
+    - { name: polls-34-nodes, at: 58s, heal_after: 24s }

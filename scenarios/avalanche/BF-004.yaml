@@ -1,15 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # In polls they all vote alike. In checkpoints they sign one thing for half of the nodes and another for the rest. Beyond a third two
 # checkpoints can be certified, and nodes that see both stop. The report shows the latency at each share.
-# With 34 that needs exactly 33 honest nodes on each side, which this attack does not arrange.
+# With 34 that needs exactly 33 honest nodes on each side, which this attack does not arrange; beyond-a-third.yaml has 60.
 version: 2
 id: BF-004
-title: "Collusion: 10, 20, 30, 33, 34 and 60 of 100 nodes"
+title: "Collusion: 10, 20, 30, 33 and 34 of 100 nodes"
 system: avalanche
 nodes: 100
 host_nodes: 50
 
-load: { script: avalanche/transactions.ts, rate: 20/s, duration: 20m, deadline: 10s }
+load: { script: avalanche/double_spends.ts, rate: 20/s, duration: 17m, deadline: 10s }
 settle: 10s
 
 objectives: { recovery: 30s }
@@ -25,15 +25,13 @@ faults:
   - { name: checkpoints-33-nodes, at: 10m, misbehave: all, as: checkpoints_equivocate, share: 33%, heal_after: 2m }
   - { name: polls-34-nodes, at: 13m, misbehave: all, as: votes_collude, share: 34%, heal_after: 2m }
   - { name: checkpoints-34-nodes, at: 13m, misbehave: all, as: checkpoints_equivocate, share: 34%, heal_after: 2m }
-  - { name: checkpoints-60-nodes, at: 16m, misbehave: all, as: checkpoints_equivocate, share: 60%, heal_after: 2m }
 
 criteria:
   - { alert: AvalancheEquivocation, expect: firing, during: checkpoints-10-nodes }
-  - { alert: AvalancheConflictingFinality, expect: firing, during: checkpoints-60-nodes }
-  - { alert: others, not_judged: after two certificates for one height nothing is promised }
 
+# AvalancheFinalityStalled needs 22 s, so the shorter phases show only latency.
 ci:
-  load: { rate: 5/s, duration: 101s }
+  load: { rate: 5/s, duration: 74s }
   faults:
     - { name: polls-10-nodes, at: 6s, heal_after: 6s }
     - { name: checkpoints-10-nodes, at: 6s, heal_after: 6s }
@@ -41,8 +39,7 @@ ci:
     - { name: checkpoints-20-nodes, at: 14s, heal_after: 6s }
     - { name: polls-30-nodes, at: 22s, heal_after: 6s }
     - { name: checkpoints-30-nodes, at: 22s, heal_after: 6s }
-    - { name: polls-33-nodes, at: 30s, heal_after: 6s }
-    - { name: checkpoints-33-nodes, at: 30s, heal_after: 6s }
-    - { name: polls-34-nodes, at: 38s, heal_after: 6s }
-    - { name: checkpoints-34-nodes, at: 38s, heal_after: 6s }
-    - { name: checkpoints-60-nodes, at: 46s, heal_after: 45s }
+    - { name: polls-33-nodes, at: 30s, heal_after: 26s }
+    - { name: checkpoints-33-nodes, at: 30s, heal_after: 26s }
+    - { name: polls-34-nodes, at: 58s, heal_after: 6s }
+    - { name: checkpoints-34-nodes, at: 58s, heal_after: 6s }

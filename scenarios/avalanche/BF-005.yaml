@@ -23,11 +23,12 @@ faults:
 criteria:
   - { alert: AvalancheFinalityStalled, expect: silent }
 
+# AvalancheFinalityStalled needs 22 s, so the shorter phases show only latency.
 ci:
-  load: { rate: 5/s, duration: 74s }
+  load: { rate: 5/s, duration: 94s }
   faults:
     - { name: polls-10-nodes, at: 6s, heal_after: 6s }
     - { name: polls-20-nodes, at: 14s, heal_after: 6s }
     - { name: polls-30-nodes, at: 22s, heal_after: 6s }
-    - { name: polls-33-nodes, at: 30s, heal_after: 6s }
-    - { name: polls-34-nodes, at: 38s, heal_after: 24s }
+    - { name: polls-33-nodes, at: 30s, heal_after: 26s }
+    - { name: polls-34-nodes, at: 58s, heal_after: 24s }
