@@ -1,7 +1,7 @@
 // Jest begins with the largest files. These are small and take longest: begun last they would run on alone.
 const { default: Sequencer } = require('@jest/test-sequencer');
 
-const LONGEST = /orchestrator\/(drill\.full|scenarios\.full|smoke\.integration)\.test\.ts$/;
+const LONGEST = /(orchestrator\/(drill\/\w+\.full|scenarios\.full|smoke\.integration)|install\.full)\.test\.ts$/;
 
 module.exports = class extends Sequencer {
   sort(tests) {

@@ -118,9 +118,13 @@ const unit = jest(
 const integration = jest('integration', ['--maxWorkers=4'], (path) => path.endsWith('.integration.test.ts'));
 /** They judge how fast something is, which another test beside them would spoil. */
 const timed = jest('timed', ['--runInBand'], (path) => path.endsWith('.timed.test.ts'));
-const full = jest('full', ['--maxWorkers=3'], (path) => path.endsWith('.full.test.ts'));
+/** Long tests that install, build, or use all the CPU and disk they can get. A run next to them misses scrapes, and is inconclusive. */
+const HEAVY = /^(benchmarks|packaging|services|simulator|tools|orchestrator\/(cli|gate|verdict))\//;
+const isLong = (path: string) => path.endsWith('.full.test.ts');
+const heavy = jest('full', ['--maxWorkers=3'], (path) => isLong(path) && HEAVY.test(path), 'heavy');
+const full = jest('full', ['--maxWorkers=3'], (path) => isLong(path) && !HEAVY.test(path));
 
-export const everything: readonly Stage[] = [types, lint, unit, tools, rules, integration, timed, full];
+export const everything: readonly Stage[] = [types, lint, unit, tools, rules, integration, timed, heavy, full];
 
 /** What each command runs, in order. */
 export const modes: Readonly<Record<string, readonly Stage[]>> = {
@@ -131,22 +135,21 @@ export const modes: Readonly<Record<string, readonly Stage[]>> = {
 };
 
 /** Runs one jest project; with chosen systems only their test files and those in checks/, which look at the whole tree. */
-function jest(project: string, flags: readonly string[], isOfProject: (path: string) => boolean): Stage {
+function jest(project: string, flags: readonly string[], isOfStage: (path: string) => boolean, name = project): Stage {
   const filesOf = (root: string, selection: Selection) =>
     projectFiles(root, '**/*.test.ts')
-      .filter(isOfProject)
+      .filter(isOfStage)
       .filter(
         (path) => (selection.chosen.length > 0 && path.startsWith('checks/')) || isSelected(root, path, selection),
       );
   return {
-    name: project,
+    name,
     files: filesOf,
     async run({ root, processes, selection, onStep }) {
       const files = filesOf(root, selection);
       if (files.length === 0) {
-        return { ok: false, summary: 'no tests', output: `no ${project} tests found`, tally: none };
+        return { ok: false, summary: 'no tests', output: `no ${name} tests found`, tally: none };
       }
-      const chosen = selection.chosen.length + selection.paths.length > 0 ? ['--runTestsByPath', ...files] : [];
       const directory = mkdtempSync(join(tmpdir(), 'gameday-checks-'));
       const report = join(directory, 'jest.json');
       let done = 0;
@@ -157,7 +160,8 @@ function jest(project: string, flags: readonly string[], isOfProject: (path: str
             '--experimental-vm-modules',
             `--require=${join(root, 'checks/quiet.cjs')}`,
             join(root, 'node_modules/jest/bin/jest.js'),
-            ...chosen,
+            '--runTestsByPath',
+            ...files,
             ...flags,
             `--selectProjects=${project}`,
             '--json',

@@ -1,4 +1,4 @@
-/** One drill, as a person runs it: the shortest one. All of them: drill.full.test.ts. */
+/** One drill, as a person runs it: the shortest one. All of them: drill/*.full.test.ts. */
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { DrillOutcome } from './drill/outcome.ts';
 import type { RunRecord } from './model/record.ts';
