@@ -64,7 +64,9 @@ test('every alert has a drill in which it must fire, a healthy run in which it m
   }));
   const alerts = alertRules();
   expect(drills.filter(({ name }) => name.endsWith('/healthy'))).not.toEqual([]);
-  expect(drillProblems(alerts, drills)).toEqual([]);
+  // The gate's rule judges no run, so its drill is a test.
+  const ofRuns = alerts.filter(({ annotations }) => !existsSync(join(root, annotations!.drill!)));
+  expect(drillProblems(ofRuns, drills)).toEqual([]);
   const runbooks = projectFiles(root, 'docs/runbooks/*.md');
   const ofNoAlert = runbooks.filter((path) => !alerts.some(({ alert }) => path === `docs/runbooks/${alert}.md`));
   expect(ofNoAlert).toEqual([]);

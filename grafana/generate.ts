@@ -14,6 +14,7 @@ import { faults } from './faults.ts';
 import { graph } from './graph.ts';
 import { kv } from './kv.ts';
 import { overview } from './overview.ts';
+import { regression } from './regression.ts';
 import { relay } from './relay.ts';
 import { soak } from './soak.ts';
 import { traces } from './traces.ts';
@@ -25,6 +26,7 @@ export const DASHBOARDS: Readonly<Record<string, Dashboard>> = {
   graph,
   avalanche,
   faults,
+  regression,
   relay,
   soak,
   traces,

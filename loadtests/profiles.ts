@@ -105,6 +105,8 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
 /** What says how much a load does. */
 export type LoadSize = Pick<LoadInput, 'profile' | 'ratePerSecond' | 'durationSeconds' | 'closed'>;
 
+type LoadShape = LoadSize & Pick<LoadInput, 'deadlineSeconds'>;
+
 function shape(input: LoadSize): Shape {
   const profile = PROFILES[input.profile];
   if (profile === undefined) {
@@ -139,16 +141,16 @@ export function rateAt(input: LoadSize, atSeconds: number): number {
 }
 
 /** The k6 scenario of the input's profile. */
-export function loadScenario(input: LoadInput): OpenModelScenario | ClosedModelScenario {
+export function loadScenario(input: LoadShape): OpenModelScenario | ClosedModelScenario {
   return input.closed === undefined ? openModel(input) : closedModel(input, input.closed);
 }
 
-function gracefulStop({ deadlineSeconds }: LoadInput): string {
+function gracefulStop({ deadlineSeconds }: LoadShape): string {
   return `${deadlineSeconds * OPERATIONS_PER_ITERATION_MAX + 1}s`;
 }
 
 /** Ends with the last operation; the longest it may last is with every one of them at its deadline. */
-export function closedModel(input: LoadInput, { count, concurrency, burst }: ClosedLoad): ClosedModelScenario {
+export function closedModel(input: LoadShape, { count, concurrency, burst }: ClosedLoad): ClosedModelScenario {
   const rounds = Math.ceil(count / concurrency);
   const pauses = burst === undefined ? 0 : Math.ceil(count / burst.size) * burst.pauseSeconds;
   const working = rounds * input.deadlineSeconds * OPERATIONS_PER_ITERATION_MAX;
@@ -169,7 +171,7 @@ export function closedModel(input: LoadInput, { count, concurrency, burst }: Clo
  * busy, and k6 never drops an iteration for the want of one. It drops one for each that it has to make under way, so they are made before the
  * start: all of them up to 300, and two seconds' worth where that is more.
  */
-export function openModel(input: LoadInput): OpenModelScenario {
+export function openModel(input: LoadShape): OpenModelScenario {
   const { rateFrom, stages } = shape(input);
   const ratePeak = Math.max(rateFrom, ...stages.map((stage) => stage.rateTo));
   // k6 takes whole numbers only; a minute as the unit keeps rates below one a second exact.

@@ -81,10 +81,10 @@ describe('commands that only look', () => {
     expect((await gameday('status', 'kv')).stdout).toBe('kv is not running: start it with `npx gameday up kv`\n');
   });
 
-  test('help shows examples, and no command that is not there', async () => {
+  test('help shows examples and commands', async () => {
     const { stdout } = await gameday('run', '--help');
     expect(stdout).toContain('gameday run kv --ci --json > result.json');
-    expect((await gameday('--help')).stdout).not.toMatch(/^ {2}gate /m);
+    expect((await gameday('--help')).stdout).toMatch(/^ {2}gate /m);
   });
 
   test.each(['bash', 'zsh', 'fish'])('completion %s knows commands and scenarios', async (shell) => {

@@ -29,6 +29,7 @@ import { watchCommand } from './commands/watch.ts';
 import { type Context, pathWord } from './context.ts';
 import type { ExitCode } from './exit_code.ts';
 import { faultOptions } from './fault_flags.ts';
+import { addGateCommand } from './gate_program.ts';
 import { examples, HELP_COMMAND, pointToOwnHelp, section, withHelp } from './help.ts';
 import { integerFrom } from './numbers.ts';
 import { withPrometheus } from './prometheus_flags.ts';
@@ -93,6 +94,7 @@ export function createProgram(
   addScenarioCommands(program, context, done);
   addAlertCommands(program, context, done);
   addSimulationCommand(program, context, done);
+  withSystem(addGateCommand(program, context, done)).addOption(inconclusiveOption());
   program.commandsGroup(GROUP.clusters);
   addClusterCommands(program, context, done);
   addFaultCommands(program, context, done);

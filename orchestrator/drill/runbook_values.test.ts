@@ -7,7 +7,7 @@ import { queriesOf, shownQueriesOf, valuesText } from './runbook_values.ts';
 
 test.each(readdirSync(join(PROJECT_ROOT, RUNBOOKS)))('%s has queries, and what each showed in the drill', (file) => {
   const runbook = readFileSync(join(PROJECT_ROOT, RUNBOOKS, file), 'utf8');
-  const queries = queriesOf(runbookFor(runbook, [/(\w+)\/drills\//.exec(runbook)![1]!]));
+  const queries = queriesOf(runbookFor(runbook, /(\w+)\/drills\//.exec(runbook)?.slice(1) ?? []));
   expect(queries).not.toEqual([]);
   expect(shownQueriesOf(runbook)).toEqual(queries);
 });

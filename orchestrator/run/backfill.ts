@@ -2,6 +2,7 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { RUN_FILES } from '../model/record.ts';
+import type { PromApi } from '../verdict/api.ts';
 import { store } from '../verdict/materialise.ts';
 import { judgeConfiguration, startPrometheus } from '../verdict/prometheus.ts';
 import type { WrittenSeries } from '../verdict/remote_write.ts';
@@ -22,11 +23,11 @@ export function writeRules({ root, loaded }: ConductOptions, runDirectory: strin
   });
 }
 
-export async function backfill(
+export async function backfill<T>(
   runDirectory: string,
   { signal, registry, tools }: Pick<StageInput, 'signal' | 'registry' | 'tools'>,
-  fill: (write: (series: readonly WrittenSeries[]) => Promise<void>) => Promise<void>,
-): Promise<void> {
+  fill: (write: (series: readonly WrittenSeries[]) => Promise<void>, api: PromApi) => Promise<T>,
+): Promise<T> {
   const configFile = join(runDirectory, RUN_FILES.prometheus, 'copy.yml');
   await writeFile(configFile, judgeConfiguration());
   const prometheus = await startPrometheus({
@@ -40,7 +41,7 @@ export async function backfill(
     onProcess: (pid) => registry.add('prometheus (copy)', pid),
   });
   try {
-    await fill((series) => store(series, prometheus.api));
+    return await fill((series) => store(series, prometheus.api), prometheus.api);
   } finally {
     await prometheus.stop();
     await rm(configFile, { force: true });

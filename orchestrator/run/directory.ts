@@ -67,6 +67,11 @@ export class RunDirectories {
     }
   }
 
+  /** As if it had been started with `--keep`. Does nothing to a run that lies elsewhere. */
+  keep(id: string): void {
+    if (this.list().includes(id)) writeFileSync(join(this.#runs, id, KEEP_FILE), '');
+  }
+
   /** Ids of the runs here, the newest first. */
   list(): string[] {
     return runsIn(this.base).map(({ id }) => id);

@@ -8,13 +8,21 @@ const BUSY = 0.95;
  * time left: then latencies depend on what else the machine does.
  */
 export function watchProcessors(read: typeof cpus = cpus): () => string | undefined {
-  const before = sum(read());
+  const busy = watchBusyShare(read);
   return () => {
-    const after = sum(read());
-    const share = 1 - (after.idle - before.idle) / (after.total - before.total);
+    const share = busy();
     if (!(share >= BUSY)) return undefined;
     const percent = Math.floor(share * 100);
     return `the processors were busy ${percent}% of the time: if something was slow, repeat the run on a quiet machine`;
+  };
+}
+
+/** The returned function gives the share of the processors that was in use since this call. */
+export function watchBusyShare(read: typeof cpus = cpus): () => number {
+  const before = sum(read());
+  return () => {
+    const after = sum(read());
+    return 1 - (after.idle - before.idle) / (after.total - before.total);
   };
 }
 

@@ -70,7 +70,8 @@ export async function drillCommand(command: Context, names: readonly string[], f
   });
   new DrillLedger(context.directories.data.own).note(outcomes);
   const exitCode = exitCodeOf(outcomes, [...runs.values()]);
-  if (flags.json) printJson(context, { exitCode, drills: outcomes });
+  const directories = [...runs.values()].map(({ id }) => join(context.directories.base, 'runs', id));
+  if (flags.json) printJson(context, { exitCode, drills: outcomes, directories });
   else if (outcomes.length > 0) print(context, `\n${drillTable(outcomes, context.terminal.outColors)}`);
   if (context.signals.signal.aborted && !flags.json) note(context, 'interrupted: not all drills have run');
   return exitCode;

@@ -1,0 +1,31 @@
+# The checks of a fork may not write. This workflow may, and runs no code of the pull request.
+name: Comment
+on:
+  workflow_run:
+    workflows: [Checks]
+    types: [completed]
+permissions:
+  actions: read
+  contents: read
+  pull-requests: write
+
+jobs:
+  comment:
+    if: github.event.workflow_run.event == 'pull_request' && github.event.workflow_run.conclusion != 'cancelled'
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v6
+        with: { sparse-checkout: ci, persist-credentials: false }
+      - uses: actions/download-artifact@v7
+        with:
+          pattern: "{gate,smoke-ubuntu-latest-latest}"
+          path: ${{ runner.temp }}/artifacts
+          run-id: ${{ github.event.workflow_run.id }}
+          github-token: ${{ github.token }}
+      - run: ci/comment.sh "$RUNNER_TEMP/artifacts"
+        env:
+          GH_TOKEN: ${{ github.token }}
+          HEAD_SHA: ${{ github.event.workflow_run.head_sha }}
+          CONCLUSION: ${{ github.event.workflow_run.conclusion }}
+          RUN_URL: ${{ github.event.workflow_run.html_url }}

@@ -1,0 +1,31 @@
+name: Nightly
+on:
+  schedule: [{ cron: "17 2 * * *" }]
+  workflow_dispatch:
+permissions:
+  contents: read
+
+jobs:
+  nightly:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: drills, command: drill --all --no-healthy --page --keep }
+          - { name: chaos, command: run kv/RS-004 kv/RS-005 avalanche/CT-001 --ci }
+          # One version against itself: anything but a pass means that the runner is too noisy for the gate.
+          - { name: same-version, command: gate --base HEAD --all }
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/setup
+      - run: ci/gameday.sh ${{ matrix.command }}
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v6
+        with:
+          name: ${{ matrix.name }}
+          path: .gameday/reports
+          include-hidden-files: true

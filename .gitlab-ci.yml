@@ -1,0 +1,32 @@
+# Create two schedules, with the variable SCHEDULE set to nightly and to weekly.
+variables:
+  GIT_DEPTH: 0
+  # GitLab caches only what is inside the project.
+  XDG_CACHE_HOME: $CI_PROJECT_DIR/.gameday/cache
+
+default:
+  image: node:22
+  cache:
+    key: { files: [tools/catalogue.ts, tools/node/package-lock.json] }
+    paths: [.gameday/cache/gameday/tools]
+  artifacts:
+    when: always
+    paths: [.gameday/reports]
+    reports:
+      junit: .gameday/reports/*/junit.xml
+
+checks:
+  rules: [{ if: $CI_PIPELINE_SOURCE == "merge_request_event" }]
+  script: ci/pull_request.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
+
+nightly:
+  rules: [{ if: $SCHEDULE == "nightly" }]
+  timeout: 2h
+  script:
+    - ci/gameday.sh drill --all --no-healthy --page --keep
+    - ci/gameday.sh run kv/RS-004 kv/RS-005 avalanche/CT-001 --ci
+    - ci/gameday.sh gate --base HEAD --all
+
+weekly:
+  rules: [{ if: $SCHEDULE == "weekly" }]
+  script: ci/gameday.sh run avalanche/ST-002

@@ -1,0 +1,51 @@
+rule_files: [../regression.rules.yml]
+
+tests:
+  - name: worse in both rounds
+    input_series:
+      - { series: 'gameday_regression_change_ratio{system="kv", figure="cpu", round="first"}', values: "0.1" }
+      - { series: 'gameday_regression_lower_ratio{system="kv", figure="cpu", round="first"}', values: "0.01" }
+      - { series: 'gameday_regression_change_ratio{system="kv", figure="cpu", round="repeat"}', values: "0.1" }
+      - { series: 'gameday_regression_lower_ratio{system="kv", figure="cpu", round="repeat"}', values: "0.01" }
+    alert_rule_test:
+      - eval_time: 0s
+        alertname: RegressionOver10Percent
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: kv, figure: cpu, round: first }
+            exp_annotations:
+              summary: A change made kv slower.
+              description: The figure cpu is 10% worse, and a repeat confirmed it.
+              runbook_url: docs/runbooks/RegressionOver10Percent.md
+              dashboard_url: d/gameday-regression
+              drill: orchestrator/gate/verdicts.timed.test.ts
+
+  - name: without a repeat
+    input_series:
+      - { series: 'gameday_regression_change_ratio{system="kv", figure="cpu", round="first"}', values: "0.3" }
+      - { series: 'gameday_regression_lower_ratio{system="kv", figure="cpu", round="first"}', values: "0.2" }
+    alert_rule_test:
+      - eval_time: 0s
+        alertname: RegressionOver10Percent
+        exp_alerts: []
+
+  - name: below 10 % in the repeat
+    input_series:
+      - { series: 'gameday_regression_change_ratio{system="kv", figure="cpu", round="first"}', values: "0.3" }
+      - { series: 'gameday_regression_lower_ratio{system="kv", figure="cpu", round="first"}', values: "0.2" }
+      - { series: 'gameday_regression_change_ratio{system="kv", figure="cpu", round="repeat"}', values: "0.09" }
+      - { series: 'gameday_regression_lower_ratio{system="kv", figure="cpu", round="repeat"}', values: "0.05" }
+    alert_rule_test:
+      - eval_time: 0s
+        alertname: RegressionOver10Percent
+        exp_alerts: []
+
+  - name: within the noise in the first round
+    input_series:
+      - { series: 'gameday_regression_change_ratio{system="kv", figure="cpu", round="first"}', values: "0.3" }
+      - { series: 'gameday_regression_lower_ratio{system="kv", figure="cpu", round="first"}', values: "0" }
+      - { series: 'gameday_regression_change_ratio{system="kv", figure="cpu", round="repeat"}', values: "0.3" }
+      - { series: 'gameday_regression_lower_ratio{system="kv", figure="cpu", round="repeat"}', values: "0.2" }
+    alert_rule_test:
+      - eval_time: 0s
+        alertname: RegressionOver10Percent
+        exp_alerts: []

@@ -1,0 +1,15 @@
+import { expect, test } from '@jest/globals';
+import { judgedIn } from '../../orchestrator/regression/outcome.ts';
+import { recordedPairs } from '../gate.ts';
+import { resample } from './resample.ts';
+
+const recorded = recordedPairs();
+
+test('the gate hardly ever fails an unchanged version', async () => {
+  expect(recorded.head.length).toBeGreaterThanOrEqual(40);
+  expect((await resample(recorded, 500)).fail).toBeLessThanOrEqual(0.01);
+});
+
+test.each(judgedIn(recorded))('it finds a fifth more time in %s', async (figure) => {
+  expect((await resample(recorded, 300, { figure, factor: 1.2 })).fail).toBeGreaterThanOrEqual(0.95);
+});

@@ -1,0 +1,49 @@
+/** Runs the gate's own sequence, with its early looks and its repeat, on pairs that are drawn from recorded ones. */
+import { setImmediate as turn } from 'node:timers/promises';
+import { Prng } from '../../kit/prng.ts';
+import type { Figure, Side, Trial, Trials } from '../../orchestrator/model/gate.ts';
+import { outcomeOf } from '../../orchestrator/regression/outcome.ts';
+import { measureRounds, suspects } from '../../orchestrator/regression/sequence.ts';
+
+export interface Slowdown {
+  readonly figure: Figure;
+  /** Of the time that the same work takes. */
+  readonly factor: number;
+}
+
+/** @returns the share of each result, and the mean number of pairs */
+export async function resample(
+  recorded: Trials,
+  count: number,
+  slowdown?: Slowdown,
+): Promise<Record<'fail' | 'inconclusive' | 'pairs', number>> {
+  const random = new Prng(1);
+  const sides = {
+    base: recorded.base,
+    head: recorded.head.map((trial) => (slowdown ? slowed(trial, slowdown) : trial)),
+  };
+  let [calls, block, fail, inconclusive] = [0, 0, 0, 0];
+  // Two neighbouring pairs are drawn together, which keeps the order AB BA and what they have in common.
+  const measure = async (order: readonly Side[]) => {
+    if (calls % 2 === 0) block = random.integer(0, Math.floor(sides.head.length / 2));
+    const pair = 2 * block + (calls++ % 2);
+    return order.map((side) => sides[side][pair]!);
+  };
+  for (let gate = 0; gate < count; gate++) {
+    const rounds = await measureRounds({ measure });
+    const [first, repeat = []] = rounds.map(suspects);
+    const { result } = outcomeOf(
+      rounds,
+      first!.filter((figure) => repeat.includes(figure)),
+    );
+    if (result === 'fail') fail++;
+    if (result === 'inconclusive') inconclusive++;
+    // For Ctrl-C.
+    if (gate % 1000 === 0) await turn();
+  }
+  return { fail: fail / count, inconclusive: inconclusive / count, pairs: calls / count };
+}
+
+function slowed(trial: Trial, { figure, factor }: Slowdown): Trial {
+  return { ...trial, [figure]: trial[figure]! * (figure === 'throughput' ? 1 / factor : factor) };
+}

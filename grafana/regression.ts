@@ -1,0 +1,38 @@
+/** The results of `gameday gate --remote-write` on the main branch. Each is one sample, so the queries hold it until the next. */
+import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
+import { dashboard } from './dashboard.ts';
+import { stat, timeseries } from './panels.ts';
+
+const last = (name: string, more = '') =>
+  `last_over_time(gameday_regression_${name}_ratio{round="all"${more}}[$__range])`;
+
+function bySystem(name: string, title: string, description: string, width = 12) {
+  const queries = [{ expr: last(name, ',figure!="p95"'), legend: '{{system}} {{figure}}' }];
+  return timeseries({ title, description, width, queries, unit: 'percentunit', steps: true });
+}
+
+const slo = [
+  stat({
+    title: 'Largest drift',
+    description:
+      'How much worse the main branch is than at the first result. Confirm it with a gate against an old commit.',
+    unit: 'percentunit',
+    query: { expr: `max(${last('drift', ',figure!="p95"')})`, legend: 'drift' },
+    red: { above: 0.1 },
+  }),
+];
+
+const red = [
+  bySystem('drift', 'Drift', 'All changes multiplied. A line that keeps rising is many small regressions.', 24),
+  bySystem('change', 'Each change', 'How much worse each commit was than its base. From 10 % the gate fails.'),
+  bySystem('upper', 'Upper bound of each change', 'With 95 % the change is below it. A pass needs less than 15 %.'),
+];
+
+export const regression: Dashboard = dashboard({
+  uid: 'gameday-regression',
+  title: 'Gameday / Regressions',
+  description: 'Is the main branch becoming slower?',
+  job: '.+',
+  from: 'now-90d',
+  rows: { slo, red, own: [], use: [], k6: [], telemetry: [] },
+});

@@ -1,0 +1,35 @@
+/** The command `gate`, its flags and its help. */
+import type { Command } from 'commander';
+import type { GateFlags } from './commands/gate.ts';
+import type { Context } from './context.ts';
+import type { ExitCode } from './exit_code.ts';
+import { examples, section } from './help.ts';
+import { integerFrom } from './numbers.ts';
+
+export function addGateCommand(program: Command, context: Context, done: (code: ExitCode) => void): Command {
+  const results = section('Exit codes', [
+    ['0', 'Less than 15% worse with 95% confidence, or nothing to measure'],
+    ['1', 'At least 10% worse, confirmed by a repeat'],
+    ['2', 'Wrong usage'],
+    ['3', 'Inconclusive, for example on a busy machine'],
+    ['4', 'A version did not build, crashed, or failed its operations'],
+  ]);
+  return program
+    .command('gate')
+    .description('Fail when a change makes a system at least 10% slower')
+    .requiredOption('--base <ref or run>', 'Commit to compare with, or the id or folder of an earlier gate or run')
+    .option('--head <ref>', 'Commit to judge, or the files as they are', 'worktree')
+    .option('--all', 'Also measure systems that no changed file reaches', false)
+    .option('--scenario <name>', 'Take the load script and the nodes from it (default: smoke)')
+    .option('--build <command>', 'Run this in the root of each version first')
+    .option('--pairs <count>', 'Measure exactly this many pairs (default: 4 to 10)', integerFrom(2))
+    .option('--perf-regression-expected', 'Record a regression, but exit with 0', false)
+    .option('--history <file>', 'Where results of the main branch are kept (default: .gameday/gates/history.ndjson)')
+    .option('--remote-write <url>', 'Send results of the main branch to a Prometheus')
+    .option('--json', 'Print one JSON document on stdout, and progress on stderr', false)
+    .addHelpText(
+      'after',
+      `${results}\n${examples('gameday gate --base main', 'gameday gate --base v1.2.0 --head HEAD --build make')}`,
+    )
+    .action(async (flags: GateFlags) => done(await (await import('./commands/gate.ts')).gateCommand(context, flags)));
+}

@@ -1,0 +1,40 @@
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { nodeThat, Project } from './testing/project.ts';
+
+let project: Project;
+beforeEach(() => {
+  project = new Project();
+});
+afterEach(() => project.remove());
+
+test('a diff that reaches nothing passes at once, and uncommitted changes that are left out are named', async () => {
+  project.write({ 'README.md': 'News' });
+  project.commit('Explain\n\nperf-regression-expected');
+  project.write(nodeThat(''));
+  const { code, stdout, stderr } = await project.gate('--base', 'HEAD~', '--head', 'HEAD').ended;
+  expect(code).toBe(0);
+  expect(stdout).toContain('mine: no changed file reaches it');
+  expect(stderr).toMatch(/uncommitted changes are not measured\n.*announced by commit/);
+});
+
+test('a base that does not build is named with the output of its build, and a dirty worktree stays as it is', async () => {
+  project.write({ 'new.c': '' });
+  // As in a hook. The build must not find the repository.
+  project.environment.GIT_DIR = join(project.repository, '.git');
+  const { code, stdout, stderr } = await project.gate('--base', 'main', '--build', 'git rev-parse || cat new.c').ended;
+  expect(code).toBe(4);
+  expect(stderr + stdout).toMatch(
+    /the worktree, with uncommitted changes.*the base, main .* does not build.*cat: new\.c.*stored run/s,
+  );
+  expect(project.git('status', '--porcelain')).toBe('?? new.c\n');
+});
+
+test('a base that cannot be used is refused', async () => {
+  const refusal = (text: string) => ({ code: 2, stderr: expect.stringContaining(text) });
+  expect(await project.gate('--base', 'mian').ended).toMatchObject(refusal('neither a commit nor a stored run'));
+  project.write({ 'gate.json': JSON.stringify({ version: 1, id: 'old', machine: 'a mainframe', systems: [] }) });
+  expect(await project.gate('--base', join(project.repository, 'gate.json')).ended).toMatchObject(
+    refusal('another machine'),
+  );
+});

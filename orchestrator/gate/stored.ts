@@ -1,0 +1,77 @@
+/** An earlier gate or run as the base, for a version that can no longer be built. */
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { GATE_FILE, type GateLoad, type GateRecord, type Trial } from '../model/gate.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { type RunDirectories, type RunDirectory, readRecord } from '../run/directory.ts';
+import { GateError } from './errors.ts';
+import { readLoadResult } from './loader.ts';
+import { machineText } from './machine.ts';
+
+export const GATES = 'gates';
+
+/** With how to measure the head in the same way: under the gate's load, or by repeating the run. */
+export type StoredSystem = { readonly trials: readonly Trial[] } & (
+  | { readonly load: GateLoad; readonly workload: string; readonly run?: undefined }
+  | { readonly run: RunRecord }
+);
+
+export interface Stored {
+  readonly name: string;
+  readonly systems: ReadonlyMap<string, StoredSystem>;
+}
+
+/** @param word an id or a path. @returns undefined when it is neither a gate nor a run */
+export function findStored(word: string, directories: RunDirectories, workingDirectory: string): Stored | undefined {
+  const path = resolve(workingDirectory, word);
+  const gate = [join(directories.base, GATES, word, GATE_FILE), join(path, GATE_FILE), path].find(
+    (file) => file.endsWith('.json') && existsSync(file),
+  );
+  if (gate !== undefined) return ofGate(gate);
+  if (existsSync(join(path, RUN_FILES.record))) return ofRun({ id: basename(path), path }, directories);
+  return /^\d{8}T/.test(word) ? ofRun(directories.find(word, workingDirectory), directories) : undefined;
+}
+
+export function trialOfRun({ path }: RunDirectory, { load }: RunRecord): Trial {
+  const { p50, p95, droppedShare, failedShare } = readLoadResult(join(path, load!.summaryPath));
+  return droppedShare + failedShare > 0.01 ? { isSaturated: true } : { p50, p95 };
+}
+
+function ofGate(file: string): Stored {
+  let record: GateRecord | undefined;
+  try {
+    record = JSON.parse(readFileSync(file, 'utf8'));
+  } catch {
+    // Refused below.
+  }
+  if (record?.version !== 1 || !Array.isArray(record.systems))
+    throw new GateError('USAGE', `${file} is not the record of a gate in version 1`);
+  refuseOtherMachine(record.id, record.machine);
+  const measured = (record as GateRecord).systems.flatMap(({ system, load, workload, rounds, result }) =>
+    load && workload && result !== 'inconclusive'
+      ? [[system, { load, workload, trials: rounds.flatMap(({ head }) => head) }] as const]
+      : [],
+  );
+  return { name: `the head of ${record.id}`, systems: new Map(measured) };
+}
+
+function ofRun(directory: RunDirectory, directories: RunDirectories): Stored {
+  const run = readRecord(directory);
+  const isLocal = run.nodes.some(({ pid }) => pid !== undefined);
+  if (run.verdict?.result !== 'pass' || run.faults.length > 0 || !isLocal)
+    throw new GateError(
+      'USAGE',
+      `${run.id} cannot be a base: choose a run that passed, had no faults, and started its nodes as processes`,
+    );
+  refuseOtherMachine(run.id, machineText(run.runtime.platform, run.runtime.cpus));
+  directories.keep(directory.id);
+  return { name: run.id, systems: new Map([[run.system, { run, trials: [trialOfRun(directory, run)] }]]) };
+}
+
+function refuseOtherMachine(id: string, machine: string): void {
+  if (machine !== machineText())
+    throw new GateError(
+      'USAGE',
+      `${id} was measured on another machine (${machine}; here ${machineText()}): give a commit as --base`,
+    );
+}
