@@ -122,7 +122,8 @@ const timed = jest('timed', ['--runInBand'], (path) => path.endsWith('.timed.tes
 const HEAVY = /^(benchmarks|packaging|services|simulator|tools|orchestrator\/(cli|gate|verdict))\//;
 const isLong = (path: string) => path.endsWith('.full.test.ts');
 const heavy = jest('full', ['--maxWorkers=3'], (path) => isLong(path) && HEAVY.test(path), 'heavy');
-const full = jest('full', ['--maxWorkers=3'], (path) => isLong(path) && !HEAVY.test(path));
+/** Three runs at once leave each other too little of two cores. */
+const full = jest('full', ['--maxWorkers=2'], (path) => isLong(path) && !HEAVY.test(path));
 
 export const everything: readonly Stage[] = [types, lint, unit, tools, rules, integration, timed, heavy, full];
 

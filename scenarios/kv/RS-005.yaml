@@ -7,7 +7,7 @@ title: "Storm with chaos: a random node is killed every ten seconds"
 system: kv
 nodes: 3
 
-load: { script: kv/storm.ts, profile: count, count: 8000, concurrency: 50, duration: 80s }
+load: { script: kv/storm.ts, profile: count, count: 8000, concurrency: 50, duration: 100s }
 
 objectives:
   availability: 100% # target: no operation fails
@@ -16,6 +16,11 @@ objectives:
 faults:
   - { name: chaos, at: 5s, every: 10s, count: 5, kill: any, heal_after: 3s }
 
+criteria:
+  # These fire when a killed node needs 2 s to start.
+  - { alert: KvFollowerLagging, expect: silent, outside: faults }
+  - { alert: TargetMissing, expect: silent, outside: faults }
+
 ci:
-  load: { count: 3000, duration: 30s }
+  load: { count: 3000, duration: 60s }
   faults: [{ name: chaos, count: 2 }]

@@ -13,7 +13,8 @@ objectives:
   recovery: 15s
 
 faults:
-  - { name: full, at: 8s, disk_full: follower, heal_after: 10s }
+  - { name: full, at: 8s, disk_full: follower, heal_after: 16s }
 
 criteria:
   - { alert: KvDiskFull, expect: firing, during: full }
+  - { alert: KvFollowerLagging, expect: firing, during: full }

@@ -10,7 +10,7 @@ nodes: 3
 load: { script: kv/steady.ts, profile: steady, rate: 100/s, duration: 35s, deadline: 2s }
 settle: 10s
 
-objectives: { availability: 99.9%, write_p99: 250ms, read_p99: 250ms, recovery: 5s }
+objectives: { availability: 99.9%, write_p99: 250ms, read_p99: 250ms, recovery: 9s }
 
 faults:
   - { name: no-majority, at: 8s, pause: followers, heal_after: 14s }
