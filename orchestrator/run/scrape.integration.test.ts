@@ -72,6 +72,8 @@ const directory = mkdtempSync(join(tmpdir(), 'gameday-scrape-'));
 const servers: Server[] = [];
 let nodes: Parameters<typeof nodeTarget>[0][];
 let prometheus: Prometheus;
+/** A time at which every page had been read. On a busy machine any later scrape may time out. */
+let scrapedAt: number;
 
 beforeAll(async () => {
   const urls = await Promise.all(
@@ -103,6 +105,11 @@ beforeAll(async () => {
     ...{ directory: join(directory, 'tsdb'), logFile: join(directory, 'prometheus.log') },
   });
   await untilScraped(prometheus.api, PAGES.length, new AbortController().signal);
+  await until(async () => {
+    // No scrape from before this time is still under way.
+    scrapedAt = Date.now() - 3000;
+    return (await prometheus.api.query('up == 1', scrapedAt)).length === PAGES.length;
+  });
 });
 
 /** All nodes, with these times. */
@@ -119,14 +126,14 @@ afterAll(async () => {
 
 /** By node. */
 const read = async (selector: string) =>
-  (await prometheus.api.query(selector))
+  (await prometheus.api.query(selector, scrapedAt))
     .map(({ labels: { instance: _, ...labels }, value }) => ({ ...labels, value }))
     .sort((a, b) => Number('node' in a && a.node) - Number('node' in b && b.node));
 
 test('what a node exports never stands for what Prometheus, k6, the orchestrator or a rule says', async () => {
   expect(await read('sum(up{node!=""})')).toEqual([{ value: PAGES.length }]);
   expect(await read('{__name__=~"up|ALERTS|k6_.+|gameday_nodes.+", service!=""}')).toEqual([]);
-  const renamed = await prometheus.api.query('{__name__=~"exported_.+"}');
+  const renamed = await prometheus.api.query('{__name__=~"exported_.+"}', scrapedAt);
   expect(renamed.map(({ labels }) => labels.__name__).sort()).toEqual([
     'exported_ALERTS',
     'exported_gameday_nodes_expected',
@@ -136,7 +143,8 @@ test('what a node exports never stands for what Prometheus, k6, the orchestrator
     'exported_up',
   ]);
   expect(await read('{__name__=~"gameday_node_info|scrape_errors"}')).toHaveLength(2);
-  expect(await renamedMetrics(prometheus.api)).toContain('`k6_operations_total` as `exported_k6_operations_total`');
+  const then = { query: (expression: string) => prometheus.api.query(expression, scrapedAt) };
+  expect(await renamedMetrics(then)).toContain('`k6_operations_total` as `exported_k6_operations_total`');
 });
 
 test('a page is read as metrics whatever its Content-Type, at the time of the scrape, and its labels name no other node', async () => {
@@ -166,9 +174,13 @@ test('native histograms are there, and their classic buckets as well', async () 
 test('a slow page has the time that the manifest gives it; without that, it is told as slow', async () => {
   expect(await read('slow')).toMatchObject([{ node: '5', value: 1 }]);
   const since = Date.now();
+  // Node 7 is down too, but not slow. Whether the others answer within a second depends on the machine.
+  nodes.push({ ...nodes[0]!, index: 7, url: 'http://127.0.0.1:1' });
   target({});
-  const told = () => slowPages(prometheus.api, since, scrapeTimes());
-  await until(async () => (await told()).length > 0);
+  const told = async () =>
+    (await slowPages(prometheus.api, since, scrapeTimes())).filter((text) => /node [57] /.test(text));
+  const isDown = async () => (await prometheus.api.query('count_over_time(up{node="7"}[1m]) > 2')).length > 0;
+  await until(async () => (await isDown()) && (await told()).length > 0);
   expect(await told()).toEqual([
     expect.stringMatching(
       /^for \d+ s node 5 seemed down to Prometheus: its metrics took longer than the 1 s that a scrape may take: raise `metrics.timeoutSeconds`/,

@@ -28,7 +28,7 @@ export function relabelNodes(recorded: readonly string[]): object[] {
 }
 
 /** What to tell about the metrics that are stored under another name than the nodes give them; undefined when there is none. */
-export async function renamedMetrics(api: PromApi): Promise<string | undefined> {
+export async function renamedMetrics(api: Pick<PromApi, 'query'>): Promise<string | undefined> {
   const found = await api.query('count by (__name__) ({__name__=~"exported_.+", node!=""})');
   const names = found.map(({ labels }) => labels.__name__!).sort();
   if (names.length === 0) return undefined;
