@@ -42,7 +42,7 @@ interface Source<T extends Tool> {
   readonly name: string;
   /** The version that is obtained when none is found. */
   readonly version: string;
-  /** semver range of what is accepted from the PATH. */
+  /** semver range of what is accepted from the PATH and the cache. */
   readonly accepts: string;
   readonly tools: Readonly<Partial<Record<ToolName, T>>>;
 }
@@ -76,9 +76,16 @@ export interface GoDistribution extends Source<Tool & { readonly goPackage: stri
   };
 }
 
-export type ReleasedDistribution = GoDistribution & { readonly release: Release };
+/** A program that is only taken as a binary: its release, or else the package of conda-forge. */
+export interface CondaDistribution extends Source<Tool> {
+  readonly release: Release;
+  /** The package and its versions, as conda writes them. conda-forge may have another version than the pinned one. */
+  readonly conda: string;
+}
 
-export type Distribution = GoDistribution | NpmDistribution;
+export type ReleasedDistribution = (GoDistribution | CondaDistribution) & { readonly release: Release };
+
+export type Distribution = GoDistribution | CondaDistribution | NpmDistribution;
 
 /** Prints the version of the package whose folder is the argument, if it can be loaded here. */
 const LOAD = `
@@ -96,10 +103,8 @@ export const catalogue: readonly Distribution[] = [
   {
     name: 'k6',
     version: '2.2.0',
-    accepts: '>=2.2.0 <3',
-    tools: {
-      k6: { versionArguments: ['version'], versionPattern: /^k6(?:\.exe)? v(\S+)/, goPackage: 'go.k6.io/k6/v2' },
-    },
+    accepts: '>=1.2.0 <3',
+    tools: { k6: { versionArguments: ['version'], versionPattern: /^k6(?:\.exe)? v(\S+)/ } },
     release: {
       path: 'grafana/k6/releases/download/v2.2.0',
       checksums: 'k6-v2.2.0-checksums.txt',
@@ -110,8 +115,8 @@ export const catalogue: readonly Distribution[] = [
         'darwin-arm64': 'k6-v2.2.0-macos-arm64.zip',
       },
     },
-    // k6 states its version in its source (internal/build/version.go): nothing to inject.
-    build: { module: 'k6_prometheus', tags: [], ldflags: '-s -w' },
+    // k6 is under the AGPL, so it is run and never built.
+    conda: 'k6>=1.2,<3',
   },
   {
     name: 'prometheus',
@@ -142,7 +147,7 @@ export const catalogue: readonly Distribution[] = [
     // Without service discovery of clouds (file_sd stays) it builds in a third of the time. The version is
     // injected: a build from the module would call itself "unknown" and fail the range above.
     build: {
-      module: 'k6_prometheus',
+      module: 'prometheus',
       tags: ['remove_all_sd', 'netgo'],
       ldflags: '-s -w -X github.com/prometheus/common/version.Version=3.15.0',
     },
@@ -325,6 +330,10 @@ export const allDistributions: readonly Distribution[] = [...catalogue, ...kuber
 
 export function isGo(distribution: Distribution): distribution is GoDistribution {
   return 'build' in distribution;
+}
+
+export function isConda(distribution: Distribution): distribution is CondaDistribution {
+  return 'conda' in distribution;
 }
 
 export function isReleased(distribution: Distribution): distribution is ReleasedDistribution {

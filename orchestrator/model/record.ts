@@ -226,6 +226,12 @@ export interface FaultRecord {
   readonly healthBefore?: string;
   readonly healthAfter?: string;
   readonly error?: string;
+  /** The effect that was seen: `its 7 processes stayed stopped`. Absent in the records of older versions. */
+  readonly effect?: string;
+  /** Why the fault was injected and still had no effect while it lasted, and the next step. */
+  readonly noEffect?: string;
+  /** What was done otherwise than the scenario says, such as a kill in place of an orderly stop. */
+  readonly deviation?: string;
 }
 
 /** `leader-dies`, or `leader-dies-2` for the second injection of several. */

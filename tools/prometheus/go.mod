@@ -1,14 +1,12 @@
-// Pins k6, Prometheus and promtool for `go build`, the last way tools/obtain.ts tries. One module, so that Go compiles once
-// what they share. They are run, never shipped.
+// Pins Prometheus and promtool for `go build`, the last way tools/obtain.ts tries. They are run, never shipped.
 // The exclude and replace lines repeat Prometheus' own go.mod: they do not apply to those who require it.
-module gameday/tools/k6_prometheus
+module gameday/tools/prometheus
 
 go 1.26.0
 
 tool (
 	github.com/prometheus/prometheus/cmd/prometheus
 	github.com/prometheus/prometheus/cmd/promtool
-	go.k6.io/k6/v2
 )
 
 require (
@@ -130,12 +128,7 @@ require (
 	github.com/googleapis/gax-go/v2 v2.24.0 // indirect
 	github.com/gophercloud/gophercloud/v2 v2.14.0 // indirect
 	github.com/gorilla/websocket v1.5.4-0.20250319132907-e064f32e3674 // indirect
-	github.com/grafana/k6-cloud-openapi-client-go v0.0.3-0.20260716125012-97c96146fa7c // indirect
-	github.com/grafana/k6provider v0.5.0 // indirect
 	github.com/grafana/regexp v0.0.0-20250905093917-f7b3be9d1853 // indirect
-	github.com/grafana/sobek v0.0.0-20260727154728-7781506a890f // indirect
-	github.com/grafana/sobek-webapi-encoding v0.1.0 // indirect
-	github.com/grafana/xk6-dashboard-assets v0.1.2 // indirect
 	github.com/grpc-ecosystem/go-grpc-middleware v1.4.0 // indirect
 	github.com/grpc-ecosystem/grpc-gateway/v2 v2.30.0 // indirect
 	github.com/hashicorp/consul/api v1.34.4 // indirect
@@ -235,7 +228,6 @@ require (
 	github.com/x448/float16 v0.8.4 // indirect
 	github.com/xhit/go-str2duration/v2 v2.1.0 // indirect
 	github.com/youmark/pkcs8 v0.0.0-20240726163527-a2c0da244d78 // indirect
-	go.k6.io/k6/v2 v2.2.0 // indirect
 	go.opentelemetry.io/auto/sdk v1.2.1 // indirect
 	go.opentelemetry.io/collector/component v1.66.0 // indirect
 	go.opentelemetry.io/collector/confmap v1.66.0 // indirect
