@@ -29,7 +29,7 @@ test('every tool builds from its pinned module, and calls itself by its version'
       'k6 2.2.0 built',
       'prometheus 3.15.0 built',
       'promtool 3.15.0 built',
-      'toxiproxy-server 2.12.0 built',
+      'toxiproxy-server 2.11.0 built',
       'etcd 3.6.8 built',
       'nats-server 2.15.2 built',
       'alertmanager 0.31.0 built',

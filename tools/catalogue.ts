@@ -154,8 +154,8 @@ export const catalogue: readonly Distribution[] = [
   },
   {
     name: 'toxiproxy',
-    version: '2.12.0',
-    accepts: '>=2.12.0 <3',
+    version: '2.11.0',
+    accepts: '>=2.11.0 <3',
     tools: {
       'toxiproxy-server': {
         versionArguments: ['-version'],
@@ -164,7 +164,7 @@ export const catalogue: readonly Distribution[] = [
       },
     },
     release: {
-      path: 'Shopify/toxiproxy/releases/download/v2.12.0',
+      path: 'Shopify/toxiproxy/releases/download/v2.11.0',
       checksums: 'checksums.txt',
       archives: {
         'linux-x64': 'toxiproxy-server-linux-amd64',
@@ -174,7 +174,7 @@ export const catalogue: readonly Distribution[] = [
       },
     },
     // The version is injected: a build from the module would call itself "git".
-    build: { module: 'toxiproxy', tags: [], ldflags: '-s -w -X github.com/Shopify/toxiproxy/v2.Version=2.12.0' },
+    build: { module: 'toxiproxy', tags: [], ldflags: '-s -w -X github.com/Shopify/toxiproxy/v2.Version=2.11.0' },
   },
   {
     name: 'etcd',

@@ -161,11 +161,11 @@ describe('what the machine has', () => {
 
 describe('from a release', () => {
   test('a file that is no archive is the binary itself', async () => {
-    const files = new Map([[TOXIPROXY_LINUX, Buffer.from(fakeBinary('toxiproxy-server version 2.12.0'))]]);
+    const files = new Map([[TOXIPROXY_LINUX, Buffer.from(fakeBinary('toxiproxy-server version 2.11.0'))]]);
     const server = await release(files);
     const tools = await obtain(['toxiproxy-server'], { surroundings: machine({ GAMEDAY_MIRROR: server.url }) });
-    expect(tools.get('toxiproxy-server')).toMatchObject({ version: '2.12.0', source: 'release' });
-    expect(await cached()).toEqual(['toxiproxy/2.12.0/toxiproxy-server']);
+    expect(tools.get('toxiproxy-server')).toMatchObject({ version: '2.11.0', source: 'release' });
+    expect(await cached()).toEqual(['toxiproxy/2.11.0/toxiproxy-server']);
   });
 
   test('archives of both kinds are checked, unpacked and cached; only the tools are kept', async () => {
