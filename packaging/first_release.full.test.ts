@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { obtainVersion } from '../orchestrator/cluster/previous_version.ts';
 import { Gameday, Playground, portForUp, root } from '../orchestrator/testing/cli.ts';
 import { Account, AvalancheClient } from '../services/avalanche/client/client.ts';
+import { obtain } from '../tools/obtain.ts';
 
 /** The commit that docs/compatibility.md calls version 1. */
 const FIRST = '2277e33';
@@ -11,10 +12,13 @@ const FIRST = '2277e33';
 const playground = new Playground();
 const present = (...words: string[]) => playground.run(...words);
 let program: string;
-const first = (...words: string[]) => new Gameday([program, ...words], playground.directory).ended;
+/** That release would build k6 from source. */
+let environment: Record<string, string>;
+const first = (...words: string[]) => new Gameday([program, ...words], playground.directory, environment).ended;
 
 beforeAll(async () => {
   program = join((await obtainVersion(root, join(root, '.gameday'), FIRST)).root, 'bin/gameday.mjs');
+  environment = { GAMEDAY_K6: (await obtain(['k6'])).get('k6')!.path };
 });
 
 afterAll(() => playground.remove());

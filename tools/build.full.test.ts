@@ -8,7 +8,7 @@ import { obtain } from './obtain.ts';
 import { thisMachine } from './surroundings.ts';
 import { serveRelease } from './testing/release_server.ts';
 
-test('every tool builds from its pinned module, and calls itself by its version', async () => {
+test('every tool that has a pinned module builds from it, and calls itself by its version', async () => {
   // The collector and Jaeger take five minutes more, which CI does not have.
   const tools = catalogue
     .filter(isGo)
@@ -26,7 +26,6 @@ test('every tool builds from its pinned module, and calls itself by its version'
     };
     const built = await obtain(tools, { surroundings: { ...machine, environment } });
     expect([...built.values()].map(({ name, version, source }) => `${name} ${version} ${source}`)).toEqual([
-      'k6 2.2.0 built',
       'prometheus 3.15.0 built',
       'promtool 3.15.0 built',
       'toxiproxy-server 2.11.0 built',

@@ -17,10 +17,9 @@ const STEP_INTERVAL_MS = 1000;
 /** The first packages say little about the rest. */
 const ESTIMATE_AFTER_S = 30;
 
-/** The largest packages of k6 and Prometheus: each takes as long as so many others. Most of them come last. */
+/** The largest packages of Prometheus: each takes as long as so many others. Most of them come last. */
 const LARGE: Readonly<Record<string, number>> = {
   runtime: 40,
-  'github.com/grafana/sobek': 80,
   'github.com/pb33f/libopenapi/datamodel/high/base': 35,
   'github.com/pb33f/libopenapi/datamodel/high/v3': 70,
   'github.com/pb33f/libopenapi/datamodel/low/v3': 70,

@@ -81,6 +81,8 @@ export interface CondaDistribution extends Source<Tool> {
   readonly release: Release;
   /** The package and its versions, as conda writes them. conda-forge may have another version than the pinned one. */
   readonly conda: string;
+  /** URL of the page on how to install it. */
+  readonly instructions: string;
 }
 
 export type ReleasedDistribution = (GoDistribution | CondaDistribution) & { readonly release: Release };
@@ -117,6 +119,7 @@ export const catalogue: readonly Distribution[] = [
     },
     // k6 is under the AGPL, so it is run and never built.
     conda: 'k6>=1.2,<3',
+    instructions: 'https://grafana.com/docs/k6/latest/set-up/install-k6/',
   },
   {
     name: 'prometheus',

@@ -1,18 +1,21 @@
 import { execFile } from 'node:child_process';
-import { access, constants } from 'node:fs/promises';
+import { access, constants, readdir } from 'node:fs/promises';
 import { delimiter, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { satisfies } from 'semver';
-import { type Distribution, distributionOf, type ToolName, variableOf } from './catalogue.ts';
+import { rsort, satisfies } from 'semver';
+import { cacheDirectory } from './cache.mjs';
+import { type Distribution, distributionOf, isConda, type ToolName, variableOf } from './catalogue.ts';
 import { cachedPath, type Surroundings } from './surroundings.ts';
 
-export type Source = 'environment' | 'running' | 'path' | 'cache' | 'release' | 'built' | 'npm';
+export type Source = 'environment' | 'running' | 'path' | 'cache' | 'release' | 'conda-forge' | 'built' | 'npm';
 
 /** One way that was tried in vain, in words for a person. */
 export interface Attempt {
-  /** `GAMEDAY_K6`, `PATH`, `cache`, `release`, `go build`, `npm`. */
+  /** `GAMEDAY_K6`, `PATH`, `cache`, `release`, `conda-forge`, `go build`, `npm`. */
   readonly way: string;
   readonly reason: string;
+  /** A binary is there, and its version is out of range. */
+  readonly isPresent?: true;
 }
 
 export interface LocatedTool {
@@ -84,13 +87,27 @@ export async function locate(name: ToolName, surroundings: Surroundings): Promis
     if ('path' in onPath) return { tool: onPath, attempts, final: false };
     attempts.push(onPath);
   }
-  const path = cachedPath(distribution, name, surroundings);
-  const cached = await probe(distribution, name, path);
-  if ('version' in cached) {
-    return { tool: { name, version: cached.version, path, source: 'cache', inRange: true }, attempts, final: false };
+  const cached = await locateInCache(name, distribution, surroundings);
+  if ('path' in cached) return { tool: cached, attempts, final: false };
+  return { attempts: [...attempts, cached], final: false };
+}
+
+/** The pinned version or, of what conda-forge supplies, the newest accepted one. The binary says which version it is, not its folder. */
+export async function locateInCache(
+  name: ToolName,
+  distribution: Distribution,
+  surroundings: Surroundings,
+): Promise<LocatedTool | Attempt> {
+  const inFolder = (version: string) =>
+    accept(name, distribution, cachedPath(distribution, name, surroundings, version), 'cache');
+  const pinned = await inFolder(distribution.version);
+  if ('path' in pinned || !isConda(distribution)) return pinned;
+  const folders = await readdir(join(cacheDirectory(surroundings.environment), distribution.name)).catch(() => []);
+  for (const version of rsort(folders.filter((folder) => satisfies(folder, distribution.accepts)))) {
+    const other = await inFolder(version);
+    if ('path' in other) return other;
   }
-  attempts.push({ way: 'cache', reason: cached.reason });
-  return { attempts, final: false };
+  return pinned;
 }
 
 async function locateOnPath(
@@ -100,11 +117,22 @@ async function locateOnPath(
 ): Promise<LocatedTool | Attempt> {
   const path = await findOnPath(name, surroundings);
   if (!path) return { way: 'PATH', reason: `no ${name} on it` };
+  return accept(name, distribution, path, 'path');
+}
+
+/** The binary at `path`, if it runs and its version is in range. */
+async function accept(
+  name: ToolName,
+  distribution: Distribution,
+  path: string,
+  source: 'path' | 'cache',
+): Promise<LocatedTool | Attempt> {
+  const way = source === 'path' ? 'PATH' : source;
   const found = await probe(distribution, name, path);
-  if ('reason' in found) return { way: 'PATH', reason: found.reason };
+  if ('reason' in found) return { way, reason: found.reason };
   const { version } = found;
-  if (satisfies(version, distribution.accepts)) return { name, version, path, source: 'path', inRange: true };
-  return { way: 'PATH', reason: `${path} is version ${version}, not in the range ${distribution.accepts}` };
+  if (satisfies(version, distribution.accepts)) return { name, version, path, source, inRange: true };
+  return { way, reason: `${path} is version ${version}, not in the range ${distribution.accepts}`, isPresent: true };
 }
 
 export async function findOnPath(name: string, surroundings: Surroundings): Promise<string | undefined> {

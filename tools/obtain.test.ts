@@ -100,7 +100,7 @@ describe('what the machine has', () => {
     const server = await release(new Map());
     const PATH = `${join(home, 'bin')}:/usr/bin:/bin`;
     const error = await failure(['k6'], machine({ PATH, GAMEDAY_MIRROR: server.url }));
-    expect(reasonOf(error, 'PATH')).toMatch(/bin\/k6 is version 0\.57\.0, not in the range >=2\.2\.0 <3/);
+    expect(reasonOf(error, 'PATH')).toMatch(/bin\/k6 is version 0\.57\.0, not in the range >=1\.2\.0 <3/);
   });
 
   test('kubectl of a cloud counts, whatever its version ends in', async () => {
@@ -293,12 +293,12 @@ describe('from a release', () => {
     expect(error.message).toBe(
       [
         'cannot obtain k6:',
-        '  GAMEDAY_K6  not set',
-        '  PATH        no k6 on it',
-        `  cache       ${home}/.cache/gameday/tools/k6/2.2.0/k6 does not exist`,
-        '  release     no release of k6 for freebsd-x64 (there are: linux-x64, linux-arm64, darwin-x64, darwin-arm64)',
-        '  go build    Go is not installed: get it from https://go.dev/dl',
-        'What to do: give access to github.com (HTTPS_PROXY, or GAMEDAY_MIRROR=<base URL that mirrors https://github.com>), or install Go (https://go.dev/dl), or set GAMEDAY_K6 to a binary of version >=2.2.0 <3.',
+        '  GAMEDAY_K6   not set',
+        '  PATH         no k6 on it',
+        `  cache        ${home}/.cache/gameday/tools/k6/2.2.0/k6 does not exist`,
+        '  release      no release of k6 for freebsd-x64 (there are: linux-x64, linux-arm64, darwin-x64, darwin-arm64)',
+        '  conda-forge  none of micromamba, mamba and conda is on the PATH',
+        'What to do: install k6 (https://grafana.com/docs/k6/latest/set-up/install-k6/), or give access to github.com (HTTPS_PROXY, or GAMEDAY_MIRROR=<base URL that mirrors https://github.com>), or put micromamba, mamba or conda on the PATH, or set GAMEDAY_K6 to a binary of version >=1.2.0 <3.',
         'cannot obtain promtool:',
         '  GAMEDAY_PROMTOOL  not set',
         '  PATH              no promtool on it',
@@ -402,21 +402,21 @@ chmod 755 "$2"
 `;
 
   test('go build comes last, says why and how far it is', async () => {
-    await executable(join(home, 'bin/go'), fakeGo(K6));
+    await executable(join(home, 'bin/go'), fakeGo(fakeBinary('etcd Version: 3.6.8')));
     const server = await release(new Map());
     const progress: string[] = [];
     const surroundings = machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url });
-    const tools = await obtain(['k6'], {
+    const tools = await obtain(['etcd'], {
       surroundings,
       onProgress: (line) => void progress.push(describeProgress(line)),
     });
-    expect(tools.get('k6')).toMatchObject({ version: '2.2.0', source: 'built' });
-    expect(await cached()).toEqual(['k6/2.2.0/k6']);
+    expect(tools.get('etcd')).toMatchObject({ version: '3.6.8', source: 'built' });
+    expect(await cached()).toEqual(['etcd/3.6.8/etcd']);
     const steps = [
-      /^k6: the download failed \(http.* has no checksum for .*\), so it is built from source, once/,
-      /^k6: building from source, downloading example\.org\/module v1\.0\.0$/,
-      /^k6: building from source, 1 of 2 packages in \d+ s$/,
-      /^k6 2\.2\.0 \(built\)$/,
+      /^etcd: the download failed \(http.*HTTP 404 Not Found\), so it is built from source, once/,
+      /^etcd: building from source, downloading example\.org\/module v1\.0\.0$/,
+      /^etcd: building from source, 1 of 2 packages in \d+ s$/,
+      /^etcd 3\.6\.8 \(built\)$/,
     ];
     expect(progress).toEqual(expect.arrayContaining(steps.map((step) => expect.stringMatching(step))));
   });
@@ -427,13 +427,13 @@ chmod 755 "$2"
       join(home, '.cache/gameday/tools/prometheus/3.15.0/promtool'),
       fakeBinary('promtool, version 3.15.0'),
     );
-    const binary = `#!/bin/sh\ncase $0 in *k6) echo k6 v2.2.0;; *) echo prometheus, version 3.15.0;; esac\n`;
+    const binary = `#!/bin/sh\ncase $0 in *etcd) echo etcd Version: 3.6.8;; *) echo prometheus, version 3.15.0;; esac\n`;
     await executable(join(home, 'bin/go'), fakeGo(binary, `echo begin >> ${log}; sleep 0.3; echo end >> ${log}`));
     const server = await release(new Map());
     const surroundings = machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url });
-    await obtain(['k6', 'prometheus', 'promtool'], { surroundings });
+    await obtain(['etcd', 'prometheus', 'promtool'], { surroundings });
     expect(await readFile(log, 'utf8')).toBe('begin\nend\nbegin\nend\n');
-    expect(await cached()).toEqual(['k6/2.2.0/k6', 'prometheus/3.15.0/prometheus', 'prometheus/3.15.0/promtool']);
+    expect(await cached()).toEqual(['etcd/3.6.8/etcd', 'prometheus/3.15.0/prometheus', 'prometheus/3.15.0/promtool']);
     expect(await readFile(promtool, 'utf8')).toBe(fakeBinary('promtool, version 3.15.0'));
   });
 
@@ -441,10 +441,10 @@ chmod 755 "$2"
     await executable(join(home, 'bin/go'), '#!/bin/sh\necho "go: errors parsing go.mod" >&2; exit 1\n');
     const server = await release(new Map());
     const error = await failure(
-      ['k6'],
+      ['etcd'],
       machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url }),
     );
-    expect(reasonOf(error, 'go build')).toMatch(/go list in .*tools\/k6_prometheus failed: go: errors parsing go\.mod/);
+    expect(reasonOf(error, 'go build')).toMatch(/go list in .*tools\/etcd failed: go: errors parsing go\.mod/);
     expect(await cached()).toEqual([]);
   });
 
@@ -454,7 +454,7 @@ chmod 755 "$2"
     const server = await release(new Map());
     const controller = new AbortController();
     const surroundings = machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url });
-    const running = obtain(['k6'], {
+    const running = obtain(['etcd'], {
       surroundings,
       signal: controller.signal,
       onProgress: ({ detail }) => detail.includes('downloading x') && controller.abort(new Error('interrupted')),

@@ -31,9 +31,14 @@ export function thisMachine(): Surroundings {
   };
 }
 
-export function cachedPath(distribution: Distribution, tool: ToolName, surroundings: Surroundings): string {
+export function cachedPath(
+  distribution: Distribution,
+  tool: ToolName,
+  surroundings: Surroundings,
+  version = distribution.version,
+): string {
   const { folder = tool } = distribution.tools[tool] ?? {};
-  return join(cacheDirectory(surroundings.environment), distribution.name, distribution.version, folder);
+  return join(cacheDirectory(surroundings.environment), distribution.name, version, folder);
 }
 
 /** URL of a file of the release, from `GAMEDAY_MIRROR` when that is set. */

@@ -2,12 +2,14 @@ import {
   catalogue,
   type Distribution,
   distributionOf,
+  isConda,
   isGo,
   isReleased,
   type ToolName,
   toolNames,
   variableOf,
 } from './catalogue.ts';
+import { findConda } from './conda.ts';
 import { type Attempt, findOnPath, type LocatedTool, locate } from './locate.ts';
 import { releaseUrl, type Surroundings, thisMachine } from './surroundings.ts';
 
@@ -31,9 +33,16 @@ interface Way {
   readonly isOpen: boolean;
 }
 
+/** Paths of the programs that obtain tools; undefined where one is not installed. */
+type Clients = Readonly<Record<'go' | 'npm' | 'conda', string | undefined>>;
+
 /** Where each tool of the catalogue is, without obtaining anything. */
 export async function survey(surroundings: Surroundings = thisMachine()): Promise<SurveyRow[]> {
-  const [go, npm] = await Promise.all([findOnPath('go', surroundings), findOnPath('npm', surroundings)]);
+  const clients: Clients = {
+    go: await findOnPath('go', surroundings),
+    npm: await findOnPath('npm', surroundings),
+    conda: await findConda(surroundings),
+  };
   return Promise.all(
     catalogue.flatMap(toolNames).map(async (name) => {
       const distribution = distributionOf(name);
@@ -41,31 +50,33 @@ export async function survey(surroundings: Surroundings = thisMachine()): Promis
       const row = { name, variable: variableOf(name), accepts: distribution.accepts, attempts };
       if (tool) return { ...row, found: tool, next: [], obtainable: true };
       if (final) return { ...row, next: [`unset ${row.variable}`], obtainable: false };
-      const ways = waysTo(distribution, surroundings, { go, npm });
+      const ways = waysTo(distribution, surroundings, clients);
       return { ...row, next: ways.map(({ text }) => text), obtainable: ways.some(({ isOpen }) => isOpen) };
     }),
   );
 }
 
-function waysTo(
-  distribution: Distribution,
-  surroundings: Surroundings,
-  { go, npm }: { readonly go: string | undefined; readonly npm: string | undefined },
-): Way[] {
-  if (!isGo(distribution)) {
-    const text = npm
-      ? `get ${distribution.name} ${distribution.version} with npm`
-      : 'npm is not installed: it comes with Node, https://nodejs.org';
-    return [{ text, isOpen: npm !== undefined }];
-  }
-  const build = {
-    text: go ? `build it with ${go}, which takes minutes` : 'install Go (https://go.dev/dl) to build it',
-    isOpen: go !== undefined,
-  };
-  if (!isReleased(distribution)) return [build];
+function waysTo(distribution: Distribution, surroundings: Surroundings, clients: Clients): Way[] {
+  const last = lastWayTo(distribution, clients);
+  if (!isReleased(distribution)) return [last];
   const archive = distribution.release.archives[surroundings.platform];
   const text = archive
     ? `download ${releaseUrl(distribution, archive, surroundings)}`
     : `no release for ${surroundings.platform}: nothing to download`;
-  return [{ text, isOpen: archive !== undefined }, build];
+  return [{ text, isOpen: archive !== undefined }, last];
+}
+
+function lastWayTo(distribution: Distribution, { go, npm, conda }: Clients): Way {
+  if (isConda(distribution)) {
+    const text = conda ? `get it from conda-forge with ${conda}` : `install it (${distribution.instructions})`;
+    return { text, isOpen: conda !== undefined };
+  }
+  if (isGo(distribution)) {
+    const text = go ? `build it with ${go}, which takes minutes` : 'install Go (https://go.dev/dl) to build it';
+    return { text, isOpen: go !== undefined };
+  }
+  const text = npm
+    ? `get ${distribution.name} ${distribution.version} with npm`
+    : 'npm is not installed: it comes with Node, https://nodejs.org';
+  return { text, isOpen: npm !== undefined };
 }

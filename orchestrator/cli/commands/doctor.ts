@@ -41,15 +41,17 @@ export async function doctorCommand(context: Context, flags: { readonly json: bo
 
 /** A tool that the first run will obtain is a note; one that nothing here can obtain is missing. */
 async function tools(): Promise<Finding[]> {
-  return (await survey()).map(({ name, found, next, variable, accepts, obtainable }) =>
-    found
-      ? { subject: name, state: 'ok', detail: `${found.version} (${found.source}) ${found.path}` }
-      : {
-          subject: name,
-          state: obtainable ? 'note' : 'missing',
-          detail: `not installed (needs ${accepts}); next: ${[...next, `set ${variable}`].join(', or ')}`,
-        },
-  );
+  return (await survey()).map(({ name, found, attempts, next, variable, accepts, obtainable }): Finding => {
+    if (found === undefined) {
+      const unusable = attempts.filter(({ isPresent }) => isPresent).map(({ reason }) => reason);
+      const state = unusable.length > 0 ? unusable.join('; ') : `not installed (needs ${accepts})`;
+      const detail = `${state}; next: ${[...next, `set ${variable}`].join(', or ')}`;
+      return { subject: name, state: obtainable ? 'note' : 'missing', detail };
+    }
+    const detail = `${found.version} (${found.source}) ${found.path}`;
+    if (found.inRange) return { subject: name, state: 'ok', detail };
+    return { subject: name, state: 'note', detail: `${detail}: not in the range ${accepts}` };
+  });
 }
 
 function runtime(): Finding {
