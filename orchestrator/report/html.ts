@@ -7,7 +7,7 @@ import { renderDashboards, renderData } from './page/charts.ts';
 import { renderCheckers } from './page/checkers.ts';
 import { renderCriteria } from './page/criteria.ts';
 import { renderEnvironment } from './page/environment.ts';
-import { evidenceTitle, renderEvidence } from './page/evidence.ts';
+import { cluesTitle, renderClues } from './page/clues.ts';
 import { renderFrame, TOOLS } from './page/frame.ts';
 import { renderHeader } from './page/header.ts';
 import { renderLoad } from './page/load.ts';
@@ -24,7 +24,7 @@ function navigation(input: ReportInput): Markup {
   const dashboards = panels?.dashboards.map(({ uid, title }) => [uid, title.replace(/^.*\/\s*/, '')] as const) ?? [];
   const sections = [
     ['timeline', 'Timeline'],
-    ...(renderEvidence(input) === false ? [] : ([['evidence', evidenceTitle(input.logs)]] as const)),
+    ...(renderClues(input) === false ? [] : ([['clues', cluesTitle(input.logs)]] as const)),
     ...(record.verdict?.slowTraces === undefined ? [] : ([['traces', 'Traces']] as const)),
     ['criteria', 'Criteria'],
     ...(record.checkers === undefined ? [] : ([['checkers', 'Correctness']] as const)),
@@ -58,7 +58,7 @@ ${renderTimeline(input)}
 ${navigation(input)}
 <main>
 <noscript><p class="notice">Charts need JavaScript. The verdict, the criteria, the timeline and the tables are complete without it.</p></noscript>
-${renderEvidence(input)}
+${renderClues(input)}
 ${renderTraces(input)}${renderCriteria(input)}
 ${renderCheckers(input)}
 ${renderReference(whole)}

@@ -26,7 +26,7 @@ import {
   tookText,
 } from './input.ts';
 import { formatLoad } from './load_sentence.ts';
-import { nodesText } from './page/evidence.ts';
+import { nodesText } from './page/clues.ts';
 import { tileName, tilesOf, tileText } from './page/tiles.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
 import { compareWithReference, REFERENCE_COLUMNS } from './reference.ts';

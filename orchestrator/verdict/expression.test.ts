@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { evidenceOf, lowIsBad } from './evidence.ts';
+import { evidenceOf, lowIsBad } from './required_series.ts';
 import { askedOverTime, parseExpression, selectorsOf } from './expression.ts';
 
 const selectors = (text: string) => selectorsOf(parseExpression(text));

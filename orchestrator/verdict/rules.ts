@@ -4,7 +4,7 @@ import { parseDuration } from '../duration.ts';
 import { decodeText, EncodingError } from '../read_text.ts';
 import { type FileGroup, type RuleFile, type RuleSource, readRuleFile, refuseMistakes } from '../rule_file.ts';
 import { VerdictError } from './errors.ts';
-import { evidenceOf, measuredOf } from './evidence.ts';
+import { evidenceOf, measuredOf } from './required_series.ts';
 import { boundToOneQuery, type Expression, readExpression, type Selector, selectorsOf } from './expression.ts';
 
 export interface RuleGroup {

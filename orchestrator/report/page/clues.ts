@@ -6,14 +6,14 @@ import type { NodeLog } from '../node_logs.ts';
 import { renderTable } from './table.ts';
 
 /** Nothing when no node is concerned and no request failed. */
-export function renderEvidence({ record, logs = [], attempts = [] }: ReportInput): Markup | false {
+export function renderClues({ record, logs = [], attempts = [] }: ReportInput): Markup | false {
   if (logs.length === 0 && attempts.length === 0) return false;
   const origin = originOf(record);
-  return html`<section id="evidence"><h2>${evidenceTitle(logs)}</h2>${logs.map(nodeLog)}${attempts.length > 0 && failedAttempts(attempts, origin)}</section>`;
+  return html`<section id="clues"><h2>${cluesTitle(logs)}</h2>${logs.map(nodeLog)}${attempts.length > 0 && failedAttempts(attempts, origin)}</section>`;
 }
 
 /** A run that passed needs no clues. */
-export function evidenceTitle(logs: ReportInput['logs'] = []): string {
+export function cluesTitle(logs: ReportInput['logs'] = []): string {
   return logs.length > 0 ? 'First clues' : 'Failed requests';
 }
 
