@@ -14,8 +14,19 @@ export interface LoadThreshold {
   readonly ok: boolean;
 }
 
+/** One check of the script, in one group. */
+export interface LoadCheck {
+  readonly name: string;
+  /** `::checkout::status is 200` */
+  readonly path: string;
+  readonly passes: number;
+  readonly fails: number;
+}
+
 export interface LoadSummary {
   readonly metrics: readonly LoadMetric[];
+  /** Empty where the script has turned the tags `check` and `group` off. */
+  readonly checks?: readonly LoadCheck[];
   readonly thresholds: readonly LoadThreshold[];
 }
 
@@ -51,6 +62,13 @@ function thresholdsOf(metric: string, thresholds: unknown): LoadThreshold[] {
   }));
 }
 
+/** Groups and checks are objects by name in the file of `--summary-export`, and lists in handleSummary's data. */
+function checksOf(group: unknown): LoadCheck[] {
+  if (!isRecord(group)) return [];
+  const own = Object.values(group.checks ?? {}).map(({ name, path, passes, fails }) => ({ name, path, passes, fails }));
+  return [...own, ...Object.values(group.groups ?? {}).flatMap(checksOf)];
+}
+
 /** Null when the text is not a summary that k6 wrote: the report does without. */
 export function parseLoadSummary(text: string): LoadSummary | null {
   let parsed: unknown;
@@ -72,6 +90,7 @@ export function parseLoadSummary(text: string): LoadSummary | null {
         return { name, type, contains: typeof metric.contains === 'string' ? metric.contains : contains, values };
       })
       .sort(byName),
+    checks: checksOf(parsed.root_group),
     thresholds: entries.flatMap(([name, metric]) => thresholdsOf(name, metric.thresholds)),
   };
 }
@@ -93,7 +112,16 @@ export function mergeLoadSummaries(summaries: readonly LoadSummary[]): LoadSumma
     const key = `${threshold.metric} ${threshold.expression}`;
     thresholds.set(key, { ...threshold, ok: threshold.ok && thresholds.get(key)?.ok !== false });
   }
-  return { metrics: [...metrics.values()].sort(byName), thresholds: [...thresholds.values()] };
+  const checks = new Map<string, LoadCheck>();
+  for (const check of summaries.flatMap((summary) => summary.checks ?? [])) {
+    const { passes = 0, fails = 0 } = checks.get(check.path) ?? {};
+    checks.set(check.path, { ...check, passes: passes + check.passes, fails: fails + check.fails });
+  }
+  return {
+    metrics: [...metrics.values()].sort(byName),
+    checks: [...checks.values()],
+    thresholds: [...thresholds.values()],
+  };
 }
 
 const byName = (a: LoadMetric, b: LoadMetric) => a.name.localeCompare(b.name);

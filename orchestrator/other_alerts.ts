@@ -18,3 +18,8 @@ export function withOthers<Given extends Asked>(scenario: Given, alerts: Iterabl
   const rest = [...alerts].filter((alert) => !named.has(alert));
   return { ...scenario, criteria: [...own, ...rest.map((alert) => ({ alert, ...others, byDefault: true as const }))] };
 }
+
+/** Whether a rule with these labels is one of the system's own. Those that every run has say `system: gameday`. */
+export function isOwnRule({ labels }: { readonly labels: Readonly<Record<string, string>> }): boolean {
+  return labels.system !== 'gameday';
+}

@@ -71,6 +71,9 @@ export class RunProgress {
       case 'notified':
         this.#notified(event);
         break;
+      case 'setup':
+        this.#line('setup', "waiting for the script's setup()");
+        break;
       case 'load':
         this.#load(event);
         break;

@@ -3,6 +3,7 @@
  * line when they were silent.
  */
 import { wrap } from '../../kit/wrap.ts';
+import type { Finding } from '../model/evidence.ts';
 import { type RunRecord, sampledText } from '../model/record.ts';
 import type { CriterionResult, Result } from '../model/verdict.ts';
 import { originOf, pausesText } from '../report/input.ts';
@@ -14,6 +15,7 @@ const SYMBOL: Readonly<Record<Result, string>> = { pass: '✔', fail: '✘', inc
 const HEAD = ['criterion', 'expected', 'result', 'why'];
 const NOT_JUDGED = '– not judged';
 const WHY_MIN = 12;
+const EVIDENCE_INDENT = 11;
 
 /** @param width of the terminal; infinite for a file, where nothing is cut */
 export function verdictTable(record: RunRecord, width: number, colors: Colors): string {
@@ -36,7 +38,23 @@ export function verdictTable(record: RunRecord, width: number, colors: Colors): 
     if (row === 0 || rows[row - 1]![2] === NOT_JUDGED) return colors.dim(cell);
     return column === 2 ? paints[shown[row - 1]?.result ?? 'pass'](cell) : cell;
   });
-  return [...traces(record, width, colors), table, '', headline(record, colors), ...reasons(record, width)].join('\n');
+  const blocks = [...traces(record, width, colors), table, '', ...evidence(record, width, colors)];
+  return [...blocks, headline(record, colors), ...reasons(record, width)].join('\n');
+}
+
+/** One line for each finding that was shown. What is missing follows the verdict as a whole sentence. */
+function evidence({ verdict }: RunRecord, width: number, colors: Colors): string[] {
+  if (verdict!.evidence === undefined) return [];
+  const paints = resultPaints(colors);
+  const indent = ' '.repeat(EVIDENCE_INDENT);
+  const lines = verdict!.evidence.flatMap(({ kind, result, findings }) => {
+    const isShown = (finding: Finding) => finding.result === 'pass';
+    const texts = [...findings.filter(isShown).map(({ text }) => text), ...(result === 'pass' ? [] : ['see below'])];
+    const body = texts.map((text) => wrap(text, width - EVIDENCE_INDENT, 2)).join('\n');
+    const head = `${SYMBOL[result]} ${kind}`.padEnd(EVIDENCE_INDENT);
+    return paints[result](head) + body.replaceAll('\n', `\n${indent}`);
+  });
+  return [colors.dim('evidence'), ...lines, ''];
 }
 
 /** Before the table, so that the verdict stays on the screen. */

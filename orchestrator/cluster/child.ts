@@ -16,6 +16,8 @@ export interface ChildOptions {
   readonly workingDirectory: string;
   /** Appended to. */
   readonly logFile: string;
+  /** Its standard input; by default it has none. */
+  readonly input?: string;
 }
 
 /** The process could not even be created. */
@@ -75,9 +77,11 @@ export class Child {
         cwd: options.workingDirectory,
         // A group of its own: signals reach what it started too, and Ctrl-C in the terminal reaches only the orchestrator.
         detached: true,
-        stdio: ['ignore', log, log],
+        stdio: [options.input === undefined ? 'ignore' : 'pipe', log, log],
         env: childEnvironment(process.env, { ...options.environment, ...registry.environment() }),
       });
+      // A process that ends before it has read its input is noticed by its exit.
+      child.stdin?.on('error', () => undefined).end(options.input);
       const exited = new Promise<ExitStatus>((resolve) => {
         child.once('exit', (code, signal) => resolve({ code, signal }));
       });

@@ -39,6 +39,13 @@ export async function lostImports(home: string, script: string): Promise<LostImp
   return lost;
 }
 
+/** The text of the script and of each file that it imports, without comments. */
+export function sourcesOf(script: string): string[] {
+  const files = new Set<string>();
+  importsOf(script, files);
+  return [...files].map((file) => withoutComments(readFileSync(file, 'utf8')));
+}
+
 /** Of the file, and of those that it imports. */
 function importsOf(script: string, seen = new Set<string>()): Import[] {
   if (seen.has(script) || !existsSync(script)) return [];

@@ -1,5 +1,5 @@
 /** Runs k6 on one load script and follows it by its REST API. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -12,6 +12,8 @@ export interface LoadOptions {
   readonly binary: string;
   /** Absolute path of the script. */
   readonly script: string;
+  /** Source of a module that imports the script, and is run in its place. */
+  readonly entry?: string;
   readonly environment: Readonly<Record<string, string>>;
   readonly workingDirectory: string;
   readonly summaryFile: string;
@@ -47,9 +49,10 @@ const FOUND_WANTING = new Set([99, 110]);
 const REMOTE_WRITE_URL = 'K6_PROMETHEUS_RW_SERVER_URL';
 /** k6's own choice, with the count: a threshold on a metric without samples is met, and the other numbers are 0 then. */
 const SUMMARY_STATISTICS = ['count', 'avg', 'min', 'med', 'max', 'p(90)', 'p(95)', 'p(99)'];
-/** k6's execution status from which iterations run; 6 is setup(). */
-const STATUS_RUNNING = 7;
-const START_TIMEOUT_MS = 30_000;
+/** k6's execution status. It limits setup() and teardown() itself, by the options `setupTimeout` and `teardownTimeout`. */
+const STATUS = { setup: 6, running: 7, teardown: 8 } as const;
+/** For the init code of the script and of all virtual users. */
+const INIT_TIMEOUT_MS = 300_000;
 const POLL_MS = 25;
 const ANSWER_TIMEOUT_MS = 1000;
 
@@ -85,7 +88,7 @@ export class K6 {
       ...['--summary-export', options.summaryFile],
       // Raw, since the console would otherwise be wrapped in k6's log lines; k6's own log loses its levels by that.
       ...['--console-output', options.historyFile, '--log-format', 'raw'],
-      options.script,
+      options.entry === undefined ? options.script : '-',
     ];
     const { environment, workingDirectory, logFile, binary, spawn } = options;
     const child = await spawn({
@@ -93,15 +96,20 @@ export class K6 {
       command: binary,
       arguments: words,
       environment: k6Environment(process.env, environment),
-      workingDirectory,
+      // k6 looks for protocol files beside the script that it runs, or in this directory if it reads the script from its input.
+      workingDirectory: options.entry === undefined ? workingDirectory : realpathSync(dirname(options.script)),
+      input: options.entry,
       logFile,
     });
     return new K6(child, options.apiPort, logFile);
   }
 
-  /** Resolves with the time (epoch ms) at which iterations began; rejects with `LoadError` when k6 ends before. */
-  async running(signal: AbortSignal): Promise<number> {
-    const deadline = performance.now() + START_TIMEOUT_MS;
+  /**
+   * Resolves with the time (epoch ms) at which iterations began; rejects with `LoadError` when k6 ends before.
+   * @param onSetup called whenever k6 is seen in the script's setup()
+   */
+  async running(signal: AbortSignal, onSetup?: () => void): Promise<number> {
+    let deadline = performance.now() + INIT_TIMEOUT_MS;
     for (;;) {
       signal.throwIfAborted();
       if (this.#child.status) {
@@ -112,15 +120,23 @@ export class K6 {
         );
       }
       const status = await this.#status();
-      if (status !== undefined && status >= STATUS_RUNNING) return Date.now();
+      if (status !== undefined && status >= STATUS.running) return Date.now();
+      if (status === STATUS.setup) {
+        deadline = performance.now() + INIT_TIMEOUT_MS;
+        onSetup?.();
+      }
       if (performance.now() > deadline) {
         throw new LoadError(
-          `k6 has not started after ${START_TIMEOUT_MS / 1000} s; the end of its log:\n${this.logTail()}`,
+          `k6 has not initialised the script after ${INIT_TIMEOUT_MS / 60_000} minutes: move slow work from its top level into setup(). The end of its log:\n${this.logTail()}`,
           null,
         );
       }
       await delay(POLL_MS);
     }
+  }
+
+  async isInTeardown(): Promise<boolean> {
+    return (await this.#status()) === STATUS.teardown;
   }
 
   get exited(): Promise<ExitStatus> {

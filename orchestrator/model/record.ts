@@ -150,6 +150,8 @@ export interface RunRecord {
   readonly paging?: PagingRecord;
   /** Reasons for which nothing can be concluded, found while the run went on: a fault that was promised and not seen … */
   readonly inconclusive: readonly string[];
+  /** What Gameday changed or left out; `alerts` are those whose meaning that spoils. */
+  readonly changes?: readonly { readonly text: string; readonly alerts?: readonly string[] }[];
   /** What the checkers found once the load was over; absent when they did not run. */
   readonly checkers?: CheckersRecord & {
     /** Why a checker has no result, by its name. */
@@ -264,6 +266,10 @@ export interface LoadRecord {
   readonly script: string;
   readonly from: number;
   readonly to?: number;
+  /** When each k6 process ended; absent in the records of older versions. */
+  readonly segmentEnds?: readonly number[];
+  /** Addresses to which k6 had a connection during the load, as far as that was looked at. */
+  readonly connectedTo?: readonly string[];
   /** Operations that the scenario asks for; absent in the records of older versions. */
   readonly planned?: number;
   /** k6's own; 99 means that a threshold was crossed. */

@@ -65,6 +65,8 @@ export interface LoadPlan {
   readonly closed?: ClosedLoad;
   /** In [0, 1]; the script's own when absent. */
   readonly readShare?: number;
+  /** Base URLs that lead to the nodes, such as that of a load balancer: requests to them count as requests to the nodes. */
+  readonly via?: readonly string[];
   /** Whether every operation is recorded, so that the checkers can judge. */
   readonly history: boolean;
 }
@@ -85,6 +87,11 @@ export interface ClosedLoad {
 export interface Objective {
   readonly unit: 'seconds' | 'ratio' | 'per_second';
   readonly value: number;
+}
+
+/** The metric that a rule compares with: `write_p99` in seconds → `gameday_objective_write_p99_seconds`. */
+export function objectiveMetricName(name: string, objective: Objective): string {
+  return `gameday_objective_${name}_${objective.unit}`;
 }
 
 export interface FaultPlan {

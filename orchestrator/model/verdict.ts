@@ -1,4 +1,5 @@
 /** What the judge concludes about a run, and why. All times are epoch milliseconds, all lengths of time milliseconds. */
+import type { Evidence } from './evidence.ts';
 import type { AlertNotJudged } from './scenario.ts';
 import type { SlowTraces } from './traces.ts';
 
@@ -23,6 +24,8 @@ export interface Verdict {
   readonly criteria: readonly CriterionResult[];
   /** Alerts that say nothing about the run: left out by the scenario, or not named in it and unable to fire. */
   readonly notJudged?: readonly AlertNotJudged[];
+  /** One entry of each kind; a run passes only if all do. Absent in the records of older versions. */
+  readonly evidence?: readonly Evidence[];
   /** Why the result is not `pass`: one sentence each, first what makes the run fail, then what makes it inconclusive; of each the gravest first. */
   readonly reasons: readonly string[];
   /** How many of the reasons make the run fail. Absent in the records of older versions. */

@@ -5,9 +5,10 @@ import { html, type Markup } from './markup.ts';
 import type { PageAssets } from './page/assets.ts';
 import { renderDashboards, renderData } from './page/charts.ts';
 import { renderCheckers } from './page/checkers.ts';
+import { cluesTitle, renderClues } from './page/clues.ts';
 import { renderCriteria } from './page/criteria.ts';
 import { renderEnvironment } from './page/environment.ts';
-import { cluesTitle, renderClues } from './page/clues.ts';
+import { renderEvidence } from './page/evidence.ts';
 import { renderFrame, TOOLS } from './page/frame.ts';
 import { renderHeader } from './page/header.ts';
 import { renderLoad } from './page/load.ts';
@@ -27,6 +28,7 @@ function navigation(input: ReportInput): Markup {
     ...(renderClues(input) === false ? [] : ([['clues', cluesTitle(input.logs)]] as const)),
     ...(record.verdict?.slowTraces === undefined ? [] : ([['traces', 'Traces']] as const)),
     ['criteria', 'Criteria'],
+    ...(record.verdict?.evidence === undefined ? [] : ([['evidence', 'Evidence']] as const)),
     ...(record.checkers === undefined ? [] : ([['checkers', 'Correctness']] as const)),
     ...(compareWithReference(input).length === 0 ? [] : ([['reference', 'Baseline']] as const)),
     ...(record.faults.length === 0 ? [] : ([['faults', 'Recoveries']] as const)),
@@ -60,7 +62,7 @@ ${navigation(input)}
 <noscript><p class="notice">Charts need JavaScript. The verdict, the criteria, the timeline and the tables are complete without it.</p></noscript>
 ${renderClues(input)}
 ${renderTraces(input)}${renderCriteria(input)}
-${renderCheckers(input)}
+${renderEvidence(input)}${renderCheckers(input)}
 ${renderReference(whole)}
 ${renderFaults(input)}${renderPerformance(input)}
 ${panels === null ? html`<section><h2>Charts</h2><p class="notice">${input.live ? 'Charts appear when the load starts.' : 'No charts: the stored metrics of this run could not be read.'}</p></section>` : renderDashboards(panels, new Set(panels.dashboards[0]?.rows[0]?.panels))}

@@ -112,7 +112,9 @@ export function sentenceOf(record: RunRecord): string {
   if (verdict === undefined) return 'The run has not been judged.';
   const criteria = verdict.criteria.length;
   const injected = faults.filter((fault) => fault.injectedAt !== undefined).length;
-  return `${criteria === 1 ? 'The only criterion was' : `All ${criteria} criteria were`} met, with ${count(injected, 'fault')} injected.`;
+  const left = verdict.notJudged?.length ?? 0;
+  const unjudged = left === 0 ? '' : ` ${count(left, 'other alert was', 'other alerts were')} not judged.`;
+  return `${criteria === 1 ? 'The only criterion was' : `All ${criteria} criteria were`} met, with ${count(injected, 'fault')} injected.${unjudged}`;
 }
 
 /**

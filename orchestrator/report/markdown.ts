@@ -1,6 +1,7 @@
 /** `report.md`: the verdict for a comment on a pull request. */
 
 import { describeNodes } from '../hosting.ts';
+import { EVIDENCE_TITLES } from '../model/evidence.ts';
 import { describeFaultRecord, injectionName } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { observedText } from '../observed_text.ts';
@@ -57,6 +58,16 @@ function others({ record }: ReportInput): string[] {
     ...folded(`${count(criteria.length, 'criterion', 'criteria')} met`, table(criteria)),
     ...folded(`${count(left.length, 'alert')} not judged`, left.length === 0 ? [] : ['', ...left]),
   ];
+}
+
+/** What is missing stands among the reasons above. */
+function evidence({ record }: ReportInput): string[] {
+  const lines = (record.verdict?.evidence ?? []).map(({ kind, result, findings }) => {
+    const texts = findings.filter((finding) => finding.result === 'pass').map(({ text }) => asWritten(text));
+    const all = result === 'pass' ? texts : [...texts, 'see above'];
+    return `- ${OUTCOMES[result].emoji} ${EVIDENCE_TITLES[kind]}: ${all.join('; ')}`;
+  });
+  return lines.length === 0 ? [] : ['', '**Evidence**', '', ...lines];
 }
 
 function faults({ record }: ReportInput): string[] {
@@ -189,6 +200,7 @@ export function renderMarkdown(input: ReportInput): string {
     ...(record.pauses ? ['', pausesText(record)!] : []),
     ...numbers(input),
     ...notMet(input),
+    ...evidence(input),
     ...faults(input),
     ...throughput(input),
     ...clues(input),

@@ -5,6 +5,7 @@ import { plannedOperations } from '../../loadtests/profiles.ts';
 import { Child } from '../cluster/child.ts';
 import { reservePorts } from '../cluster/ports.ts';
 import type { ProcessRegistry } from '../cluster/registry.ts';
+import { entryFor } from '../load/entry.ts';
 import { type LoadEnvironmentOptions, loadEnvironment, loadInput } from '../load/environment.ts';
 import { foundWanting, K6, LoadError, type LoadProgress } from '../load/k6.ts';
 import { loadedMs, RUN_FILES } from '../model/record.ts';
@@ -33,6 +34,8 @@ export interface LoadChainParts {
 const FOLLOW_MS = 1000;
 /** k6 may take so much longer than the load: the last operations' deadline and the summary. */
 const OVERTIME_MS = 60_000;
+/** A setup() that takes longer is mentioned. */
+const SETUP_NOTICE_MS = 3000;
 /** A script refuses a shorter load. */
 const SEGMENT_MS_MIN = 1000;
 
@@ -69,10 +72,15 @@ export class LoadChain {
 
   /** Starts the next process, for a load of which `leftMs` are left. Resolves when it runs, with what is left after it. */
   async next(leftMs: number): Promise<number> {
-    const { loaded, signal } = this.#parts.options;
+    const { loaded, signal, emit } = this.#parts.options;
     const durationMs = Math.min(leftMs, loaded.scenario.load.segmentMs ?? leftMs);
     this.#k6 = await this.#start(durationMs);
-    await this.#k6.running(signal);
+    let noticeAt = Date.now() + SETUP_NOTICE_MS;
+    await this.#k6.running(signal, () => {
+      if (Date.now() < noticeAt) return;
+      noticeAt = Number.POSITIVE_INFINITY;
+      emit({ type: 'setup' });
+    });
     const nextMs = Math.min(durationMs, leftMs - durationMs);
     if (nextMs >= SEGMENT_MS_MIN)
       this.#files.prepare(this.#segment!.number + 1, plannedOperations(loadInput(this.#inputOf(nextMs))));
@@ -110,7 +118,7 @@ export class LoadChain {
     const { options, journal, onLook } = this.#parts;
     const { signal, loaded, emit } = options;
     const [k6, { number, durationMs, planned }] = [this.#k6!, this.#segment!];
-    const overdueAt = Date.now() + loadTimeMaxMs({ ...loaded.scenario.load, durationMs }) + OVERTIME_MS;
+    let overdueAt = Date.now() + loadTimeMaxMs({ ...loaded.scenario.load, durationMs }) + OVERTIME_MS;
     // A race with `exited` in each turn would add a listener to it every second.
     const ended = new AbortController();
     const exited = k6.exited.finally(() => ended.abort());
@@ -121,6 +129,7 @@ export class LoadChain {
       await delay(FOLLOW_MS, undefined, { signal: woken }).catch(() => undefined);
       signal.throwIfAborted();
       onLook();
+      if (await k6.isInTeardown()) overdueAt = Date.now() + OVERTIME_MS;
       if (Date.now() > overdueAt)
         throw new LoadError(`k6 is still running ${OVERTIME_MS / 1000} s after the end of the load`, null);
       const progress = await k6.progress();
@@ -136,7 +145,9 @@ export class LoadChain {
     const before = journal.record.load!;
     // One segment that crossed a threshold is enough.
     const exitCode = status.code === null ? before.exitCode : Math.max(status.code, before.exitCode ?? 0);
-    journal.update({ load: { ...before, ...loadFiles(number), to: Date.now(), planned, exitCode } });
+    const to = Date.now();
+    const segmentEnds = [...(before.segmentEnds ?? []).slice(0, number), to];
+    journal.update({ load: { ...before, ...loadFiles(number), to, segmentEnds, planned, exitCode } });
     foundWanting(status, k6.logTail());
   }
 
@@ -151,7 +162,7 @@ export class LoadChain {
 
   async #start(durationMs: number): Promise<K6> {
     const {
-      options: { loaded },
+      options: { loaded, root },
       journal,
       registry,
       tools,
@@ -167,11 +178,13 @@ export class LoadChain {
     const apiPort = api.ports[0]!;
     this.#segment = { number: segment, apiPort, durationMs, planned: (this.#segment?.planned ?? 0) + operations };
     onSegment();
+    const script = join(loaded.home, 'loadtests', scenario.load.script);
     return K6.start({
       binary: tools.get('k6')!.path,
       apiPort,
       spawn: (child) => Child.start(child, registry),
-      script: join(loaded.home, 'loadtests', scenario.load.script),
+      script,
+      entry: entryFor(script, root, loaded.home),
       environment: { ...loaded.manifest.environment, ...prepared, ...loadEnvironment(input) },
       workingDirectory: loaded.home,
       summaryFile: join(path, loadFiles(segment).summaryPath),

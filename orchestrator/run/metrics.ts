@@ -2,8 +2,7 @@
 
 import { createMetrics, type Metrics } from '../../kit/metrics.ts';
 import { type CheckerName, type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
-import type { Scenario } from '../model/scenario.ts';
-import { objectiveMetricName } from '../scenario/units.ts';
+import { objectiveMetricName, type Scenario } from '../model/scenario.ts';
 import { type CheckerMetrics, createCheckerMetrics } from './checker_metrics.ts';
 
 export const METRIC_PHASES = ['starting', 'loading', 'settling'] as const;

@@ -1,5 +1,6 @@
 /** The rules of a system as the scenario's checks see them. */
 import { resolve } from 'node:path';
+import { isOwnRule } from '../other_alerts.ts';
 import type { RuleSource } from '../rule_file.ts';
 import type { AlertShape } from '../scenario/check.ts';
 import { VerdictError } from '../verdict/errors.ts';
@@ -33,11 +34,11 @@ export function alertShapes(rules: RuleSet): AlertShape[] {
     const [quickest] = shapes.toSorted((a, b) => a.forMs + a.rangeMs - b.forMs - b.rangeMs);
     const [unjudged] = shapes.flatMap((shape) => shape.unjudged ?? []);
     const metrics = [...new Set(shapes.flatMap((shape) => shape.metrics))];
-    return { name, ...quickest!, metrics, unjudged };
+    return { name, ...quickest!, metrics, unjudged, isOwn: named.some(isOwnRule) };
   });
 }
 
-function shapeOf(rule: AlertingRule, rules: RuleSet): Omit<AlertShape, 'name'> {
+function shapeOf(rule: AlertingRule, rules: RuleSet): Omit<AlertShape, 'name' | 'isOwn'> {
   // One that cannot be judged is in the way of nobody who does not ask for it.
   const unjudged = whyUnjudged(rule, rules);
   if (unjudged !== null) return { metrics: [], forMs: rule.forMs, rangeMs: 0, unjudged };

@@ -1,7 +1,6 @@
 /** What a run exports about itself and a system that is only looked at has not: written into the copy of its series by what the scenario says. */
 import { processesOf } from '../hosting.ts';
-import type { Scenario } from '../model/scenario.ts';
-import { objectiveMetricName } from '../scenario/units.ts';
+import { objectiveMetricName, type Scenario } from '../model/scenario.ts';
 
 export interface StandIn {
   readonly name: string;

@@ -17,6 +17,8 @@ export interface AlertShape {
   readonly name: string;
   /** Metrics without which the rule cannot be decided, those behind recording rules included. */
   readonly metrics: readonly string[];
+  /** It is a rule of the system, not one of those that every run has. */
+  readonly isOwn: boolean;
   readonly forMs: number;
   /** How far into the past the expression looks, recording rules included. */
   readonly rangeMs: number;

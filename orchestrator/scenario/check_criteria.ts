@@ -1,16 +1,16 @@
 /** The checks of a scenario's criteria: that the alerts exist, and that the schedule and the objectives let them be judged. */
 
-import type { Criterion, Objective, Scenario } from '../model/scenario.ts';
-import { OTHERS } from '../other_alerts.ts';
+import { type Criterion, type Objective, objectiveMetricName, type Scenario } from '../model/scenario.ts';
+import { OTHERS, withOthers } from '../other_alerts.ts';
 import { type Problem, suggestion } from '../problems.ts';
 import { lastingMs, noticeMs, scrapeTimes } from '../scrape_times.ts';
-import type { Check, CheckInput } from './check.ts';
+import type { AlertShape, Check, CheckInput } from './check.ts';
 import { faultPath } from './check_faults.ts';
 import { isJudgedByName } from './criteria.ts';
 import type { Path } from './document.ts';
 import { neverJudged } from './limits.ts';
 import { plannedWindows } from './planned_faults.ts';
-import { durationLiteral, objectiveMetricName } from './units.ts';
+import { durationLiteral } from './units.ts';
 
 export const CRITERION_CHECKS: readonly Check[] = [
   names,
@@ -21,6 +21,8 @@ export const CRITERION_CHECKS: readonly Check[] = [
   judgeable,
   faultLongEnough,
   conclusive,
+  ownAlerts,
+  judgedObjectives,
 ];
 
 /** Those that are judged, each with its place in the file. */
@@ -176,26 +178,75 @@ function* faultLongEnough(input: CheckInput): Iterable<Problem> {
 
 /** `silent` counts only where the rule could have fired: its range, its `for` and two evaluations must fit. */
 function* conclusive(input: CheckInput): Iterable<Problem> {
-  const { scenario, alerts, at, evaluationIntervalMs, manifest } = input;
-  const noticedMs = noticeMs(evaluationIntervalMs, scrapeTimes(manifest.metrics).intervalMs);
+  const { scenario, alerts, at } = input;
   for (const { criterion, path } of placed(input)) {
     const alert = alerts.get(criterion.alert);
-    if (alert === undefined || criterion.expect !== 'silent') continue;
-    // With version 2 it is then not judged, as one that is not named.
-    if (criterion.outside !== undefined && scenario.version === 2) continue;
-    const span = (alert.rangeMs + alert.forMs + noticedMs) / (criterion.stretch ?? 1);
-    const window = longestWindow(scenario, criterion, span);
-    if (window >= span) continue;
-    const where = criterion.outside
-      ? 'outside the faults'
-      : criterion.during
-        ? `during ${criterion.during}`
-        : 'of run time';
-    yield at.problem(
-      path,
-      `${alert.name} will be inconclusive${scaleNote(scenario)}: it needs ${durationLiteral(span)} ${where}, but has ${durationLiteral(window)}`,
-      'warning',
-    );
+    const lack = alert && lackOfTime(alert, criterion, input);
+    if (lack) yield at.problem(path, `${alert.name} will be inconclusive${scaleNote(scenario)}: it ${lack}`, 'warning');
+  }
+}
+
+/** `needs 17s of run time, but has 8s`; undefined where the rule has the time to fire. */
+function lackOfTime(alert: AlertShape, criterion: Criterion, input: CheckInput): string | undefined {
+  const { scenario, evaluationIntervalMs, manifest } = input;
+  if (criterion.expect !== 'silent') return undefined;
+  const noticedMs = noticeMs(evaluationIntervalMs, scrapeTimes(manifest.metrics).intervalMs);
+  const span = (alert.rangeMs + alert.forMs + noticedMs) / (criterion.stretch ?? 1);
+  const window = longestWindow(scenario, criterion, span);
+  if (window >= span) return undefined;
+  const where = criterion.outside
+    ? 'outside the faults'
+    : criterion.during
+      ? `during ${criterion.during}`
+      : 'of run time';
+  return `needs ${durationLiteral(span)} ${where}, but has ${durationLiteral(window)}`;
+}
+
+/** Why none of the alerts can be judged, by the example of the quickest; undefined where one can, or none is asked for. */
+function whyNoneIsJudged(some: readonly AlertShape[], input: CheckInput): string | undefined {
+  const { scenario, manifest } = input;
+  // Without a duration, the load lasts as long as the system takes.
+  if (scenario.load.durationMs === 0) return undefined;
+  const { criteria } = withOthers(scenario, input.alerts.keys());
+  const quickestFirst = some.toSorted((a, b) => a.forMs + a.rangeMs - b.forMs - b.rangeMs);
+  const obstacles = quickestFirst.flatMap((alert) =>
+    criteria
+      .filter((criterion) => criterion.alert === alert.name)
+      .map((criterion) => {
+        const never = alert.unjudged ?? neverJudged(alert.metrics, manifest);
+        const lack = lackOfTime(alert, criterion, input);
+        return never === undefined ? lack && `${alert.name} ${lack}` : `${alert.name}: ${never}`;
+      }),
+  );
+  return obstacles.includes(undefined) ? undefined : obstacles[0];
+}
+
+/** A run passes only if one of the system's own alerts, where it has any, could have fired. */
+function* ownAlerts(input: CheckInput): Iterable<Problem> {
+  const { scenario, alerts, at } = input;
+  const own = [...alerts.values()].filter(({ isOwn }) => isOwn);
+  const why = whyNoneIsJudged(own, input);
+  if (why === undefined) return;
+  const message = `the run will be inconclusive${scaleNote(scenario)}: none of the system's own alerts can be judged (${why})`;
+  yield at.problem(['load'], message, 'warning');
+}
+
+/** Where no alert can, these are judged by what k6 and the orchestrator count. */
+const COUNTED = /^(availability|recovery|(write|read)_p\d{2,3})$/;
+
+function* judgedObjectives(input: CheckInput): Iterable<Problem> {
+  const { scenario, alerts, at } = input;
+  const waived = (scenario.notJudged ?? []).map(({ alert }) => alert);
+  for (const [name, objective] of Object.entries(scenario.objectives)) {
+    const metric = objectiveMetricName(name, objective);
+    const readers = [...alerts.values()].filter(({ metrics }) => metrics.includes(metric));
+    if (COUNTED.test(name) || readers.length === 0 || readers.some((alert) => waived.includes(alert.name))) continue;
+    const isAsked =
+      scenario.version === 2 || scenario.criteria.some(({ alert }) => readers.includes(alerts.get(alert)!));
+    const why = isAsked ? whyNoneIsJudged(readers, input) : `${readers[0]!.name} has no criterion`;
+    if (why === undefined) continue;
+    const message = `the run will be inconclusive${scaleNote(scenario)}: the objective "${name}" cannot be judged (${why})`;
+    yield at.problem(['objectives', name], message, 'warning');
   }
 }
 

@@ -45,6 +45,7 @@ export interface LoadSource {
   readonly bursts?: number;
   readonly pause?: string;
   readonly read_share?: string;
+  readonly via?: readonly string[];
   readonly history: boolean;
 }
 

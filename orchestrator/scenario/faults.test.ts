@@ -24,8 +24,8 @@ const manifest: SystemManifest = {
 const surroundingsOf = (system: SystemManifest): Partial<ScenarioSurroundings> => ({
   manifest: async () => system,
   alerts: async () => [
-    { name: 'KvNoLeader', rangeMs: 0, forMs: 5000, metrics: [] },
-    { name: 'RecoveryTooSlow', rangeMs: 0, forMs: 0, metrics: ['gameday_objective_recovery_seconds'] },
+    { name: 'KvNoLeader', rangeMs: 0, forMs: 5000, metrics: [], isOwn: true },
+    { name: 'RecoveryTooSlow', rangeMs: 0, forMs: 0, metrics: ['gameday_objective_recovery_seconds'], isOwn: false },
   ],
 });
 

@@ -20,6 +20,7 @@ export function loadPlan(source: LoadSource, overlay: OverlaySource['load'], tim
     ...{ script, profile, durationMs },
     deadlineMs: parsed(source.deadline, parseDuration),
     history: source.history,
+    via: source.via,
     ...segment(overlay?.segment ?? source.segment, durationMs, timeScale),
     readShare: source.read_share === undefined ? undefined : parsed(source.read_share, parsePercent),
   };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
+import { objectiveMetricName } from '../model/scenario.ts';
 import {
   durationLiteral,
-  objectiveMetricName,
   parseDataRate,
   parseDuration,
   parseObjective,

@@ -63,11 +63,6 @@ export function parseObjective(text: string): Objective | undefined {
   return undefined;
 }
 
-/** The metric that a rule compares with: `write_p99` in seconds → `gameday_objective_write_p99_seconds`. */
-export function objectiveMetricName(name: string, objective: Objective): string {
-  return `gameday_objective_${name}_${objective.unit}`;
-}
-
 /** As it is written in a scenario: 90000 → `1m30s`, 1500 → `1.5s`, 250 → `250ms`. */
 export function durationLiteral(milliseconds: number): string {
   const ms = Math.round(milliseconds);

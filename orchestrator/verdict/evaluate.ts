@@ -84,8 +84,8 @@ function conclude({ expect }: Criterion, rules: readonly ObservedRule[], judgeme
   const conclusion = judgements.length === 0 ? null : Judgement.conclude(judgements);
   const unobserved = rules.find(({ rule, observed }) => rule === null || 'because' in observed);
   // What one of them did is wrong whatever the others did.
-  if (conclusion !== null && (unobserved === undefined || (expect === 'silent' && conclusion.result === 'fail')))
-    return conclusion;
+  const isAgainst = expect === 'silent' && conclusion?.result !== 'pass' && conclusion?.couldFire !== false;
+  if (conclusion !== null && (unobserved === undefined || isAgainst)) return conclusion;
   const { rule = null, observed } = unobserved ?? {};
   const { because, mayHaveFired }: Unobservable =
     observed && 'because' in observed ? observed : { because: 'no such rule' };
@@ -158,11 +158,11 @@ class Judgement {
     const own = fired.find((each) => this.#byMachine(each) === null);
     if (own !== undefined) return { result: 'fail', reason: this.#describe(own) };
     if (fired.length > 0) return this.#byMachine(fired[0]!)!;
+    const unable = this.#missing() ?? this.#tooShort(scope) ?? this.#undecidable(scope);
     const objection =
       this.#faultUnseen() ??
-      this.#missing() ??
-      this.#tooShort(scope) ??
-      this.#undecidable(scope) ??
+      // A rule that had no time to fire may still have seen what it is about.
+      (unable && (this.#pendingAtEnd(scope) ?? this.#pendingUnderLoad(scope) ?? unable)) ??
       this.#blind(scope) ??
       this.#capped(scope) ??
       this.#unwatched() ??
@@ -446,6 +446,20 @@ class Judgement {
     if (!inScope || pending === undefined) return null;
     return inconclusive(
       `still pending at the end, for ${formatDuration(toMs - pending.from)} of the ${formatDuration(this.#rule.forMs)} that \`for\` requires: make the run longer`,
+    );
+  }
+
+  /** Its condition may have ended only because the load did. What began in the shadow of a fault ends with that. */
+  #pendingUnderLoad(scope: readonly Span[]): Conclusion | null {
+    const { loading, faults } = this.#run;
+    const end = loading.to - this.#noticeMs;
+    const holds = (span: Span, time: number) => span.from <= time && time < span.to;
+    const pending = this.observed.life.pending.find(
+      (interval) => holds(interval, end) && !faults.some((fault) => holds(this.#extended(fault), interval.from)),
+    );
+    if (pending === undefined || !scope.some((piece) => holds(piece, end))) return null;
+    return inconclusive(
+      `still pending at the end of the load, for ${formatDuration(lengthOf(pending))} of the ${formatDuration(this.#rule.forMs)} that \`for\` requires: make the load longer`,
     );
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
-import { evidenceOf, lowIsBad } from './required_series.ts';
 import { askedOverTime, parseExpression, selectorsOf } from './expression.ts';
+import { evidenceOf, lowIsBad } from './required_series.ts';
 
 const selectors = (text: string) => selectorsOf(parseExpression(text));
 

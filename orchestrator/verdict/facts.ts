@@ -46,43 +46,19 @@ export function hasLoaded({ load }: RunRecord): boolean {
   return load?.exitCode !== undefined && EXIT_CODES_OF_A_LOAD.has(load.exitCode);
 }
 
-/** Reasons for which the whole run is inconclusive, whatever its criteria say. */
+/** Why the run was not watched and judged to its end. */
 export function runReasons(record: RunRecord): string[] {
   const reasons = [...record.inconclusive];
-  const { error, interrupted, load, scenario, observed } = record;
+  const { error, interrupted, scenario } = record;
   if (error !== undefined) reasons.push(`the run failed: ${error.message.split('\n', 1)[0]} (${error.code})`);
   if (interrupted !== undefined) reasons.push(`the run was interrupted by ${interrupted.signal}`);
   if (scenario.criteria.length === 0) reasons.push('the scenario has no criteria, so there is nothing to judge');
-  // Nobody loads a system that is only looked at, and nothing settles.
-  if (observed !== undefined) return reasons;
-  if (load === null) reasons.push('the load never started');
-  else if (load.exitCode === undefined) reasons.push('the load did not end by itself');
-  else if (!hasLoaded(record))
-    reasons.push(`k6 could not run the load (exit code ${load.exitCode}): see ${load.logPath}`);
   // An orchestrator that was killed notes no interruption: its settling has a beginning and no end.
-  else if (interrupted === undefined && error === undefined && !hasSettled(record))
+  if (hasLoaded(record) && interrupted === undefined && error === undefined && !hasSettled(record))
     reasons.push('the run ended before it had settled: the last scrapes and checkers are missing');
-  return [
-    ...reasons,
-    ...unseenFaults(record)
-      .filter((reason) => !record.inconclusive.some((known) => known.includes(reason.fault)))
-      .map((reason) => reason.text),
-  ];
+  return reasons;
 }
 
 function hasSettled({ phases }: RunRecord): boolean {
   return phases.some((phase) => phase.name === 'settling' && phase.to !== undefined);
-}
-
-function unseenFaults(record: RunRecord): { readonly fault: string; readonly text: string }[] {
-  return record.scenario.faults.flatMap(({ name, repeat }) => {
-    const injections = record.faults.filter((fault) => fault.name === name);
-    const promised = repeat?.count ?? 1;
-    const seen = injections.filter((fault) => fault.injectedAt !== undefined && fault.error === undefined);
-    if (seen.length >= promised) return [];
-    const error = injections.find((fault) => fault.error !== undefined)?.error;
-    const missing = promised === 1 ? 'was never injected' : `was injected only ${seen.length} of ${promised} times`;
-    const why = error === undefined ? missing : `failed: ${error}`;
-    return [{ fault: name, text: `the fault "${name}" of the scenario ${why}` }];
-  });
 }

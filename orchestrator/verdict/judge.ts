@@ -2,29 +2,23 @@
  * Judges a finished run: opens a clone of what it stored in a Prometheus that neither scrapes nor evaluates rules, computes every rule again and
  * compares. The run and `recheck` both end here, so there is one way to a verdict.
  */
-import { readdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import type { Criterion, Scenario } from '../model/scenario.ts';
+import type { Criterion } from '../model/scenario.ts';
 import type { CriterionResult, Span, Verdict } from '../model/verdict.ts';
-import { withOthers } from '../other_alerts.ts';
-import { sentenceOf } from '../reasons.ts';
+import { isOwnRule, withOthers } from '../other_alerts.ts';
 import type { PromApi } from './api.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
+import { verdictOf } from './conclusion.ts';
 import { type RunConfiguration, readConfiguration } from './configuration.ts';
 import { VerdictError, type VerdictErrorCode } from './errors.ts';
 import { judgeAlert, judgeCriterion, type ObservedRule } from './evaluate.ts';
-import {
-  EXIT_CODE_CALLED_FAILED,
-  EXIT_CODE_THRESHOLDS,
-  faultWindows,
-  hasLoaded,
-  judgedPhases,
-  runReasons,
-} from './facts.ts';
+import type { AlertFacts, Load } from './evidence/inputs.ts';
+import { faultWindows, hasLoaded, judgedPhases } from './facts.ts';
 import { readHeartbeats } from './heartbeat.ts';
 import type { RunFacts, Unobservable } from './inputs.ts';
-import { loadReasons, loadSeen } from './load_evidence.ts';
+import { readLoadSeen } from './load_seen.ts';
 import { type MachineSeries, machineSeries } from './machine.ts';
 import { materialise } from './materialise.ts';
 import { type LiveRun, Observer, ruleFacts } from './observe.ts';
@@ -33,6 +27,7 @@ import {
   type AlertingRule,
   checkJudgeable,
   dependencies,
+  needs,
   parseRules,
   type RecordingRule,
   type RuleSet,
@@ -43,8 +38,7 @@ import { shortRangeOfNodes } from './short_range.ts';
 import { withSlowPages } from './slow_pages.ts';
 import { withStoredSeries } from './stored.ts';
 import { Stretch, stretchableSelectors, withStretchedSeries } from './stretch.ts';
-import { type CrossedThreshold, crossedThresholds, thresholdReasons, withMachine } from './thresholds.ts';
-import { unattendedCriterion, unattendedThreshold } from './unattended.ts';
+import { readTraffic } from './traffic.ts';
 
 export interface JudgeOptions {
   readonly record: RunRecord;
@@ -68,7 +62,7 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
   const { record, runDirectory } = options;
   await checkRunDirectory(record, runDirectory);
   // A run that never got as far as a load may have nothing of what is read below.
-  if (judgedPhases(record, 0) === null) return verdictOf(record, unjudged(record));
+  if (judgedPhases(record, 0) === null) return unjudged(record);
   const configuration = await readConfiguration(join(runDirectory, RUN_FILES.prometheus, 'prometheus.yml'));
   const stored = await readRuleSources(configuration.ruleFiles);
   const liveRules = parseRules(stored, configuration.evaluationIntervalMs, { tolerant: true });
@@ -77,47 +71,32 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
       ? liveRules
       : parseRules(await readRuleSources(options.rulesFiles), configuration.evaluationIntervalMs);
   const phases = judgedPhases(record, configuration.queryOffsetMs);
-  if (phases === null) return verdictOf(record, unjudged(record));
+  if (phases === null) return unjudged(record);
   const { criteria: asked } = withOthers(record.scenario, rules.alerts.keys());
   const scene = { options, asked, configuration, rules, liveRules, phases };
-  const { criteria, machine } = await onStoredSeries(options, (api) => judgeAll(api, scene));
-  const explained = withSlowPages(record, withCheckerReasons(record, criteria));
-  return verdictOf(record, explained, await loadFound(record, runDirectory, machine));
+  const { criteria, machine, load } = await onStoredSeries(options, async (api) => ({
+    ...(await judgeAll(api, scene)),
+    load: await loadOf(api, options),
+  }));
+  const results = withSlowPages(record, withCheckerReasons(record, criteria));
+  return verdictOf({ record, results, alerts: await alertFacts(rules), load, machine });
 }
 
-/** What k6 itself says about the load, all its processes together. */
-export interface LoadFound {
-  readonly crossed: readonly CrossedThreshold[];
-  /** Why the load as a whole proves nothing. */
-  readonly reasons: readonly string[];
+/** Null where k6 did not run to its end, or left no summary. */
+async function loadOf(api: PromApi, { record, runDirectory }: JudgeOptions): Promise<Load | null> {
+  if (!hasLoaded(record) || record.interrupted !== undefined) return null;
+  const seen = await readLoadSeen(runDirectory);
+  return seen && { ...seen, traffic: await readTraffic(api, record, seen.summary) };
 }
 
-async function loadFound(
-  record: RunRecord,
-  runDirectory: string,
-  machine: MachineSeries | undefined,
-): Promise<LoadFound> {
-  const summaries = await Promise.all(
-    (await filesOf(runDirectory, /^k6-summary(-\d+)?\.json$/)).map((file) => readFile(file, 'utf8')),
+function alertFacts(rules: RuleSet): Promise<AlertFacts[]> {
+  return Promise.all(
+    [...rules.alerts].map(async ([name, named]) => {
+      const read = await tolerated(() => named.flatMap((rule) => needs(rule, rules).selectors));
+      const metrics = 'value' in read ? read.value.flatMap((selector) => selector.name ?? []) : [];
+      return { name, metrics, isOwn: named.some(isOwnRule) };
+    }),
   );
-  const { from = 0, to = from } = record.load ?? {};
-  const faults = faultWindows(record, to);
-  const crossed = withMachine(summaries.flatMap(crossedThresholds), machine, { from, to }, faults);
-  if (!hasLoaded(record) || record.interrupted !== undefined) return { crossed, reasons: [] };
-  const seen = await loadSeen(summaries, await filesOf(join(runDirectory, RUN_FILES.logs), /^k6(-\d+)?\.log$/));
-  if (seen !== null) return { crossed, reasons: loadReasons(seen, record) };
-  // Earlier versions did not write down what was planned, and may have no summary either.
-  const isExpected = record.load?.planned !== undefined;
-  return { crossed, reasons: isExpected ? ['k6 left no summary, so what the load was is not known'] : [] };
-}
-
-/** Absolute; none where there is no such folder. */
-async function filesOf(folder: string, pattern: RegExp): Promise<string[]> {
-  const names = await readdir(folder).catch(() => []);
-  return names
-    .filter((name) => pattern.test(name))
-    .sort()
-    .map((name) => join(folder, name));
 }
 
 async function checkRunDirectory(record: RunRecord, runDirectory: string): Promise<void> {
@@ -373,7 +352,7 @@ async function tolerated<T>(work: () => T | Promise<T>): Promise<{ readonly valu
   }
 }
 
-function unjudged(record: RunRecord): CriterionResult[] {
+function unjudged(record: RunRecord): Verdict {
   const moment = { from: record.startedAt, to: record.startedAt };
   const { objectives } = record.scenario;
   const run = {
@@ -386,57 +365,6 @@ function unjudged(record: RunRecord): CriterionResult[] {
     interrupted: true,
   };
   const because = 'the run ended before its load could be judged';
-  return record.scenario.criteria.map((criterion) => judgeCriterion(criterion, null, { because }, run));
-}
-
-/** An alert that had to be silent only because all have to be, and that could not have fired, says nothing for or against the run. */
-function isLeftOpen({ byDefault, outside, couldFire }: CriterionResult, { version }: Scenario): boolean {
-  return couldFire === false && (byDefault === true || (version === 2 && outside !== undefined));
-}
-
-/** Such a rule says that nobody saw the system, not that it did wrong. A scenario that names it asks for more. */
-function watchesTest({ byDefault, annotations }: CriterionResult): boolean {
-  return byDefault === true && annotations.watches !== undefined;
-}
-
-function whereBlind(result: CriterionResult): CriterionResult {
-  return result.result === 'fail' && watchesTest(result) ? { ...result, result: 'inconclusive' } : result;
-}
-
-/**
- * Fail if any criterion fails or k6 crossed a threshold (they come from the same objectives) that it was not meant to cross; else inconclusive if any criterion
- * is, or the run as a whole; an interrupted run is always inconclusive.
- */
-export function verdictOf(
-  record: RunRecord,
-  all: readonly CriterionResult[],
-  { crossed, reasons }: LoadFound = { crossed: [], reasons: [] },
-): Verdict {
-  const results = all.map((result) => unattendedCriterion(record, whereBlind(result)));
-  const left = results.filter((result) => isLeftOpen(result, record.scenario));
-  const criteria = results.filter((result) => !left.includes(result));
-  const notJudged = [...(record.scenario.notJudged ?? []), ...left.map(({ alert, reason }) => ({ alert, reason }))];
-  const ofRun = [...runReasons(record), ...reasons];
-  if (results.length > 0 && criteria.every(watchesTest)) ofRun.push('none of the alerts could have fired');
-  const open = criteria.filter((criterion) => criterion.result === 'inconclusive').map(sentenceOf);
-  const failed = criteria.filter((criterion) => criterion.result === 'fail').map(sentenceOf);
-  // A load that the script called failed may have crossed thresholds, too.
-  for (const threshold of hasLoaded(record) ? crossed.map((each) => unattendedThreshold(record, each)) : [])
-    (threshold.because === undefined ? failed : open).push(
-      ...thresholdReasons([threshold], criteria, record.scenario.notJudged),
-    );
-  if (record.load?.exitCode === EXIT_CODE_THRESHOLDS && crossed.length === 0)
-    failed.push(`k6 crossed a threshold that comes from the objectives: see ${record.load.logPath}`);
-  if (record.load?.exitCode === EXIT_CODE_CALLED_FAILED)
-    failed.push(`the load script called the test failed (\`exec.test.fail()\`): see ${record.load.logPath}`);
-  const conclusive = record.interrupted === undefined && failed.length > 0;
-  const result = conclusive ? 'fail' : failed.length + open.length + ofRun.length > 0 ? 'inconclusive' : 'pass';
-  return {
-    result,
-    criteria,
-    notJudged: notJudged.length === 0 ? undefined : notJudged,
-    reasons: [...failed, ...open, ...ofRun],
-    failures: failed.length,
-    judgedAt: Date.now(),
-  };
+  const results = record.scenario.criteria.map((criterion) => judgeCriterion(criterion, null, { because }, run));
+  return verdictOf({ record, results, alerts: [], load: null });
 }

@@ -6,11 +6,11 @@ import { type AlertLife, alertLabels, alertLife, fixedLabels, type Grid } from '
 import type { MatrixSeries, PromApi } from './api.ts';
 import { uncapped } from './capped.ts';
 import { VerdictError } from './errors.ts';
-import { lowIsBad } from './required_series.ts';
 import { parseExpression, type Selector } from './expression.ts';
 import { type Heartbeats, missedEvaluations } from './heartbeat.ts';
 import type { Observation, RuleFacts } from './inputs.ts';
 import { judgedExpression, materialise, refuseOverLimit } from './materialise.ts';
+import { lowIsBad } from './required_series.ts';
 import {
   type AlertingRule,
   definition,

@@ -4,8 +4,8 @@ import { parseDuration } from '../duration.ts';
 import { decodeText, EncodingError } from '../read_text.ts';
 import { type FileGroup, type RuleFile, type RuleSource, readRuleFile, refuseMistakes } from '../rule_file.ts';
 import { VerdictError } from './errors.ts';
-import { evidenceOf, measuredOf } from './required_series.ts';
 import { boundToOneQuery, type Expression, readExpression, type Selector, selectorsOf } from './expression.ts';
+import { evidenceOf, measuredOf } from './required_series.ts';
 
 export interface RuleGroup {
   /** Unique over all files, the same in the project and in a run's snapshot: `alerts/kv.rules.yml;availability`. */

@@ -1,5 +1,5 @@
 /** Which of k6's thresholds the load crossed. They are made of the same objectives as rules, their twins (`loadtests/lib/objectives.ts`). */
-import { type LoadMetric, type LoadSummary, parseLoadSummary } from '../load_summary.ts';
+import { type LoadMetric, type LoadSummary, type LoadThreshold, parseLoadSummary } from '../load_summary.ts';
 import type { AlertNotJudged, Criterion } from '../model/scenario.ts';
 import type { Span } from '../model/verdict.ts';
 import { OTHERS } from '../other_alerts.ts';
@@ -86,6 +86,26 @@ export function unseenThresholds({ metrics, thresholds }: LoadSummary): string[]
   return thresholds
     .filter(({ metric }) => empty.has(metric) && twinOf(metric) === undefined)
     .map(({ metric, expression }) => `\`${expression}\` on ${metric}`);
+}
+
+/** Scripts write a threshold such as `rate>=0` only to see a metric in the summary. */
+export function canFail({ expression }: LoadThreshold): boolean {
+  return !/^(\w+|p\([\d.]+\))(>=0|>-\d+)$|^rate<=1$/.test(expression.replaceAll(/\s|\.0+$/g, ''));
+}
+
+/** PromQL selectors, such as `{"name"="cart"}`, of the HTTP requests whose failures a threshold judges. */
+export function failureSelectors({ thresholds }: LoadSummary): string[] {
+  const judging = thresholds.filter(canFail).map(({ metric }) => metric);
+  const ofFailures = /^http_req_failed\b|^http_reqs\{.*\b(status|error_code):|^http_reqs\{.*expected_response:\s*false/;
+  return [...new Set(judging.filter((metric) => ofFailures.test(metric)))].map((metric) => {
+    const tags = /\{(.*)\}$/.exec(metric)?.[1]?.split(',') ?? [];
+    const quoted = (text: string) => JSON.stringify(text.trim().replaceAll(/^["']|["']$/g, ''));
+    const matchers = tags.map((tag) => {
+      const [name = '', ...value] = tag.split(':');
+      return `${quoted(name)}=${quoted(value.join(':'))}`;
+    });
+    return `{${matchers.join(', ')}}`;
+  });
 }
 
 /**

@@ -19,6 +19,11 @@ export function unattendedCriterion(record: RunRecord, criterion: CriterionResul
   return isSpoilt ? { ...criterion, result: 'inconclusive', reason: `${reason}; but ${BECAUSE}` } : criterion;
 }
 
+/** Why totals of the load say nothing against the system; undefined where they do. */
+export function unattendedCause(record: RunRecord): string | undefined {
+  return Number.isFinite(since(record)) ? BECAUSE : undefined;
+}
+
 export function unattendedThreshold(record: RunRecord, threshold: CrossedThreshold): CrossedThreshold {
   const isSpoilt = Number.isFinite(since(record)) && /^(operations\{|dropped_iterations)/.test(threshold.metric);
   return isSpoilt ? { ...threshold, because: BECAUSE } : threshold;

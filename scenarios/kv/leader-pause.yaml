@@ -6,7 +6,7 @@ title: The leader is paused for ten seconds
 system: kv
 nodes: 3
 
-load: { script: kv/steady.ts, profile: steady, rate: 100/s, duration: 45s }
+load: { script: kv/steady.ts, profile: steady, rate: 100/s, duration: 50s }
 
 objectives:
   availability: 99.9%
@@ -15,7 +15,7 @@ objectives:
   recovery: 30s
 
 faults:
-  - { name: leader-sleeps, at: 12s, pause: leader, heal_after: 10s }
+  - { name: leader-sleeps, at: 20s, pause: leader, heal_after: 10s }
 
 criteria:
   - { alert: TargetMissing, expect: firing, during: leader-sleeps }

@@ -6,15 +6,15 @@ title: "The leader is cut off in one direction, then in the other"
 system: kv
 nodes: 3
 
-load: { script: kv/storm.ts, profile: count, count: 6000, concurrency: 50, duration: 55s }
+load: { script: kv/storm.ts, profile: count, count: 7200, concurrency: 50, duration: 66s }
 
 objectives:
   availability: 100% # target: no operation fails
   recovery: 15s
 
 faults:
-  - { name: mute, at: 8s, partition: leader, direction: out, heal_after: 8s }
-  - { name: deaf, at: 26s, partition: leader, direction: in, heal_after: 8s }
+  - { name: mute, at: 20s, partition: leader, direction: out, heal_after: 8s }
+  - { name: deaf, at: 38s, partition: leader, direction: in, heal_after: 8s }
 
 criteria:
   - { alert: KvFollowerLagging, expect: silent, outside: faults }

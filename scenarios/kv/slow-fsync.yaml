@@ -6,7 +6,7 @@ title: "The leader's disk gets slow"
 system: kv
 nodes: 3
 
-load: { script: kv/storm.ts, profile: count, count: 5000, concurrency: 50, duration: 45s }
+load: { script: kv/storm.ts, profile: count, count: 6000, concurrency: 50, duration: 54s }
 
 objectives:
   availability: 100%
@@ -14,7 +14,7 @@ objectives:
   recovery: 15s
 
 faults:
-  - { name: slow, at: 8s, slow_fsync: leader, delay: 200ms, heal_after: 15s }
+  - { name: slow, at: 20s, slow_fsync: leader, delay: 200ms, heal_after: 15s }
 
 criteria:
   - { alert: KvFsyncSlow, expect: firing, during: slow }

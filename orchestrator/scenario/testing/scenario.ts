@@ -31,6 +31,7 @@ const alert = (name: string, rangeMs: number, forMs: number, metrics: string[] =
   rangeMs,
   forMs,
   metrics,
+  isOwn: false,
 });
 
 export const surroundings: ScenarioSurroundings = {

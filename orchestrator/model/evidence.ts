@@ -1,0 +1,26 @@
+/** What a run has to show in order to pass. */
+
+/** Each kind with its heading, in the order in which they are shown. */
+export const EVIDENCE_TITLES = {
+  load: 'The load reached these nodes and was served',
+  faults: 'Each fault had its effect',
+  judged: 'What was written was judged',
+  changes: 'What Gameday changed or left out',
+} as const;
+
+export type EvidenceKind = keyof typeof EVIDENCE_TITLES;
+
+export interface Finding {
+  /** `inconclusive`: something is missing. `fail`: an objective was missed. */
+  readonly result: 'pass' | 'fail' | 'inconclusive';
+  /** What was seen or, if something is missing, why, and the next step. */
+  readonly text: string;
+}
+
+export interface Evidence {
+  readonly kind: EvidenceKind;
+  /** The worst of its findings. */
+  readonly result: Finding['result'];
+  /** At least one. */
+  readonly findings: readonly Finding[];
+}

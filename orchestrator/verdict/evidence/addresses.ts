@@ -1,0 +1,25 @@
+/** Whether an address that the load used is one of a node. */
+import type { RunRecord } from '../../model/record.ts';
+
+const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'http:': '80', 'ws:': '80', 'https:': '443', 'wss:': '443' };
+/** All are this machine, to a client. */
+const LOOPBACK = /^(localhost\.?|.+\.localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\]|\[::ffff:7f00:1\])$/;
+
+/** `localhost:8080`, the same for every spelling of an address. One of gRPC has no scheme, or that of a resolver, and 443 by default. */
+function canonical(address: string): string {
+  const withScheme = /^(https?|wss?):\/\//i.test(address) ? address : `https://${address.replace(/^\w+:\/{2,3}/, '')}`;
+  const url = URL.parse(withScheme);
+  if (url === null) return address;
+  return `${LOOPBACK.test(url.hostname) ? 'localhost' : url.hostname}:${url.port || DEFAULT_PORTS[url.protocol]}`;
+}
+
+/** @returns a function from an address to what it is of: `node 1`, an entry of `load.via`, or undefined */
+export function nodeFinder({ nodes, scenario }: RunRecord): (address: string) => string | undefined {
+  const known = new Map((scenario.load.via ?? []).map((url) => [canonical(url), canonical(url)]));
+  for (const { index, url, ports } of nodes) {
+    const host = canonical(url).replace(/:\d+$/, '');
+    for (const port of Object.values(ports)) known.set(`${host}:${port}`, `node ${index}`);
+    known.set(canonical(url), `node ${index}`);
+  }
+  return (address) => known.get(canonical(address));
+}

@@ -1,0 +1,56 @@
+/** Each fault had its effect, while it lasted. Whoever injects a fault verifies it, and notes what was seen in the fault's record. */
+import type { Finding } from '../../model/evidence.ts';
+import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import { type EvidenceInput, missing, shown } from './inputs.ts';
+
+export function faultFindings({ record }: EvidenceInput): Finding[] {
+  const { faults: plans } = record.scenario;
+  if (plans.length === 0) return [shown(record.observed ? 'no fault was injected' : 'the scenario has no faults')];
+  return plans.flatMap((plan) => findingsOf(plan, record));
+}
+
+function findingsOf({ name, repeat }: FaultPlan, { faults }: RunRecord): Finding[] {
+  const injections = faults.filter((fault) => fault.name === name);
+  const objections = [
+    ...injections.flatMap((fault) => objection(fault, faults) ?? []),
+    ...tooFew(name, repeat?.count ?? 1, injections),
+  ];
+  if (objections.length > 0) return objections.map(missing);
+  const effect = injections.at(-1)!.effect ?? 'injected and healed';
+  return [shown(`${name}: ${injections.length > 1 ? `${injections.length} times; the last time ` : ''}${effect}`)];
+}
+
+function objection(fault: FaultRecord, all: readonly FaultRecord[]): string | undefined {
+  const { kind, target, injectedAt, healedAt, recoveredAt, error, noEffect, healthBefore } = fault;
+  const subject = `fault "${injectionName(fault)}"`;
+  if (error !== undefined) return `${subject} (${kind} ${target}): ${error}`;
+  if (injectedAt === undefined) return undefined;
+  if (noEffect !== undefined) return `${subject}: ${noEffect}`;
+  if (healedAt === undefined) return `${subject} was never healed`;
+  if (!isWhole(healthBefore) && !all.some((other) => other !== fault && isInForce(other, injectedAt)))
+    return `${subject} was injected when only ${healthBefore} nodes were ready`;
+  // Whether it would have in time is not known: a run that ends before the objective `recovery` is over sees no alert for it.
+  if (recoveredAt === undefined) return `${subject} was healed, but the system had not recovered when the run ended`;
+  return undefined;
+}
+
+function tooFew(name: string, planned: number, injections: readonly FaultRecord[]): string[] {
+  const injected = injections.filter(({ injectedAt }) => injectedAt !== undefined).length;
+  if (injected >= planned) return [];
+  if (planned === 1) return injections[0]?.error === undefined ? [`fault "${name}" was never injected`] : [];
+  const late = injections.filter(({ lateMs }) => lateMs !== undefined).length;
+  const why = late === 0 ? '' : `; ${late} were late, because the system had not yet recovered from the previous one`;
+  return [`fault "${name}" was injected only ${injected} of ${planned} times${why}`];
+}
+
+/** From the injection to the end of the recovery. */
+function isInForce({ injectedAt, recoveredAt }: FaultRecord, time: number): boolean {
+  return injectedAt !== undefined && injectedAt <= time && time <= (recoveredAt ?? Number.POSITIVE_INFINITY);
+}
+
+/** `3/3` */
+function isWhole(health: string | undefined): boolean {
+  const [ready, all] = health?.split('/') ?? [];
+  return ready === all;
+}

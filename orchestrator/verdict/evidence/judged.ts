@@ -1,0 +1,54 @@
+/** What the user wrote was judged: the criteria, the system's own alerts and the objectives, over a run that was watched to its end. */
+import { listText } from '../../../kit/list_text.ts';
+import type { Finding } from '../../model/evidence.ts';
+import type { CriterionResult } from '../../model/verdict.ts';
+import { sentenceOf } from '../../reasons.ts';
+import { runReasons } from '../facts.ts';
+import { counted, type EvidenceInput, isLeftOpen, isUndecided, missing, shown, wasJudged } from './inputs.ts';
+import { objectiveFindings } from './objectives.ts';
+
+const ALERTS_SHOWN = 3;
+
+export function judgedFindings(input: EvidenceInput): Finding[] {
+  const { record, results, alerts } = input;
+  const ofRun = runReasons(record).map(missing);
+  // No rule was evaluated, and the reasons say why.
+  if (alerts.length === 0 && ofRun.length > 0) return ofRun;
+  return [
+    ...ofRun,
+    ...results.filter(isUndecided).map((result) => missing(sentenceOf(result))),
+    ...writtenCriteria(results),
+    ...ownAlerts(input),
+    ...objectiveFindings(input),
+  ];
+}
+
+/** Such a rule says that nobody saw the system, not that it did wrong. A scenario that names it asks for more. */
+export function watchesTest({ byDefault, annotations }: CriterionResult): boolean {
+  return byDefault === true && annotations.watches !== undefined;
+}
+
+function writtenCriteria(results: readonly CriterionResult[]): Finding[] {
+  const written = results.filter(({ byDefault }) => byDefault === undefined);
+  if (written.length === 0 || written.some(({ result }) => result === 'inconclusive')) return [];
+  return [shown(written.length === 1 ? 'the written criterion' : `all ${written.length} written criteria`)];
+}
+
+function ownAlerts(input: EvidenceInput): Finding[] {
+  const { alerts, results } = input;
+  const own = alerts.filter(({ isOwn }) => isOwn).map(({ name }) => name);
+  const asked = results.filter(({ alert }) => own.includes(alert));
+  const judged = own.filter((name) => wasJudged(input, name));
+  if (judged.length > 0) return [shown(`${judged.length} of the system's ${counted(own.length, 'own alert')}`)];
+  if (asked.some(isUndecided)) return [];
+  if (asked.length > 0) {
+    const names = asked.slice(0, ALERTS_SHOWN).map(({ alert }) => alert);
+    const listed = listText(asked.length > ALERTS_SHOWN ? [...names, `${asked.length - ALERTS_SHOWN} more`] : names);
+    const next = 'make the run longer, give a criterion `stretch`, or check their metrics and labels';
+    return [missing(`none of the system's own alerts could have fired (${listed}): ${next}`)];
+  }
+  const shared = results.filter((result) => !isLeftOpen(result) && !watchesTest(result));
+  if (shared.length === 0) return results.length === 0 ? [] : [missing('none of the alerts could have fired')];
+  const why = own.length === 0 ? 'the system has none of its own' : "the scenario asks for none of the system's own";
+  return [shown(`only Gameday's shared alerts: ${why}`)];
+}

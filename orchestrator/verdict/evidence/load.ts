@@ -1,0 +1,118 @@
+/**
+ * The load reached these nodes and was served. Rules are silent when a system gets no requests or serves none, and such silence proves
+ * nothing.
+ */
+import { formatDuration } from '../../duration.ts';
+import type { Finding } from '../../model/evidence.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
+import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
+import { totalOf, usesLibrary } from '../load_seen.ts';
+import { intersect, lengthOf } from '../spans.ts';
+import { unseenThresholds } from '../thresholds.ts';
+import { nodeFinder } from './addresses.ts';
+import { checksOfLoad, exceptionFindings, failureFindings } from './failures.ts';
+import { counted, type EvidenceInput, isDrill, type Load, missing, shown } from './inputs.ts';
+import { addressFindings, placesText, requestFindings, unpushed } from './requests.ts';
+
+/** The load may differ from the plan by this share: the ends of ramps, and the last operations. */
+const DIFFERENCE_MAX = 0.2;
+/** It may seem so much shorter than it was, and by this share: k6 is asked whether it has begun. */
+const SHORTER_MS_MAX = 1000;
+const SHORTER_MAX = 0.1;
+
+export function loadFindings(input: EvidenceInput): Finding[] {
+  const { record, load } = input;
+  if (record.observed !== undefined) return [shown('no load was made: a running system was judged by its own series')];
+  if (load === null) return [missing(whyUnknown(record))];
+  return [
+    ...exceptionFindings(load),
+    ...(usesLibrary(load.summary) ? operationFindings(record, load) : plainFindings(record, load)),
+    ...failureFindings(input, load),
+    ...unseenThresholds(load.summary).map((threshold) =>
+      missing(`k6 had nothing to compare with the threshold ${threshold}, so it says nothing`),
+    ),
+    ...difference(load, record).map(missing),
+  ];
+}
+
+function whyUnknown(record: RunRecord): string {
+  const { load, interrupted } = record;
+  if (load === null) return 'the load never started';
+  if (load.exitCode === undefined) return 'the load did not end by itself';
+  if (!hasLoaded(record)) return `k6 could not run the load (exit code ${load.exitCode}): see ${load.logPath}`;
+  if (interrupted !== undefined) return 'the load was not counted, since the run was interrupted';
+  return 'k6 left no summary, so what the load was is not known';
+}
+
+/** The library takes its addresses from the run, but a client of the user's may not use them. */
+function operationFindings(record: RunRecord, { summary, traffic }: Load): Finding[] {
+  const operations = totalOf(summary, 'operations');
+  const succeeded = totalOf(summary, 'operations_succeeded');
+  const astray = addressFindings(record, traffic);
+  if (succeeded === 0) {
+    const iterations = totalOf(summary, 'iterations');
+    return [...astray, missing(`none of the ${iterations} operations of the load succeeded, so nothing was shown`)];
+  }
+  if (astray.some(({ result }) => result !== 'pass')) return astray;
+  const places = placesText([...traffic.attempts].map(([node, count]) => [`node ${node}`, count] as const));
+  const outcome = succeeded >= operations ? 'all' : succeeded.toLocaleString('en');
+  const attempts = places === '' ? '' : `; their requests went to ${places}`;
+  return [shown(`${counted(Math.max(operations, succeeded), 'operation')}: ${outcome} served${attempts}`), ...astray];
+}
+
+function plainFindings(record: RunRecord, load: Load): Finding[] {
+  const checks = checksOfLoad(load.summary);
+  const passed = checks.reduce((total, { passes }) => total + passes, 0);
+  const made = checks.reduce((total, { fails }) => total + fails, passed);
+  const ofChecks = made === 0 ? [] : [shown(`${passed.toLocaleString('en')} of ${counted(made, 'check')} passed`)];
+  if (load.traffic.requests.length > 0) return [...requestFindings(record, load), ...ofChecks];
+  const lost = unpushed(load);
+  return lost.length > 0 ? lost : [ofAnotherProtocol(record, load, passed), ...ofChecks];
+}
+
+/** k6 counts no requests of protocols such as that of Redis. Its connections and the script's checks are all there is. */
+function ofAnotherProtocol(record: RunRecord, { summary }: Load, checksPassed: number): Finding {
+  const nodeAt = nodeFinder(record);
+  const nodes = [...new Set(record.load!.connectedTo?.flatMap((address) => nodeAt(address) ?? []))].sort();
+  const iterations = counted(totalOf(summary, 'iterations'), 'iteration');
+  const none = `the ${iterations} made no HTTP request, gRPC call or WebSocket connection`;
+  if (nodes.length === 0) return missing(`${none}, and k6 was not seen connected to a node, so nothing was shown`);
+  if (checksPassed === 0) return missing(`${none}, and no check passed: let the script \`check()\` the answers`);
+  return shown(`${iterations} in a protocol that k6 does not count, connected to ${nodes.join(', ')}`);
+}
+
+/** The part of the load's time in which faults were in force: they explain what is not started then. */
+function disturbedTime(record: RunRecord): number {
+  const { from, to = from } = record.load!;
+  const disturbed = intersect([{ from, to }], faultWindows(record, to)).reduce((sum, span) => sum + lengthOf(span), 0);
+  return disturbed / Math.max(1, to - from);
+}
+
+function difference({ summary }: Load, record: RunRecord): string[] {
+  const { planned, exitCode, from, to = from } = record.load!;
+  if (planned === undefined) return [];
+  // k6 drops an iteration when all its clients are busy.
+  const dropped = totalOf(summary, 'dropped_iterations');
+  const isJudged = isDrill(record) || summary.thresholds.some(({ metric }) => metric.startsWith('dropped_iterations'));
+  const explained = isJudged ? dropped : planned * disturbedTime(record);
+  const begun = totalOf(summary, 'iterations') + Math.round(Math.min(dropped, explained));
+  const wantedMs = shortestMs(record.scenario.load);
+  const texts: string[] = [];
+  if (Math.abs(begun - planned) > planned * DIFFERENCE_MAX + 1)
+    texts.push(`the load had ${begun} iterations, and the scenario plans ${planned}`);
+  else if (to - from < wantedMs * (1 - SHORTER_MAX) - SHORTER_MS_MAX)
+    texts.push(`the load lasted ${formatDuration(to - from)}, and the scenario plans ${formatDuration(wantedMs)}`);
+  const why =
+    exitCode === EXIT_CODE_THRESHOLDS && begun <= planned
+      ? 'a threshold with `abortOnFail` ended it early'
+      : dropped > explained
+        ? `k6 did not start ${dropped}, since all its clients were waiting for answers`
+        : "take the script's options from `loadOptions`, or write its own ones into the scenario";
+  return texts.map((text) => `${text}: ${why}`);
+}
+
+/** With a number of operations, the last one begins before the time is over. */
+function shortestMs({ durationMs, closed }: LoadPlan): number {
+  return closed === undefined ? durationMs : durationMs * (1 - 1 / closed.count);
+}

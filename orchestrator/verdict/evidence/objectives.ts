@@ -1,0 +1,120 @@
+/** Each stated objective is judged: by an alert that compares with it or, where none could, by what k6 and the orchestrator counted. */
+import { listText } from '../../../kit/list_text.ts';
+import { formatDuration } from '../../duration.ts';
+import type { Finding } from '../../model/evidence.ts';
+import { injectionName } from '../../model/record.ts';
+import { type Objective, objectiveMetricName, percent } from '../../model/scenario.ts';
+import { faultWindows } from '../facts.ts';
+import { totalOf, usesLibrary } from '../load_seen.ts';
+import { machineCause, starvation } from '../machine.ts';
+import { LATENCY_OBJECTIVE } from '../traffic.ts';
+import { unattendedCause } from '../unattended.ts';
+import { counted, type EvidenceInput, isWaived, type Load, missing, shown, wasJudged } from './inputs.ts';
+import { atNodes, served, sum } from './requests.ts';
+
+/** It takes its limit from `availability`, and judges the load, not the system. */
+const OF_THE_LOAD = 'LoadIterationsDropped';
+
+export function objectiveFindings(input: EvidenceInput): Finding[] {
+  const objectives = Object.entries(input.record.scenario.objectives);
+  return objectives.flatMap(([name, objective]) => {
+    const metric = objectiveMetricName(name, objective);
+    const readers = input.alerts.filter((alert) => alert.metrics.includes(metric) && alert.name !== OF_THE_LOAD);
+    const names = readers.map((alert) => alert.name);
+    const judges = names.filter((alert) => wasJudged(input, alert));
+    if (judges.length > 0) return shown(`${name}, by ${listText(judges)}`);
+    // It may have fired, and its own reason says why that is not known.
+    if (input.results.some(({ alert, couldFire }) => names.includes(alert) && couldFire !== false)) return [];
+    const waived = names.filter((alert) => isWaived(input, alert));
+    if (waived.length > 0) return shown(`not ${name}: the scenario says \`not_judged\` of ${listText(waived)}`);
+    return byCounts(name, objective, input) ?? missing(`the objective "${name}" was not judged: ${why(names, input)}`);
+  });
+}
+
+function why(readers: readonly string[], { results }: EvidenceInput): string {
+  if (readers.length === 0) return 'no alert compares with it; remove it, or correct its name';
+  const asked = results.find(({ alert }) => readers.includes(alert));
+  if (asked === undefined) return `give ${listText(readers)} a criterion`;
+  return `${asked.alert}: ${asked.reason}; mend that, or remove the objective`;
+}
+
+/** Undefined where there is nothing to count. */
+function byCounts(name: string, { value }: Objective, input: EvidenceInput): Finding | undefined {
+  if (name === 'recovery') return recovery(value * 1000, input);
+  if (input.load === null) return undefined;
+  if (name === 'availability') return availability(value, input, input.load);
+  return LATENCY_OBJECTIVE.test(name) ? latency(name, value, input, input.load) : undefined;
+}
+
+/** A miss that has another cause than the system says nothing against it. */
+function missed(text: string, cause: string | null | undefined): Finding {
+  return cause ? missing(`${text}; but ${cause}`) : { result: 'fail', text };
+}
+
+function recovery(limitMs: number, { record }: EvidenceInput): Finding | undefined {
+  if (record.scenario.faults.length === 0) return shown('not recovery: there was no fault to recover from');
+  const times = record.faults.flatMap((fault) => {
+    const { injectedAt, healedAt, serviceRecoveredAt = injectedAt, recoveredAt } = fault;
+    if (injectedAt === undefined || healedAt === undefined || recoveredAt === undefined) return [];
+    return [{ fault, ms: Math.max(recoveredAt - healedAt, serviceRecoveredAt! - injectedAt) }];
+  });
+  const [slowest] = times.sort((a, b) => b.ms - a.ms);
+  if (slowest === undefined) return undefined;
+  const took = `the recovery from "${injectionName(slowest.fault)}" took ${formatDuration(slowest.ms)}`;
+  if (slowest.ms <= limitMs) return shown(`recovery, by the clock: ${took}`);
+  return missed(`${took}, and the objective is ${formatDuration(limitMs)}`, undefined);
+}
+
+/** Over the whole load, faults included. */
+function availability(wanted: number, input: EvidenceInput, load: Load): Finding | undefined {
+  const { record, machine } = input;
+  const { all, failed, noun } = usesLibrary(load.summary) ? operationsOf(load) : requestsOf(input, load);
+  if (all === 0) return undefined;
+  const budget = (1 - wanted) * all + 1e-9;
+  const share = percent(Math.floor((1 - failed / all) * 1e4) / 1e4);
+  const counts = `${failed} of ${counted(all, noun)} failed`;
+  if (failed > budget) {
+    const { from, to = from } = record.load!;
+    const cause = unattendedCause(record) ?? (machine && starvation(machine, { from, to }, faultWindows(record, to)));
+    return missed(`the availability was ${share}, and the objective is ${percent(wanted)}: ${counts}`, cause);
+  }
+  const dropped = totalOf(load.summary, 'dropped_iterations');
+  if (failed + dropped > budget + (1 - wanted) * dropped)
+    return missing(
+      `the objective "availability" was not judged: k6 did not start ${counted(dropped, 'iteration')}, more than may fail; give the script more virtual users`,
+    );
+  return shown(`availability, by k6's counts: ${share} (${counts})`);
+}
+
+function operationsOf({ summary }: Load) {
+  const all = totalOf(summary, 'operations') || totalOf(summary, 'iterations');
+  return { all, failed: Math.max(0, all - totalOf(summary, 'operations_succeeded')), noun: 'operation' };
+}
+
+function requestsOf({ record }: EvidenceInput, { summary, traffic, thrown }: Load) {
+  const rows = atNodes(record, traffic);
+  if (rows.length === 0) return { all: 0, failed: 0, noun: 'request' };
+  const failed = sum(rows) - sum(served(rows));
+  // The summary is exact. Its rate counts failures, so its passes are failed requests.
+  const http = [...traffic.requests.filter(({ protocol }) => protocol === 'HTTP'), ...traffic.outsideLoad];
+  const unpushed = Math.max(0, totalOf(summary, 'http_req_failed', 'passes') - (sum(http) - sum(served(http))));
+  // A gRPC client that cannot connect throws, and k6 counts no call.
+  const uncounted = unpushed + Math.max(0, thrown - failed - unpushed);
+  return { all: sum(rows) + uncounted, failed: failed + uncounted, noun: 'request' };
+}
+
+function latency(name: string, seconds: number, { record, machine }: EvidenceInput, load: Load): Finding | undefined {
+  const [, operation, digits = ''] = LATENCY_OBJECTIVE.exec(name)!;
+  const { timed = 0, inTime = 0 } = load.traffic.latencies[name] ?? {};
+  if (timed === 0) return undefined;
+  if (load.summary.thresholds.some(({ metric }) => metric === `operation_duration{operation:${operation}}`))
+    return shown(`${name}, by k6's threshold`);
+  const request = operation === 'read' ? 'GET or HEAD request' : 'writing request';
+  const what = counted(timed, usesLibrary(load.summary) ? operation! : request);
+  const when = record.faults.length > 0 ? ' outside the faults' : '';
+  const late = `${timed - inTime} of ${what}${when} took longer than ${formatDuration(seconds * 1000)}`;
+  // p999 is the 99.9th percentile.
+  if (inTime >= timed * Number(`0.${digits}`)) return shown(`${name}, by k6's times: ${late}`);
+  const { from, to = from } = record.load!;
+  return missed(`the objective "${name}" was missed: ${late}`, machine && machineCause(machine, { from, to }, seconds));
+}

@@ -1,0 +1,112 @@
+/** Where the requests of the load went, and whether the nodes served them. */
+import { groupBy } from '../../../kit/group_by.ts';
+import { listText } from '../../../kit/list_text.ts';
+import type { Finding } from '../../model/evidence.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { totalOf } from '../load_seen.ts';
+import type { Count, Protocol, Requests, Traffic } from '../traffic.ts';
+import { nodeFinder } from './addresses.ts';
+import { counted, type Load, missing, shown } from './inputs.ts';
+
+export const NOUNS: Readonly<Record<Protocol, string>> = {
+  HTTP: 'HTTP request',
+  gRPC: 'gRPC call',
+  WebSocket: 'WebSocket connection',
+};
+
+/** A script may ask another server once for each request to a node, as for a token. The rest allows for iterations that were cut short. */
+const ELSEWHERE_MAX = 1.2;
+/** Prometheus may lack this share of k6's requests, and a few more: k6 skips a sample that has the millisecond of the last one. */
+const UNPUSHED_MAX = 0.05;
+const UNPUSHED_FEW = 10;
+const PLACES_SHOWN = 4;
+
+const USE_TARGETS =
+  'let the script use the addresses in `JSON.parse(__ENV.GAMEDAY_LOAD).targets`, or list a proxy in front of the nodes in `load.via`';
+
+export function sum(rows: readonly Count[], field: keyof Count = 'all'): number {
+  return rows.reduce((total, row) => total + row[field], 0);
+}
+
+export function served(rows: readonly Requests[]): Requests[] {
+  return rows.filter(({ outcome }) => outcome === 'served');
+}
+
+export function atNodes(record: RunRecord, { requests }: Traffic): Requests[] {
+  const nodeAt = nodeFinder(record);
+  return requests.filter(({ address }) => address !== undefined && nodeAt(address) !== undefined);
+}
+
+/** `node 0 (600) and node 1 (598)` */
+export function placesText(counts: Iterable<readonly [place: string, count: number]>): string {
+  const sorted = [...counts]
+    .filter(([, count]) => count > 0)
+    .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
+  if (sorted.length === 1) return sorted[0]![0];
+  const listed = sorted.slice(0, PLACES_SHOWN).map(([place, count]) => `${place} (${count.toLocaleString('en')})`);
+  return listText(sorted.length > PLACES_SHOWN ? [...listed, `${sorted.length - PLACES_SHOWN} more`] : listed);
+}
+
+function placesOf(rows: readonly Requests[], nameOf = (address: string): string | undefined => address): string {
+  const byPlace = groupBy(rows, ({ address }) => nameOf(address!)!);
+  return placesText([...byPlace].map(([place, some]) => [place, sum(some)] as const));
+}
+
+/** What is wrong with the addresses of the requests; those without a recorded address are left to the caller. */
+export function addressFindings(record: RunRecord, traffic: Traffic): Finding[] {
+  const known = traffic.requests.filter(({ address }) => address !== undefined);
+  const own = new Set(atNodes(record, traffic));
+  const elsewhere = known.filter((row) => !own.has(row));
+  if (elsewhere.length === 0) return [];
+  const where = placesOf(elsewhere);
+  if (own.size === 0) return [missing(`no request reached a node: all ${sum(known)} went to ${where}; ${USE_TARGETS}`)];
+  if (sum(elsewhere) > sum([...own]) * ELSEWHERE_MAX)
+    return [missing(`${sum(elsewhere)} of ${sum(known)} requests went to ${where}, which is no node: ${USE_TARGETS}`)];
+  const astray = [...groupBy(known, ({ scenario }) => scenario)].filter(
+    ([, rows]) => !rows.some((row) => own.has(row)),
+  );
+  if (astray.length === 0) return [shown(`${counted(sum(elsewhere), 'request')} went to ${where}, which is no node`)];
+  return astray.map(([scenario, rows]) =>
+    missing(`no request of k6's scenario "${scenario}" reached a node: all went to ${placesOf(rows)}; ${USE_TARGETS}`),
+  );
+}
+
+/** Of a script without Gameday's library: one finding for each protocol, and what is missing. */
+export function requestFindings(record: RunRecord, load: Load): Finding[] {
+  const { traffic } = load;
+  const unknown = traffic.requests.filter(({ address, outcome }) => address === undefined || outcome === 'unknown');
+  const untagged = `k6 did not record the address or the status of ${counted(sum(unknown), 'request')}: keep \`url\`, \`status\` and \`group\` in the script's \`systemTags\`, and run it again`;
+  const byProtocol = groupBy(atNodes(record, traffic), ({ protocol }) => protocol);
+  return [
+    ...[...byProtocol].map(([protocol, rows]) => protocolFinding(record, protocol, rows)),
+    ...(unknown.length > 0 ? [missing(untagged)] : []),
+    ...addressFindings(record, traffic),
+    ...unanswered(load),
+    ...unpushed(load),
+  ];
+}
+
+function protocolFinding(record: RunRecord, protocol: Protocol, rows: readonly Requests[]): Finding {
+  const what = `${counted(sum(rows), NOUNS[protocol])} to ${placesOf(rows, nodeFinder(record))}`;
+  const count = sum(served(rows));
+  if (count === 0) return missing(`none of the ${what} succeeded, so nothing was shown: see the nodes' logs, and k6's`);
+  return shown(`${what}: ${count === sum(rows) ? 'all' : count.toLocaleString('en')} served`);
+}
+
+/** A server may accept a WebSocket and do nothing else. */
+function unanswered({ summary }: Load): Finding[] {
+  const sent = totalOf(summary, 'ws_msgs_sent');
+  const isOneWay = summary.thresholds.some(({ metric }) => metric.startsWith('ws_msgs_sent'));
+  if (sent === 0 || isOneWay || totalOf(summary, 'ws_msgs_received') > 0) return [];
+  const next = 'let the script wait for an answer or, if there is none to come, give it a threshold on `ws_msgs_sent`';
+  return [missing(`the script sent ${counted(sent, 'WebSocket message')} and received none: ${next}`)];
+}
+
+/** k6 does not repeat a push that failed. */
+export function unpushed({ summary, traffic }: Load): Finding[] {
+  const made = totalOf(summary, 'http_reqs');
+  const stored = sum(traffic.requests.filter(({ protocol }) => protocol === 'HTTP')) + sum(traffic.outsideLoad);
+  if (made - stored <= made * UNPUSHED_MAX + UNPUSHED_FEW) return [];
+  const next = "see k6's log; if the URLs hold ids, give the requests a tag `name`";
+  return [missing(`Prometheus has only ${stored} of k6's ${made} HTTP requests, so the rest is unknown: ${next}`)];
+}

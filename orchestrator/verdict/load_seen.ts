@@ -1,0 +1,63 @@
+/** What k6 left in a run directory: the summaries and logs of all its processes. */
+import { createReadStream } from 'node:fs';
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { type LoadSummary, mergeLoadSummaries, parseLoadSummary } from '../load_summary.ts';
+import { RUN_FILES } from '../model/record.ts';
+import { type CrossedThreshold, crossedThresholds } from './thresholds.ts';
+
+export interface LoadSeen {
+  readonly summary: LoadSummary;
+  /** Of each process. */
+  readonly crossed: readonly CrossedThreshold[];
+  /** Iterations that the script ended with an exception, and the first of these. */
+  readonly thrown: number;
+  readonly exception?: string;
+}
+
+/** Null where k6 left no summary. */
+export async function readLoadSeen(runDirectory: string): Promise<LoadSeen | null> {
+  const files = await filesOf(runDirectory, /^k6-summary(-\d+)?\.json$/);
+  const texts = await Promise.all(files.map((file) => readFile(file, 'utf8')));
+  const summary = mergeLoadSummaries(texts.flatMap((text) => parseLoadSummary(text) ?? []));
+  if (summary === null) return null;
+  const exceptions = await exceptionsIn(await filesOf(join(runDirectory, RUN_FILES.logs), /^k6(-\d+)?\.log$/));
+  return { summary, crossed: texts.flatMap(crossedThresholds), ...exceptions };
+}
+
+/** A figure of the summary; 0 where k6 has no such metric. */
+export function totalOf({ metrics }: LoadSummary, metric: string, field = 'count'): number {
+  return metrics.find(({ name }) => name === metric)?.values[field] ?? 0;
+}
+
+/** Whether the script counts its operations with Gameday's k6 library. */
+export function usesLibrary({ metrics }: LoadSummary): boolean {
+  return metrics.some(({ name }) => name === 'operations_succeeded');
+}
+
+/** Absolute; none where there is no such folder. */
+async function filesOf(folder: string, pattern: RegExp): Promise<string[]> {
+  const names = await readdir(folder).catch(() => []);
+  return names
+    .filter((name) => pattern.test(name))
+    .sort()
+    .map((name) => join(folder, name));
+}
+
+/** k6 writes an exception with the lines of its stack, which begin with a tab and "at". */
+async function exceptionsIn(logFiles: readonly string[]): Promise<Pick<LoadSeen, 'thrown' | 'exception'>> {
+  let thrown = 0;
+  let exception: string | undefined;
+  for (const file of logFiles) {
+    let before = '';
+    for await (const line of createInterface({ input: createReadStream(file), crlfDelay: Number.POSITIVE_INFINITY })) {
+      if (line.startsWith('\tat ') && !before.startsWith('\tat ')) {
+        thrown += 1;
+        exception ??= before.trim();
+      }
+      before = line;
+    }
+  }
+  return { thrown, exception };
+}

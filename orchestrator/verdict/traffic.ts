@@ -1,0 +1,199 @@
+/** What the load sent, to whom, and what came of it: from the series that k6 pushed, without setup() and teardown(). */
+import type { LoadSummary } from '../load_summary.ts';
+import type { RunRecord } from '../model/record.ts';
+import { ADDRESS_TAG, OUTSIDE_LOAD } from '../model/traffic.ts';
+import type { Span } from '../model/verdict.ts';
+import type { PromApi } from './api.ts';
+import { faultWindows } from './facts.ts';
+import { intersect, union } from './spans.ts';
+import { failureSelectors } from './thresholds.ts';
+
+export type Protocol = 'HTTP' | 'gRPC' | 'WebSocket';
+
+/** `rejected`: the server objects to the request, as with 404. `error`: it could not serve it, or did not answer. */
+export type Outcome = 'served' | 'rejected' | 'error' | 'unknown';
+
+/** How many in all, and how many of them while no fault was in force. */
+export interface Count {
+  readonly all: number;
+  readonly calm: number;
+}
+
+export interface Requests extends Count {
+  readonly protocol: Protocol;
+  /** `http://127.0.0.1:8080`, or `127.0.0.1:8080` of gRPC; undefined where k6 did not record it. */
+  readonly address: string | undefined;
+  /** k6's scenario; empty where the script has turned that tag off. */
+  readonly scenario: string;
+  readonly outcome: Outcome;
+  /** A threshold of the script on failures selects them. */
+  readonly hasThreshold: boolean;
+}
+
+export interface Traffic {
+  readonly requests: readonly Requests[];
+  /** The HTTP requests of setup() and teardown(). */
+  readonly outsideLoad: readonly Requests[];
+  readonly iterations: Count;
+  /** Of Gameday's k6 library, by the index of the node. */
+  readonly attempts: ReadonlyMap<string, number>;
+  /** For each latency objective that k6's own times can judge: what was timed, and how much of it was in time. */
+  readonly latencies: Readonly<Record<string, { readonly timed: number; readonly inTime: number }>>;
+  /** Whether Gameday tagged the script's requests with their addresses. */
+  readonly isTagged: boolean;
+}
+
+type Labels = Readonly<Record<string, string>>;
+
+/** `write_p99` */
+export const LATENCY_OBJECTIVE = /^(write|read)_p(\d{2,3})$/;
+
+/** k6 pushes once a second, so what happened just before or after a fault cannot be told from what happened in it. */
+const MARGIN_MS = { before: 1000, after: 2000 };
+
+/** Codes by which gRPC objects to a call: INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, PERMISSION_DENIED … UNAUTHENTICATED. */
+const GRPC_REJECTED = new Set(['3', '5', '6', '7', '9', '10', '11', '16']);
+
+function httpOutcome({ status, expected_response: expected }: Labels): Outcome {
+  if (expected === undefined && status === undefined) return 'unknown';
+  // Without a response callback k6 calls no status expected.
+  if (expected === undefined ? /^[23]/.test(status!) : expected === 'true' && status !== '0') return 'served';
+  return status?.startsWith('4') ? 'rejected' : 'error';
+}
+
+function grpcOutcome({ status }: Labels): Outcome {
+  if (status === undefined) return 'unknown';
+  if (status === '0') return 'served';
+  return GRPC_REJECTED.has(status) ? 'rejected' : 'error';
+}
+
+/** A connection that was refused has no status. */
+function webSocketOutcome({ status }: Labels): Outcome {
+  if (status === '101') return 'served';
+  return status?.startsWith('4') ? 'rejected' : 'error';
+}
+
+export async function readTraffic(api: PromApi, record: RunRecord, summary: LoadSummary): Promise<Traffic> {
+  const counter = new Counter(api, record);
+  const has = (metric: string) => summary.metrics.some(({ name }) => name === metric);
+  const http = (range: string) => withThresholds(range, failureSelectors(summary));
+  const grpc = (range: string) => `histogram_count(last_over_time(k6_grpc_req_duration_seconds${range}))`;
+  const webSocket = (range: string) => `last_over_time(k6_ws_sessions_total${range})`;
+  const rows = [
+    ...(has('http_reqs') ? await counter.requests('HTTP', http, httpOutcome) : []),
+    ...(has('grpc_req_duration') ? await counter.requests('gRPC', grpc, grpcOutcome) : []),
+    ...(has('ws_sessions') ? await counter.requests('WebSocket', webSocket, webSocketOutcome) : []),
+  ];
+  const attempts = await counter.count((range) => `sum by (node) (last_over_time(k6_attempts_total${range}))`);
+  return {
+    requests: rows.filter(({ isLoad }) => isLoad),
+    outsideLoad: rows.filter(({ isLoad, protocol }) => !isLoad && protocol === 'HTTP'),
+    iterations: await counter.total((range) => `sum(last_over_time(k6_iterations_total${range}))`),
+    attempts: new Map(attempts.map(({ labels, all }) => [labels.node ?? '', all])),
+    latencies: await latencies(counter, record, has('operation_duration')),
+    isTagged: rows.some(({ isTagged }) => isTagged),
+  };
+}
+
+/** The counts of HTTP requests; those that one of the selectors matches get the label `threshold`. */
+function withThresholds(range: string, selectors: readonly string[]): string {
+  const counts = (selector: string) => `last_over_time(k6_http_reqs_total${selector}${range})`;
+  if (selectors.length === 0) return counts('');
+  const selected = `(${selectors.map(counts).join(' or ')})`;
+  return `label_replace(${selected}, "threshold", "yes", "", "") or (${counts('')} unless ${selected})`;
+}
+
+/** Outside faults. Without Gameday's library, GET and HEAD are the reads and all other methods the writes. */
+async function latencies(counter: Counter, record: RunRecord, hasLibrary: boolean): Promise<Traffic['latencies']> {
+  const found: Record<string, { timed: number; inTime: number }> = {};
+  for (const [name, { value }] of Object.entries(record.scenario.objectives)) {
+    const operation = LATENCY_OBJECTIVE.exec(name)?.[1];
+    if (operation === undefined) continue;
+    const methods = `method!="", method${operation === 'read' ? '=~' : '!~'}"GET|HEAD"`;
+    const series = hasLibrary
+      ? `k6_operation_duration_seconds{operation="${operation}"}`
+      : `k6_http_req_duration_seconds{${methods}, group!~"${SETUP_GROUPS}", ${ADDRESS_TAG}!="${OUTSIDE_LOAD}"}`;
+    const times = (range: string) => `sum(last_over_time(${series}${range}))`;
+    const timed = (range: string) => `histogram_count(${times(range)})`;
+    const inTime = (range: string) => `histogram_fraction(-Inf, ${value}, ${times(range)}) * ${timed(range)}`;
+    found[name] = { timed: (await counter.total(timed)).calm, inTime: Math.round((await counter.total(inTime)).calm) };
+  }
+  return found;
+}
+
+const SETUP_GROUPS = '::(setup|teardown)(::.*)?';
+
+/** PromQL for the last values of cumulative series in a range such as `[5000ms]`. */
+type Cumulative = (range: string) => string;
+
+/** Counts from the series of k6, which begin at 0 with each of its processes. */
+class Counter {
+  readonly #api: PromApi;
+  readonly #segments: readonly Span[];
+  readonly #disturbed: readonly Span[];
+
+  constructor(api: PromApi, record: RunRecord) {
+    const { to = record.startedAt, segmentEnds = [to] } = record.load!;
+    this.#api = api;
+    this.#segments = segmentEnds.map((end, number) => ({ from: segmentEnds[number - 1] ?? record.startedAt, to: end }));
+    this.#disturbed = disturbedTimes(record, to);
+  }
+
+  async requests(protocol: Protocol, counts: Cumulative, outcomeOf: (labels: Labels) => Outcome) {
+    const kept = [ADDRESS_TAG, 'origin', 'stage', 'scenario', 'status', 'expected_response', 'threshold'];
+    // gRPC has no scheme in its URL. Of HTTP, a URL without one is the name that a script gave.
+    const origin = protocol === 'gRPC' ? '((?:[a-z]+:/{2,3})?[^/]*)/.*' : '([a-zA-Z]+://[^/?#$]+)(?:[/?#].*)?';
+    const rows = await this.count((range) => {
+      const withOrigin = `label_replace(${counts(range)}, "origin", "$1", "url", "${origin}")`;
+      return `sum by (${kept.join(', ')}) (label_replace(${withOrigin}, "stage", "$1", "group", "${SETUP_GROUPS}"))`;
+    });
+    return rows.map(({ labels, all, calm }) => ({
+      protocol,
+      address: labels[ADDRESS_TAG] || labels.origin?.replace(/\/\/[^/]*@/, '//'),
+      scenario: labels.scenario ?? '',
+      outcome: outcomeOf(labels),
+      hasThreshold: labels.threshold !== undefined,
+      all,
+      calm,
+      // A group that a script calls "setup" in an iteration has a scenario.
+      isLoad: labels[ADDRESS_TAG] !== OUTSIDE_LOAD && (labels.stage === undefined || labels.scenario !== undefined),
+      isTagged: labels[ADDRESS_TAG] !== undefined,
+    }));
+  }
+
+  async total(counts: Cumulative): Promise<Count> {
+    return (await this.count(counts))[0] ?? { all: 0, calm: 0 };
+  }
+
+  /** One count for each set of labels. */
+  async count(counts: Cumulative): Promise<(Count & { readonly labels: Labels })[]> {
+    const found = new Map<string, { labels: Labels; all: number; calm: number }>();
+    for (const segment of this.#segments) {
+      const add = async (at: number, factors: Count) => {
+        if (at <= segment.from) return;
+        for (const { labels, value } of await this.#api.query(counts(`[${Math.round(at - segment.from)}ms]`), at)) {
+          if (Number.isNaN(value)) continue;
+          const key = JSON.stringify(labels);
+          const { all = 0, calm = 0 } = found.get(key) ?? {};
+          found.set(key, { labels, all: all + factors.all * value, calm: calm + factors.calm * value });
+        }
+      };
+      // What is calm is the total less the growth from the start of each disturbance to its end.
+      await add(segment.to, { all: 1, calm: 1 });
+      for (const { from, to } of intersect([segment], this.#disturbed)) {
+        await add(to, { all: 0, calm: -1 });
+        await add(from, { all: 0, calm: 1 });
+      }
+    }
+    return [...found.values()];
+  }
+}
+
+/** From each injection until the nodes were ready again, and the pauses of a resumed run. */
+export function disturbedTimes(record: RunRecord, end: number): Span[] {
+  const recoveries = record.faults.flatMap(({ injectedAt, recoveredAt }) =>
+    injectedAt === undefined || recoveredAt === undefined ? [] : [{ from: injectedAt, to: recoveredAt }],
+  );
+  const spans = [...faultWindows(record, end), ...recoveries, ...(record.pauses ?? [])];
+  return union(spans.map(({ from, to }) => ({ from: from - MARGIN_MS.before, to: to + MARGIN_MS.after })));
+}
