@@ -9,6 +9,8 @@ const base = {
 export default {
   // Ends only what hangs: no test judges by it how fast something is.
   testTimeout: 300_000,
+  // Of `test.concurrent`: more runs at once leave each other too little of two cores.
+  maxConcurrency: 3,
   testSequencer: '<rootDir>/checks/sequencer.cjs',
   projects: [
     {

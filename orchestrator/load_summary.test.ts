@@ -8,6 +8,7 @@ test("reads handleSummary's data", () => {
     }),
   );
   expect(summary).toEqual({
+    checks: [],
     metrics: [{ name: 'd', type: 'trend', contains: 'time', values: { avg: 1 } }],
     thresholds: [{ metric: 'd', expression: 'p(99)<5', ok: false }],
   });

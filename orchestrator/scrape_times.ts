@@ -27,3 +27,8 @@ export function noticeMs(evaluationIntervalMs: number, scrapeIntervalMs: number)
 export function lastingMs(shownMs: number, scrapeIntervalMs: number): number {
   return scrapeIntervalMs <= SCRAPE_MS ? shownMs : Math.ceil(shownMs / scrapeIntervalMs) * scrapeIntervalMs;
 }
+
+/** `rule_query_offset` of a run's Prometheus: rules never look at its last seconds. */
+export const QUERY_OFFSET_MS = 3000;
+/** The shortest settling. From a checker's result to the second evaluation of a rule that has seen it: a scrape, the offset, two evaluations. */
+export const RESULTS_SEEN_MS = 7000;

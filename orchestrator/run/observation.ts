@@ -20,7 +20,7 @@ import { Rehearsal } from '../paging/rehearsal.ts';
 import type { Orphan } from '../resume/orphan.ts';
 import { WARM_UP_MS, withPause } from '../resume/pause.ts';
 import { removeResumeState, writeResumeState } from '../resume/state.ts';
-import { type ScrapeTimes, scrapeTimes } from '../scrape_times.ts';
+import { RESULTS_SEEN_MS, type ScrapeTimes, scrapeTimes } from '../scrape_times.ts';
 import { receiveSpans, type SpanReceiver } from '../traces/receiver.ts';
 import { trustForGo } from '../trust.ts';
 import { type Prometheus, startPrometheus } from '../verdict/prometheus.ts';
@@ -45,8 +45,6 @@ import { renamedMetrics } from './taken_names.ts';
 
 /** How long a run waits at its end for the copy that goes elsewhere: in peace, and when it was interrupted. */
 const COPY_MS = { normal: 30_000, interrupted: 1000 };
-/** From a checker's result to the second evaluation of a rule that has seen it: a scrape, `rule_query_offset`, two evaluations. */
-const RESULTS_SEEN_MS = 7000;
 /** Operations. Checking so many can keep this thread from answering scrapes, which would make the run inconclusive. */
 const LONG_HISTORY = 100_000;
 /** How long children may take to end by themselves: in peace, and when an interrupted run has seven seconds in all. */

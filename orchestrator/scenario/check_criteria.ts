@@ -3,7 +3,7 @@
 import { type Criterion, type Objective, objectiveMetricName, type Scenario } from '../model/scenario.ts';
 import { OTHERS, withOthers } from '../other_alerts.ts';
 import { type Problem, suggestion } from '../problems.ts';
-import { lastingMs, noticeMs, scrapeTimes } from '../scrape_times.ts';
+import { lastingMs, noticeMs, QUERY_OFFSET_MS, RESULTS_SEEN_MS, scrapeTimes } from '../scrape_times.ts';
 import type { AlertShape, Check, CheckInput } from './check.ts';
 import { faultPath } from './check_faults.ts';
 import { isJudgedByName } from './criteria.ts';
@@ -192,7 +192,7 @@ function lackOfTime(alert: AlertShape, criterion: Criterion, input: CheckInput):
   if (criterion.expect !== 'silent') return undefined;
   const noticedMs = noticeMs(evaluationIntervalMs, scrapeTimes(manifest.metrics).intervalMs);
   const span = (alert.rangeMs + alert.forMs + noticedMs) / (criterion.stretch ?? 1);
-  const window = longestWindow(scenario, criterion, span);
+  const window = longestWindow(scenario, criterion, span, judgedMs(input));
   if (window >= span) return undefined;
   const where = criterion.outside
     ? 'outside the faults'
@@ -250,9 +250,14 @@ function* judgedObjectives(input: CheckInput): Iterable<Problem> {
   }
 }
 
+/** From the start of the load to the last moment that rules look at. */
+function judgedMs({ scenario: { load, settleMs, simulator }, manifest }: CheckInput): number {
+  if (simulator !== undefined) return load.durationMs + settleMs;
+  return load.durationMs + Math.max(settleMs, RESULTS_SEEN_MS + scrapeTimes(manifest.metrics).lateMs) - QUERY_OFFSET_MS;
+}
+
 /** The longest stretch, in ms, in which the criterion counts. */
-function longestWindow(scenario: Scenario, criterion: Criterion, spanMs: number): number {
-  const end = scenario.load.durationMs + scenario.settleMs;
+function longestWindow(scenario: Scenario, criterion: Criterion, spanMs: number, end: number): number {
   const fault = scenario.faults.find((candidate) => candidate.name === criterion.during);
   if (fault !== undefined) return Math.min(fault.healAfterMs + spanMs, end - fault.atMs);
   if (criterion.outside === undefined) return end;

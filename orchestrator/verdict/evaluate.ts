@@ -444,9 +444,9 @@ class Judgement {
     const inScope = scope.some((piece) => piece.from <= toMs && toMs <= piece.to);
     const pending = this.observed.life.pending.find((interval) => interval.to > toMs);
     if (!inScope || pending === undefined) return null;
-    return inconclusive(
-      `still pending at the end, for ${formatDuration(toMs - pending.from)} of the ${formatDuration(this.#rule.forMs)} that \`for\` requires: make the run longer`,
-    );
+    const requires = `${formatDuration(this.#rule.forMs)} that \`for\` requires`;
+    const since = toMs > pending.from ? `for ${formatDuration(toMs - pending.from)} of the` : 'at the start of the';
+    return inconclusive(`still pending at the end, ${since} ${requires}: make the run longer`);
   }
 
   /** Its condition may have ended only because the load did. What began in the shadow of a fault ends with that. */

@@ -287,7 +287,7 @@ class Trial {
   constructor(options: TrialOptions) {
     const { api, rules, live, data, run } = options;
     this.#o = options;
-    this.#observer = new Observer({ api, rules, live, data, window: run.window });
+    this.#observer = new Observer({ api, rules, live, data, window: run.window, loading: run.loading });
   }
 
   async judge(criteria: readonly Criterion[]): Promise<CriterionResult[]> {

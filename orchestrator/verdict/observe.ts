@@ -37,6 +37,7 @@ export interface ObserverOptions {
   /** From the first sample to the end of the judged window. */
   readonly data: Span;
   readonly window: Span;
+  readonly loading: Span;
 }
 
 export class Observer {
@@ -54,7 +55,8 @@ export class Observer {
    * otherwise multiples of the interval.
    */
   grid(groupKey: string, intervalMs: number): Grid {
-    const { data, live } = this.#o;
+    const { data, live, loading } = this.#o;
+    if (this.#hasMissedLoad(groupKey, intervalMs)) return { fromMs: loading.to, toMs: loading.to, stepMs: intervalMs };
     const times = live?.heartbeats.get(groupKey) ?? [];
     const [first = Math.ceil(data.from / intervalMs) * intervalMs] = times;
     const end = Math.min(data.to, times.at(-1) ?? data.to);
@@ -65,10 +67,22 @@ export class Observer {
     };
   }
 
+  /** A group with a long interval may have had no turn since the middle of the load. The judge gives it one at the end of the load. */
+  #hasMissedLoad(groupKey: string, intervalMs: number): boolean {
+    const { live, loading, window } = this.#o;
+    const middle = (loading.from + loading.to) / 2;
+    if (live === null || intervalMs <= window.to - middle) return false;
+    return !live.heartbeats.get(groupKey)?.some((time) => time >= middle);
+  }
+
   async observe(rule: AlertingRule): Promise<{ readonly facts: RuleFacts; readonly observation: Observation }> {
     const { rules } = this.#o;
-    const live = this.#liveTwin(rule);
-    const grid = this.grid((live ?? rule).group.key, rule.group.intervalMs);
+    const twin = this.#liveTwin(rule);
+    const { key } = (twin ?? rule).group;
+    const grid = this.grid(key, rule.group.intervalMs);
+    // A group that was never evaluated has left nothing to compare with.
+    const isUnseen = this.#hasMissedLoad(key, rule.group.intervalMs) && !this.#o.live?.heartbeats.has(key);
+    const live = isUnseen ? null : twin;
     const facts = ruleFacts(rule, ruleSpan(rule, rules));
     const { selectors, evidence, measured } = needs(rule, rules);
     // First and alone: when the rule itself is wrong, its own error is the one to show.

@@ -7,16 +7,16 @@ system: kv
 nodes: 3
 start_from: previous
 
-load: { script: kv/storm.ts, profile: count, count: 6000, concurrency: 50, duration: 60s }
+load: { script: kv/storm.ts, profile: count, count: 7000, concurrency: 50, duration: 70s }
 
 objectives:
   availability: 100% # target: no operation fails
   recovery: 30s
 
 faults:
-  - { name: first, at: 8s, upgrade: node:0, heal_after: 500ms }
-  - { name: second, at: 20s, upgrade: node:1, heal_after: 500ms }
-  - { name: third, at: 32s, upgrade: node:2, heal_after: 500ms }
+  - { name: first, at: 20s, upgrade: node:0, heal_after: 500ms }
+  - { name: second, at: 32s, upgrade: node:1, heal_after: 500ms }
+  - { name: third, at: 44s, upgrade: node:2, heal_after: 500ms }
 
 criteria:
   # These fire when a node needs 5 s to start. The objective `recovery` limits that time.

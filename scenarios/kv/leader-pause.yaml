@@ -6,7 +6,7 @@ title: The leader is paused for ten seconds
 system: kv
 nodes: 3
 
-load: { script: kv/steady.ts, profile: steady, rate: 100/s, duration: 50s }
+load: { script: kv/steady.ts, profile: steady, rate: 100/s, duration: 53s }
 
 objectives:
   availability: 99.9%

@@ -18,3 +18,8 @@ faults:
 
 criteria:
   - { alert: KvFollowerLagging, expect: silent, outside: faults }
+  # A node that is cut off answers 503, and clients ask another one. These alerts count that for longer than the run lasts.
+  - { alert: ErrorBudgetBurn1h, not_judged: the fault causes 503 }
+  - { alert: ErrorBudgetBurn6h, not_judged: the fault causes 503 }
+  - { alert: ErrorBudgetBurn1d, not_judged: the fault causes 503 }
+  - { alert: ErrorBudgetBurn3d, not_judged: the fault causes 503 }

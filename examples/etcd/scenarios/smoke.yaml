@@ -5,15 +5,15 @@ title: Three members, a little load; the leader is killed, and another one is cu
 system: etcd
 nodes: 3
 
-load: { script: storm.ts, profile: count, count: 1800, concurrency: 20, duration: 18s }
+load: { script: storm.ts, profile: count, count: 2500, concurrency: 20, duration: 25s }
 
 objectives:
   availability: 99.9% # no latency: this says whether it works, on whatever machine
   recovery: 10s
 
 faults:
-  - { name: leader-dies, at: 1s, kill: leader, heal_after: 3s }
-  - { name: cut, at: 8s, partition: leader, heal_after: 4s }
+  - { name: leader-dies, at: 8s, kill: leader, heal_after: 3s }
+  - { name: cut, at: 15s, partition: leader, heal_after: 4s }
 
 criteria:
   - { alert: TargetMissing, expect: silent, outside: faults }

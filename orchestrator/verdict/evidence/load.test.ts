@@ -1,152 +1,222 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
-import type { FaultRecord, LoadRecord, RunRecord } from '../model/record.ts';
-import type { Scenario } from '../model/scenario.ts';
-import { loadReasons, loadSeen } from './load_evidence.ts';
+import { describe, expect, test } from '@jest/globals';
+import { type Given, inputOf, objections } from '../testing/evidence.ts';
+import { loadFindings } from './load.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'load-evidence-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const reasons = (given: Given) => objections(loadFindings(inputOf(given)));
+const one = (pattern: RegExp) => [expect.stringMatching(pattern)];
+const OTHER = 'http://127.0.0.1:3000';
 
-interface Given {
-  readonly log?: string;
-  readonly load?: Partial<LoadRecord>;
-  readonly faults?: readonly Partial<FaultRecord>[];
-  readonly scenario?: object;
-}
+/** A load by Gameday's library. */
+const operations = (count: number, succeeded = count, more: object = {}): Given => ({
+  metrics: { iterations: { count }, operations: { count }, operations_succeeded: { count: succeeded }, ...more },
+  requests: [],
+});
 
-/** 120 operations in 6 s. */
-async function reasons(metrics: object, { log = '', load = {}, faults = [], scenario = {} }: Given = {}) {
-  const logFile = join(directory, 'k6.log');
-  writeFileSync(logFile, log);
-  const seen = await loadSeen([JSON.stringify({ metrics })], [logFile]);
-  const record = {
-    load: { planned: 120, exitCode: 0, from: 1000, to: 7200, ...load },
-    scenario: { load: { durationMs: 6000 }, objectives: {}, ...scenario } as Scenario,
-    faults,
-  };
-  return loadReasons(seen!, record as RunRecord);
-}
-
-const iterations = { count: 120 };
-const operations = { count: 120 };
-
-test.each<[string, object]>([
-  ['operations', { iterations, operations, operations_succeeded: { count: 118 } }],
+test.each<[string, Given, string]>([
+  ['HTTP', { requests: [{ all: 117 }, { all: 3, outcome: 'error' }] }, '120 HTTP requests to node 0: 117 served'],
   [
-    'requests, by a script without the library',
-    { iterations, http_reqs: { count: 120 }, http_req_failed: { passes: 3 }, checks: { passes: 100, fails: 20 } },
+    'gRPC',
+    { requests: [{ all: 120, protocol: 'gRPC', address: 'localhost:9090' }] },
+    '120 gRPC calls to node 0: all served',
   ],
-  ['another protocol', { iterations, data_received: { count: 9000 } }],
   [
-    'some that were dropped',
-    { iterations: { count: 100 }, dropped_iterations: { count: 20 }, data_received: { count: 9 } },
+    'the library',
+    {
+      ...operations(120, 118),
+      traffic: {
+        attempts: new Map([
+          ['0', 70],
+          ['1', 60],
+        ]),
+      },
+    },
+    '120 operations: 118 served; their requests went to node 0 (70) and node 1 (60)',
   ],
-])('a load with %s that succeeded is one', async (_, metrics) => expect(await reasons(metrics)).toEqual([]));
-
-test.each<[string, object]>([
-  ['operations', { iterations, operations, operations_succeeded: { count: 0 }, http_reqs: { count: 700 } }],
-  ['requests', { iterations, http_reqs: { count: 120 }, http_req_failed: { passes: 120 } }],
-  ['anything', { iterations }],
-])('a load without %s that succeeded shows nothing', async (_, metrics) =>
-  expect(await reasons(metrics)).toEqual(['none of the 120 operations of the load succeeded, so nothing was shown']),
+])('a load of %s says what was served', (_, given, text) =>
+  expect(loadFindings(inputOf(given))).toEqual([{ result: 'pass', text }]),
 );
 
-const FAILING: Record<string, [metrics: object, threshold: string, reason: string]> = {
-  operations: [
-    { operations, operations_succeeded: { count: 5 } },
-    'operations{outcome:failed}',
-    '115 of 120 operations failed, and no alert judges that without the objective `availability` and 1,000 operations',
-  ],
-  requests: [
-    { http_reqs: { count: 120 }, http_req_failed: { passes: 117, fails: 3 } },
-    'http_req_failed',
-    "117 of 120 requests failed, and no alert rule judges those of a script without Gameday's k6 library",
-  ],
-  checks: [
-    { http_reqs: { count: 120 }, checks: { passes: 0, fails: 120 } },
-    'checks{page:cart}',
-    '120 of 120 checks failed, and the script has no threshold for them',
-  ],
-};
+test.each<[object | null, string]>([
+  [null, 'the load never started'],
+  [{}, 'the load did not end by itself'],
+  [{ exitCode: 107, logPath: 'logs/k6.log' }, 'k6 could not run the load (exit code 107): see logs/k6.log'],
+])('a load of %j is no evidence', (load, text) =>
+  expect(objections(loadFindings({ ...inputOf({ record: { load } }), load: null }))).toEqual([text]),
+);
 
-test.each(Object.keys(FAILING))('a load whose %s mostly fail is no proof where nothing judges them', async (what) => {
-  const [failing, threshold, reason] = FAILING[what]!;
-  const metrics = { iterations, ...failing };
-  expect(await reasons(metrics)).toEqual([reason]);
-  const limited = { ...metrics, [threshold]: { passes: 1, fails: 1, thresholds: { 'rate<0.99': false } } };
-  expect(await reasons(limited)).toEqual([]);
-  // A fault explains what fails while it lasts; a drill is about its own alerts.
-  const scenario = { notJudged: [{ alert: 'others', reason: 'a drill' }] };
-  expect(await reasons(metrics, { scenario })).toEqual([]);
-  expect(await reasons(metrics, { faults: [{ injectedAt: 1000, healedAt: 7200 }] })).toEqual([]);
-  expect(await reasons(metrics, { faults: [{ injectedAt: 1100, healedAt: 2200 }] })).toEqual([reason]);
+describe('addresses', () => {
+  test.each([
+    ['http://127.0.0.1:8080', 'http://localhost:8080'],
+    ['http://127.0.0.1:8080', 'WS://LOCALHOST:8080'],
+    ['http://127.0.0.1:8080', 'dns:///127.0.0.1:8080'],
+    ['http://[::1]:8080', '[0:0:0:0:0:0:0:1]:8080'],
+    ['https://shop.example.org', 'shop.example.org:443'],
+    ['http://Shop.example.org:80/api/', 'http://shop.example.org'],
+  ])('the node at %s is reached as %s', (url, address) => {
+    const record = { nodes: [{ index: 0, url, ports: {} }] };
+    expect(reasons({ record, requests: [{ all: 120, address }] })).toEqual([]);
+  });
+
+  test.each([OTHER, 'http://127.0.0.2:8080', 'http://127.0.0.1'])('%s is no node, unless `via` says so', (address) => {
+    const requests = [{ all: 120, address }];
+    expect(reasons({ requests })).toEqual(one(/^no request reached a node: all 120 went to http/));
+    expect(reasons({ ...operations(120), requests })).toEqual(one(/^no request reached a node/));
+    expect(reasons({ requests, scenario: { load: { durationMs: 6000, via: [address] } } })).toEqual([]);
+  });
+
+  test('another server may be asked beside the nodes, but not in their place', () => {
+    const beside = (all: number, scenario = 'default') =>
+      reasons({ requests: [{ all: 120 }, { all, address: OTHER, scenario }] });
+    expect(beside(121)).toEqual([]);
+    expect(beside(240)).toEqual(one(/^240 of 360 requests went to http:\/\/127.0.0.1:3000, which is no node/));
+    expect(beside(10, 'checkout')).toEqual(one(/^no request of k6's scenario "checkout" reached a node/));
+  });
+
+  test('requests that k6 did not describe or push are no evidence', () => {
+    expect(reasons({ requests: [{ all: 120, address: undefined }] })).toEqual(one(/did not record the address/));
+    expect(reasons({ metrics: { http_reqs: { count: 500 } } })).toEqual(one(/only 120 of k6's 500 HTTP requests/));
+  });
 });
 
-test('a script that throws is named with what it throws', async () => {
-  const log =
-    "TypeError: Cannot read property 'id' of undefined\n\tat operation (file:///steady.ts:9:3(4))\n\tat native\n";
-  const metrics = { iterations, operations, operations_succeeded: { count: 117 } };
-  expect(await reasons(metrics, { log })).toEqual([]);
-  expect(await reasons(metrics, { log: log.repeat(3) })).toEqual([
-    "the load script threw an exception in 3 of 120 iterations: TypeError: Cannot read property 'id' of undefined",
-  ]);
+describe('what was served', () => {
+  test('nothing of one protocol is no pass, whatever another one served', () => {
+    const calls = { all: 120, protocol: 'gRPC', address: '127.0.0.1:9090', outcome: 'error' } as const;
+    expect(reasons({ requests: [{ all: 120 }, calls] })).toEqual(
+      one(/^none of the 120 gRPC calls to node 0 succeeded/),
+    );
+    expect(reasons(operations(120, 0))).toContain(
+      'none of the 120 operations of the load succeeded, so nothing was shown',
+    );
+  });
+
+  test('a WebSocket that is accepted and never answered is none, unless the script only sends', () => {
+    const requests = [{ all: 120, protocol: 'WebSocket' }] as const;
+    const sent = { count: 120 };
+    expect(reasons({ requests, metrics: { ws_msgs_sent: sent } })).toEqual(one(/received none/));
+    expect(reasons({ requests, metrics: { ws_msgs_sent: sent, ws_msgs_received: sent } })).toEqual([]);
+    expect(reasons({ requests, metrics: { ws_msgs_sent: { ...sent, thresholds: { 'count>99': false } } } })).toEqual(
+      [],
+    );
+  });
+
+  test('bytes of another protocol count with a connection to a node and a check', () => {
+    const given = { requests: [], metrics: { data_received: { count: 9000 } } };
+    const checks = [{ path: '::stored', passes: 120, fails: 0 }];
+    const load = { connectedTo: ['127.0.0.1:8080'] };
+    expect(reasons({ ...given, checks })).toEqual(one(/not seen connected to a node/));
+    expect(reasons({ ...given, load })).toEqual(one(/no check passed/));
+    expect(reasons({ ...given, load, checks })).toEqual([]);
+  });
 });
 
-const ended = (count: number, more: object = {}) => ({
-  ...{ iterations: { count }, operations: { count }, operations_succeeded: { count } },
-  ...more,
+describe('failures that nothing judges', () => {
+  const failing = (row: object): Given => ({ requests: [{ all: 72 }, { all: 48, outcome: 'error', ...row }] });
+
+  test('errors are no pass, unless a fault, a threshold, an objective, an alert or a drill accounts for them', () => {
+    expect(reasons(failing({}))).toEqual(one(/^48 of 120 HTTP requests failed, and nothing judges that/));
+    expect(reasons(failing({ calm: 0 }))).toEqual([]);
+    expect(reasons(failing({ calm: 20 }))).toEqual(one(/^20 of 92 HTTP requests failed outside the faults/));
+    expect(reasons(failing({ hasThreshold: true }))).toEqual([]);
+    expect(reasons({ ...failing({}), scenario: { objectives: { availability: { value: 0.5 } } } })).toEqual([]);
+    expect(reasons({ ...failing({}), alerts: [{ alert: 'A', metrics: ['k6_http_reqs_total'] }] })).toEqual([]);
+    expect(reasons({ ...failing({}), scenario: { notJudged: [{ alert: 'others' }] } })).toEqual([]);
+  });
+
+  test('a threshold speaks only for what it selects', () => {
+    const requests = [
+      { all: 1000, hasThreshold: true },
+      { all: 20, outcome: 'error' },
+    ] as const;
+    expect(reasons({ requests })).toEqual(one(/^20 of 20 HTTP requests failed/));
+  });
+
+  test('half of the requests may be rejected', () => {
+    expect(reasons(failing({ outcome: 'rejected' }))).toEqual([]);
+    expect(reasons(failing({ outcome: 'rejected', all: 100 }))).toEqual(one(/^100 of 172 HTTP requests failed/));
+  });
+
+  test('operations of the library', () => {
+    expect(reasons(operations(120, 72))).toEqual(one(/^48 of 120 operations failed/));
+    expect(reasons({ ...operations(120, 72), traffic: { iterations: { all: 120, calm: 70 } } })).toEqual([]);
+  });
+
+  test('one check does not hide among others, nor behind a threshold that is not about it', () => {
+    const checks = [
+      { path: '::status', passes: 1200, fails: 0 },
+      { path: '::cart::body', passes: 0, fails: 30 },
+      { path: '::setup::login', passes: 0, fails: 9 },
+    ];
+    const limited = (metric: string, fails: number, expression = 'rate>0.9') =>
+      reasons({ checks, metrics: { [metric]: { passes: 1200, fails, thresholds: { [expression]: false } } } });
+    const said = one(/^the check "body" failed 30 of 30 times/);
+    expect(reasons({ checks })).toEqual(said);
+    expect(limited('checks', 30)).toEqual([]);
+    expect(limited('checks', 30, 'rate >= 0')).toEqual(said);
+    expect(limited('checks{page:home}', 0)).toEqual(said);
+    expect(limited('checks{page:cart}', 30)).toEqual([]);
+  });
+
+  test('checks may fail as often as the objective allows', () => {
+    const checks = [{ path: '::body', passes: 116, fails: 4 }];
+    expect(reasons({ checks })).toEqual([]);
+    expect(reasons({ checks, scenario: { objectives: { availability: { value: 0.99 } } } })).toEqual(one(/"body"/));
+  });
+
+  test('a script that throws is named with what it throws; a fault excuses a plain one', () => {
+    const said = ['the load script threw an exception in 3 of 120 iterations: TypeError: no id'];
+    const traffic = { iterations: { all: 120, calm: 100 } };
+    expect(reasons({ thrown: 1 })).toEqual([]);
+    expect(reasons({ thrown: 3 })).toEqual(said);
+    expect(reasons({ thrown: 3, traffic })).toEqual([]);
+    expect(reasons({ ...operations(120), thrown: 3, traffic })).toEqual(said);
+  });
 });
 
-test('another load than the planned one proves nothing about the scenario', async () => {
-  expect(await reasons(ended(5414))).toEqual([
+test('another load than the planned one proves nothing about the scenario', () => {
+  expect(reasons(operations(5414))).toEqual([
     "the load had 5414 iterations, and the scenario plans 120: take the script's options from `loadOptions`, or write its own ones into the scenario",
   ]);
-  expect(await reasons(ended(30), { load: { exitCode: 99 } })).toEqual([
+  expect(reasons({ ...operations(30), load: { exitCode: 99 } })).toEqual([
     'the load had 30 iterations, and the scenario plans 120: a threshold with `abortOnFail` ended it early',
   ]);
 });
 
-test('as many operations in another time are another load', async () => {
-  expect(await reasons(ended(120), { load: { to: 1900 } })).toEqual([
+test('as many operations in another time are another load', () => {
+  expect(reasons({ load: { to: 1900 } })).toEqual([
     "the load lasted 900 ms, and the scenario plans 6 s: take the script's options from `loadOptions`, or write its own ones into the scenario",
   ]);
-  expect(await reasons(ended(110), { load: { exitCode: 99, to: 5000 } })).toEqual([
+  expect(reasons({ ...operations(110), load: { exitCode: 99, to: 5000 } })).toEqual([
     'the load lasted 4 s, and the scenario plans 6 s: a threshold with `abortOnFail` ended it early',
   ]);
   // The last of two operations is due after half of the time.
   const scenario = { load: { durationMs: 6000, closed: { count: 2, concurrency: 1 } } };
-  expect(await reasons(ended(2), { scenario, load: { planned: 2, to: 4100 } })).toEqual([]);
+  expect(reasons({ ...operations(2), scenario, load: { planned: 2, to: 4100 } })).toEqual([]);
 });
 
-test('operations that k6 did not start are missing, unless a threshold and its alert judge that', async () => {
-  const dropped = { count: 60 };
-  expect(await reasons(ended(60, { dropped_iterations: dropped }))).toEqual([
+test('operations that k6 did not start are missing, unless a threshold and its alert judge that', () => {
+  const dropping = (count: number, more = {}) =>
+    operations(120 - count, 120 - count, { dropped_iterations: { count, ...more } });
+  expect(reasons(dropping(20))).toEqual([]);
+  expect(reasons(dropping(60))).toEqual([
     'the load had 60 iterations, and the scenario plans 120: k6 did not start 60, since all its clients were waiting for answers',
   ]);
-  const limited = { ...dropped, thresholds: { 'count<=1': true } };
-  expect(await reasons(ended(60, { dropped_iterations: limited }))).toEqual([]);
+  expect(reasons(dropping(60, { thresholds: { 'count<=1': true } }))).toEqual([]);
   // While nodes do not answer, clients are busy.
-  expect(
-    await reasons(ended(60, { dropped_iterations: dropped }), { faults: [{ injectedAt: 2000, healedAt: 5000 }] }),
-  ).toEqual([]);
+  expect(reasons({ ...dropping(60), faults: [{ injectedAt: 2000, healedAt: 5000 }] })).toEqual([]);
 });
 
-test('a threshold that was met by nothing says nothing', async () => {
+test('a threshold that was met by nothing says nothing', () => {
   const thresholds = { 'p(95)<200': false };
-  const metrics = ended(120, {
+  const metrics = {
     'http_req_duration{name:login}': { count: 0, avg: 0, 'p(95)': 0, thresholds },
     'http_req_duration{name:cart}': { count: 3, avg: 0, 'p(95)': 0, thresholds },
     checks: { passes: 0, fails: 0, value: 0, thresholds: { 'rate>0.9': false } },
     // The alert on its twin says whether there were any.
     'operation_duration{operation:read}': { count: 0, avg: 0, 'p(95)': 0, thresholds },
     complaints: { count: 0, rate: 0, thresholds: { 'count<1': false } },
-  });
-  expect(await reasons(metrics)).toEqual([
+  };
+  expect(reasons({ metrics })).toEqual([
     'k6 had nothing to compare with the threshold `p(95)<200` on http_req_duration{name:login}, so it says nothing',
     'k6 had nothing to compare with the threshold `rate>0.9` on checks, so it says nothing',
   ]);
 });
-
-test('without a summary there is nothing to say', async () => expect(await loadSeen(['half a fi'], [])).toBeNull());

@@ -6,13 +6,13 @@ id: mysystem-node-kill
 title: A node is killed under load and comes back
 system: mysystem
 
-load: { script: steady.ts, profile: steady, rate: 120/s, duration: 9s }
+load: { script: steady.ts, profile: steady, rate: 120/s, duration: 15s }
 settle: 3s
 
 objectives: { availability: 99%, recovery: 5s }
 
 faults:
-  - { name: node-dies, at: 2s, kill: any, heal_after: 5s }
+  - { name: node-dies, at: 8s, kill: any, heal_after: 5s }
 
 criteria:
   - { alert: MysystemNodeDown, expect: firing, during: node-dies }

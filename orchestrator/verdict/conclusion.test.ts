@@ -1,0 +1,122 @@
+import { expect, test } from '@jest/globals';
+import type { RunRecord } from '../model/record.ts';
+import type { CriterionResult, Result } from '../model/verdict.ts';
+import { verdictOf } from './conclusion.ts';
+import { inputOf } from './testing/evidence.ts';
+import type { CrossedThreshold } from './thresholds.ts';
+
+/** Of a run whose load was served. */
+function conclude(changes: Partial<RunRecord>, results: readonly CriterionResult[], crossed: CrossedThreshold[] = []) {
+  const input = inputOf();
+  const alerts = results.map(({ alert }) => ({ name: alert, metrics: [], isOwn: false }));
+  const load = { ...input.load!, crossed };
+  return verdictOf({ record: { ...input.record, ...changes }, results, alerts, load });
+}
+
+test('a run whose criteria are met does not pass without the evidence of its load', () => {
+  const verdict = verdictOf({ ...inputOf(), load: null });
+  expect(verdict).toMatchObject({
+    result: 'inconclusive',
+    reasons: ['k6 left no summary, so what the load was is not known'],
+  });
+  expect(verdict.evidence!.map(({ kind, result }) => `${kind} ${result}`)).toEqual([
+    'load inconclusive',
+    'faults pass',
+    'judged pass',
+    'changes pass',
+  ]);
+});
+
+test('a missed objective fails the run', () => {
+  const scenario = { objectives: { availability: { unit: 'ratio', value: 0.999 } } };
+  expect(verdictOf(inputOf({ scenario, requests: [{ all: 72 }, { all: 48, outcome: 'error' }] }))).toMatchObject({
+    result: 'fail',
+    failures: 1,
+    reasons: ['the availability was 60%, and the objective is 99.9%: 48 of 120 requests failed'],
+  });
+});
+
+test.each<[Result[], Partial<RunRecord>, Result]>([
+  [['pass', 'pass'], {}, 'pass'],
+  [['pass', 'inconclusive'], {}, 'inconclusive'],
+  [['inconclusive', 'fail'], {}, 'fail'],
+  [['pass'], { inconclusive: ['x'] }, 'inconclusive'],
+  [['fail'], { inconclusive: ['x'] }, 'fail'],
+  [['pass'], { load: { exitCode: 99, logPath: 'logs/k6.log' } as RunRecord['load'] }, 'fail'],
+  [['pass'], { load: { exitCode: 110, logPath: 'logs/k6.log' } as RunRecord['load'] }, 'fail'],
+  [['fail'], { interrupted: { signal: 'SIGINT', at: 5 } }, 'inconclusive'],
+  [['pass'], { interrupted: { signal: 'SIGINT', at: 5 } }, 'inconclusive'],
+  [
+    [],
+    { scenario: { faults: [], criteria: [], objectives: {}, load: {} } as unknown as RunRecord['scenario'] },
+    'inconclusive',
+  ],
+])('criteria %j of the run %j make %s', (results, changes, expected) => {
+  const criteria = results.map(
+    (result, i) => ({ alert: `A${i}`, result, reason: `because ${i}` }) as unknown as CriterionResult,
+  );
+  const verdict = conclude(changes, criteria);
+  expect(verdict.result).toBe(expected);
+  expect(verdict.reasons.length > 0).toBe(expected !== 'pass');
+});
+
+test('an alert that nobody named and that could not fire leaves the verdict to the others', () => {
+  const result = (alert: string, change: Partial<CriterionResult>) =>
+    ({ alert, result: 'inconclusive', reason: 'too short', annotations: {}, ...change }) as CriterionResult;
+  const powerless = result('Burn', { byDefault: true, couldFire: false });
+  const judge = (...criteria: CriterionResult[]) => conclude({}, criteria);
+
+  expect(judge(result('A', { result: 'pass' }), powerless)).toMatchObject({
+    result: 'pass',
+    criteria: [{ alert: 'A' }],
+    notJudged: [{ alert: 'Burn', reason: 'too short' }],
+  });
+  // It fired, its evaluations were missed, or the scenario names it.
+  expect(judge(result('A', { result: 'fail', byDefault: true, annotations: {} })).result).toBe('fail');
+  expect(judge(result('A', { byDefault: true })).result).toBe('inconclusive');
+  expect(judge(result('A', { couldFire: false })).result).toBe('inconclusive');
+  const mayFire = [result('A', { result: 'pass' }), result('B', { outside: 'faults', couldFire: false })];
+  expect(judge(...mayFire).result).toBe('inconclusive');
+  // Nothing was proved of the system, whatever watched the test.
+  const watch = result('GamedayMetricsMissing', {
+    result: 'pass',
+    byDefault: true,
+    annotations: { watches: 'the test' },
+  });
+  for (const all of [[powerless], [powerless, watch]])
+    expect(judge(...all)).toMatchObject({ result: 'inconclusive', reasons: ['none of the alerts could have fired'] });
+});
+
+test('a rule that watches the test makes a run inconclusive, unless the scenario names it', () => {
+  const annotations = { watches: 'the test, not the system' };
+  const fired = {
+    alert: 'CheckersMissing',
+    result: 'fail',
+    reason: 'fired',
+    annotations,
+  } as unknown as CriterionResult;
+  expect(conclude({}, [{ ...fired, byDefault: true }]).result).toBe('inconclusive');
+  expect(conclude({}, [fired]).result).toBe('fail');
+});
+
+test('what k6 found counts beside what the script said, and is open where the machine explains it', () => {
+  const load = { exitCode: 110, logPath: 'logs/k6.log' } as RunRecord['load'];
+  const criteria = [{ alert: 'A', result: 'pass' } as unknown as CriterionResult];
+  const slow = { metric: 'http_req_duration', expression: 'p(95)<200', value: 250 };
+  const judge = (exitCode: number, crossed: CrossedThreshold) =>
+    conclude({ load: { ...load!, exitCode } }, criteria, [crossed]);
+  expect(judge(110, slow).reasons).toEqual([
+    'k6 crossed the threshold `p(95)<200` on http_req_duration: it was 250',
+    'the load script called the test failed (`exec.test.fail()`): see logs/k6.log',
+  ]);
+  expect(judge(99, slow).result).toBe('fail');
+  expect(judge(99, { ...slow, because: 'the disk was slow' }).result).toBe('inconclusive');
+});
+
+test('reasons begin with what failed', () => {
+  const criteria = [
+    { alert: 'A', result: 'inconclusive', reason: 'no data' },
+    { alert: 'B', result: 'fail', reason: 'fired' },
+  ] as unknown as CriterionResult[];
+  expect(conclude({ inconclusive: ['x'] }, criteria).reasons).toEqual(['B: fired', 'x', 'A: no data']);
+});

@@ -1,0 +1,70 @@
+/** The input of the evidence for tests: a run of 120 iterations in 6 s on one node, healthy unless a test says otherwise. */
+import { parseLoadSummary } from '../../load_summary.ts';
+import type { Finding } from '../../model/evidence.ts';
+import type { FaultRecord, LoadRecord, RunRecord } from '../../model/record.ts';
+import type { CriterionResult } from '../../model/verdict.ts';
+import type { AlertFacts, EvidenceInput } from '../evidence/inputs.ts';
+import type { Requests, Traffic } from '../traffic.ts';
+
+export interface Given {
+  /** Of k6's summary. */
+  readonly metrics?: object;
+  readonly checks?: readonly { path: string; passes: number; fails: number }[];
+  readonly requests?: readonly Partial<Requests>[];
+  readonly traffic?: Partial<Traffic>;
+  readonly thrown?: number;
+  readonly load?: Partial<LoadRecord>;
+  readonly faults?: readonly Partial<FaultRecord>[];
+  readonly scenario?: object;
+  readonly record?: object;
+  /** Each is an alert of the system's own that was silent, unless it says otherwise. */
+  readonly alerts?: readonly (Partial<CriterionResult> & Partial<AlertFacts> & { readonly alert: string })[];
+}
+
+export const NODE_URL = 'http://127.0.0.1:8080';
+
+export function inputOf(given: Given = {}): EvidenceInput {
+  const { metrics, checks = [], requests = [{ all: 120 }], thrown = 0, faults = [], alerts = [{ alert: 'A' }] } = given;
+  const root_group = { checks: checks.map((check) => ({ ...check, name: check.path.split('::').at(-1) })) };
+  const summary = parseLoadSummary(
+    JSON.stringify({ metrics: { iterations: { count: 120 }, ...metrics }, root_group }),
+  )!;
+  const traffic: Traffic = {
+    requests: requests.map(({ all = 0, ...row }) => ({
+      protocol: 'HTTP',
+      address: NODE_URL,
+      scenario: 'default',
+      outcome: 'served',
+      hasThreshold: false,
+      all,
+      calm: all,
+      ...row,
+    })),
+    outsideLoad: [],
+    iterations: { all: 120, calm: 120 },
+    attempts: new Map(),
+    latencies: {},
+    isTagged: false,
+    ...given.traffic,
+  };
+  const record = {
+    scenario: { load: { durationMs: 6000 }, objectives: {}, faults, criteria: alerts, ...given.scenario },
+    phases: [{ name: 'settling', from: 7200, to: 9000 }],
+    nodes: [{ index: 0, url: NODE_URL, ports: { http: 8080, grpc: 9090 } }],
+    load: { planned: 120, exitCode: 0, from: 1000, to: 7200, logPath: 'logs/k6.log', ...given.load },
+    faults,
+    inconclusive: [],
+    ...given.record,
+  };
+  return {
+    record: record as unknown as RunRecord,
+    results: alerts.map((alert) => ({ result: 'pass', byDefault: true, annotations: {}, ...alert }) as CriterionResult),
+    alerts: alerts.map(({ alert, metrics = [], isOwn = true }) => ({ name: alert, metrics, isOwn })),
+    load: { summary, traffic, crossed: [], thrown, exception: 'TypeError: no id' },
+  };
+}
+
+/** The texts of what is missing or was missed. */
+export function objections(findings: readonly Finding[]): string[] {
+  return findings.filter(({ result }) => result !== 'pass').map(({ text }) => text);
+}
