@@ -122,6 +122,21 @@ describe('what the user wrote', () => {
     expect(verdict.reasons[0]).toMatch(/^the availability was \d\d[.\d]*%, and the objective is 99%/);
   });
 
+  test.concurrent('an alert whose group has no turn during the run is seen pending all the same', async () => {
+    const quick = { name: 'quick', rules: [{ alert: 'ShopNodeDown', expr: 'up{job="shop"} == 0' }] };
+    const rules = [
+      { record: 'shop:errors:rate5m', expr: 'rate(shop_errors_total[5m])' },
+      { alert: 'ShopErrors', expr: 'shop:errors:rate5m > 0', for: '10m' },
+    ];
+    const files = { 'rules.yml': JSON.stringify({ groups: [quick, { name: 'slow', interval: '1h', rules }] }) };
+    const verdict = await run({
+      script: 'plain.js',
+      variables: { SHOP_MODE: 'errs', SHOP_COUNTS_ERRORS: 'yes' },
+      files,
+    });
+    expectNoPass(verdict, /^ShopErrors: still pending at the end/);
+  });
+
   test.concurrent('an address in `via` counts as one of the nodes', async () => {
     const verdict = await run({ script: 'plain.js', variables: { BASE_URL: other.url }, load: { via: [other.url] } });
     expectPass(verdict, /HTTP requests to localhost:\d+: all served/);

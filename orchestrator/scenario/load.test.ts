@@ -339,7 +339,7 @@ describe('a mistake is reported with its place, what was expected, and the neare
   test('a criterion that cannot conclude is a warning', async () => {
     const { warnings } = await load(VALID.replace('alert: KvNoLeader', 'alert: SlowBurn'));
     expect(warnings.map((problem) => problem.message)).toEqual([
-      'SlowBurn will be inconclusive: it needs 1h2m2s of run time, but has 1m8s',
+      'SlowBurn will be inconclusive: it needs 1h2m2s of run time, but has 1m5s',
     ]);
   });
 

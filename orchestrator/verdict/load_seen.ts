@@ -36,6 +36,12 @@ export function usesLibrary({ metrics }: LoadSummary): boolean {
   return metrics.some(({ name }) => name === 'operations_succeeded');
 }
 
+/** Of a script that uses the library. A simulated load has one operation for each iteration, and counts only those. */
+export function operationsOf(summary: LoadSummary): { readonly all: number; readonly failed: number } {
+  const all = totalOf(summary, 'operations') || totalOf(summary, 'iterations');
+  return { all, failed: Math.max(0, all - totalOf(summary, 'operations_succeeded')) };
+}
+
 /** Absolute; none where there is no such folder. */
 async function filesOf(folder: string, pattern: RegExp): Promise<string[]> {
   const names = await readdir(folder).catch(() => []);

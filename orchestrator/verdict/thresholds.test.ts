@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Criterion } from '../model/scenario.ts';
-import { crossedThresholds, thresholdReasons, withMachine } from './thresholds.ts';
+import { crossedThresholds, failureSelectors, thresholdReasons, withMachine } from './thresholds.ts';
 
 const SUMMARY = JSON.stringify({
   metrics: {
@@ -75,4 +75,19 @@ describe('reasons', () => {
   test('but one whose twin is expected to be silent', () => {
     expect(reasons({ alert: 'ErrorBudgetSpent', expect: 'silent' })).toEqual([failed, write]);
   });
+});
+
+test('a threshold on failures selects the requests that its tags name', () => {
+  const thresholds = [
+    ['http_req_failed{ name: "cart", group:::shop }', 'rate<0.01'],
+    ['http_reqs{status:500}', 'count<5'],
+    ['http_reqs{name:cart}', 'count>100'],
+    ['http_req_duration', 'p(95)<200'],
+    ['http_req_failed{name:shown}', 'rate >= 0.0'],
+    ['http_req_failed', 'rate<=1'],
+  ].map(([metric = '', expression = '']) => ({ metric, expression, ok: true }));
+  expect(failureSelectors({ metrics: [], thresholds })).toEqual([
+    '{"name"="cart", "group"="::shop"}',
+    '{"status"="500"}',
+  ]);
 });

@@ -5,6 +5,7 @@ import { ADDRESS_TAG, OUTSIDE_LOAD } from '../model/traffic.ts';
 import type { Span } from '../model/verdict.ts';
 import type { PromApi } from './api.ts';
 import { faultWindows } from './facts.ts';
+import { usesLibrary } from './load_seen.ts';
 import { intersect, union } from './spans.ts';
 import { failureSelectors } from './thresholds.ts';
 
@@ -74,23 +75,26 @@ function webSocketOutcome({ status }: Labels): Outcome {
 }
 
 export async function readTraffic(api: PromApi, record: RunRecord, summary: LoadSummary): Promise<Traffic> {
-  const counter = new Counter(api, record);
+  const counter = new Counter(api, record, disturbedTimes(record));
+  // Of the library's requests only totals are needed, and a soak has many series of them.
+  const hasLibrary = usesLibrary(summary);
+  const ofRequests = hasLibrary ? new Counter(api, record, []) : counter;
   const has = (metric: string) => summary.metrics.some(({ name }) => name === metric);
   const http = (range: string) => withThresholds(range, failureSelectors(summary));
   const grpc = (range: string) => `histogram_count(last_over_time(k6_grpc_req_duration_seconds${range}))`;
   const webSocket = (range: string) => `last_over_time(k6_ws_sessions_total${range})`;
   const rows = [
-    ...(has('http_reqs') ? await counter.requests('HTTP', http, httpOutcome) : []),
-    ...(has('grpc_req_duration') ? await counter.requests('gRPC', grpc, grpcOutcome) : []),
-    ...(has('ws_sessions') ? await counter.requests('WebSocket', webSocket, webSocketOutcome) : []),
+    ...(has('http_reqs') ? await ofRequests.requests('HTTP', http, httpOutcome) : []),
+    ...(has('grpc_req_duration') ? await ofRequests.requests('gRPC', grpc, grpcOutcome) : []),
+    ...(has('ws_sessions') ? await ofRequests.requests('WebSocket', webSocket, webSocketOutcome) : []),
   ];
-  const attempts = await counter.count((range) => `sum by (node) (last_over_time(k6_attempts_total${range}))`);
+  const attempts = await ofRequests.count((range) => `sum by (node) (last_over_time(k6_attempts_total${range}))`);
   return {
     requests: rows.filter(({ isLoad }) => isLoad),
     outsideLoad: rows.filter(({ isLoad, protocol }) => !isLoad && protocol === 'HTTP'),
     iterations: await counter.total((range) => `sum(last_over_time(k6_iterations_total${range}))`),
     attempts: new Map(attempts.map(({ labels, all }) => [labels.node ?? '', all])),
-    latencies: await latencies(counter, record, has('operation_duration')),
+    latencies: await latencies(counter, record, hasLibrary),
     isTagged: rows.some(({ isTagged }) => isTagged),
   };
 }
@@ -132,11 +136,11 @@ class Counter {
   readonly #segments: readonly Span[];
   readonly #disturbed: readonly Span[];
 
-  constructor(api: PromApi, record: RunRecord) {
+  constructor(api: PromApi, record: RunRecord, disturbed: readonly Span[]) {
     const { to = record.startedAt, segmentEnds = [to] } = record.load!;
     this.#api = api;
     this.#segments = segmentEnds.map((end, number) => ({ from: segmentEnds[number - 1] ?? record.startedAt, to: end }));
-    this.#disturbed = disturbedTimes(record, to);
+    this.#disturbed = disturbed;
   }
 
   async requests(protocol: Protocol, counts: Cumulative, outcomeOf: (labels: Labels) => Outcome) {
@@ -190,7 +194,8 @@ class Counter {
 }
 
 /** From each injection until the nodes were ready again, and the pauses of a resumed run. */
-export function disturbedTimes(record: RunRecord, end: number): Span[] {
+function disturbedTimes(record: RunRecord): Span[] {
+  const { from, to: end = from } = record.load!;
   const recoveries = record.faults.flatMap(({ injectedAt, recoveredAt }) =>
     injectedAt === undefined || recoveredAt === undefined ? [] : [{ from: injectedAt, to: recoveredAt }],
   );

@@ -3,7 +3,7 @@ import { groupBy } from '../../../kit/group_by.ts';
 import type { LoadCheck, LoadSummary } from '../../load_summary.ts';
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
-import { totalOf, usesLibrary } from '../load_seen.ts';
+import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { canFail } from '../thresholds.ts';
 import type { Requests } from '../traffic.ts';
 import { type EvidenceInput, isDrill, isWaived, type Load, missing, wasJudged } from './inputs.ts';
@@ -53,7 +53,7 @@ export function failureFindings(input: EvidenceInput, load: Load): Finding[] {
   const rows = isRead(input, /^k6_http_req(s_total|_failed_rate)$/)
     ? atNodes(record, load.traffic).filter(({ protocol }) => protocol !== 'HTTP')
     : atNodes(record, load.traffic);
-  return [...failedRequests(rows, most), ...checks];
+  return [...failedRequests(rows, load.traffic.outsideLoad, most), ...checks];
 }
 
 function expectsTrouble({ scenario }: RunRecord): boolean {
@@ -68,8 +68,7 @@ function isRead(input: EvidenceInput, metric: RegExp): boolean {
 
 function failedOperations(load: Load, most: number): Finding[] {
   const { summary } = load;
-  const operations = totalOf(summary, 'operations');
-  const failed = operations - totalOf(summary, 'operations_succeeded');
+  const { all: operations, failed } = operationsOf(summary);
   const hasThreshold = summary.thresholds.some((each) => /^operations\{/.test(each.metric) && canFail(each));
   if (hasThreshold || failed <= FAILED_FEW || !isTooMany(failed, operations, load, most)) return [];
   return [
@@ -79,11 +78,14 @@ function failedOperations(load: Load, most: number): Finding[] {
   ];
 }
 
-function failedRequests(all: readonly Requests[], most: number): Finding[] {
+function failedRequests(all: readonly Requests[], outsideLoad: readonly Requests[], most: number): Finding[] {
+  const selected = (rows: readonly Requests[]) => sum(rows.filter(({ hasThreshold }) => hasThreshold));
+  // A threshold that selects mostly requests of setup() says little of the load.
+  const isDiluted = selected(outsideLoad) > selected(all);
   return [...groupBy(all, ({ protocol }) => protocol)].flatMap(([protocol, ofProtocol]) => {
     // That none was served is said elsewhere.
     if (served(ofProtocol).length === 0) return [];
-    const rows = ofProtocol.filter(({ hasThreshold }) => !hasThreshold);
+    const rows = ofProtocol.filter(({ hasThreshold }) => isDiluted || !hasThreshold);
     const next = `state the objective \`availability\`${protocol === 'HTTP' ? ', or give the script a threshold on `http_req_failed`' : ''}`;
     const judge = (some: readonly Requests[], failed: readonly Requests[], limit: number, of = '') => {
       const [count, total] = [sum(failed, 'calm'), sum(some, 'calm')];
@@ -105,12 +107,15 @@ function failedRequests(all: readonly Requests[], most: number): Finding[] {
 function failedChecks(load: Load, most: number): Finding[] {
   const { summary } = load;
   const limited = new Set(summary.thresholds.filter(canFail).map(({ metric }) => metric));
-  if (limited.has('checks')) return [];
+  const checks = checksOfLoad(summary);
+  const made = (some: readonly LoadCheck[]) => some.reduce((total, { passes, fails }) => total + passes + fails, 0);
+  const isDiluted = made(summary.checks ?? []) > 2 * made(checks);
+  if (limited.has('checks') && !isDiluted) return [];
   // The summary does not say which checks a threshold with tags selects, only how many of them failed.
   const judged = [...limited]
     .filter((metric) => metric.startsWith('checks{'))
     .reduce((total, metric) => total + totalOf(summary, metric, 'fails'), 0);
-  return checksOfLoad(summary)
+  return checks
     .filter(({ passes, fails }) => fails - judged > FAILED_FEW && isTooMany(fails - judged, passes + fails, load, most))
     .map(({ name, passes, fails }) =>
       missing(

@@ -130,6 +130,21 @@ describe('failures that nothing judges', () => {
     expect(reasons({ requests })).toEqual(one(/^20 of 20 HTTP requests failed/));
   });
 
+  test('a threshold that setup() has diluted speaks for nothing', () => {
+    const requests = [
+      { all: 72, hasThreshold: true },
+      { all: 48, outcome: 'error', hasThreshold: true },
+    ] as const;
+    const outsideLoad = inputOf({ requests: [{ all: 9000, hasThreshold: true }] }).load!.traffic.requests;
+    expect(reasons({ requests, traffic: { outsideLoad } })).toEqual(one(/^48 of 120 HTTP requests failed/));
+    const checks = [
+      { path: '::setup::seeded', passes: 9000, fails: 0 },
+      { path: '::body', passes: 72, fails: 48 },
+    ];
+    const metrics = { checks: { passes: 9072, fails: 48, thresholds: { 'rate>0.99': false } } };
+    expect(reasons({ checks, metrics })).toEqual(one(/"body" failed 48 of 120/));
+  });
+
   test('half of the requests may be rejected', () => {
     expect(reasons(failing({ outcome: 'rejected' }))).toEqual([]);
     expect(reasons(failing({ outcome: 'rejected', all: 100 }))).toEqual(one(/^100 of 172 HTTP requests failed/));

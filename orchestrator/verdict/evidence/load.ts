@@ -7,7 +7,7 @@ import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
-import { totalOf, usesLibrary } from '../load_seen.ts';
+import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { intersect, lengthOf } from '../spans.ts';
 import { unseenThresholds } from '../thresholds.ts';
 import { nodeFinder } from './addresses.ts';
@@ -47,18 +47,15 @@ function whyUnknown(record: RunRecord): string {
 
 /** The library takes its addresses from the run, but a client of the user's may not use them. */
 function operationFindings(record: RunRecord, { summary, traffic }: Load): Finding[] {
-  const operations = totalOf(summary, 'operations');
-  const succeeded = totalOf(summary, 'operations_succeeded');
+  const { all, failed } = operationsOf(summary);
   const astray = addressFindings(record, traffic);
-  if (succeeded === 0) {
-    const iterations = totalOf(summary, 'iterations');
-    return [...astray, missing(`none of the ${iterations} operations of the load succeeded, so nothing was shown`)];
-  }
+  if (failed === all)
+    return [...astray, missing(`none of the ${all} operations of the load succeeded, so nothing was shown`)];
   if (astray.some(({ result }) => result !== 'pass')) return astray;
   const places = placesText([...traffic.attempts].map(([node, count]) => [`node ${node}`, count] as const));
-  const outcome = succeeded >= operations ? 'all' : succeeded.toLocaleString('en');
+  const outcome = failed === 0 ? 'all' : (all - failed).toLocaleString('en');
   const attempts = places === '' ? '' : `; their requests went to ${places}`;
-  return [shown(`${counted(Math.max(operations, succeeded), 'operation')}: ${outcome} served${attempts}`), ...astray];
+  return [shown(`${counted(all, 'operation')}: ${outcome} served${attempts}`), ...astray];
 }
 
 function plainFindings(record: RunRecord, load: Load): Finding[] {

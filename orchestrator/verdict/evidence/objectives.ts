@@ -5,7 +5,7 @@ import type { Finding } from '../../model/evidence.ts';
 import { injectionName } from '../../model/record.ts';
 import { type Objective, objectiveMetricName, percent } from '../../model/scenario.ts';
 import { faultWindows } from '../facts.ts';
-import { totalOf, usesLibrary } from '../load_seen.ts';
+import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { machineCause, starvation } from '../machine.ts';
 import { LATENCY_OBJECTIVE } from '../traffic.ts';
 import { unattendedCause } from '../unattended.ts';
@@ -68,11 +68,12 @@ function recovery(limitMs: number, { record }: EvidenceInput): Finding | undefin
 /** Over the whole load, faults included. */
 function availability(wanted: number, input: EvidenceInput, load: Load): Finding | undefined {
   const { record, machine } = input;
-  const { all, failed, noun } = usesLibrary(load.summary) ? operationsOf(load) : requestsOf(input, load);
+  const hasLibrary = usesLibrary(load.summary);
+  const { all, failed } = hasLibrary ? operationsOf(load.summary) : requestsOf(input, load);
   if (all === 0) return undefined;
   const budget = (1 - wanted) * all + 1e-9;
   const share = percent(Math.floor((1 - failed / all) * 1e4) / 1e4);
-  const counts = `${failed} of ${counted(all, noun)} failed`;
+  const counts = `${failed} of ${counted(all, hasLibrary ? 'operation' : 'request')} failed`;
   if (failed > budget) {
     const { from, to = from } = record.load!;
     const cause = unattendedCause(record) ?? (machine && starvation(machine, { from, to }, faultWindows(record, to)));
@@ -86,21 +87,16 @@ function availability(wanted: number, input: EvidenceInput, load: Load): Finding
   return shown(`availability, by k6's counts: ${share} (${counts})`);
 }
 
-function operationsOf({ summary }: Load) {
-  const all = totalOf(summary, 'operations') || totalOf(summary, 'iterations');
-  return { all, failed: Math.max(0, all - totalOf(summary, 'operations_succeeded')), noun: 'operation' };
-}
-
 function requestsOf({ record }: EvidenceInput, { summary, traffic, thrown }: Load) {
   const rows = atNodes(record, traffic);
-  if (rows.length === 0) return { all: 0, failed: 0, noun: 'request' };
+  if (rows.length === 0) return { all: 0, failed: 0 };
   const failed = sum(rows) - sum(served(rows));
   // The summary is exact. Its rate counts failures, so its passes are failed requests.
   const http = [...traffic.requests.filter(({ protocol }) => protocol === 'HTTP'), ...traffic.outsideLoad];
   const unpushed = Math.max(0, totalOf(summary, 'http_req_failed', 'passes') - (sum(http) - sum(served(http))));
   // A gRPC client that cannot connect throws, and k6 counts no call.
   const uncounted = unpushed + Math.max(0, thrown - failed - unpushed);
-  return { all: sum(rows) + uncounted, failed: failed + uncounted, noun: 'request' };
+  return { all: sum(rows) + uncounted, failed: failed + uncounted };
 }
 
 function latency(name: string, seconds: number, { record, machine }: EvidenceInput, load: Load): Finding | undefined {
