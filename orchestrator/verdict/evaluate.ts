@@ -446,7 +446,9 @@ class Judgement {
     if (!inScope || pending === undefined) return null;
     const requires = `${formatDuration(this.#rule.forMs)} that \`for\` requires`;
     const since = toMs > pending.from ? `for ${formatDuration(toMs - pending.from)} of the` : 'at the start of the';
-    return inconclusive(`still pending at the end, ${since} ${requires}: make the run longer`);
+    return inconclusive(
+      `still pending at the end, ${since} ${requires}: make the run longer, or say \`not_judged\` if that is expected`,
+    );
   }
 
   /** Its condition may have ended only because the load did. What began in the shadow of a fault ends with that. */

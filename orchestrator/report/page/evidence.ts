@@ -1,6 +1,6 @@
 /** The four kinds of evidence that a pass needs, and what the run has of each. */
 import { EVIDENCE_TITLES } from '../../model/evidence.ts';
-import type { ReportInput } from '../input.ts';
+import { OUTCOMES, type ReportInput } from '../input.ts';
 import { html, type Markup } from '../markup.ts';
 import { renderSentence } from './sentence.ts';
 import { renderBadge, renderTable } from './table.ts';
@@ -12,7 +12,7 @@ export function renderEvidence({ record }: ReportInput): Markup | false {
   const rows = evidence.map(({ kind, result, findings }) => [
     EVIDENCE_TITLES[kind],
     renderBadge(result),
-    findings.map(({ text }) => html`<div>${renderSentence(text)}</div>`),
+    findings.map((finding) => html`<div>${OUTCOMES[finding.result].symbol} ${renderSentence(finding.text)}</div>`),
   ]);
   return html`<section id="evidence"><h2>Evidence</h2><p class="lead">A run passes only if it can show all of this.</p>${renderTable(['Kind', 'Result', 'What was seen'], rows)}</section>`;
 }

@@ -26,7 +26,7 @@ export function objectiveFindings(input: EvidenceInput): Finding[] {
     // It may have fired, and its own reason says why that is not known.
     if (input.results.some(({ alert, couldFire }) => names.includes(alert) && couldFire !== false)) return [];
     const waived = names.filter((alert) => isWaived(input, alert));
-    if (waived.length > 0) return shown(`not ${name}: the scenario says \`not_judged\` of ${listText(waived)}`);
+    if (waived.length > 0) return shown(`${name} is left out: the scenario says \`not_judged\` of ${listText(waived)}`);
     return byCounts(name, objective, input) ?? missing(`the objective "${name}" was not judged: ${why(names, input)}`);
   });
 }
@@ -52,7 +52,7 @@ function missed(text: string, cause: string | null | undefined): Finding {
 }
 
 function recovery(limitMs: number, { record }: EvidenceInput): Finding | undefined {
-  if (record.scenario.faults.length === 0) return shown('not recovery: there was no fault to recover from');
+  if (record.scenario.faults.length === 0) return shown('recovery: there was no fault to recover from');
   const times = record.faults.flatMap((fault) => {
     const { injectedAt, healedAt, serviceRecoveredAt = injectedAt, recoveredAt } = fault;
     if (injectedAt === undefined || healedAt === undefined || recoveredAt === undefined) return [];
