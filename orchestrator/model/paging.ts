@@ -11,7 +11,22 @@ export interface Notification {
   readonly annotations: Readonly<Record<string, string>>;
 }
 
-/** How Alertmanager held an alert. */
+/** What Alertmanager did with one alert, which is one set of labels. */
+export interface RoutedAlert {
+  /** Alertmanager's hash of the labels. */
+  readonly fingerprint: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** Where its routes lead. */
+  readonly receivers: readonly string[];
+  /** The receivers that were told, without those whose `group_wait` would have let an inhibition come first. */
+  readonly notified: readonly string[];
+  /** Fingerprints. */
+  readonly inhibitedBy: readonly string[];
+  /** Names of time intervals. */
+  readonly mutedBy: readonly string[];
+}
+
+/** What Alertmanager did with all alerts of one name. */
 export interface Routing {
   /** Where its routes lead. */
   readonly receivers: readonly string[];
@@ -23,6 +38,8 @@ export interface PagingRecord {
   readonly notifications: readonly Notification[];
   /** By the name of each alert that reached Alertmanager. */
   readonly routed: Readonly<Record<string, Routing>>;
+  /** Each alert that reached Alertmanager; absent in the records of older versions. */
+  readonly alerts?: readonly RoutedAlert[];
   /** Why notifications may be missing. */
   readonly problem?: string;
 }

@@ -19,7 +19,9 @@ export interface Receiver {
 const BODY_BYTES_MAX = 32 * 2 ** 20;
 
 /** Each webhook repeats all alerts of its group; `onNotification` is told only what is new. */
-export async function startReceiver(onNotification: (notification: Notification) => void): Promise<Receiver> {
+export async function startReceiver(
+  onNotification: (notification: Notification, fingerprint: string) => void,
+): Promise<Receiver> {
   const { fastify } = await import('fastify');
   const app = fastify({ bodyLimit: BODY_BYTES_MAX, forceCloseConnections: true });
   const path = `/${randomUUID()}`;
@@ -32,7 +34,7 @@ export async function startReceiver(onNotification: (notification: Notification)
       if (told.has(key)) continue;
       told.add(key);
       const times = { since: Date.parse(startsAt), receivedAt: Date.now() };
-      onNotification({ receiver, alert: labels.alertname ?? '', status, ...times, labels, annotations });
+      onNotification({ receiver, alert: labels.alertname ?? '', status, ...times, labels, annotations }, fingerprint);
     }
     return {};
   });

@@ -116,6 +116,71 @@ receivers:
   expect(readFileSync(join(directory, 'alertmanager/alertmanager.yml'), 'utf8')).not.toContain('secret');
 });
 
+/** What became of each alert, by its name and zone. */
+async function fates() {
+  const { alerts = [], problem } = await rehearsal!.finish();
+  expect(problem).toBeUndefined();
+  const names = new Map(
+    alerts.map(({ fingerprint, labels }) => [fingerprint, labels.alertname! + (labels.zone ?? '')]),
+  );
+  const named = alerts.map(({ fingerprint, notified, inhibitedBy, mutedBy }) => {
+    const sources = inhibitedBy.map((source) => names.get(source)).sort();
+    return [names.get(fingerprint), [...notified, ...sources, ...mutedBy].join(' ')];
+  });
+  return Object.fromEntries(named);
+}
+
+test('each set of labels has its own fate, with all alerts that inhibit it, however the rules are written', async () => {
+  const { fire } = await start(
+    written(`
+route:
+  receiver: pager
+  routes:
+    - { matchers: [zone=2], receiver: blackhole }
+    - { matchers: [alertname=Idle], active_time_intervals: [past] }
+inhibit_rules:
+  - { source_matchers: ['{alertname="Down", zone != 1}'], target_matchers: ['alertname =~ "Slo\\\\w"'] }
+  - { source_match: { alertname: Down }, target_match_re: { alertname: 'Slo\\w' }, equal: [zone] }
+  - { source_matchers: [zone=1], target_matchers: [zone=2, alertname=Full] }
+time_intervals: [{ name: past, time_intervals: [{ years: ['2001'] }] }]
+receivers:
+  - { name: blackhole, webhook_configs: [] }
+  - { name: pager, webhook_configs: [{ url: 'http://127.0.0.1:1/' }] }
+`),
+  );
+  await fire({ alertname: 'Down', zone: '2' }, { alertname: 'Idle' }, { alertname: 'Down', zone: '1' });
+  await fire({ alertname: 'Slow', zone: '1' }, { alertname: 'Slow', zone: '3' }, { alertname: 'Next' });
+  await fire({ alertname: 'Full', zone: '1' });
+  await fire({ alertname: 'Full', zone: '2' }, { alertname: 'Last' });
+  expect(await fates()).toEqual({
+    Down1: 'pager',
+    Down2: '',
+    Idle: 'past',
+    Slow1: 'Down1 Down2',
+    Slow3: 'Down2',
+    Next: 'pager',
+    Full1: 'pager',
+    Full2: 'Full1',
+    Last: 'pager',
+  });
+});
+
+test.each([
+  ['1h', 'Down'],
+  ['0s', 'pager Down'],
+])('with `group_wait: %s`, an alert that is inhibited after it was sent has the fate "%s"', async (wait, fate) => {
+  const { fire } = await start(
+    written(`
+route: { receiver: pager, group_wait: ${wait} }
+inhibit_rules: [{ source_matchers: [alertname=Down], target_matchers: [alertname=Slow] }]
+receivers: [{ name: pager, webhook_configs: [{ url: 'http://127.0.0.1:1/' }] }]
+`),
+  );
+  await fire({ alertname: 'Slow' });
+  await fire({ alertname: 'Down' });
+  expect(await fates()).toEqual({ Slow: fate, Down: 'pager' });
+});
+
 test.each([
   ['', /own.yml: expected an Alertmanager configuration/],
   ['route: {a: [secret}', /own.yml: .* at line 1, column \d+$/],

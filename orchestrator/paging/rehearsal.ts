@@ -6,11 +6,13 @@ import type { Document } from 'yaml';
 import { within } from '../../kit/within.ts';
 import { Child } from '../cluster/child.ts';
 import type { ProcessRegistry } from '../cluster/registry.ts';
-import type { Notification, PagingRecord, Routing } from '../model/paging.ts';
+import type { Notification, PagingRecord } from '../model/paging.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { listeningUrl } from '../verdict/prometheus.ts';
+import { AlertBook, type AlertGroup } from './alert_book.ts';
+import { type Ask, findInhibitors, type InhibitRule, readInhibitRules } from './inhibitors.ts';
 import { type Receiver, startReceiver } from './receiver.ts';
-import { dropsAlerts, type Routes, RoutesError, rehearsalOf } from './routes.ts';
+import { type Routes, RoutesError, rehearsalOf } from './routes.ts';
 
 export interface RehearsalOptions {
   readonly binary: string;
@@ -18,16 +20,6 @@ export interface RehearsalOptions {
   readonly registry: ProcessRegistry;
   readonly signal: AbortSignal;
   readonly onNotification: (notification: Notification) => void;
-}
-
-/** Of `GET /api/v2/alerts/groups`, which alone says what is muted. */
-interface AlertGroup {
-  readonly receiver: { readonly name: string };
-  readonly alerts: readonly {
-    readonly fingerprint: string;
-    readonly labels: { readonly alertname: string };
-    readonly status: { readonly inhibitedBy: readonly string[]; readonly mutedBy: readonly string[] };
-  }[];
 }
 
 const START_MS = 30_000;
@@ -39,21 +31,24 @@ const LOG = join(RUN_FILES.logs, 'alertmanager.log');
 export class Rehearsal {
   readonly #options: RehearsalOptions;
   readonly #notifications: Notification[] = [];
-  readonly #routed = new Map<string, Routing>();
+  readonly #book: AlertBook;
   readonly #stopping = new AbortController();
   #receiver: Receiver | undefined;
   #child: Child | undefined;
   #url = '';
+  #inhibitRules: readonly InhibitRule[] | undefined;
   #problem: string | undefined;
 
   constructor(options: RehearsalOptions) {
     this.#options = options;
+    this.#book = new AlertBook(options.routes);
   }
 
   /** Call `stop` even if it rejects. @returns Alertmanager's URL @throws RoutesError */
   async start(): Promise<string> {
     const { binary, routes, registry, onNotification } = this.#options;
-    this.#receiver = await startReceiver((notification) => {
+    this.#receiver = await startReceiver((notification, fingerprint) => {
+      this.#book.noteNotification(fingerprint, notification);
       this.#notifications.push(notification);
       onNotification(notification);
     });
@@ -88,12 +83,14 @@ export class Rehearsal {
     const deadline = performance.now() + ANSWER_MS;
     await this.#look();
     this.#options.signal.throwIfAborted();
-    const isDue = ([name, { heldBackBy }]: [string, Routing]) =>
-      heldBackBy.length === 0 && !this.#notifications.some(({ alert }) => alert === name);
-    while ([...this.#routed].some(isDue) && performance.now() < deadline)
+    while (this.#book.isWaiting() && performance.now() < deadline)
       await delay(POLL_MS, undefined, { signal: this.#options.signal });
-    const routed = Object.fromEntries(this.#routed);
-    return { notifications: [...this.#notifications], routed, problem: this.#problem };
+    return {
+      notifications: [...this.#notifications],
+      routed: this.#book.byName(),
+      alerts: this.#book.alerts(),
+      problem: this.#problem,
+    };
   }
 
   async stop(graceMs: number): Promise<void> {
@@ -128,27 +125,18 @@ export class Rehearsal {
 
   async #look(): Promise<void> {
     const signal = AbortSignal.any([this.#options.signal, this.#stopping.signal]);
-    const ask = async () => (await fetch(`${this.#url}/api/v2/alerts/groups`, { signal })).json();
+    const ask: Ask = async <Answer>(path: string) => {
+      const get = async () => (await fetch(`${this.#url}/api/v2/${path}`, { signal })).json();
+      return (await within(ANSWER_MS, 'Alertmanager', get, signal)) as Answer;
+    };
     try {
-      this.#note((await within(ANSWER_MS, 'Alertmanager', ask, signal)) as AlertGroup[]);
+      this.#inhibitRules ??= await readInhibitRules(ask);
+      const groups = await ask<readonly AlertGroup[]>('alerts/groups');
+      const seenAt = Date.now();
+      const alerts = groups.flatMap((group) => group.alerts);
+      this.#book.noteGroups(groups, await findInhibitors(ask, this.#inhibitRules, alerts), seenAt);
     } catch {
       this.#problem = `Alertmanager stopped, or did not answer for ${ANSWER_MS / 1000} s: see ${LOG}`;
-    }
-  }
-
-  #note(groups: readonly AlertGroup[]): void {
-    const alerts = groups.flatMap(({ receiver, alerts }) => alerts.map((alert) => ({ ...alert, receiver })));
-    const dropping = this.#options.routes.configuration.receivers.filter(dropsAlerts);
-    const names = new Map(alerts.map(({ fingerprint, labels }) => [fingerprint, labels.alertname]));
-    for (const { labels, receiver, status } of alerts) {
-      const { receivers = [], heldBackBy = [] } = this.#routed.get(labels.alertname) ?? {};
-      const inhibitors = status.inhibitedBy.flatMap((fingerprint) => names.get(fingerprint) ?? []);
-      // Nothing is held back from a receiver that would drop it.
-      const holding = dropping.some(({ name }) => name === receiver.name) ? [] : [...inhibitors, ...status.mutedBy];
-      this.#routed.set(labels.alertname, {
-        receivers: [...new Set([...receivers, receiver.name])],
-        heldBackBy: [...new Set([...heldBackBy, ...holding])],
-      });
     }
   }
 }

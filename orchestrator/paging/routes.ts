@@ -1,6 +1,7 @@
 /** An Alertmanager configuration, and its form for a rehearsal, in which nobody is notified but a receiver on this machine. */
 import { parse, stringify } from 'yaml';
 import { messageOf } from '../../kit/errors.ts';
+import { parseDuration } from '../duration.ts';
 import { readText } from '../read_text.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -61,6 +62,21 @@ export function rehearsalOf({ configuration }: Routes, url?: string): string {
 /** Whether the receiver has no integration. */
 export function dropsAlerts(receiver: Fields): boolean {
   return !Object.values(receiver).some((each) => Array.isArray(each) && each.length > 0);
+}
+
+/** Alertmanager's default. */
+const GROUP_WAIT_MS = 30_000;
+
+/** The shortest `group_wait` of the routes that lead to the receiver. A route inherits both from its parent. */
+export function groupWaitMs({ configuration }: Routes, receiver: string): number {
+  const waits = (route: Fields, parentReceiver: unknown, parentWaitMs: number): number[] => {
+    const ownReceiver = route.receiver || parentReceiver;
+    const waitMs = route.group_wait ? (parseDuration(String(route.group_wait)) ?? 0) : parentWaitMs;
+    const children = Array.isArray(route.routes) ? route.routes.filter(isFields) : [];
+    const below = children.flatMap((child) => waits(child, ownReceiver, waitMs));
+    return ownReceiver === receiver ? [waitMs, ...below] : below;
+  };
+  return Math.min(...waits(configuration.route, undefined, GROUP_WAIT_MS));
 }
 
 /** The other fields keep their names, so that Alertmanager still refuses a misspelt one. */

@@ -62,11 +62,10 @@ export async function drillCommand(command: Context, names: readonly string[], f
   const runs = await runAll(context, [...healthy, ...drills.map(({ loaded }) => loaded)], flags, routes);
   const outcomes = drills.flatMap(({ scenario, alerts }) => {
     const run = runs.get(scenario);
-    return run === undefined
-      ? []
-      : alerts.map((alert) =>
-          withPaging(drillOutcome(alert, scenario, run, runs.get(healthyBeside(scenario))), run.paging),
-        );
+    if (run === undefined) return [];
+    const healthyRun = runs.get(healthyBeside(scenario));
+    const criteria = run.verdict?.criteria ?? [];
+    return alerts.map((alert) => withPaging(drillOutcome(alert, scenario, run, healthyRun), run.paging, criteria));
   });
   new DrillLedger(context.directories.data.own).note(outcomes);
   const exitCode = exitCodeOf(outcomes, [...runs.values()]);
