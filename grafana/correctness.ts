@@ -23,8 +23,9 @@ export function violations(width: number) {
 
 export function writesLost(width: number) {
   return stat({
-    title: 'Acknowledged writes lost',
-    description: 'Of the acknowledged writes, those of which nothing was left after the load.',
+    title: 'Acknowledged writes lost, at least',
+    description:
+      'Of the acknowledged writes, those of which nothing was left after the load. Several of one entry may count as one.',
     unit: 'none',
     width,
     query: { expr: 'max(gameday_acknowledged_writes_lost)', legend: 'writes' },

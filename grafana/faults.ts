@@ -112,7 +112,7 @@ const own = [
     min: 0,
     queries: [
       { expr: 'max(gameday_linearizability_violations)', legend: 'entries not linearizable' },
-      { expr: 'max(gameday_acknowledged_writes_lost)', legend: 'acknowledged writes lost' },
+      { expr: 'max(gameday_acknowledged_writes_lost)', legend: 'acknowledged writes lost, at least' },
       { expr: 'max(gameday_state_hashes_distinct) - 1', legend: 'states too many' },
     ],
   }),

@@ -1,5 +1,6 @@
 /** The results of the checkers, for people: a line each, and why one of them has no result. */
 
+import { lostText } from '../model/checkers.ts';
 import type { RunRecord } from '../model/record.ts';
 import { describeViolation } from '../report/violation.ts';
 
@@ -36,7 +37,7 @@ export function describeCheckers({
   if (durability !== null) {
     const { durable, writes, lostWrites, lost } = durability;
     const good = durable === true;
-    lines.push({ text: `${writes} acknowledged writes: ${good ? 'none' : lostWrites} lost`, good });
+    lines.push({ text: `${writes} acknowledged writes: ${good ? 'none' : lostText(lostWrites)} lost`, good });
     for (const { reason } of lost.slice(0, 1)) lines.push({ text: reason, good: false });
   }
   for (const [checker, problem] of Object.entries(problems)) {

@@ -100,9 +100,14 @@ export interface DurabilityResult {
   readonly writes: number;
   readonly keys: number;
   readonly seconds: number;
-  /** Writes that are lost; `lost` describes the first of them. */
+  /** At least so many writes are lost: of several to one entry, only the last may be counted. `lost` describes the first of them. */
   readonly lostWrites: number;
   readonly lost: readonly LostWrite[];
+}
+
+/** A count of lost writes for people. It is a lower bound, unless it is 0. */
+export function lostText(lostWrites: number): string {
+  return lostWrites === 0 ? '0' : `at least ${lostWrites}`;
 }
 
 export interface NodeState {

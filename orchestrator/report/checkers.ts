@@ -1,4 +1,5 @@
 /** The checkers' results in one line each, for page and Markdown. */
+import { lostText } from '../model/checkers.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Result } from '../model/verdict.ts';
 import { formatSeconds } from './format.ts';
@@ -56,7 +57,7 @@ export function checkerRows({ model, linearizability, reads, durability, states,
             result: resultOf(durability.durable),
             text:
               durability.reason ??
-              `${durability.writes} acknowledged writes on ${count(durability.keys, 'entry', 'entries')}, ${durability.lostWrites} lost; took ${formatSeconds(durability.seconds)}`,
+              `${durability.writes} acknowledged writes on ${count(durability.keys, 'entry', 'entries')}, ${lostText(durability.lostWrites)} lost; took ${formatSeconds(durability.seconds)}`,
           }),
     },
     {

@@ -107,7 +107,7 @@ describe('in the reports', () => {
     const html = renderHtml({ record, ...rest }, await loadAssets());
     expect(html.match(/<figure class="violation">/g)).toHaveLength(2);
     expect(html).toContain('… and 10 more entries.');
-    expect(html).toContain('9 acknowledged writes on 1 entry, 1 lost');
+    expect(html).toContain('9 acknowledged writes on 1 entry, at least 1 lost');
     expect(html).toMatch(/Equal states<\/th><td[^>]*>.*?inconclusive<\/span><\/td><td[^>]*>node 2 is away/);
     expect(html).toContain('<a href="#checkers">Correctness</a>');
     expect(html).not.toContain('<script>alert');

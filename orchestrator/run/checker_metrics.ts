@@ -52,7 +52,7 @@ export function createCheckerMetrics(metrics: Metrics, expected: readonly Checke
       }),
     durability: (result) =>
       conclude('durability', result.seconds, {
-        gameday_acknowledged_writes_lost: ['Acknowledged writes that are lost.', result.lostWrites],
+        gameday_acknowledged_writes_lost: ['Acknowledged writes that are lost, at least.', result.lostWrites],
         gameday_acknowledged_writes_checked: ['Acknowledged writes that were checked.', result.writes],
       }),
     states: ({ distinct }, took) =>

@@ -5,7 +5,7 @@ import { globSync } from 'tinyglobby';
 import { checkLinearizability } from '../checkers/linearizability.ts';
 import { MODELS } from '../checkers/models.ts';
 import { readHistory } from '../checkers/read_history.ts';
-import type { DurabilityResult } from '../model/checkers.ts';
+import { type DurabilityResult, lostText } from '../model/checkers.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import type { Verdict } from '../model/verdict.ts';
 import { FINAL_FILE, storedFinalStates, worstDurability } from './final_reads.ts';
@@ -73,7 +73,7 @@ export async function recheckHistory(
   const counted = ({ lostWrites, writes, reason }: DurabilityResult) => ({
     ...{ found: lostWrites, operations: writes, reason },
   });
-  return [...results, compared('acknowledged writes lost', counted(again), counted(durability))];
+  return [...results, compared('acknowledged writes lost', counted(again), counted(durability), lostText)];
 }
 
 interface Checked {
@@ -84,15 +84,20 @@ interface Checked {
 }
 
 /** What was found counts, whatever is left of the history; that nothing was found only where all of it is there. */
-function compared(what: string, now: Checked, then: Checked): StoredHistoryResult {
-  const text = `checked ${now.operations} stored operations again: ${now.found} ${what}`;
+function compared(
+  what: string,
+  now: Checked,
+  then: Checked,
+  shown: (found: number) => string = String,
+): StoredHistoryResult {
+  const text = `checked ${now.operations} stored operations again: ${shown(now.found)} ${what}`;
   if (now.found === 0 && now.reason !== null)
     return { text: `the stored operations could not be checked again: ${now.reason}`, same: false };
   if (now.found === 0 && now.operations < then.operations)
     return { text: `${text}, but the run had ${then.operations} operations: the others are gone`, same: false };
   if (now.found === then.found) return { text: `${text}, as recorded`, same: true };
   return {
-    text: `${text}, but the run recorded ${then.found}: the files or the checker have changed`,
+    text: `${text}, but the run recorded ${shown(then.found)}: the files or the checker have changed`,
     same: false,
     result: now.found > 0 ? 'fail' : 'inconclusive',
   };

@@ -32,7 +32,7 @@ function withProblems(
 }
 
 interface Finding {
-  /** A clause: `13 acknowledged writes are lost`. */
+  /** A clause: `at least 13 acknowledged writes are lost`. */
   readonly text: string;
   /** What clients did that proves it, or the first of it; empty when it was seen after the load only. */
   readonly operations: readonly Operation[];
@@ -42,7 +42,7 @@ function findingOf({ checkers }: RunRecord, checker: CheckerName): Finding | nul
   const { durability, linearizability, reads, states } = checkers ?? {};
   if (checker === 'durability' && durability != null && durability.lostWrites > 0)
     return {
-      text: many(durability.lostWrites, 'acknowledged write is lost', 'acknowledged writes are lost'),
+      text: `at least ${many(durability.lostWrites, 'acknowledged write is lost', 'acknowledged writes are lost')}`,
       operations: durability.lost.map(({ operation }) => operation),
     };
   if (checker === 'linearizability' && linearizability != null && linearizability.violatingKeys > 0)
