@@ -40,5 +40,5 @@ function impossible({ reads }: Checkers): Markup | false {
 function lost({ durability }: Checkers): Markup | false {
   if (durability === null || durability.lost.length === 0) return false;
   const more = durability.lostWrites - durability.lost.length;
-  return html`<h3>Lost writes</h3><ul class="further">${durability.lost.map(({ reason }) => html`<li>${reason}</li>`)}</ul>${more > 0 && html`<p>… and ${more} more.</p>`}`;
+  return html`<h3>Lost writes</h3><ul class="further">${durability.lost.map(({ reason }) => html`<li>${reason}</li>`)}</ul>${more > 0 && html`<p>… and at least ${more} more.</p>`}`;
 }
