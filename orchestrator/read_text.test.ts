@@ -33,7 +33,7 @@ test('rule files are read in the same way', async () => {
     writeFileSync(other!, Buffer.from(TEXT, 'latin1'));
     expect(await readRuleSources([rules!])).toEqual([{ name: rules, text: TEXT }]);
     expect(await readRuleSources([other!])).toEqual([
-      { name: other, text: expect.stringContaining('id: x'), encoding: expect.objectContaining({ line: 1 }) },
+      { name: other, text: expect.stringContaining('id: x'), unread: expect.objectContaining({ line: 1 }) },
     ]);
   } finally {
     rmSync(directory, { recursive: true });

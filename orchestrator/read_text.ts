@@ -1,5 +1,8 @@
 /** Text files as people save them: in UTF-8 or UTF-16, with a byte order mark or without. */
-import { readFileSync } from 'node:fs';
+import { closeSync, openSync, readSync } from 'node:fs';
+import { LimitError, sizeText } from './yaml_limits.ts';
+
+const CHUNK_BYTES = 2 ** 16;
 
 /** The file is in another encoding, or is no text. */
 export class EncodingError extends Error {
@@ -16,9 +19,22 @@ export class EncodingError extends Error {
   }
 }
 
-/** Throws EncodingError, and what `readFileSync` throws. */
-export function readText(path: string): string {
-  return decodeText(readFileSync(path));
+/** Throws EncodingError, LimitError, and what opening a file throws. Of a file that is too large, or has no end, little more than `bytesMax` is read. */
+export function readText(path: string, bytesMax = Number.POSITIVE_INFINITY): string {
+  const file = openSync(path, 'r');
+  try {
+    const chunks: Buffer[] = [];
+    for (let bytes = 0; bytes <= bytesMax; ) {
+      const chunk = Buffer.alloc(CHUNK_BYTES);
+      const length = readSync(file, chunk);
+      if (length === 0) return decodeText(Buffer.concat(chunks));
+      chunks.push(chunk.subarray(0, length));
+      bytes += length;
+    }
+    throw new LimitError(1, `the file is larger than ${sizeText(bytesMax)}, which is the limit: split it`);
+  } finally {
+    closeSync(file);
+  }
 }
 
 /** Without its byte order mark. Throws EncodingError. */

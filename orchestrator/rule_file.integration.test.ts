@@ -36,8 +36,6 @@ groups:
       - record: quantile:up
         expr: quantile(0.9, up)
         labels: { quantile: 0.90 }
----
-groups: [{ name: unread, rules: [] }]
 `;
 
 interface Answer {

@@ -120,12 +120,21 @@ test.each([
   expect(read(text).problems).toEqual([expect.objectContaining({ line: 5, message })]);
 });
 
-test('of several documents the first is read, as by Prometheus', () => {
-  const { groups, problems } = read('groups: [{ name: a }]\n---\ngroups: [{ name: b }]\n');
-  expect(groups.map(({ name }) => name)).toEqual(['a']);
+test('each document with rules is read, and what Prometheus or Gameday leaves out is said', () => {
+  const resource = 'kind: PrometheusRule\nspec: { groups: [{ name: b }] }';
+  const { groups, problems } = read(
+    ['groups: [{ name: a }]', 'groups: [{ name: a }]', resource, 'a: b', ''].join('\n---\n'),
+  );
+  expect(groups.map(({ name }) => name)).toEqual(['a', 'a (2)', 'b']);
   expect(problems.map(formatProblem)).toEqual([
-    'x.yml:2:1: warning: Prometheus reads only the first document of a file',
+    expect.stringMatching(/^x.yml:2:1: warning: Prometheus reads only the first document of a file. Gameday reads/),
+    'x.yml:7:1: warning: this document is left out: it has no `groups`',
   ]);
+});
+
+test('rules after an empty document are read, and a mistake in a later document is one', () => {
+  expect(read('---\n---\ngroups: [{ name: a }]').groups).toHaveLength(1);
+  expect(shown('groups: []\n---\ngroups: [')).toEqual([expect.stringMatching(/^x.yml:3:\d+: (?!warning)/)]);
 });
 
 test('PrometheusRules are read, and other resources are not', () => {
@@ -135,11 +144,14 @@ test('PrometheusRules are read, and other resources are not', () => {
     [
       '# of a chart\n',
       resource('PrometheusRule', 'A'),
-      resource('ServiceMonitor', 'B'),
+      resource('VMRule', 'B'),
+      'kind: ServiceMonitor\n',
       resource('PrometheusRule', 'C'),
     ].join('---\n'),
   );
-  expect(problems).toEqual([]);
+  expect(problems.map(formatProblem)).toEqual([
+    'x.yml:9:1: warning: the rules of this VMRule are left out: only PrometheusRules are read',
+  ]);
   expect(groups[0]).toEqual({ name: 'g', rules: [{ alert: 'A', expr: 'a' }] });
   expect(groups.map(({ name, rules }) => [name, rules[0]!.alert])).toEqual([
     ['g', 'A'],

@@ -1,14 +1,16 @@
 /**
  * A rule file as Prometheus reads it (`model/rulefmt`): strictly, and texts as they are written. The PrometheusRule resources of its
- * Kubernetes operator are read, too.
+ * Kubernetes operator are read, too, and so are documents after the first.
  */
-import { Document, isMap, isNode, isSeq, LineCounter, parseAllDocuments, visit } from 'yaml';
+import { Document, isNode, visit } from 'yaml';
 import { parseDuration } from './duration.ts';
 import { formatProblem, type Problem } from './problems.ts';
-import type { EncodingError } from './read_text.ts';
+import { type RuleContent, ruleDocuments } from './rule_documents.ts';
 import { syntaxProblems } from './scenario/yaml_text.ts';
 import { VerdictError } from './verdict/errors.ts';
+import { pastLimit } from './verdict/expression.ts';
 import { isEmpty, type Shape, YamlFields } from './yaml_fields.ts';
+import { LimitError, type ParsedYaml, parseYaml, YAML_LIMITS } from './yaml_limits.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -31,6 +33,12 @@ export interface FileGroup {
   readonly rules: readonly FileRule[];
 }
 
+/** A group as it is read. */
+interface WrittenGroup extends FileGroup {
+  /** Prometheus does not know it, and its operator does, for Thanos. */
+  readonly partial_response_strategy?: string;
+}
+
 /** A rule file's name, as messages show it, and its text. */
 export interface RuleSource {
   readonly name: string;
@@ -38,13 +46,17 @@ export interface RuleSource {
   /** Where it is on the disk. */
   readonly path?: string;
   /** Why not all of the text could be read. */
-  readonly encoding?: EncodingError;
+  readonly unread?: { readonly line: number; readonly message: string };
+  /** Whether it is the copy in a run directory, to which no limit of size applies. */
+  readonly isStored?: boolean;
 }
 
 export interface RuleFile extends Pick<RuleSource, 'name' | 'path'> {
   readonly groups: readonly FileGroup[];
   /** Whether it has resources of Kubernetes, which Prometheus itself does not read. */
   readonly areResources: boolean;
+  /** Names of the groups whose `partial_response_strategy` is not in `groups`. */
+  readonly withStrategy: readonly string[];
   /** Errors are what Prometheus refuses; `groups` has the rest. Warnings are about what it does not read. */
   readonly problems: readonly Problem[];
   /** Where a rule begins. */
@@ -60,10 +72,22 @@ export class RuleFileError extends VerdictError {
   }
 }
 
-export function readRuleFile({ name: file, text: saved, path, encoding }: RuleSource): RuleFile {
+export function readRuleFile(source: RuleSource): RuleFile {
+  try {
+    return readWithinLimits(source);
+  } catch (error) {
+    if (!(error instanceof LimitError)) throw error;
+    return readWithinLimits({ ...source, text: '', unread: error });
+  }
+}
+
+function readWithinLimits({ name: file, text: saved, path, unread, isStored }: RuleSource): RuleFile {
   // The line ends of an old Mac.
   const text = saved.replace(/\r(?!\n)/g, '\n');
-  const lines = new LineCounter();
+  const limits = isStored ? YAML_LIMITS.stored : YAML_LIMITS.rules;
+  const { documents: all, lines, aliases } = parseYaml(text, limits, { schema: 'failsafe' });
+  // The run's Prometheus has read only the first.
+  const documents = isStored ? all.slice(0, 1) : all;
   const problems: Problem[] = [];
   const at = (offset: number) => {
     const { line, col } = lines.linePos(offset);
@@ -72,29 +96,32 @@ export function readRuleFile({ name: file, text: saved, path, encoding }: RuleSo
   const report = (offset: number, message: string, severity: Problem['severity'] = 'error'): void => {
     problems.push({ severity, ...at(offset), message });
   };
-  if (encoding !== undefined)
-    problems.push({ severity: 'error', file, line: encoding.line, column: 1, message: encoding.message });
+  if (unread !== undefined)
+    problems.push({ severity: 'error', file, line: unread.line, column: 1, message: unread.message });
+  for (const { offset, message } of documents.flatMap((document) => syntaxProblems(document, text)))
+    report(offset, message);
+  const { contents, areResources, warnings } = ruleDocuments(documents, text);
+  for (const { offset, message } of warnings) report(offset, message, 'warning');
   const places = new Map<FileRule, number>();
-  const documents: readonly Document.Parsed[] = parseAllDocuments(text, { schema: 'failsafe', lineCounter: lines });
-  // Before the first there may be one with comments only.
-  const content = documents.find(({ contents }) => isMap(contents))?.contents;
-  const areResources = isMap(content) && content.has('kind');
-  if (!areResources && documents.length > 1)
-    report(documents[1]!.range[0], 'Prometheus reads only the first document of a file', 'warning');
-  const groups = (areResources ? documents : documents.slice(0, 1)).flatMap((document) => {
-    for (const { offset, message } of syntaxProblems(document, text)) report(offset, message);
-    return document.errors.length > 0 ? [] : new GroupReader(document, areResources, report, places).read();
-  });
-  if (groups.length === 0 && problems.length === 0)
+  const read = contents.map((content) => new GroupReader(content, aliases, report, places).read());
+  if (read.flat().length === 0 && problems.length === 0)
     report(0, `the file has no rules${areResources ? ': its resources are no PrometheusRules' : ''}`, 'warning');
+  // Within one document, a name that is there twice has been reported.
+  const groups = read.length > 1 ? withDistinctNames(read.flat()) : read.flat();
   return {
     name: file,
     path,
-    groups: areResources ? withDistinctNames(groups) : groups,
+    groups: groups.map(({ partial_response_strategy: _, ...group }) => group),
     areResources,
+    withStrategy: groups.filter((group) => group.partial_response_strategy !== undefined).map(({ name }) => name),
     problems,
     at: (rule) => at(places.get(rule) ?? 0),
   };
+}
+
+/** The warnings of the files: what of them is not read, or not read by Prometheus. */
+export function warningsOf(files: readonly RuleFile[]): Problem[] {
+  return files.flatMap(({ problems }) => problems.filter(({ severity }) => severity === 'warning'));
 }
 
 /** @throws RuleFileError */
@@ -106,9 +133,15 @@ export function refuseMistakes(files: readonly RuleFile[]): void {
 /** Groups of several files as those of one, where each needs a name of its own: `disk`, `disk (2)`. */
 export function withDistinctNames<Group extends { readonly name: string }>(groups: readonly Group[]): Group[] {
   const taken = new Set<string>();
+  const counts = new Map<string, number>();
   return groups.map((group) => {
     let { name } = group;
-    for (let count = 2; taken.has(name); count += 1) name = `${group.name} (${count})`;
+    let count = counts.get(name) ?? 1;
+    while (taken.has(name)) {
+      count += 1;
+      name = `${group.name} (${count})`;
+    }
+    counts.set(group.name, count);
     taken.add(name);
     return { ...group, name };
   });
@@ -133,59 +166,45 @@ const NEEDS_ESCAPES = new RegExp(`^\\s*\\t|${ODD_CHARACTERS.source}`);
 
 type Report = (offset: number, message: string, severity?: Problem['severity']) => void;
 
-/** The fields of one document. */
+/** The groups of one document or resource. */
 class GroupReader {
-  readonly #document: Document.Parsed;
+  readonly #content: RuleContent;
   readonly #fields: YamlFields;
-  readonly #isResource: boolean;
   readonly #places: Map<FileRule, number>;
 
-  constructor(document: Document.Parsed, isResource: boolean, report: Report, places: Map<FileRule, number>) {
-    this.#document = document;
-    this.#isResource = isResource;
-    this.#fields = new YamlFields(document, report);
+  constructor(content: RuleContent, aliases: ParsedYaml['aliases'], report: Report, places: Map<FileRule, number>) {
+    this.#content = content;
+    this.#fields = new YamlFields(aliases, report);
     this.#places = places;
   }
 
-  read(): readonly FileGroup[] {
-    const { contents } = this.#document;
-    return this.#isResource ? this.#groupsOfResource(contents) : this.#groupsOf(contents, 'the file');
-  }
-
-  /** Of another one than a PrometheusRule, nothing. */
-  #groupsOfResource(content: unknown): readonly FileGroup[] {
-    if (!isMap(content)) return [];
-    const items = content.get('items');
-    if (isSeq(items)) return items.items.flatMap((item) => this.#groupsOfResource(item));
-    return content.get('kind') === 'PrometheusRule' ? this.#groupsOf(content.get('spec'), '`spec`') : [];
-  }
-
-  #groupsOf(content: unknown, what: string): readonly FileGroup[] {
+  read(): readonly WrittenGroup[] {
+    const { node: content, isResource } = this.#content;
+    const what = isResource ? '`spec`' : 'the file';
     if (!isNode(content) || isEmpty(content)) return [];
     const names = new Set<string>();
-    const group: Shape<FileGroup> = (node, place) => {
+    const group: Shape<WrittenGroup> = (node, place) => {
       const found = this.#group(node, place);
       if (found !== undefined && names.has(found.name))
         this.#fields.mistake(node, `the file has two groups "${found.name}": give each its own name`);
       names.add(found?.name ?? '');
       return found;
     };
-    const read = this.#fields.object<{ groups: readonly FileGroup[] }>(content, what, {
+    const read = this.#fields.object<{ groups: readonly WrittenGroup[] }>(content, what, {
       groups: this.#fields.list(group, 'a group'),
     });
     return read?.groups ?? [];
   }
 
-  readonly #group: Shape<FileGroup> = (node, what) => {
+  readonly #group: Shape<WrittenGroup> = (node, what) => {
     const { text, texts } = this.#fields;
-    // Prometheus does not know it, and its operator does, for Thanos.
-    const ignored = this.#isResource ? ['partial_response_strategy'] : [];
     const shapes = {
       ...{ name: text, interval: this.#duration, query_offset: this.#duration, limit: this.#whole, labels: texts },
       rules: this.#fields.list(this.#rule, 'a rule'),
+      ...(this.#content.isResource && { partial_response_strategy: text }),
     };
     const { mistakes: before } = this.#fields;
-    const found = this.#fields.object<FileGroup>(node, what, shapes, ignored);
+    const found = this.#fields.object<FileGroup>(node, what, shapes);
     if (found === undefined) return undefined;
     if (!found.name)
       return this.#fields.mistakes === before ? this.#fields.mistake(node, `${what} has no \`name\``) : undefined;
@@ -204,6 +223,8 @@ class GroupReader {
     if (!alert === !record)
       return isWhole ? this.#fields.mistake(node, `${what} needs exactly one of \`alert\` and \`record\``) : undefined;
     if (!expr) return isWhole ? this.#fields.mistake(node, `${alert ?? record} has no \`expr\``) : undefined;
+    const tooLarge = pastLimit(expr);
+    if (tooLarge !== null) return this.#fields.mistake(node, `${alert ?? record}: ${tooLarge}`);
     const rule = { ...found, expr };
     this.#places.set(rule, node.range?.[0] ?? 0);
     return rule;

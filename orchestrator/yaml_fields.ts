@@ -2,8 +2,9 @@
  * Reads a YAML document into fields that are known beforehand, as Prometheus does: a scalar is a text as it is written (`1.10`, `yes`), `<<`
  * merges, an empty value is none, and a field that nobody knows is a mistake.
  */
-import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type Node } from 'yaml';
+import { isAlias, isMap, isNode, isScalar, isSeq, type Node } from 'yaml';
 import { nearest, suggestion } from './problems.ts';
+import type { ParsedYaml } from './yaml_limits.ts';
 
 /** Reads one value; undefined when it is wrong. `what` is its name in messages. */
 export type Shape<T> = (node: Node, what: string) => T | undefined;
@@ -25,12 +26,12 @@ export function isEmpty(node: Node): boolean {
 export class YamlFields {
   /** How many there were. */
   mistakes = 0;
-  readonly #document: Document;
+  readonly #aliases: ParsedYaml['aliases'];
   readonly #report: (offset: number, message: string) => void;
 
-  /** @param document parsed with the schema `failsafe`, in which every scalar is a text */
-  constructor(document: Document, report: (offset: number, message: string) => void) {
-    this.#document = document;
+  /** @param aliases of a file parsed with the schema `failsafe`, in which every scalar is a text */
+  constructor(aliases: ParsedYaml['aliases'], report: (offset: number, message: string) => void) {
+    this.#aliases = aliases;
     this.#report = report;
   }
 
@@ -39,13 +40,13 @@ export class YamlFields {
     this.#report(node.range?.[0] ?? 0, message);
   }
 
-  /** The fields that are there and right. `ignored` may be there, too. */
-  object<T>(node: Node, what: string, shapes: Shapes<T>, ignored: readonly string[] = []): Partial<T> | undefined {
+  /** The fields that are there and right. */
+  object<T>(node: Node, what: string, shapes: Shapes<T>): Partial<T> | undefined {
     const pairs = this.#pairs(node, what);
     if (pairs === undefined) return undefined;
     const names = Object.keys(shapes);
     for (const [name, pair] of [...pairs]) {
-      if (names.includes(name) || ignored.includes(name)) continue;
+      if (names.includes(name)) continue;
       const { key } = pair;
       // Read as what was meant, it makes nothing else look wrong.
       const meant = nearest(name, names);
@@ -86,9 +87,8 @@ export class YamlFields {
   }
 
   /** By name. What is merged comes last: a field of the mapping itself counts more, and so does the first of several merged ones. */
-  #pairs(node: Node, what: string, outer: readonly Node[] = []): Map<string, Pair> | undefined {
-    if (!isMap(node) || outer.includes(node))
-      return this.mistake(node, `${what} has no fields: write them as \`name: value\``);
+  #pairs(node: Node, what: string): Map<string, Pair> | undefined {
+    if (!isMap(node)) return this.mistake(node, `${what} has no fields: write them as \`name: value\``);
     const pairs = new Map<string, Pair>();
     const merged: Node[] = [];
     for (const { key, value } of node.items) {
@@ -102,14 +102,14 @@ export class YamlFields {
         );
     }
     for (const base of merged)
-      for (const [name, pair] of this.#pairs(base, `what \`<<\` merges`, [...outer, node]) ?? [])
+      for (const [name, pair] of this.#pairs(base, `what \`<<\` merges`) ?? [])
         if (!pairs.has(name)) pairs.set(name, pair);
     return pairs;
   }
 
   /** What an alias stands for; undefined for an empty value. */
   #resolved(value: unknown): Node | undefined {
-    const node = isAlias(value) ? value.resolve(this.#document) : value;
+    const node = isAlias(value) ? this.#aliases.get(value) : value;
     if (isAlias(value) && node === undefined) return this.mistake(value, `nothing is marked with &${value.source}`);
     return isNode(node) && !isEmpty(node) ? node : undefined;
   }

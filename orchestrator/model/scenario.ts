@@ -67,6 +67,8 @@ export interface LoadPlan {
   readonly readShare?: number;
   /** Whether every operation is recorded, so that the checkers can judge. */
   readonly history: boolean;
+  /** Set where the manifest's model lets a node be behind what another one has acknowledged. */
+  readonly readsMayLag?: true;
 }
 
 export interface ClosedLoad {

@@ -1,8 +1,9 @@
 /** An Alertmanager configuration, and its form for a rehearsal, in which nobody is notified but a receiver on this machine. */
-import { parse, stringify } from 'yaml';
+import { stringify } from 'yaml';
 import { messageOf } from '../../kit/errors.ts';
 import { parseDuration } from '../duration.ts';
 import { readText } from '../read_text.ts';
+import { LimitError, parseYaml, YAML_LIMITS } from '../yaml_limits.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -24,18 +25,10 @@ export class RoutesError extends Error {
 export function readRoutes(file: string): Routes {
   let found: unknown;
   try {
-    // Labels are text as written: `release: 1.10` is no number. Warnings would quote the file.
-    found = parse(readText(file), {
-      merge: true,
-      schema: 'failsafe',
-      customTags: ['null'],
-      maxAliasCount: 10_000,
-      logLevel: 'error',
-    });
+    found = contentOf(readText(file, YAML_LIMITS.rules.bytes));
   } catch (error) {
-    const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT';
-    // The lines after the first quote the file, which may hold secrets.
-    throw new RoutesError(file, isMissing ? 'no such file' : messageOf(error).replace(/:?\n[\s\S]*/, ''));
+    if (error instanceof LimitError) throw new RoutesError(`${file}:${error.line}`, error.message);
+    throw new RoutesError(file, (error as NodeJS.ErrnoException).code === 'ENOENT' ? 'no such file' : messageOf(error));
   }
   if (!isFields(found) || !isFields(found.route) || !Array.isArray(found.receivers) || !found.receivers.every(isFields))
     throw new RoutesError(file, 'expected an Alertmanager configuration with `route` and `receivers`');
@@ -44,6 +37,22 @@ export function readRoutes(file: string): Routes {
       if (field.endsWith('_configs') && value !== null && !Array.isArray(value))
         throw new RoutesError(file, `\`${field}\` of the receiver "${name}" must be a list`);
   return { file, configuration: { ...found, route: found.route, receivers: found.receivers } };
+}
+
+/** Messages do not quote the file, which may hold secrets. */
+function contentOf(text: string): unknown {
+  // Labels are text as written: `release: 1.10` is no number.
+  const { documents, lines } = parseYaml(text, YAML_LIMITS.rules, {
+    merge: true,
+    schema: 'failsafe',
+    customTags: ['null'],
+    logLevel: 'error',
+  });
+  if (documents.length > 1) throw new Error('it has several YAML documents: expected one');
+  const [error] = documents[0]?.errors ?? [];
+  if (error === undefined) return documents[0]?.toJS({ maxAliasCount: -1 });
+  const { line, col } = lines.linePos(error.pos[0]);
+  throw new Error(`${error.message} at line ${line}, column ${col}`);
 }
 
 const KEPT = ['inhibit_rules', 'time_intervals', 'mute_time_intervals'];

@@ -1,9 +1,8 @@
 /** The price file: its schema, and how it is read. */
 import { join } from 'node:path';
 import * as z from 'zod';
-import { readText } from '../read_text.ts';
 import { mistakesOf, object, text, whole } from '../run/shape.ts';
-import { parseYamlText } from '../scenario/yaml_text.ts';
+import { ALL_ALIASES, parseYamlText, readYamlText } from '../scenario/yaml_text.ts';
 
 export const CLOUDS = ['aws', 'gcp', 'azure'] as const;
 export type CloudName = (typeof CLOUDS)[number];
@@ -85,10 +84,10 @@ export function readPrices(path: string, name = path): Cloud[] {
 
 function contentOf(path: string, name: string): unknown {
   try {
-    const { document, problems, lines } = parseYamlText(readText(path));
+    const { document, problems, lines } = parseYamlText(readYamlText(path));
     const [first] = problems;
     if (first !== undefined) throw new Error(`line ${lines.linePos(first.offset).line}: ${first.message}`);
-    return document?.toJS();
+    return document?.toJS(ALL_ALIASES);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     throw new PlanError(

@@ -83,7 +83,8 @@ function numbered({ labels, rules, ...group }: FileGroup, index: number): FileGr
 function answer(program: string, files: readonly string[], input = ''): Promise<string> {
   return new Promise((resolve) => {
     // It ends with 1 where it refuses something.
-    const child = execFile(program, ['check', 'rules', '--lint=none', ...files], (_error, stdout, stderr) =>
+    const words = ['check', 'rules', '--lint=none', ...files];
+    const child = execFile(program, words, { maxBuffer: Number.POSITIVE_INFINITY }, (_error, stdout, stderr) =>
       resolve(`${stdout}\n${stderr}`),
     );
     // One that does not read to the end has said why.

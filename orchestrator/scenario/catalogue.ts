@@ -8,8 +8,7 @@ import { isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { listText } from '../../kit/list_text.ts';
 import { suggestion } from '../problems.ts';
-import { readText } from '../read_text.ts';
-import { parseYamlText } from './yaml_text.ts';
+import { ALL_ALIASES, parseYamlText, readYamlText } from './yaml_text.ts';
 
 /** The scenarios of `gameday scale`. */
 export const SCALE_FOLDER = 'avalanche/scale';
@@ -124,7 +123,7 @@ function folderOf({ name }: CatalogueEntry): string {
 /** Of a file that cannot be read nothing: the loader says what is wrong with it when it is asked for, and the others stay usable. */
 function readNames(path: string): Partial<Record<'id' | 'title' | 'system', unknown>> {
   try {
-    return parseYamlText(readText(path)).document?.toJS() ?? {};
+    return parseYamlText(readYamlText(path)).document?.toJS(ALL_ALIASES) ?? {};
   } catch {
     return {};
   }

@@ -8,7 +8,7 @@ import type { FaultKind } from '../../kit/system.ts';
 import type { Problem } from '../problems.ts';
 import { nearest, suggestion } from '../problems.ts';
 import { Mender } from './mend.ts';
-import { parseYamlText } from './yaml_text.ts';
+import { ALL_ALIASES, parseYamlText, type YamlText } from './yaml_text.ts';
 
 /** A scenario file's content, durations and the like still as text. */
 export interface ScenarioSource {
@@ -136,8 +136,9 @@ export class ScenarioParser {
     this.#mender = new Mender(schema, this.#validate);
   }
 
+  /** @throws LimitError */
   parse(text: string, file: string): ParsedDocument {
-    const { document, lines, problems: ofSyntax } = parseYamlText(text);
+    const { document, lines, aliases, problems: ofSyntax } = parseYamlText(text);
     const at = new SourceLocator(document, lines, file);
     const syntax = ofSyntax.map((problem) => at.syntaxProblem(problem));
     if (ofSyntax.some(({ isHarmless }) => !isHarmless)) return { problems: syntax, readings: [], at };
@@ -145,10 +146,10 @@ export class ScenarioParser {
       return { problems: [at.problem([], 'the file is empty: a scenario begins with `version: 2`')], readings: [], at };
     let value: unknown;
     try {
-      value = withoutEmpty(document.toJS());
+      value = withoutEmpty(document.toJS(ALL_ALIASES));
     } catch (error) {
-      // Aliases are followed here: one that leads nowhere, or far too many.
-      const problem = at.syntaxProblem(aliasProblem(document, error as Error));
+      // Aliases are followed here: one may lead nowhere, or merge what is no mapping.
+      const problem = at.syntaxProblem(aliasProblem(document, aliases, error as Error));
       return { problems: [...syntax, problem], readings: [], at };
     }
     if (this.#validate(value)) return { problems: syntax, readings: [value], at };
@@ -164,11 +165,15 @@ function withoutEmpty(value: unknown): unknown {
 }
 
 /** The first alias that leads nowhere, otherwise what the error says, at the first one. */
-function aliasProblem(document: Document, { message }: Error): { readonly offset: number; readonly message: string } {
+function aliasProblem(
+  document: Document,
+  aliases: YamlText['aliases'],
+  { message }: Error,
+): { readonly offset: number; readonly message: string } {
   const found: { readonly offset: number; readonly lost?: string }[] = [];
   visit(document, {
     Alias: (_, alias) => {
-      const isLost = alias.resolve(document) === undefined;
+      const isLost = !aliases.has(alias);
       found.push({ offset: alias.range?.[0] ?? 0, ...(isLost && { lost: alias.source }) });
     },
   });

@@ -2,14 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
-import type { Scenario } from '../model/scenario.ts';
+import type { LoadPlan, Scenario } from '../model/scenario.ts';
 import { withOthers } from '../other_alerts.ts';
 import { inPods } from '../place.ts';
 import { formatProblem, nearest, type Problem, ScenarioError, suggestion } from '../problems.ts';
-import { EncodingError, readText } from '../read_text.ts';
+import { EncodingError } from '../read_text.ts';
+import { LimitError } from '../yaml_limits.ts';
 import { type AlertShape, checkScenario } from './check.ts';
 import { type Locator, type ParsedDocument, ScenarioParser, type ScenarioSource } from './document.ts';
 import { resolveScenario, type ScenarioOptions } from './resolve.ts';
+import { readYamlText } from './yaml_text.ts';
 
 /** What the loader asks of the rest of the project. */
 export interface ScenarioSurroundings {
@@ -49,18 +51,17 @@ export class ScenarioLoader {
 
   /** Throws `ScenarioError` with every problem when one of them is an error. */
   async load(file: string, options: ScenarioOptions): Promise<LoadedScenario> {
-    return this.check(this.#parser.parse(this.#read(file), file), file, options);
+    return this.check(this.#parse(file), file, options);
   }
 
-  #read(file: string): string {
+  #parse(file: string): ParsedDocument {
+    const refusal = (line: number, message: string) =>
+      new ScenarioError([{ severity: 'error', file, line, column: 1, message }]);
     try {
-      return readText(isAbsolute(file) ? file : join(this.#surroundings.home, file));
+      return this.#parser.parse(readYamlText(isAbsolute(file) ? file : join(this.#surroundings.home, file)), file);
     } catch (error) {
-      const [line, message] =
-        error instanceof EncodingError
-          ? [error.line, error.message]
-          : [1, `cannot be read: ${(error as Error).message}`];
-      throw new ScenarioError([{ severity: 'error', file, line, column: 1, message }]);
+      if (error instanceof EncodingError || error instanceof LimitError) throw refusal(error.line, error.message);
+      throw refusal(1, `cannot be read: ${(error as Error).message}`);
     }
   }
 
@@ -111,7 +112,9 @@ export class ScenarioLoader {
     });
     if (!options.withoutLoad)
       problems.push(...((await this.#surroundings.scriptProblems?.(scenario.load.script)) ?? []));
-    return { scenario: withOthers(scenario, alerts.keys()), manifest, problems };
+    const load: LoadPlan =
+      manifest.checkers?.model === 'replicated' ? { ...scenario.load, readsMayLag: true } : scenario.load;
+    return { scenario: withOthers({ ...scenario, load }, alerts.keys()), manifest, problems };
   }
 }
 

@@ -1,5 +1,7 @@
 /** YAML as people type it → a parsed document, and what is wrong with its syntax in plain words. */
-import { type Document, isScalar, LineCounter, parseAllDocuments, type YAMLError } from 'yaml';
+import { type Document, isScalar, type LineCounter, type YAMLError } from 'yaml';
+import { readText } from '../read_text.ts';
+import { type ParsedYaml, parseYaml, YAML_LIMITS } from '../yaml_limits.ts';
 
 export interface SyntaxProblem {
   readonly offset: number;
@@ -11,18 +13,25 @@ export interface SyntaxProblem {
 export interface YamlText {
   readonly document: Document.Parsed | undefined;
   readonly lines: LineCounter;
+  readonly aliases: ParsedYaml['aliases'];
   readonly problems: readonly SyntaxProblem[];
 }
 
-/** Offsets are those of the text as given. */
+/** `parseYamlText` has limited what aliases stand for. */
+export const ALL_ALIASES = { maxAliasCount: -1 } as const;
+
+/** The text of a scenario or a price file. Throws what `readText` throws. */
+export function readYamlText(path: string): string {
+  return readText(path, YAML_LIMITS.scenario.bytes);
+}
+
+/** Offsets are those of the text as given. @throws LimitError */
 export function parseYamlText(text: string): YamlText {
-  const lines = new LineCounter();
   const plain = typed(text);
-  const parsed = parseAllDocuments(plain, { lineCounter: lines, uniqueKeys: true, merge: true });
+  const { documents, lines, aliases } = parseYaml(plain, YAML_LIMITS.scenario, { uniqueKeys: true, merge: true });
   const isEmpty = ({ contents, errors }: Document.Parsed) =>
     errors.length === 0 && (contents === null || (isScalar(contents) && contents.value === null));
-  const documents = 'empty' in parsed ? [] : parsed.filter((each) => !isEmpty(each));
-  const [document, second] = documents;
+  const [document, second] = documents.filter((each) => !isEmpty(each));
   const problems = document === undefined ? [] : syntaxProblems(document, plain);
   if (second !== undefined)
     problems.push({
@@ -30,7 +39,7 @@ export function parseYamlText(text: string): YamlText {
       message: 'a second document begins here: write each scenario into a file of its own',
       isHarmless: true,
     });
-  return { document, lines, problems };
+  return { document, lines, aliases, problems };
 }
 
 /** What looks like a space or a line end is one, a tab at the start of a line is a level, and the fences of Markdown say nothing. */
@@ -44,23 +53,22 @@ function typed(text: string): string {
 }
 
 const MESSAGES: Readonly<Partial<Record<YAMLError['code'], string>>> = {
-  DUPLICATE_KEY: 'this field is there twice: remove one of them',
   BLOCK_AS_IMPLICIT_KEY: 'there is a second colon in this line: put text with a colon into quotes',
   MULTILINE_IMPLICIT_KEY: 'expected `name: value`, with a space after the colon',
 };
 
 /** Those that do not come from another one: after the first that is not harmless, the parser is lost. */
 export function syntaxProblems({ errors }: Document.Parsed, text: string): SyntaxProblem[] {
-  const problems = errors.map((error) => ({
-    ...{ offset: error.pos[0], message: syntaxMessage(error, text) },
-    isHarmless: error.code === 'DUPLICATE_KEY',
-  }));
-  const first = problems.find(({ isHarmless }) => !isHarmless);
-  return problems.filter((problem) => problem.isHarmless || problem === first);
+  const isHarmless = ({ code }: YAMLError) => code === 'DUPLICATE_KEY';
+  const first = errors.find((error) => !isHarmless(error));
+  return errors
+    .filter((error) => isHarmless(error) || error === first)
+    .map((error) => ({ offset: error.pos[0], message: syntaxMessage(error, text), isHarmless: isHarmless(error) }));
 }
 
 /** What is wrong at the error's place in the text, in one sentence. */
 function syntaxMessage({ code, message, pos: [offset] }: YAMLError, text: string): string {
+  if (code === 'DUPLICATE_KEY') return 'this field is there twice: remove one of them';
   const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1)[0]!;
   if (/^ *\t/.test(line)) return 'this line is indented with a tab: use spaces';
   if (line.includes('\u00a0')) return 'this line has a no-break space: type an ordinary one';

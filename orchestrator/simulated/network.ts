@@ -7,6 +7,7 @@ import { type NetworkProfile, PROFILES, parseMatrix } from '../../simulator/clus
 import { suggestion } from '../problems.ts';
 import { readText } from '../read_text.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
+import { YAML_LIMITS } from '../yaml_limits.ts';
 
 /** By its name, or from a file beside the scenario. @returns the profile, or why there is none */
 export function networkOf(loaded: LoadedScenario): NetworkProfile | string {
@@ -17,7 +18,7 @@ export function networkOf(loaded: LoadedScenario): NetworkProfile | string {
   if (!existsSync(file))
     return `the network "${word}" is no file, and none of ${names.join(', ')}${suggestion(word, names)}`;
   try {
-    const profile = parseMatrix(word, readText(file));
+    const profile = parseMatrix(word, readText(file, YAML_LIMITS.rules.bytes));
     return typeof profile === 'string' ? `${word}: ${profile}` : profile;
   } catch (error) {
     return `${word}: ${messageOf(error)}`;

@@ -1,5 +1,5 @@
 /** What a PromQL expression reads: its vector selectors, how far back each looks, and which of them it cannot do without. */
-import type { SyntaxNode } from '@lezer/common';
+import type { SyntaxNode, Tree } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
 import { computedDuration } from './computed_duration.ts';
 import { VerdictError } from './errors.ts';
@@ -29,15 +29,49 @@ export interface Selector {
 
 /** @throws VerdictError EXPRESSION_INVALID, which says where */
 export function parseExpression(text: string): Expression {
+  const tooLarge = pastLimit(text);
+  if (tooLarge !== null) throw new VerdictError('EXPRESSION_INVALID', `too large: ${tooLarge}`);
   const expression = readExpression(text);
   if (expression.unreadAt === undefined) return expression;
   throw new VerdictError('EXPRESSION_INVALID', `not PromQL: \`${text}\` (at character ${expression.unreadAt})`);
 }
 
-/** Of a rule, whose expression Prometheus has to read. */
-export function readExpression(text: string): Expression {
+const CHARACTERS_MAX = 100_000;
+/** Each operator, call and pair of parentheses is a level; so is each `or` of a row. What reads an expression recurses. */
+const LEVELS_MAX = 500;
+
+/** Which limit the expression is past, as a sentence; null when it is within both. */
+export function pastLimit(text: string): string | null {
+  if (text.length > CHARACTERS_MAX)
+    return `the expression is longer than ${CHARACTERS_MAX} characters, which is the limit: move parts into recording rules`;
+  // Each level takes a character.
+  if (text.length <= LEVELS_MAX || levelsOf(treeOf(text)) <= LEVELS_MAX) return null;
+  return `the expression is nested more than ${LEVELS_MAX} levels deep, which is the limit: move parts into recording rules`;
+}
+
+function levelsOf(tree: Tree): number {
+  let level = 0;
+  let deepest = 0;
+  tree.iterate({
+    enter({ type }) {
+      if (type.is('Expr')) level += 1;
+      deepest = Math.max(deepest, level);
+    },
+    leave({ type }) {
+      if (type.is('Expr')) level -= 1;
+    },
+  });
+  return deepest;
+}
+
+function treeOf(text: string): Tree {
   // `5.` is a number to Prometheus and not to this parser, which only has to say where things are.
-  const tree = parser.parse(text.replaceAll(/(?<=\d)\.(?!\d)/g, '0'));
+  return parser.parse(text.replaceAll(/(?<=\d)\.(?!\d)/g, '0'));
+}
+
+/** Of a rule, whose expression Prometheus has to read. It has to be within the limits of `pastLimit`. */
+export function readExpression(text: string): Expression {
+  const tree = treeOf(text);
   let errorAt = -1;
   tree.iterate({
     enter(node) {

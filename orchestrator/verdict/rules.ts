@@ -1,8 +1,9 @@
 /** The rules as the judge needs them: alerts, recording rules, and what each reads. */
-import { readFile } from 'node:fs/promises';
+import { groupBy } from '../../kit/group_by.ts';
 import { parseDuration } from '../duration.ts';
-import { decodeText, EncodingError } from '../read_text.ts';
+import { EncodingError, readText } from '../read_text.ts';
 import { type FileGroup, type RuleFile, type RuleSource, readRuleFile, refuseMistakes } from '../rule_file.ts';
+import { LimitError, YAML_LIMITS } from '../yaml_limits.ts';
 import { VerdictError } from './errors.ts';
 import { evidenceOf, measuredOf } from './evidence.ts';
 import { boundToOneQuery, type Expression, readExpression, type Selector, selectorsOf } from './expression.ts';
@@ -49,25 +50,25 @@ export interface RuleSet {
   readonly evaluationIntervalMs: number;
 }
 
-export async function readRuleSources(files: readonly string[]): Promise<RuleSource[]> {
+export async function readRuleSources(
+  files: readonly string[],
+  { isStored }: Pick<RuleSource, 'isStored'> = {},
+): Promise<RuleSource[]> {
   if (files.length === 0)
     throw new VerdictError(
       'RULES_MISSING',
       'no rule files were given: nothing can be judged without alerts/*.rules.yml',
     );
-  return Promise.all(
-    files.map(async (file) => {
-      const bytes = await readFile(file).catch((cause: unknown) => {
-        throw new VerdictError('RULES_MISSING', `cannot read the rule file ${file}: ${String(cause)}`, { cause });
-      });
-      try {
-        return { name: file, text: decodeText(bytes) };
-      } catch (error) {
-        if (error instanceof EncodingError) return { name: file, text: error.text, encoding: error };
-        throw error;
-      }
-    }),
-  );
+  const { bytes } = isStored ? YAML_LIMITS.stored : YAML_LIMITS.rules;
+  return files.map((name) => {
+    try {
+      return { name, text: readText(name, bytes), isStored };
+    } catch (cause) {
+      if (cause instanceof EncodingError) return { name, text: cause.text, unread: cause };
+      if (cause instanceof LimitError) return { name, text: '', unread: cause };
+      throw new VerdictError('RULES_MISSING', `cannot read the rule file ${name}: ${String(cause)}`, { cause });
+    }
+  });
 }
 
 export interface ParseOptions {
@@ -86,20 +87,21 @@ export function parseRules(
 ): RuleSet {
   const files = sources.map(readRuleFile);
   if (!tolerant) refuseMistakes(files);
+  const nameOf = ({ name }: Rule) => name;
   const rules = files.flatMap((file, i) =>
     file.groups.flatMap((group) => rulesOf(group, file, sources[i]!.name, evaluationIntervalMs)),
   );
   return {
-    alerts: byName(rules.filter((rule) => rule.kind === 'alerting')),
-    recordings: byName(rules.filter((rule) => rule.kind === 'recording')),
+    alerts: groupBy(
+      rules.filter((rule) => rule.kind === 'alerting'),
+      nameOf,
+    ),
+    recordings: groupBy(
+      rules.filter((rule) => rule.kind === 'recording'),
+      nameOf,
+    ),
     evaluationIntervalMs,
   };
-}
-
-function byName<Named extends Rule>(rules: readonly Named[]): Map<string, Named[]> {
-  const named = new Map<string, Named[]>();
-  for (const rule of rules) named.set(rule.name, [...(named.get(rule.name) ?? []), rule]);
-  return named;
 }
 
 /** Folder, file and group; the folder because alerts and recording rules of one system have files of the same name. */
@@ -134,22 +136,30 @@ function milliseconds(duration: string | undefined): number {
   return duration === undefined ? 0 : (parseDuration(duration) ?? 0);
 }
 
+/** Recording rules of which each reads the next. */
+const CHAIN_MAX = 100;
+
 /** The recording rules that the given rule reads, directly or through others, each after those that it reads itself. */
 export function dependencies(rule: Rule, rules: RuleSet): RecordingRule[] {
-  const ordered: RecordingRule[] = [];
+  const ordered = new Set<RecordingRule>();
   const visit = (current: Rule, path: readonly Rule[]): void => {
     for (const next of readRecordings(current, rules)) {
       if (path.includes(next)) {
         const cycle = [...path.slice(path.indexOf(next)), next].map((step) => step.name).join(' → ');
         throw new VerdictError('RULES_CYCLE', `${next.place}: recording rules read each other in a circle: ${cycle}`);
       }
-      if (ordered.includes(next)) continue;
+      if (ordered.has(next)) continue;
+      if (path.length > CHAIN_MAX)
+        throw new VerdictError(
+          'EXPRESSION_UNSUPPORTED',
+          `it reads a chain of more than ${CHAIN_MAX} recording rules, which is the limit`,
+        );
       visit(next, [...path, next]);
-      ordered.push(next);
+      ordered.add(next);
     }
   };
   visit(rule, [rule]);
-  return ordered;
+  return [...ordered];
 }
 
 function readRecordings(rule: Rule, rules: RuleSet): RecordingRule[] {
@@ -165,12 +175,15 @@ function recordingsRead(selector: Selector, rules: RuleSet): readonly RecordingR
  * recording rules that it reads. A change in the system is out of its sight after so long.
  */
 export function ruleSpan(rule: Rule, rules: RuleSet): number {
-  dependencies(rule, rules);
-  const spans = selectorsOf(rule.expression).map((selector) => {
-    const inner = recordingsRead(selector, rules).map((recording) => ruleSpan(recording, rules));
-    return selector.reachMs + Math.max(0, ...inner);
-  });
-  return Math.max(0, ...spans);
+  const spans = new Map<Rule, number>();
+  for (const part of [...dependencies(rule, rules), rule]) {
+    const reaches = selectorsOf(part.expression).map((selector) => {
+      const inner = recordingsRead(selector, rules).map((recording) => spans.get(recording)!);
+      return selector.reachMs + Math.max(0, ...inner);
+    });
+    spans.set(part, Math.max(0, ...reaches));
+  }
+  return spans.get(rule)!;
 }
 
 /**
@@ -178,11 +191,15 @@ export function ruleSpan(rule: Rule, rules: RuleSet): number {
  * of those before it are stored. Groups do not wait for each other: a rule may be evaluated before the newest result of another group is stored.
  */
 export function recordingLag(rule: Rule, rules: RuleSet): number {
-  const lags = readRecordings(rule, rules).map((read) => {
-    const isStoredBefore = read.group.key === rule.group.key && read.index < rule.index;
-    return recordingLag(read, rules) + (isStoredBefore ? 0 : read.group.intervalMs);
-  });
-  return Math.max(0, ...lags);
+  const lags = new Map<Rule, number>();
+  for (const part of [...dependencies(rule, rules), rule]) {
+    const own = readRecordings(part, rules).map((read) => {
+      const isStoredBefore = read.group.key === part.group.key && read.index < part.index;
+      return lags.get(read)! + (isStoredBefore ? 0 : read.group.intervalMs);
+    });
+    lags.set(part, Math.max(0, ...own));
+  }
+  return lags.get(rule)!;
 }
 
 /** Shortest time in which a new condition can make the alert fire, and longest after which an ended one lets it rest. */
@@ -202,7 +219,10 @@ export interface Needs {
 /** What must have data before the rule's silence means anything. The rule by which it is derived: docs/adr/0003. */
 export function needs(rule: Rule, rules: RuleSet): Needs {
   const found = new Map<string, Selector>();
+  const visited = new Set<Rule>();
   const visit = (current: Rule): void => {
+    if (visited.has(current)) return;
+    visited.add(current);
     for (const selector of selectorsOf(current.expression)) {
       if (!selector.required) continue;
       found.set(selector.text + selector.range + selector.offset, selector);
