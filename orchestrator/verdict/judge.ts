@@ -70,7 +70,7 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
   // A run that never got as far as a load may have nothing of what is read below.
   if (judgedPhases(record, 0) === null) return verdictOf(record, unjudged(record));
   const configuration = await readConfiguration(join(runDirectory, RUN_FILES.prometheus, 'prometheus.yml'));
-  const stored = await readRuleSources(configuration.ruleFiles);
+  const stored = await readRuleSources(configuration.ruleFiles, { isStored: true });
   const liveRules = parseRules(stored, configuration.evaluationIntervalMs, { tolerant: true });
   const rules =
     options.rulesFiles === undefined
