@@ -30,6 +30,8 @@ export interface LoadInput {
   readonly readShare: number;
   /** Whether every operation is written to the console, for the checkers (see history.ts). Costs k6 60 to 80 µs of CPU each. */
   readonly history: boolean;
+  /** Whether a node may be behind what another one has acknowledged, as in the model `replicated`; no when absent. */
+  readonly readsMayLag?: boolean;
   /** Share of the operations that are traced, in [0, 1]; none when absent. */
   readonly traceShare?: number;
   /** Whether k6's own summary counts operations and attempts by outcome (see options.ts): for callers that have no Prometheus to ask. */
@@ -78,7 +80,11 @@ function text(document: Record<string, unknown>, field: string): string {
 
 function targets(document: Record<string, unknown>): readonly string[] {
   const value = document.targets;
-  if (!Array.isArray(value) || value.length === 0 || !value.every((url) => /^https?:\/\/[^/]+$/.test(String(url)))) {
+  if (
+    !Array.isArray(value) ||
+    value.length === 0 ||
+    !value.every((url) => /^https?:\/\/[^/?#]+(\/[^?#]*[^/?#])?$/.test(String(url)))
+  ) {
     throw new Error(
       `GAMEDAY_LOAD: targets = ${JSON.stringify(value)}: expected base URLs such as http://127.0.0.1:8080`,
     );
@@ -152,6 +158,7 @@ export function readLoadInput(
     readShare: share(document, 'readShare', defaults.readShare ?? READ_SHARE_DEFAULT),
     traceShare: document.traceShare === undefined ? undefined : share(document, 'traceShare', 0),
     history: document.history !== false,
+    readsMayLag: document.readsMayLag === true ? true : undefined,
     summaryByOutcome: document.summaryByOutcome === true,
     objectives: objectives(document),
     deadlineSeconds,

@@ -26,7 +26,7 @@ export interface RegisterRequest {
 /** What an operation's requests are answered with: 2xx it is done, 404 there is no such register, 5xx another node may do it. */
 export interface RegisterClient {
   write(request: RegisterRequest & { readonly value: string }): Reply;
-  /** Has to show every write that was acknowledged before it began. `value` is null when the answer holds none. */
+  /** Has to show every write that was acknowledged before it began; in the model `replicated`, by the same node. `value` is null when the answer holds none. */
   read(request: RegisterRequest): Reply & { readonly value: string | null };
 }
 
@@ -40,7 +40,7 @@ export class RegisterUser extends StoreUser {
     super(input, number, connect, { read: readShare, update: (1 - readShare) / 2, create: 1 });
   }
 
-  /** One operation, when it is due: a write, or a read of what was acknowledged to this user, at another node. */
+  /** One operation, when it is due: a write, or a read of what was acknowledged to this user. */
   operate(): void {
     this.iterate(() => this.perform(this.workload.next()));
   }

@@ -25,7 +25,7 @@ export type StoreResult = OperationResult<StoreReply>;
 
 /**
  * The store as a user needs it. Each call is one operation: all its attempts until the deadline, and its line in the history.
- * An entry that is not there is the status 404. Reads are linearizable.
+ * An entry that is not there is the status 404. Reads are linearizable; with `readsMayLag`, a node has to show only what it has acknowledged itself.
  *
  * An idempotency key is `<client>-<number>`. Numbers of one client grow from write to write, so that a store that has no such
  * keys can be asked, by a condition of the write, to do nothing once it has seen this number or a later one.
@@ -85,7 +85,7 @@ export class StoreUser extends VirtualUser {
     });
   }
 
-  /** Does what the workload says. @param node index of the node to ask first; for a read any but the one that acknowledged */
+  /** Does what the workload says. @param node index of the node to ask first; for a read one that has to show the entry */
   perform(step: Step, node?: number): void {
     switch (step.kind) {
       case 'create':
@@ -102,7 +102,7 @@ export class StoreUser extends VirtualUser {
         this.#deleted(this.#client.delete(step.entry.id, this.nextKey(), node), step.entry);
         return;
       case 'read':
-        this.#read(this.#client.get(step.entry.id, node ?? this.#otherNode(step.entry)), step.entry);
+        this.#read(this.#client.get(step.entry.id, node ?? this.#nodeToRead(step.entry)), step.entry);
     }
   }
 
@@ -119,14 +119,15 @@ export class StoreUser extends VirtualUser {
   readShared(id: string, node: number): void {
     const { ok, reply, seconds } = this.#client.get(id, node);
     const found = ok && reply.body !== null;
-    this.metrics.operation('read', found, seconds);
-    if (found || reply.status === 404) this.metrics.check(found);
+    const isBehind = this.input.readsMayLag === true && reply.status === 404;
+    this.metrics.operation('read', found || isBehind, seconds);
+    if (found || (reply.status === 404 && !isBehind)) this.metrics.check(found);
   }
 
   updateShared(id: string, value: string, node: number): void {
     const { ok, reply, seconds } = this.#client.update(id, { value }, this.nextKey(), node);
     this.metrics.operation('write', ok && reply.body?.value === value, seconds);
-    if (reply.status === 404) this.metrics.check(false);
+    if (reply.status === 404 && !this.input.readsMayLag) this.metrics.check(false);
   }
 
   /** @param before the entry that was updated; absent for a create */
@@ -144,7 +145,7 @@ export class StoreUser extends VirtualUser {
     }
     if (before === undefined) return;
     // An acknowledged entry cannot be unknown to an update.
-    if (result.reply.status === 404) this.metrics.check(false);
+    if (result.reply.status === 404 && this.#mustKnow(result.node, before)) this.metrics.check(false);
     this.workload.forget(before);
   }
 
@@ -152,13 +153,15 @@ export class StoreUser extends VirtualUser {
     // Gone is what was asked for, when an attempt without an answer may have done it.
     const gone = result.reply.status === 404 && result.uncertain;
     this.metrics.operation('write', result.ok || gone, result.seconds);
-    if (result.reply.status === 404 && !gone) this.metrics.check(false);
+    if (result.reply.status === 404 && !gone && this.#mustKnow(result.node, entry)) this.metrics.check(false);
     this.workload.forget(entry);
   }
 
   #look(entry: AcknowledgedEntry): void {
     const result = this.#lookout.get(entry.id, this.#otherNode(entry));
     if (!result.ok && result.reply.status !== 404) return;
+    // The history has the answer, and the checkers judge it.
+    if (!this.#mustKnow(result.node, entry)) return;
     const visible = result.reply.body !== null && result.reply.body.value === entry.value;
     this.metrics.check(visible);
     if (!visible) this.workload.forget(entry);
@@ -168,11 +171,21 @@ export class StoreUser extends VirtualUser {
     const found = result.reply.status === 404 ? null : result.reply.body;
     const answered = result.ok || result.reply.status === 404;
     const visible = found !== null && found.value === entry.value && found.key === entry.key;
-    this.metrics.operation('read', answered && visible, result.seconds);
-    if (!answered) return;
+    const mustKnow = this.#mustKnow(result.node, entry);
+    this.metrics.operation('read', answered && (visible || !mustKnow), result.seconds);
+    if (!answered || !mustKnow) return;
     this.metrics.check(visible);
     // A lost write is counted once, not with every later read.
     if (!visible) this.workload.forget(entry);
+  }
+
+  /** Whether the node has to know the last write of the entry by now. */
+  #mustKnow(node: number, entry: AcknowledgedEntry): boolean {
+    return !this.input.readsMayLag || node === entry.node;
+  }
+
+  #nodeToRead(entry: AcknowledgedEntry): number {
+    return this.input.readsMayLag ? entry.node : this.#otherNode(entry);
   }
 
   #otherNode(entry: AcknowledgedEntry): number {

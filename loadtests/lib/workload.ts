@@ -7,7 +7,7 @@ export interface AcknowledgedEntry {
   readonly id: string;
   readonly key: string;
   readonly value: string;
-  /** Index of the node that acknowledged the last write: reads go to another one. */
+  /** Index of the node that acknowledged the last write. */
   readonly node: number;
 }
 

@@ -78,6 +78,7 @@ export default {
   // another node to its address in their own NODES, and they tell each other indices, since an address means something else to each.
   // links: { port: 'http' },
   // #endregion
+  // Decide: `register` if every node shows a write as soon as it is acknowledged, `replicated` if other nodes may be behind for a while.
   checkers: { model: 'register', readAll },
   defaultScenario: 'smoke',
   files: {

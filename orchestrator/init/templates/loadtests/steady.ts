@@ -1,4 +1,4 @@
-/** Users that each write keys of their own, and read them at another node than the one that acknowledged them. */
+/** Users that each write keys of their own, and read them back: at another node, or in the model `replicated` at the one that acknowledged. */
 import { readLoadInput } from '../.gameday/k6/environment.ts';
 import { loadOptions } from '../.gameday/k6/options.ts';
 import { RegisterUser } from '../.gameday/k6/register.ts';
