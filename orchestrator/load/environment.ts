@@ -24,6 +24,8 @@ export interface LoadInput {
   readonly readShare?: number;
   /** Whether every operation is recorded. */
   readonly history: boolean;
+  /** Whether a node may be behind what another one has acknowledged. */
+  readonly readsMayLag?: boolean;
   /** Share of the operations that are traced. */
   readonly traceShare?: number;
   /** Whether k6's own summary counts by outcome. */
@@ -62,6 +64,7 @@ export function loadInput(options: LoadEnvironmentOptions): LoadInput {
     readShare,
     traceShare: options.traceShare,
     history: scenario.load.history,
+    readsMayLag: scenario.load.readsMayLag,
     deadlineSeconds: scenario.load.deadlineMs / 1000,
     faultsPlanned: scenario.faults.length > 0,
     objectives: scenario.objectives,
