@@ -19,7 +19,6 @@ test.each([
   [{ prometheus: 'http://h', since: 1, from: 1 }, /either --since or --from/],
   [{ prometheus: 'http://h', to: NOW + 1 }, /in the future/],
   [{ prometheus: 'http://h', from: NOW }, /must be before --to/],
-  [{ prometheus: 'http://h/p?key=s3cret' }, /^--prometheus http:\/\/h\/p\?…: leave out/],
   [{ prometheus: 'http://h', remoteWrite: 'http://h' }, /cannot be used together/],
   [{ prometheus: 'http://h', targets: ['http://n'] }, /no node is contacted/],
   [{ since: MINUTE }, /^--since needs --prometheus/],

@@ -56,8 +56,6 @@ export function prometheusOptions(
   if (flags.targets !== undefined)
     throw new UsageError('--targets and --prometheus cannot be used together: no node is contacted');
   const prometheus = parseEndpoint(flags.prometheus, '--prometheus', 'GAMEDAY_PROMETHEUS', environment);
-  if (prometheus.url !== prometheus.shown)
-    throw new UsageError(`--prometheus ${prometheus.shown}?…: leave out the part from the question mark on`);
   return { existing: { prometheus, match: flags.match ?? [], window: windowOf(flags, now) } };
 }
 

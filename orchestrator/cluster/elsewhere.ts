@@ -1,6 +1,7 @@
 /** Nodes that Gameday did not start. It sends them load and scrapes them; only the manifest's hooks can stop, pause and start them. */
 import type { ElsewhereTarget, NodeFaultSet, NodePlace, SystemManifest } from '../../kit/system.ts';
 import { within } from '../../kit/within.ts';
+import { baseUrl, urlOf } from '../node_address.ts';
 import type { Hook } from '../scenario/fault_kinds.ts';
 import { NodeClient } from './node_client.ts';
 import { untilOutOfService } from './out_of_service.ts';
@@ -72,7 +73,7 @@ class ElsewhereNode implements ClusterNode {
     this.index = index;
     this.service = service;
     this.name = `${service ?? 'node'} ${own}`;
-    this.url = url.origin;
+    this.url = baseUrl(text);
     const ports = { ...others, [manifest.ports[0]!.name]: port };
     this.place = { index: own, host: url.hostname, ports, dataDirectory: '' };
     this.#manifest = manifest;
@@ -152,9 +153,7 @@ class ElsewhereNode implements ClusterNode {
   }
 
   operate(name: string): Promise<void> {
-    const urls = (this.#manifest.elsewhere?.targets ?? []).map(
-      (each) => new URL(typeof each === 'string' ? each : each.url).origin,
-    );
+    const urls = (this.#manifest.elsewhere?.targets ?? []).map((target) => baseUrl(urlOf(target)));
     return this.#client.operate(name, urls);
   }
 

@@ -2,6 +2,7 @@
 import { connect } from 'node:net';
 import type { SystemManifest } from '../../kit/system.ts';
 import { within } from '../../kit/within.ts';
+import { withCredentials } from '../node_address.ts';
 import { tlsMistake } from '../trust.ts';
 import { httpAnswer, isSuccess } from './http_answer.ts';
 
@@ -13,11 +14,14 @@ const OPERATION_MS = 60_000;
 export class NodeClient {
   readonly #manifest: SystemManifest;
   readonly #url: string;
+  /** With the node's credentials, for requests. */
+  readonly #secretUrl: string;
 
   /** @param url base URL of the node's first port */
   constructor(manifest: SystemManifest, url: string) {
     this.#manifest = manifest;
     this.#url = url;
+    this.#secretUrl = withCredentials(manifest, url);
   }
 
   async isReady(): Promise<boolean> {
@@ -31,7 +35,7 @@ export class NodeClient {
     if (path === undefined) {
       return (await accepts(new URL(this.#url))) || `no connection to ${this.#url}`;
     }
-    const answer = await httpAnswer(this.#url + path, READY_TIMEOUT_MS);
+    const answer = await httpAnswer(this.#secretUrl + path, READY_TIMEOUT_MS);
     if (isSuccess(answer)) return true;
     const asked = `GET ${this.#url}${path}`;
     if (typeof answer === 'number') return `${asked} answered ${answer}`;
@@ -41,7 +45,7 @@ export class NodeClient {
   /** A client's request, which only a working cluster can answer; without a `probe` nobody can say, and it is false. */
   async serves(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
     const probe = this.#manifest.paths?.probe;
-    return probe !== undefined && isSuccess(await httpAnswer(this.#url + probe, timeoutMs, signal));
+    return probe !== undefined && isSuccess(await httpAnswer(this.#secretUrl + probe, timeoutMs, signal));
   }
 
   async hasRole(role: string): Promise<boolean> {
@@ -66,7 +70,9 @@ function describeSilence({ code, message }: NodeJS.ErrnoException): string {
 /** Whether somebody accepts a TCP connection at the URL's host and port. */
 function accepts({ hostname, port, protocol }: URL): Promise<boolean> {
   return new Promise((resolve) => {
-    const socket = connect({ host: hostname, port: Number(port || (protocol === 'https:' ? 443 : 80)) });
+    // A URL has an IPv6 address in brackets.
+    const host = hostname.replace(/^\[|\]$/g, '');
+    const socket = connect({ host, port: Number(port || (protocol === 'https:' ? 443 : 80)) });
     const end = (accepted: boolean) => {
       socket.destroy();
       resolve(accepted);

@@ -18,7 +18,7 @@ export type Credentials =
 export interface Endpoint {
   /** Without credentials and without a slash at its end. */
   readonly url: string;
-  /** `url` without a query, which may hold a key: of a receiver only. */
+  /** `url` without a query, which may hold a key. */
   readonly shown: string;
   readonly credentials: Credentials | null;
 }
@@ -64,6 +64,11 @@ function credentialsFrom(
   const [user, password] = [environment[`${variable}_USER`], environment[`${variable}_PASSWORD`]];
   if (token) return { kind: 'bearer', token };
   return user ? { kind: 'basic', user, password: password ?? '' } : null;
+}
+
+/** The URL of a path below the endpoint, with the endpoint's query. */
+export function urlBelow({ url, shown }: Pick<Endpoint, 'url' | 'shown'>, path: string): string {
+  return shown + path + url.slice(shown.length);
 }
 
 /** The header that shows the credentials. */

@@ -3,6 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
 import type { NodePlace, SystemMetrics } from '../../kit/system.ts';
 import { parseDuration } from '../duration.ts';
+import { baseUrl, instanceOf } from '../node_address.ts';
 import { SCRAPE_MS, type ScrapeTimes, scrapeTimes } from '../scrape_times.ts';
 import type { PromApi, ScrapeTarget } from '../verdict/api.ts';
 import type { TargetGroup } from './prometheus_files.ts';
@@ -43,15 +44,17 @@ export function nodeTarget(
   const { path, port } = metrics;
   const { intervalMs, timeoutMs } = scrapeTimes(metrics);
   const { protocol, hostname, host } = new URL(url);
-  const { pathname, searchParams } = new URL(path, url);
-  const query = [...searchParams].map(([name, value]) => [`__param_${name}`, value]);
   const own = port === undefined ? undefined : place.ports[port];
+  // The path of the node's URL belongs to its first port.
+  const isFirstPort = own === undefined || new URL(`${protocol}//${hostname}:${own}`).host === host;
+  const { pathname, searchParams } = new URL(isFirstPort ? baseUrl(url) + path : path, url);
+  const query = [...searchParams].map(([name, value]) => [`__param_${name}`, value]);
   const address = own === undefined ? host : `${hostname}:${own}`;
   return {
     targets: [address],
     labels: {
-      ...{ job: system, node: String(index), instance: host },
-      ...{ __metrics_path__: decodeURI(pathname), ...Object.fromEntries(query) },
+      ...{ job: system, node: String(index), instance: instanceOf(url) },
+      ...{ __metrics_path__: decodeURIComponent(pathname), ...Object.fromEntries(query) },
       ...{ __scrape_interval__: `${intervalMs}ms`, __scrape_timeout__: `${timeoutMs}ms` },
       ...(protocol === 'https:' ? { __scheme__: 'https' } : {}),
     },

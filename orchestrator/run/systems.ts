@@ -7,7 +7,7 @@ import type { ObtainedTool, ToolName } from '../../tools/obtain.ts';
 import { inContainers } from '../cluster/compose.ts';
 import { suggestion } from '../problems.ts';
 import { loadManifestFile, ManifestError } from './manifest_file.ts';
-import { isBaseUrl, portOf, sameTwice, withoutPassword } from './targets.ts';
+import { BASE_URL_FORM, isBaseUrl, portOf, sameTwice, withoutPassword } from './targets.ts';
 
 /** The registry of a home: names to modules whose default export is a manifest. */
 export type SystemRegistry = Readonly<Record<string, () => Promise<{ readonly default: SystemManifest }>>>;
@@ -84,7 +84,7 @@ export class Systems {
     const wrong = targets.filter((target) => !isBaseUrl(target));
     if (wrong.length > 0)
       throw new ManifestError('--targets', [
-        `${wrong.map((target) => `"${withoutPassword(target)}"`).join(', ')}: expected base URLs such as http://10.0.0.1:2379, without a path and without a password, separated by commas`,
+        `${wrong.map((target) => `"${withoutPassword(target)}"`).join(', ')}: expected base URLs such as http://10.0.0.1:2379, ${BASE_URL_FORM}, separated by commas`,
       ]);
     const twice = [...sameTwice(targets)];
     if (twice.length > 0) throw new ManifestError('--targets', twice);

@@ -1,5 +1,6 @@
 /** What a manifest leaves out, and what can then not be judged or done. It is said before a run, since an alert that cannot fire proves nothing. */
 import type { SystemCheckers, SystemManifest } from '../../kit/system.ts';
+import { baseUrl, urlOf } from '../node_address.ts';
 import { placeOf } from '../place.ts';
 
 /** An alerting rule and the metrics without which it cannot be decided. */
@@ -83,7 +84,7 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
 }
 
 function whereTheyRun(elsewhere: SystemManifest['elsewhere']): string {
-  const urls = elsewhere?.targets.map((target) => (typeof target === 'string' ? target : target.url)) ?? [];
+  const urls = elsewhere?.targets.map((target) => baseUrl(urlOf(target))) ?? [];
   return urls.length === 0
     ? 'no `start` and no `elsewhere`: a run needs running nodes, given with `--targets URL,…`'
     : `no \`start\`: uses the running nodes at ${urls.join(', ')}, without starting or stopping them`;

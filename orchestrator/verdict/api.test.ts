@@ -140,3 +140,16 @@ test('of a Prometheus that is not ours exact times are asked for, which Victoria
   for (const whole of [true, false]) await (await apiOf(answer, { whole })).query('up', 5000);
   expect(asked).toEqual(['query=up&time=5&nocache=1', 'query=up&time=5']);
 });
+
+test('every request carries the query of the address, and no message shows it', async () => {
+  const asked: unknown[] = [];
+  const server = createServer((request, response) => {
+    asked.push(request.url);
+    response.writeHead(401).end();
+  });
+  const api = new PromApi(`http://127.0.0.1:${await listening(server)}/p?key=s3cret`);
+  open.push(api);
+  await expect(api.query('up')).rejects.toThrow(/:\d+\/p refuses/);
+  await expect(api.targets()).rejects.toThrow();
+  expect(asked).toEqual(['/p/api/v1/query?key=s3cret', '/p/api/v1/targets?state=active&key=s3cret']);
+});

@@ -69,6 +69,8 @@ export interface ScrapeTarget {
 
 export class PromApi {
   readonly #url: string;
+  /** The query of the URL, which every request carries. It may hold a key, so no message shows it. */
+  readonly #query: string;
   readonly #timeoutMs: number;
   readonly #headers: Readonly<Record<string, string>>;
   readonly #whole: boolean;
@@ -84,7 +86,9 @@ export class PromApi {
       readonly whole?: boolean;
     } = {},
   ) {
-    this.#url = url;
+    const [base = '', query = ''] = url.split(/\?(.*)/s);
+    this.#url = base;
+    this.#query = query;
     this.#timeoutMs = o.timeoutMs ?? 60_000;
     this.#headers = o.headers ?? {};
     this.#whole = o.whole ?? false;
@@ -245,8 +249,9 @@ export class PromApi {
     headers: Record<string, string>,
     body?: string | Uint8Array,
   ): Promise<{ status: number; text: string }> {
+    const query = this.#query === '' ? '' : `${path.includes('?') ? '&' : '?'}${this.#query}`;
     try {
-      const response = await request(`${this.#url}/api/v1/${path}`, {
+      const response = await request(`${this.#url}/api/v1/${path}${query}`, {
         method,
         headers: { ...headers, ...this.#headers },
         body: body ?? null,

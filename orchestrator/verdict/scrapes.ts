@@ -1,6 +1,7 @@
 /** Was every target looked at, all the time? `up` has a sample for each scrape, also for one that failed. */
 import type { NodeRecord } from '../model/record.ts';
 import type { Span } from '../model/verdict.ts';
+import { instanceOf } from '../node_address.ts';
 import type { PromApi } from './api.ts';
 import { union } from './spans.ts';
 
@@ -23,10 +24,10 @@ export async function scrapeGaps(
   const reachMs = window.to - window.from + INTERVALS_MAX * Math.max(intervalMs.nodes, intervalMs.orchestrator);
   const up = await api.samples('up', window.to, reachMs);
   const targets = nodes.map(({ url }) => ({
-    target: new URL(url).host,
+    target: instanceOf(url),
     everyMs: intervalMs.nodes,
     times: up
-      .filter(({ labels }) => labels.instance === new URL(url).host)
+      .filter(({ labels }) => labels.instance === instanceOf(url))
       .flatMap(({ points }) => points.map(([time]) => time)),
   }));
   const own = up

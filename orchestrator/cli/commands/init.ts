@@ -3,7 +3,7 @@ import { existsSync, lstatSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { writeHomeLibrary } from '../../home_library.ts';
 import { homeFiles, inTheWay, nearestName, writeHome } from '../../init/home.ts';
-import { isBaseUrl, sameTwice, withoutPassword } from '../../run/targets.ts';
+import { BASE_URL_FORM, isBaseUrl, sameTwice, withoutPassword } from '../../run/targets.ts';
 import { type Context, commandOn, MANIFEST, pathWord, print } from '../context.ts';
 import { EXIT, type ExitCode, UsageError } from '../exit_code.ts';
 
@@ -75,7 +75,7 @@ function checkedTargets(targets: readonly string[]): readonly string[] {
   const wrong = targets.filter((target) => !isBaseUrl(target));
   if (wrong.length > 0)
     throw new UsageError(
-      `--targets ${wrong.map(withoutPassword).join(',')}: expected base URLs without a path and without a password, separated by commas, such as http://10.0.0.1:8080,http://10.0.0.2:8080`,
+      `--targets ${wrong.map(withoutPassword).join(',')}: expected base URLs ${BASE_URL_FORM}, separated by commas, such as http://10.0.0.1:8080,http://10.0.0.2:8080`,
     );
   const [twice] = sameTwice(targets);
   if (twice !== undefined) throw new UsageError(`--targets: ${twice}`);

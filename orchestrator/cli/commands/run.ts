@@ -12,6 +12,7 @@ import { existingSystem } from '../../run/existing.ts';
 import type { ConductOptions, SeriesSource } from '../../run/options.ts';
 import { scenarioLoader } from '../../run/project.ts';
 import { judgeStage, reportStage } from '../../run/stages.ts';
+import { withoutPassword } from '../../run/targets.ts';
 import type { CatalogueEntry } from '../../scenario/catalogue.ts';
 import type { LoadedScenario } from '../../scenario/load.ts';
 import type { SimulatorOptions } from '../../scenario/virtual_time.ts';
@@ -221,7 +222,7 @@ function repetition(context: Context, { record }: RunResult, flags: RunFlags): s
       catalogue.nameOf(scenarioPath) ?? pathFrom(context.workingDirectory, resolve(systems.home, scenarioPath)),
     ),
     ...(system === undefined || system === manifestHere(context) ? [] : [`--system ${shellWord(system)}`]),
-    ...(targets === undefined ? [] : [`--targets ${shellWord(targets.join(','))}`]),
+    ...(targets === undefined ? [] : [`--targets ${shellWord(targets.map(withoutPassword).join(','))}`]),
     ...(backend === 'processes' ? [] : [`--backend ${backend}`]),
     ...kubernetesWords(flags).map(([flag, value]) => `${flag} ${shellWord(value)}`),
     `--seed ${record.seed}`,

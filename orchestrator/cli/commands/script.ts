@@ -27,7 +27,9 @@ export async function scriptCommand(
   const path = resolve(context.workingDirectory, file);
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true)
     throw new UsageError(`${pathWord(context, path)} does not exist`);
-  const urls = flags.targets ?? (await standingUrls(context, flags.system));
+  // Scripts add paths to an address.
+  const given = flags.targets?.map((url) => url.replace(/\/+$/, ''));
+  const urls = given ?? (await standingUrls(context, flags.system));
   const { signal } = context.signals;
   const { flags: nodeFlags, environment } = userProgram(path);
   const child = spawn(process.execPath, ['--no-warnings', ...nodeFlags, path, ...words], {
