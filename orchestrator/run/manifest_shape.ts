@@ -18,7 +18,7 @@ import { suggestion } from '../problems.ts';
 import { missingHooks } from '../scenario/fault_kinds.ts';
 import { parseExpression, selectorsOf } from '../verdict/expression.ts';
 import { callable, list, mistakesOf, object, oneOf, record, text, whole } from './shape.ts';
-import { isBaseUrl, portOf, sameTwice, withoutPassword } from './targets.ts';
+import { BASE_URL_FORM, isBaseUrl, portOf, sameTwice, withoutPassword } from './targets.ts';
 
 const PORT = whole(1, 65_535);
 const URL_PATH = text('a path such as "/ready"', /^\/\S*$/);
@@ -26,7 +26,7 @@ const FILE = text('a path from the home of the manifest, without ".."', {
   test: (it) => it !== '' && !isAbsolute(it) && !it.split(/[\\/]/).includes('..'),
 });
 const FOLDER = (name: string) => text(`"${name}" or a folder in it`, new RegExp(`^${name}(/(?!\\.\\.?(/|$))[^/]+)*$`));
-const BASE_URL = text('a URL such as "http://10.0.0.1:2379", without a path and without a password', {
+const BASE_URL = text(`a URL such as "http://10.0.0.1:2379", ${BASE_URL_FORM}`, {
   test: isBaseUrl,
 });
 const TARGET = union([BASE_URL, object({ url: BASE_URL, ports: optional(record(PORT)) })]);
