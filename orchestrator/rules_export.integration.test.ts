@@ -70,7 +70,7 @@ test('promtool takes it, and an alert fires there as the original does, with an 
   expect([code, stdout]).toEqual([0, '']);
   for (const line of [
     'alerts on metrics that only a run has: AvailabilityBelowObjective, ',
-    'recording rules that the exported alerts do not need',
+    'recording rules on metrics that only a run has: run:operations:success_ratio15s',
     'scrape at least every 2.5 s: ',
   ])
     expect(stderr).toContain(line);

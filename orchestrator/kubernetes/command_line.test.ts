@@ -25,6 +25,13 @@ test.each([
   expect(await commandLine(words.split(' '))).toMatchObject({ code: 2, stderr: expect.stringMatching(message) });
 });
 
+test('an export says what it leaves out, and keeps the query of the address', async () => {
+  const words = 'kubernetes export avalanche/CT-001 --ci --image g --prometheus HTTP://[::1]:80/p/?tenant=a';
+  const { stdout, stderr } = await commandLine(words.split(' '));
+  expect(stdout).toContain('http://[::1]/p/api/v1/write?tenant=a');
+  expect(stderr).toMatch(/left out the criteria, the alert rules.*left out the history.*as `pod-failure`/s);
+});
+
 test('each injection of a repeated fault has its time and its pod in the Workflow', async () => {
   const { stdout } = await commandLine(
     'kubernetes export avalanche/CT-001 --ci --image g --namespace n --seed 1'.split(' '),

@@ -46,7 +46,7 @@ groups:
       - { alert: Slow, expr: 'b:p99 > on () group_left () gameday_objective_write_p99_seconds', for: 5s, annotations: { runbook_url: '{{ $externalLabels.runbook_base }}docs/Slow.md', dashboard_url: '{{ $externalLabels.dashboard_base }}d/x', drill: kv/drills/slow, stays: 'it does' } }
       - { alert: InRun, expr: 'gameday_recovery_seconds > on () group_left () gameday_objective_recovery_seconds' }
       - { alert: OfClients, expr: 'k6:ratio < 0.9' }
-      - { alert: OfRuns, expr: 'sum by (run_id) (x) > 1' }
+      - { alert: OwnRunId, expr: 'sum by (run_id) (redis_info) > 1' }
       - { alert: OfBoth, expr: 'both:ratio < 0.9' }
   - name: computed
     interval: 30s
@@ -67,7 +67,7 @@ test('what a production has is exported, computed before it is read; the rest is
     groups.map(({ name, interval, rules }) => [name, interval, rules.map((rule) => rule.alert ?? rule.record)]),
   ).toEqual([
     ['computed', '30s', ['a:rate', 'b:p99', 'both:ratio']],
-    ['alerts', undefined, ['Slow', 'OfBoth']],
+    ['alerts', undefined, ['Slow', 'OwnRunId', 'OfBoth']],
   ]);
   expect(groups[1]!.rules[0]).toEqual({
     ...{ alert: 'Slow', expr: 'b:p99 > 0.05', for: '5s' },
@@ -76,7 +76,6 @@ test('what a production has is exported, computed before it is read; the rest is
   expect(leftOut.map(({ name, kind, because }) => `${kind} ${name}: ${because}`).sort()).toEqual([
     'alert InRun: it reads gameday_recovery_seconds, which only a run has',
     'alert OfClients: it reads k6:ratio, which is left out: it reads k6_operations_total, which only a run has',
-    'alert OfRuns: it tells runs apart by the label run_id',
     'recording rule both:ratio{of="clients"}: it reads k6_operations_total, which only a run has',
     'recording rule k6:ratio: it reads k6_operations_total, which only a run has',
   ]);
@@ -107,7 +106,12 @@ test('another name for a metric is exported where a rule reads it: elsewhere oth
   );
   expect(groups.flatMap(({ rules }) => rules.map(({ alert, record }) => alert ?? record))).toEqual(['y', 'A']);
   expect(leftOut).toEqual([
-    { name: 'http_requests_total', kind: 'recording rule', because: 'no rule that is exported reads it' },
+    {
+      name: 'http_requests_total',
+      kind: 'recording rule',
+      because: 'no rule that is exported reads it',
+      isUnread: true,
+    },
   ]);
 });
 

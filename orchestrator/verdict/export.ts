@@ -1,8 +1,11 @@
 /** The rules of a system as a Prometheus in production takes them: objectives written in, without what means something inside a run only. */
 
+import { groupBy } from '../../kit/group_by.ts';
+import { listText } from '../../kit/list_text.ts';
 import {
   type FileGroup,
   type FileRule,
+  type RuleFile,
   type RuleSource,
   readRuleFile,
   refuseMistakes,
@@ -16,11 +19,17 @@ export interface LeftOut {
   readonly kind: 'alert' | 'recording rule';
   /** Half a sentence: `it reads k6_operations_total, which only a run has`. */
   readonly because: string;
+  /** Whether it is a mapping of the manifest that nothing reads; otherwise it needs a run. */
+  readonly isUnread: boolean;
 }
 
 export interface Export {
   readonly groups: readonly FileGroup[];
   readonly leftOut: readonly LeftOut[];
+  /** What else differs from the files, one sentence each. */
+  readonly changes: readonly string[];
+  /** The files as they were read. */
+  readonly files: readonly RuleFile[];
   /** Names of metrics of objectives that are needed and have no value, each with the rules that read it. */
   readonly missing: ReadonlyMap<string, readonly string[]>;
   /** Names of all metrics of objectives that any rule reads, exported or left out. */
@@ -38,7 +47,8 @@ export interface ExportOptions {
 }
 
 const OBJECTIVE = 'gameday_objective_';
-/** What the orchestrator and k6 export, the label by which runs are told apart, and what the orchestrator makes of its alerts. */
+const UNREAD = 'no rule that is exported reads it';
+/** What the orchestrator and k6 export. */
 const OF_A_RUN = /^(?:gameday_|k6_)/;
 /** Annotations that Gameday reads and nobody on call. */
 const OWN_ANNOTATIONS = new Set(['drill', 'stays', 'watches']);
@@ -64,8 +74,9 @@ export function exportRules(
   options: ExportOptions,
   mapped: readonly RuleSource[] = [],
 ): Export {
-  const mappings = mapped.flatMap(groupsOf);
-  const all = [...sources.flatMap(groupsOf), ...mappings];
+  const files = sources.map(readRuleFile);
+  const mappings = mapped.map(readRuleFile).flatMap(groupsOf);
+  const all = [...files.flatMap(groupsOf), ...mappings];
   const leftOut = new Map<Candidate, string>();
   const recordings = recordingsOf(all);
   // Leaving one out may leave those without anything to read that read it.
@@ -78,25 +89,55 @@ export function exportRules(
     }
     const read = new Set(all.flatMap(({ rules }) => rules.flatMap((rule) => (leftOut.has(rule) ? [] : rule.metrics))));
     for (const mapping of mappings.flatMap(({ rules }) => rules))
-      if (!leftOut.has(mapping) && !read.has(mapping.name)) leftOut.set(mapping, 'no rule that is exported reads it');
+      if (!leftOut.has(mapping) && !read.has(mapping.name)) leftOut.set(mapping, UNREAD);
   }
   const kept = all
-    .map((group) => ({ ...group, rules: inOrder(group.rules.filter((candidate) => !leftOut.has(candidate))) }))
+    .map((group) => ({ ...group, rules: group.rules.filter((candidate) => !leftOut.has(candidate)) }))
     .filter(({ rules }) => rules.length > 0);
+  const sorted = groupsInOrder(kept);
+  const groups = withDistinctNames(sorted);
   return {
-    groups: withDistinctNames(groupsInOrder(kept)).map((group) => ({
+    groups: groups.map((group) => ({
       ...group,
-      rules: group.rules.map((one) => exported(one, options)),
+      rules: inOrder(group.rules).map((one) => exported(one, options)),
     })),
     leftOut: [...leftOut].map(([{ rule, name }, because]) => ({
       name: shown(rule, name),
       because,
       kind: kindOf(rule),
+      isUnread: because === UNREAD,
     })),
+    changes: [...renamings(sorted, groups), ...reorderings(kept), ...ruleChanges(kept, options)],
+    files,
     missing: missingObjectives(kept, options.objectives),
     objectives: new Set(all.flatMap(({ rules }) => rules.flatMap(({ metrics }) => metrics)).filter(isObjective)),
     shortest: shortestRange(kept),
   };
+}
+
+function renamings(before: readonly Group[], after: readonly Group[]): string[] {
+  const renamed = after.filter(({ name }, place) => name !== before[place]!.name).map(({ name }) => `"${name}"`);
+  return renamed.length === 0 ? [] : [`numbered groups whose name was there twice: ${renamed.join(', ')}`];
+}
+
+function reorderings(groups: readonly Group[]): string[] {
+  const moved = groups.filter(({ rules }) => inOrder(rules).some((rule, place) => rule !== rules[place]));
+  const names = listText(moved.map(({ name }) => `"${name}"`));
+  return moved.length === 0 ? [] : [`moved recording rules before the rules that read them, in ${names}`];
+}
+
+function ruleChanges(groups: readonly Group[], { objectives }: ExportOptions): string[] {
+  const rules = groups.flatMap((group) => group.rules);
+  const annotations = new Set(rules.flatMap(({ rule }) => Object.keys(rule.annotations ?? {})));
+  const dropped = [...OWN_ANNOTATIONS].filter((name) => annotations.has(name)).map((name) => `\`${name}\``);
+  const read = new Set(rules.flatMap(({ metrics }) => metrics));
+  const written = [...objectives]
+    .filter(([metric]) => read.has(metric))
+    .map(([metric, value]) => `${value} for ${metric}`);
+  return [
+    ...(written.length === 0 ? [] : [`wrote ${listText(written)}`]),
+    ...(dropped.length === 0 ? [] : [`left out annotations that only Gameday reads: ${dropped.join(', ')}`]),
+  ];
 }
 
 /** Recording rules of one name are told apart by the labels that they add. */
@@ -113,8 +154,7 @@ function isObjective(metric: string): boolean {
   return metric.startsWith(OBJECTIVE);
 }
 
-function groupsOf(source: RuleSource): Group[] {
-  const file = readRuleFile(source);
+function groupsOf(file: RuleFile): Group[] {
   refuseMistakes([file]);
   return file.groups.map((group) => ({
     ...group,
@@ -130,18 +170,14 @@ function groupsOf(source: RuleSource): Group[] {
   }));
 }
 
-function recordingsOf(groups: readonly Group[]): ReadonlyMap<string, readonly Candidate[]> {
-  const recordings = new Map<string, Candidate[]>();
-  for (const candidate of groups.flatMap(({ rules }) => rules)) {
-    if (candidate.rule.record === undefined) continue;
-    recordings.set(candidate.name, [...(recordings.get(candidate.name) ?? []), candidate]);
-  }
-  return recordings;
+function recordingsOf(groups: readonly Pick<Group, 'rules'>[]): ReadonlyMap<string, readonly Candidate[]> {
+  const recordings = groups.flatMap(({ rules }) => rules).filter(({ rule }) => rule.record !== undefined);
+  return groupBy(recordings, ({ name }) => name);
 }
 
 /** Why the rule means nothing outside a run; null when it does. */
 function ofARun(
-  { rule, metrics }: Candidate,
+  { metrics }: Candidate,
   recordings: ReadonlyMap<string, readonly Candidate[]>,
   leftOut: ReadonlyMap<Candidate, string>,
 ): string | null {
@@ -153,39 +189,42 @@ function ofARun(
       return `it reads ${metric}, which is left out: ${leftOut.get(computed[0]!)}`;
     if (computed === undefined && OF_A_RUN.test(metric)) return `it reads ${metric}, which only a run has`;
   }
-  return /\brun_id\b/.test(rule.expr) ? 'it tells runs apart by the label run_id' : null;
+  return null;
 }
 
 /** Each rule after those of the list that it reads; otherwise as they were. */
 function inOrder(rules: readonly Candidate[]): Candidate[] {
-  return ordered(rules, (candidate) =>
-    rules.filter(
-      (other) => other !== candidate && other.rule.record !== undefined && candidate.metrics.includes(other.name),
-    ),
+  const recordings = recordingsOf([{ rules }]);
+  const places = new Map(rules.map((rule, place) => [rule, place]));
+  return ordered(rules, ({ metrics }) =>
+    metrics.flatMap((metric) => recordings.get(metric) ?? []).sort((a, b) => places.get(a)! - places.get(b)!),
   );
 }
 
 /** Groups are evaluated each for itself, but whoever reads the file from the top finds what is computed before what reads it. */
 function groupsInOrder(groups: readonly Group[]): Group[] {
-  return ordered(groups, (group) => {
-    const metrics = new Set(group.rules.flatMap((candidate) => candidate.metrics));
-    return groups.filter(
-      (other) =>
-        other !== group && other.rules.some(({ rule, name }) => rule.record !== undefined && metrics.has(name)),
-    );
+  const recordings = recordingsOf(groups);
+  const places = new Map(groups.flatMap(({ rules }, place) => rules.map((rule) => [rule, place] as const)));
+  return ordered(groups, ({ rules }) => {
+    const metrics = new Set(rules.flatMap((candidate) => candidate.metrics));
+    const read = [...metrics].flatMap((metric) => recordings.get(metric) ?? []).map((rule) => places.get(rule)!);
+    return [...new Set(read)].sort((a, b) => a - b).map((place) => groups[place]!);
   });
 }
 
+/** Each item after those that `before` gives for it. It keeps a stack of its own, since a chain may be as long as a file. */
 function ordered<T>(items: readonly T[], before: (item: T) => readonly T[]): T[] {
   const result = new Set<T>();
-  const visiting = new Set<T>();
-  const visit = (item: T): void => {
-    if (result.has(item) || visiting.has(item)) return;
-    visiting.add(item);
-    for (const other of before(item)) visit(other);
-    result.add(item);
-  };
-  for (const item of items) visit(item);
+  const opened = new Set<T>();
+  const stack = items.toReversed().map((item) => ({ item, isDue: false }));
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
+    const { item, isDue } = next;
+    if (isDue) result.add(item);
+    if (opened.has(item)) continue;
+    opened.add(item);
+    stack.push({ item, isDue: true });
+    for (const other of before(item).toReversed()) stack.push({ item: other, isDue: false });
+  }
   return [...result];
 }
 

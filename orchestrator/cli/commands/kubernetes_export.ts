@@ -1,11 +1,13 @@
 /** `kubernetes export`: a scenario for the operators of a cluster, against nodes that stay deployed. */
 import { randomInt } from 'node:crypto';
+import { listText } from '../../../kit/list_text.ts';
 import { testRun } from '../../kubernetes/experiment/test_run.ts';
 import { workflow } from '../../kubernetes/experiment/workflow.ts';
 import { yamlOf } from '../../kubernetes/yaml_of.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { parseEndpoint } from '../../run/endpoint.ts';
 import { scenarioLoader } from '../../run/project.ts';
-import { type Context, print } from '../context.ts';
+import { type Context, note, print, programName } from '../context.ts';
 import { EXIT, type ExitCode, UsageError } from '../exit_code.ts';
 
 export interface KubernetesExportFlags {
@@ -48,9 +50,22 @@ export async function kubernetesExportCommand(
     .replaceAll(/[^a-z0-9]+/g, '-')
     .slice(0, 30)}-${seed}`;
   const objects = [
-    testRun(loaded, { name, namespace, image, seed, pods: flags.loadPods, prometheusUrl: prometheus.url }),
+    testRun(loaded, { name, namespace, image, seed, pods: flags.loadPods, prometheus }),
     ...(faults.length === 0 ? [] : [await workflow(loaded, { name, namespace, seed })]),
   ];
   print(context, yamlOf(objects).trimEnd());
+  for (const line of remarks(loaded.scenario, programName(context))) note(context, line);
   return EXIT.pass;
+}
+
+/** What of the scenario the objects do not have, or have in another form. */
+function remarks({ system, load, faults }: Scenario, program: string): string[] {
+  const stopped = faults.filter(({ kind }) => kind === 'kill' || kind === 'restart').map(({ name }) => `"${name}"`);
+  const lines = [
+    `left out the criteria, the alert rules and k6's thresholds, so nothing judges this load: \`${program} rules export --system ${system}\` writes the rules`,
+  ];
+  if (load.history) lines.push('left out the history and its checkers: pods have no common clock');
+  if (stopped.length > 0)
+    lines.push(`exported ${listText(stopped)} as \`pod-failure\`, which is the same for \`kill\` and \`restart\``);
+  return lines;
 }

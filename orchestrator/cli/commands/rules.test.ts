@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { Ajv } from 'ajv';
 import { parse } from 'yaml';
+import { exportRules } from '../../verdict/export.ts';
 import { commandLine } from '../testing/command_line.ts';
+import { exportRemarks } from './export_remarks.ts';
 
 const exported = (...words: string[]) => commandLine(['rules', 'export', ...words]);
 
@@ -76,4 +78,37 @@ test("a system's own rules and what all share, and where to look for its scenari
   expect(stderr).toBe(
     'unknown scenario "leader-kil" — did you mean "leader-kill"? `npx gameday list --system examples/etcd/system.ts` shows them all',
   );
+});
+
+test('an export has the rules of all documents, and says all that it changes or leaves out', () => {
+  const text = `
+kind: PrometheusRule
+metadata: { name: shop }
+spec:
+  groups:
+    - name: g
+      partial_response_strategy: warn
+      rules:
+        - { alert: Slow, expr: 'p99 > gameday_objective_read_p99_seconds', annotations: { drill: slow } }
+        - { record: p99, expr: max(latency) }
+        - { record: clients, expr: k6_vus }
+---
+groups: [{ name: g, rules: [{ alert: Restarted, expr: 'count by (run_id) (redis_instance_info) > 1' }] }]
+---
+kind: ConfigMap
+data: { rules: 'groups: [{ name: h, rules: [{ alert: Hidden, expr: a }] }]' }
+`;
+  const other = { name: 'b.yml', text: 'groups: [{ name: g, rules: [{ alert: Other, expr: b }] }]' };
+  const objectives = new Map([['gameday_objective_read_p99_seconds', 0.2]]);
+  expect(exportRemarks(exportRules([{ name: 'a.yml', text }, other], { objectives }))).toEqual([
+    'exported 3 alerts and 1 recording rule',
+    'left out 1 recording rule on metrics that only a run has: clients',
+    'numbered groups whose name was there twice: "g (3)"',
+    'moved recording rules before the rules that read them, in "g"',
+    'wrote 0.2 for gameday_objective_read_p99_seconds',
+    'left out annotations that only Gameday reads: `drill`',
+    'left out the `metadata` of the PrometheusRules in a.yml: name, namespace and labels',
+    'left out `partial_response_strategy` of "g": only Thanos knows it',
+    'a.yml:15:1: warning: the rules of this ConfigMap are left out: only PrometheusRules are read',
+  ]);
 });

@@ -3,7 +3,6 @@ import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import { formatDuration } from '../../duration.ts';
 import type { Objective } from '../../model/scenario.ts';
 import { suggestion } from '../../problems.ts';
 import { type FileGroup, rulesYaml } from '../../rule_file.ts';
@@ -14,11 +13,11 @@ import { ruleFiles } from '../../run/systems.ts';
 import { objectiveMetricName, parseObjective } from '../../scenario/units.ts';
 import { type Export, exportRules } from '../../verdict/export.ts';
 import { readRuleSources } from '../../verdict/rules.ts';
-import { SAMPLES_IN_RANGE_MIN } from '../../verdict/short_range.ts';
 import { type Context, note, print } from '../context.ts';
 import { EXIT, type ExitCode, UsageError } from '../exit_code.ts';
 import { examples } from '../help.ts';
 import { contextOf, type SystemFlags } from '../system_choice.ts';
+import { exportRemarks } from './export_remarks.ts';
 
 export interface ExportFlags extends SystemFlags {
   readonly format: 'prometheus' | 'prometheusrule';
@@ -100,7 +99,9 @@ export async function exportCommand(command: Context, flags: ExportFlags): Promi
   const text = rulesYaml(flags.format === 'prometheus' ? { groups } : prometheusRule(groups, manifest.name, flags));
   if (flags.output === undefined) print(context, text.trimEnd());
   else writeFileSync(resolve(context.workingDirectory, flags.output), text);
-  for (const line of remarks(result)) note(context, line);
+  if (flags.format === 'prometheus' && (flags.name !== undefined || flags.label.length > 0))
+    note(context, '--name and --label are not used: a rule file of Prometheus has neither');
+  for (const line of exportRemarks(result)) note(context, line);
   return EXIT.pass;
 }
 
@@ -177,27 +178,4 @@ function prometheusRule(groups: readonly FileGroup[], system: string, flags: Exp
     metadata: { name, ...(labels.length === 0 ? {} : { labels: Object.fromEntries(labels) }) },
     spec: { groups },
   };
-}
-
-function counted(amount: number, noun: string): string {
-  return `${amount} ${noun}${amount === 1 ? '' : 's'}`;
-}
-
-function remarks({ groups, leftOut, shortest }: Export): string[] {
-  const rules = groups.flatMap((group) => group.rules);
-  const alerts = rules.filter((rule) => rule.alert !== undefined).length;
-  const lines = [`exported ${counted(alerts, 'alert')} and ${counted(rules.length - alerts, 'recording rule')}`];
-  const names = (kind: Export['leftOut'][number]['kind']) => [
-    ...new Set(leftOut.filter((one) => one.kind === kind).map(({ name }) => name)),
-  ];
-  const [left, unread] = [names('alert'), names('recording rule')];
-  if (left.length > 0)
-    lines.push(`left out ${counted(left.length, 'alert')} on metrics that only a run has: ${left.join(', ')}`);
-  if (unread.length > 0)
-    lines.push(`left out ${counted(unread.length, 'recording rule')} that the exported alerts do not need`);
-  if (shortest !== null)
-    lines.push(
-      `scrape at least every ${formatDuration(shortest.rangeMs / SAMPLES_IN_RANGE_MIN)}: ${shortest.rule} has a range of ${formatDuration(shortest.rangeMs)}, which needs ${SAMPLES_IN_RANGE_MIN} samples`,
-    );
-  return lines;
 }

@@ -1,5 +1,6 @@
 /** The load of a scenario as a TestRun of k6-operator. */
 import { loadEnvironment } from '../../load/environment.ts';
+import { type Endpoint, urlBelow } from '../../run/endpoint.ts';
 import type { LoadedScenario } from '../../scenario/load.ts';
 import { podsOf, sizeOf } from '../layout.ts';
 import { ROLE_LABEL } from '../types.ts';
@@ -11,8 +12,8 @@ export interface TestRunOptions {
   /** Of k6; they share the rate. */
   readonly pods: number;
   readonly seed: number;
-  /** Base URL, as pods reach it. */
-  readonly prometheusUrl: string;
+  /** As pods reach it. */
+  readonly prometheus: Endpoint;
 }
 
 const RESTRICTED = {
@@ -27,7 +28,7 @@ const RESTRICTED = {
 
 export function testRun(
   { scenario, manifest }: LoadedScenario,
-  { name, namespace, image, pods, seed, prometheusUrl }: TestRunOptions,
+  { name, namespace, image, pods, seed, prometheus }: TestRunOptions,
 ): object {
   const targets = podsOf(manifest, sizeOf(scenario, manifest), `${namespace}.svc.cluster.local`).nodes.map(
     ({ url }) => url,
@@ -40,8 +41,9 @@ export function testRun(
     seed,
     targets,
     scenario: unrecorded,
-    prometheusUrl,
+    prometheusUrl: prometheus.shown,
   });
+  settings.K6_PROMETHEUS_RW_SERVER_URL = urlBelow(prometheus, '/api/v1/write');
   const volumeMounts = [{ name: 'load', mountPath: '/load' }];
   const command = ['node', 'orchestrator/kubernetes/pods/load_main.ts', scenario.system, scenario.load.script, '/load'];
   return {
