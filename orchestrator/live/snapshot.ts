@@ -1,6 +1,7 @@
 /** What a Prometheus and the nodes say about a system at this moment, whichever system it is. */
 import type { SystemManifest } from '../../kit/system.ts';
 import { NodeClient } from '../cluster/node_client.ts';
+import { instanceOf } from '../node_address.ts';
 import { scrapeTimes } from '../scrape_times.ts';
 import type { PromApi } from '../verdict/api.ts';
 
@@ -54,7 +55,11 @@ export async function takeSnapshot({ api, manifest, nodes, loadFrom }: Watched):
     const ready = await client.isReady();
     const names = ready ? Object.keys(manifest.roles ?? {}) : [];
     const has = await Promise.all(names.map((role) => client.hasRole(role)));
-    const lag = lags.find(({ labels }) => labels.node === String(index))?.value;
+    // A metric may have a label `node` of its own.
+    const ofInstance = lags.find(
+      ({ labels }) => !/^\d+$/.test(labels.node ?? '') && labels.instance === instanceOf(url),
+    );
+    const lag = (lags.find(({ labels }) => labels.node === String(index)) ?? ofInstance)?.value;
     return { index, ready, roles: names.filter((_, place) => has[place]), lag };
   });
   return {

@@ -96,6 +96,14 @@ export interface KubernetesRecord {
   readonly cleanUp?: string;
 }
 
+/** Something that Gameday changed or left out. */
+export interface Change {
+  /** One sentence, with the next step where there is one. */
+  readonly text: string;
+  /** The alerts whose meaning it spoils: they must not pass. */
+  readonly alerts?: readonly string[];
+}
+
 /** All times are epoch milliseconds. */
 export interface RunRecord {
   readonly version: 1;
@@ -117,6 +125,8 @@ export interface RunRecord {
   readonly release?: string;
   /** What the manifest leaves out, and what is therefore not judged; absent when nothing. */
   readonly limits?: readonly string[];
+  /** What Gameday changed or left out of the system's rules and series; absent when nothing. */
+  readonly changes?: readonly Change[];
   readonly seed: number;
   readonly gamedayVersion: string;
   /** Versions of the tools that took part, by name. */

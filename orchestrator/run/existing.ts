@@ -15,6 +15,7 @@ import { type LabelMatcher, type Selector, selectorsOf } from '../verdict/expres
 import type { WrittenSeries } from '../verdict/remote_write.ts';
 import { type AlertingRule, dependencies, type RuleSet, reactionTime } from '../verdict/rules.ts';
 import { backfill, writeRules } from './backfill.ts';
+import { changesOfFiles } from './changes.ts';
 import { authorization, type Endpoint } from './endpoint.ts';
 import type { Journal } from './journal.ts';
 import type { ConductOptions, SeriesSource, Tools } from './options.ts';
@@ -58,6 +59,8 @@ async function copyExisting(
   const { scenario, notJudged } = withoutFaults(loaded.scenario);
   journal.update({ scenario, faults: [] });
   const rules = await rulesOf(root, loaded.home, loaded.manifest);
+  const changes = await changesOfFiles(loaded.home, loaded.manifest.files.rules);
+  if (changes.length > 0) journal.update({ changes });
   const data = { from: window.from - warmUpMs(criteriaRules(scenario, rules), rules), to: window.to };
   const copy = await copied(existing, scenario, rules, data, (what) => emit({ type: 'judging', what }), options.signal);
   const intervalMs = copy.intervalMs ?? INTERVAL_MS;

@@ -10,7 +10,8 @@ import { readText } from '../read_text.ts';
 import { replaceFile } from '../replace_file.ts';
 import { type RuleSource, readRuleFile } from '../rule_file.ts';
 import { withHeartbeats } from '../verdict/heartbeat.ts';
-import { relabelNodes } from './taken_names.ts';
+import { ruleOfRun } from './run_rules.ts';
+import { relabelNodes, restoreNodeLabel } from './taken_names.ts';
 
 const TEMPLATE = 'prometheus/prometheus.yml';
 const TARGETS = 'targets/run.json';
@@ -38,25 +39,31 @@ export function writePrometheusFiles(
   const directory = join(runDirectory, RUN_FILES.prometheus);
   const sources = [...ruleFiles.map((name) => ({ name, text: readText(resolve(root, name)) })), ...more];
   const copies = copyNames(sources.map(({ name }) => name));
-  for (const [index, copy] of copies.entries()) {
-    mkdirSync(join(directory, dirname(copy)), { recursive: true });
-    // The heartbeat tells the judge when, and whether, each group was evaluated.
-    writeFileSync(join(directory, copy), withHeartbeats(sources[index]!.text, copy));
-  }
   mkdirSync(join(directory, dirname(TARGETS)), { recursive: true });
   writeTargets(runDirectory, []);
   const document = parseDocument(readFileSync(join(root, TEMPLATE), 'utf8'));
   document.set('rule_files', copies);
   document.setIn(['scrape_configs', 0, 'file_sd_configs', 0, 'files'], [TARGETS]);
-  document.setIn(['scrape_configs', 0, 'metric_relabel_configs'], relabelNodes(sources.flatMap(recordedNames)));
+  document.setIn(['scrape_configs', 0, 'metric_relabel_configs'], relabelling(sources));
   change(document);
+  // Series that are copied from elsewhere have nothing that a run adds.
+  const adapt = document.has('scrape_configs') ? ruleOfRun : undefined;
+  for (const [index, copy] of copies.entries()) {
+    mkdirSync(join(directory, dirname(copy)), { recursive: true });
+    // The heartbeat tells the judge when, and whether, each group was evaluated.
+    writeFileSync(join(directory, copy), withHeartbeats(sources[index]!.text, copy, adapt));
+  }
   const configFile = join(directory, basename(TEMPLATE));
   writeFileSync(configFile, document.toString());
   return { configFile, ruleFiles: copies.map((copy) => join(directory, copy)) };
 }
 
-function recordedNames(source: RuleSource): string[] {
-  return readRuleFile(source).groups.flatMap(({ rules }) => rules.flatMap(({ record }) => record || []));
+function relabelling(sources: readonly RuleSource[]): object[] {
+  const rules = sources.flatMap((source) => readRuleFile(source).groups.flatMap((group) => group.rules));
+  // Rules that read `exported_node` are written for a Prometheus whose targets have a label `node`, too.
+  const expectsRenamed = rules.some((rule) => /\bexported_node\b/.test(JSON.stringify(rule)));
+  const recorded = rules.flatMap(({ record }) => record || []);
+  return [...relabelNodes(recorded), ...(expectsRenamed ? [] : restoreNodeLabel())];
 }
 
 /** The last two parts of each name; where several files share them, the folder gets a number: `rules-2/alerts.yml`. */

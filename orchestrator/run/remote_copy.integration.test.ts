@@ -57,7 +57,10 @@ async function run(
 ): Promise<Outcome> {
   const path = join(directory, id);
   for (const folder of ['logs', 'prometheus']) mkdirSync(join(path, folder), { recursive: true });
-  const target = await serve(() => ({ status: 200, body: `${exposition()}\n` }));
+  const target = await serve(() => ({
+    status: 200,
+    body: `${exposition()}\nown{run_id="mine"} 1\nk6{run_id="${id}"} 1\n`,
+  }));
   const copy = new RemoteCopy(parseEndpoint(url, '--remote-write', 'GAMEDAY_REMOTE_WRITE', {}), { id, path });
   const document = parseDocument(`
 global: { scrape_interval: 200ms, scrape_timeout: 200ms, external_labels: { dashboard_base: 'https://grafana/' } }
@@ -104,6 +107,8 @@ test('a receiver that takes it has every sample, with the run’s id and without
       expect(here.length).toBe(20);
       for (const { labels } of await receiver.api.query(count, until))
         expect(labels).toEqual({ ...labels, run_id: 'run-1' });
+      const kept = await receiver.api.query('{exported_run_id!=""}');
+      expect(kept).toMatchObject([{ labels: { __name__: 'own', run_id: 'run-1', exported_run_id: 'mine' } }]);
       expect((await receiver.api.query('count({dashboard_base!=""})')).length).toBe(0);
     };
     const { record, stored } = await run('run-1', `${receiver.url}/api/v1/write`, 20_000, compare);

@@ -41,6 +41,14 @@ export class RemoteCopy {
         retry_on_http_429: true,
       },
       write_relabel_configs: [
+        // A system may have a label of that name, as Redis does.
+        { source_labels: ['run_id'], regex: '(.+)', target_label: 'exported_run_id' },
+        {
+          source_labels: ['exported_run_id'],
+          regex: `\\Q${this.#runId}\\E`,
+          target_label: 'exported_run_id',
+          replacement: '',
+        },
         { target_label: 'run_id', replacement: this.#runId },
         // The bases of links in alerts are of no use on every series.
         { action: 'labeldrop', regex: 'dashboard_base|runbook_base' },

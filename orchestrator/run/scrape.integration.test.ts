@@ -147,18 +147,17 @@ test('what a node exports never stands for what Prometheus, k6, the orchestrator
   expect(await renamedMetrics(then)).toContain('`k6_operations_total` as `exported_k6_operations_total`');
 });
 
-test('a page is read as metrics whatever its Content-Type, at the time of the scrape, and its labels name no other node', async () => {
+test('a page is read as metrics whatever its Content-Type, at the time of the scrape, and of its labels only `node` keeps its name', async () => {
   expect(await read('moons')).toEqual([
+    { __name__: 'moons', job: 'demo', node: '3', value: 4 },
     {
       __name__: 'moons',
       job: 'demo',
-      node: '2',
-      exported_node: '9',
+      node: '9',
       exported_job: 'mine',
       exported_instance: 'here',
       value: 3,
     },
-    { __name__: 'moons', job: 'demo', node: '3', value: 4 },
   ]);
 });
 

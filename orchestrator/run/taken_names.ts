@@ -14,6 +14,11 @@ const TAKEN = [
 ];
 const OF_NODES = 'gameday_node_.+';
 
+/** Whether Prometheus, k6 or Gameday speaks under the name. */
+export function isTaken(name: string): boolean {
+  return new RegExp(`^(?:${TAKEN.join('|')})$`).test(name);
+}
+
 /** @param recorded names of the run's recording rules */
 export function relabelNodes(recorded: readonly string[]): object[] {
   const rename = (names: string, replacement: string) => ({
@@ -24,6 +29,22 @@ export function relabelNodes(recorded: readonly string[]): object[] {
   return [
     rename(`(${[...TAKEN, ...new Set(recorded)].join('|')})`, 'exported_$1'),
     rename(`exported_(${OF_NODES})`, '$1'),
+  ];
+}
+
+/**
+ * Gives the label `node` back to the series that the nodes export with one: Prometheus has put the target's in its place, which is the
+ * node's number, and the system's own Prometheus has no such target label. It comes after `relabelNodes`, which reads the number.
+ */
+export function restoreNodeLabel(): object[] {
+  const own = '__tmp_own_node';
+  return [
+    // Of a series that is exported with `exported_node` as well, the label is `exported_exported_node`.
+    { source_labels: ['exported_exported_node', 'exported_node'], regex: ';(.+)', target_label: own },
+    { source_labels: ['__name__'], regex: OF_NODES, target_label: own, replacement: '' },
+    { source_labels: [own], regex: '(.+)', target_label: 'node' },
+    { source_labels: [own], regex: '.+', target_label: 'exported_node', replacement: '' },
+    { action: 'labeldrop', regex: own },
   ];
 }
 

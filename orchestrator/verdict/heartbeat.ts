@@ -4,7 +4,7 @@
  */
 
 import type { Span } from '../model/verdict.ts';
-import { readRuleFile, rulesYaml } from '../rule_file.ts';
+import { type FileRule, readRuleFile, rulesYaml } from '../rule_file.ts';
 import type { PromApi } from './api.ts';
 import { groupKey } from './rules.ts';
 import { union } from './spans.ts';
@@ -14,12 +14,13 @@ const HEARTBEAT = 'gameday:rule_group_evaluation:timestamp';
 /**
  * The rules as a run's Prometheus takes them, with the heartbeat at the end of each group. `file` is the path; only its last two parts matter. The
  * run's configuration says how late samples may be, so a group's own `query_offset` is left out.
+ * @param adapt gives each rule as the run evaluates it
  */
-export function withHeartbeats(text: string, file: string): string {
+export function withHeartbeats(text: string, file: string, adapt = (rule: FileRule) => rule): string {
   const { groups } = readRuleFile({ name: file, text });
   const beating = groups.map(({ query_offset: _, ...group }) => {
     const labels = { rule_group: groupKey(file, group.name) };
-    return { ...group, rules: [...group.rules, { record: HEARTBEAT, expr: 'vector(time())', labels }] };
+    return { ...group, rules: [...group.rules.map(adapt), { record: HEARTBEAT, expr: 'vector(time())', labels }] };
   });
   return rulesYaml({ groups: beating });
 }

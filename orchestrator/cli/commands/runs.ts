@@ -1,17 +1,14 @@
 /** `recheck`, `report` and `open`: what can be done with a run that is over. */
-import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { findLeftovers } from '../../cluster/leftovers.ts';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';
 import { findGrafana } from '../../report/grafana.ts';
 import { runRegistry } from '../../run/conductor.ts';
+import { judgeByCurrentRules } from '../../run/current_rules.ts';
 import { lockDirectory, type RunDirectory, RunDirectoryError, readRecord, writeRecord } from '../../run/directory.ts';
-import { HomeRules } from '../../run/home_rules.ts';
 import type { StageInput } from '../../run/options.ts';
-import { SERIES_FILE } from '../../run/series_rules.ts';
 import { compareStage, judgeStage, openSeries, reportStage } from '../../run/stages.ts';
 import { recheckHistory, withStoredHistory } from '../../run/stored_history.ts';
-import { ruleFiles } from '../../run/systems.ts';
 import { comparisonTable } from '../comparison_table.ts';
 import { type Context, note, print, printJson, programName } from '../context.ts';
 import { EXIT, type ExitCode, exitCodeOfVerdict, UsageError } from '../exit_code.ts';
@@ -37,10 +34,12 @@ export async function recheckCommand(
 ): Promise<ExitCode> {
   return withRun(context, word, async (input) => {
     const isCurrent = flags.rules === 'current';
-    const judged = await judgeStage(isCurrent ? { ...input, rulesFiles: await currentRules(context, input) } : input);
+    const judged = isCurrent
+      ? await byCurrentRules(context, input)
+      : { ...input.record, verdict: await judgeStage(input) };
     const history = await recheckHistory(input.directory.path, input.record, input.signal);
-    const verdict = withStoredHistory(judged, history, input.record);
-    const record: RunRecord = { ...input.record, verdict };
+    const verdict = withStoredHistory(judged.verdict, history, input.record);
+    const record: RunRecord = { ...judged, verdict };
     if (!isCurrent) {
       writeRecord(input.directory.path, record);
       await reportStage({ ...input, record });
@@ -57,16 +56,10 @@ export async function recheckCommand(
   });
 }
 
-/** What the working tree has now; how metrics are mapped is in the run only. @throws RuleFileError */
-async function currentRules(
-  { root, systems }: Context,
-  { record, directory }: Pick<StageInput, 'record' | 'directory'>,
-): Promise<string[]> {
-  const { home = root, files = (await systems.manifest(record.system)).files } = record;
-  // What Prometheus refuses would judge nothing.
-  await new HomeRules(root, home).of({ files });
-  const series = join(directory.path, RUN_FILES.prometheus, SERIES_FILE);
-  return [...ruleFiles(root, home, files.rules), ...(existsSync(series) ? [series] : [])];
+/** The record with the verdict of the rules in the working tree. @throws RuleFileError */
+async function byCurrentRules({ systems }: Context, input: StageInput) {
+  const { files = (await systems.manifest(input.record.system)).files } = input.record;
+  return { ...input.record, ...(await judgeByCurrentRules(input, files)) };
 }
 
 export interface ReportFlags {

@@ -1,0 +1,32 @@
+import { expect, test } from '@jest/globals';
+import { ruleOfRun } from './run_rules.ts';
+
+const unnumbered = (expr: string) => `label_replace(${expr}, "node", "", "node", "[0-9]+")`;
+
+test.each([
+  ['sum without (instance) (a) > 1', `sum without (instance) (${unnumbered('a')}) > 1`],
+  ['topk(2, a) without (le, "instance")', `topk(2, ${unnumbered('a')}) without (le, "instance")`],
+  ['a / ignoring (instance) group_left b', `${unnumbered('a')} / ignoring (instance) group_left ${unnumbered('b')}`],
+  ['sum(up) < 3', 'sum(up{job!="gameday"}) < 3'],
+  ['absent(up{zone="a"} == 1)', 'absent(up{job!="gameday", zone="a"} == 1)'],
+  ['count without (instance) (up)', `count without (instance) (${unnumbered('up{job!="gameday"}')})`],
+])('%s is rewritten', (expr, expected) => {
+  expect(ruleOfRun({ alert: 'A', expr }).expr).toBe(expected);
+});
+
+test.each([
+  'up == 0',
+  'sum(up{job="store"}) < 3',
+  'sum by (instance) (a)',
+  'sum without (instance, node) (a)',
+  'sum without (instance) (a{node="1"})',
+  'a / ignoring (code) group_left (instance) b',
+])('%s stays', (expr) => {
+  const rule = { alert: 'A', expr };
+  expect(ruleOfRun(rule)).toBe(rule);
+});
+
+test('a rule that shows the label `node` keeps it', () => {
+  const rule = { alert: 'A', expr: 'max without (instance) (a)', annotations: { summary: '{{ $labels.node }}' } };
+  expect(ruleOfRun(rule)).toBe(rule);
+});
