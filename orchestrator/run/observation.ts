@@ -16,6 +16,7 @@ import { processesOf } from '../hosting.ts';
 import { ignoredOptions } from '../load/k6_environment.ts';
 import { type FaultRecord, type PhaseName, RUN_FILES } from '../model/record.ts';
 import { loadFiles, segmentFiles } from '../model/segment.ts';
+import { withCredentials } from '../node_address.ts';
 import { Rehearsal } from '../paging/rehearsal.ts';
 import type { Orphan } from '../resume/orphan.ts';
 import { WARM_UP_MS, withPause } from '../resume/pause.ts';
@@ -24,6 +25,7 @@ import { type ScrapeTimes, scrapeTimes } from '../scrape_times.ts';
 import { receiveSpans, type SpanReceiver } from '../traces/receiver.ts';
 import { trustForGo } from '../trust.ts';
 import { type Prometheus, startPrometheus } from '../verdict/prometheus.ts';
+import { changesOfRun } from './changes.ts';
 import { expectedCheckers, runCheckers } from './checkers.ts';
 import { ClockWatch } from './clock_watch.ts';
 import { faultStep } from './events.ts';
@@ -38,6 +40,7 @@ import { writePrometheusFiles, writeTargets } from './prometheus_files.ts';
 import { missingSamples, RemoteCopy } from './remote_copy.ts';
 import { RunFaults } from './run_faults.ts';
 import { delayRules, nodeTarget, slowPages, untilScraped } from './scrape.ts';
+import { removeScrapeCredentials, scrapeWithCredentials } from './scrape_credentials.ts';
 import { unboundedSeries } from './series_growth.ts';
 import { seriesRules } from './series_rules.ts';
 import { ruleFiles, toolPaths } from './systems.ts';
@@ -144,6 +147,7 @@ class Observation {
     const files = ruleFiles(options.root, home, manifest.files.rules);
     const { configFile } = writePrometheusFiles(options.root, path, files, seriesRules(manifest), (document) => {
       delayRules(document, manifest.metrics);
+      scrapeWithCredentials(document, manifest, path);
       this.#copy?.configure(document);
       this.#rehearsal?.configure(document);
     });
@@ -243,7 +247,7 @@ class Observation {
     let clockSteps = 0;
     return new LoadChain({
       ...{ options: this.#options, journal: this.#journal, registry: this.#registry, tools: this.#tools },
-      targets: this.#cluster!.nodes.map(({ url }) => url),
+      targets: this.#cluster!.nodes.map(({ url }) => withCredentials(this.#options.loaded.manifest, url)),
       prometheusUrl: this.#prometheus!.url,
       onSegment: () => this.#saveState(),
       onLook: () => {
@@ -284,9 +288,16 @@ class Observation {
     if (this.#prometheus?.hasEnded())
       broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
     else await this.#noteSlowPages(times);
+    await this.#noteChanges();
     if (this.#rehearsal) this.#journal.update({ paging: await this.#rehearsal.finish() });
     broken.push(...this.#clock.stop());
     this.#journal.update({ inconclusive: [...this.#journal.record.inconclusive, ...broken] });
+  }
+
+  async #noteChanges(): Promise<void> {
+    const window = { from: this.#journal.record.startedAt, to: Date.now() };
+    const changes = await changesOfRun(this.#prometheus!.api, this.#options.loaded, window, this.#copy !== undefined);
+    if (changes.length > 0) this.#journal.update({ changes });
   }
 
   async #noteSlowPages(times: ScrapeTimes): Promise<void> {
@@ -333,6 +344,7 @@ class Observation {
       () => this.#spans?.stop(),
       () => this.#machine.stop(),
       () => this.#copy?.remove(),
+      () => removeScrapeCredentials(this.#journal.directory.path),
     ]) {
       await Promise.resolve()
         .then(step)
