@@ -35,7 +35,7 @@ test.each([
   ['values', lines(11_999, () => '- a'), lines(12_000, () => '- a'), /more than 12000 values/],
   ['values by aliases', doubling(10), doubling(40), /aliases written out, the file has more than 12000 values/],
   ['an alias in itself', '[&a [b], *a]', '&a [b, *a]', /\*a is inside what it stands for/],
-  ['entries', '[a]', `[${','.repeat(13_002)}]`, /more than 13000 entries/],
+  ['entries', '[a]', `[${'a,'.repeat(13_002)}]`, /more than 13000 entries/],
   ['punctuation', '[a]', ']'.repeat(20_000), /more than 12000 values/],
   ['documents', '---\n'.repeat(100), '---\n'.repeat(10_001), /more than 10000 documents/],
   ['fields', lines(100, (i) => `f${i}: 1`), lines(5002, (i) => `f${i}: 1`), /more than 5000 fields/],
