@@ -288,13 +288,14 @@ class Observation {
     if (this.#prometheus?.hasEnded())
       broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
     else await this.#noteSlowPages(times);
-    await this.#noteChanges();
     if (this.#rehearsal) this.#journal.update({ paging: await this.#rehearsal.finish() });
     broken.push(...this.#clock.stop());
     this.#journal.update({ inconclusive: [...this.#journal.record.inconclusive, ...broken] });
   }
 
+  /** Runs after the judged window: reading large rule files keeps this thread from answering scrapes. */
   async #noteChanges(): Promise<void> {
+    if (this.#options.signal.aborted || this.#load === undefined || this.#prometheus!.hasEnded()) return;
     const window = { from: this.#journal.record.startedAt, to: Date.now() };
     const changes = await changesOfRun(this.#prometheus!.api, this.#options.loaded, window, this.#copy !== undefined);
     if (changes.length > 0) this.#journal.update({ changes });
@@ -332,6 +333,7 @@ class Observation {
       () => this.#faults.heal(),
       () => this.#noteNodes(),
       () => this.#drain(),
+      () => this.#noteChanges(),
       () =>
         Promise.all(
           [this.#load?.k6, this.#cluster, this.#prometheus, this.#rehearsal].map((part) => part?.stop(graceMs)),
