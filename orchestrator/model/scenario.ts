@@ -69,6 +69,8 @@ export interface LoadPlan {
   readonly via?: readonly string[];
   /** Whether every operation is recorded, so that the checkers can judge. */
   readonly history: boolean;
+  /** Set where the manifest's model lets a node be behind what another one has acknowledged. */
+  readonly readsMayLag?: true;
 }
 
 export interface ClosedLoad {
