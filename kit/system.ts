@@ -194,7 +194,7 @@ export const MANIFEST_VERSION = 1;
 export type ElsewhereTarget =
   | string
   | {
-      /** Base URL of the node's first port, without a path: `http://10.0.0.1:2379`. */
+      /** Base URL of the node's first port, with a path and credentials if it needs them: `http://10.0.0.1:2379`. */
       readonly url: string;
       /** Its other ports by the names in `SystemManifest.ports`, such as the one of `metrics.port`. */
       readonly ports?: Readonly<Record<string, number>>;

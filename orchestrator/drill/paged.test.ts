@@ -58,8 +58,8 @@ test('an Alertmanager that stopped proves nothing', () => {
   expect(outcome).toMatchObject({ result: 'inconclusive', reason: 'it stopped' });
 });
 
-test('an alert that did not fire keeps its reason, and one in stretched time is not expected to notify', () => {
+test('an alert that did not fire keeps its reason, and one in stretched time has to notify, too', () => {
   const silent = { ...passed, result: 'fail', reason: 'stayed silent' } as const;
   expect(withPaging(silent, paging(), [])).toMatchObject(silent);
-  expect(withPaging({ ...passed, stretch: 60 }, paging(), []).result).toBe('pass');
+  expect(withPaging({ ...passed, stretch: 60 }, paging(), []).result).toBe('inconclusive');
 });

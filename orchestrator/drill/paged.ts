@@ -19,8 +19,7 @@ export function withPaging(
   paging: PagingRecord | undefined,
   criteria: readonly Pick<CriterionResult, 'alert' | 'firing'>[],
 ): DrillOutcome {
-  // In stretched time the alert fires for the judge only.
-  if (paging === undefined || outcome.stretch !== undefined) return outcome;
+  if (paging === undefined) return outcome;
   const all = paging.alerts ?? [];
   const own = all.filter(({ labels }) => labels.alertname === outcome.alert);
   const paged = {

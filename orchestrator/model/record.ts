@@ -160,8 +160,6 @@ export interface RunRecord {
   readonly paging?: PagingRecord;
   /** Reasons for which nothing can be concluded, found while the run went on: a fault that was promised and not seen … */
   readonly inconclusive: readonly string[];
-  /** What Gameday changed or left out; `alerts` are those whose meaning that spoils. */
-  readonly changes?: readonly { readonly text: string; readonly alerts?: readonly string[] }[];
   /** What the checkers found once the load was over; absent when they did not run. */
   readonly checkers?: CheckersRecord & {
     /** Why a checker has no result, by its name. */

@@ -53,7 +53,7 @@ export class Rehearsal {
       onNotification(notification);
     });
     const directory = join(registry.runDirectory, RUN_FILES.alertmanager);
-    mkdirSync(directory);
+    mkdirSync(directory, { recursive: true });
     writeFileSync(join(directory, 'alertmanager.yml'), rehearsalOf(routes, this.#receiver.url));
     this.#child = await Child.start(
       {
@@ -76,6 +76,21 @@ export class Rehearsal {
   configure(prometheus: Document): void {
     prometheus.setIn(['global', 'external_labels', 'run_id'], this.#options.registry.runId);
     prometheus.set('alerting', { alertmanagers: [{ static_configs: [{ targets: [new URL(this.#url).host] }] }] });
+  }
+
+  /** Fires alerts that no Prometheus sends. They get the `run_id` that the run's own have. */
+  async send(alerts: readonly Pick<Notification, 'labels' | 'annotations'>[]): Promise<void> {
+    const { registry, signal } = this.#options;
+    const posted = alerts.map((alert) => ({ ...alert, labels: { run_id: registry.runId, ...alert.labels } }));
+    const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(posted) };
+    const post = () => fetch(`${this.#url}/api/v2/alerts`, { ...request, signal });
+    const response = await within(ANSWER_MS, 'Alertmanager', post, signal);
+    if (!response.ok) this.#problem = `Alertmanager refused the alerts: ${(await response.text()).trim()}`;
+    // It puts them into their groups after it has answered.
+    const names = alerts.map(({ labels }) => labels.alertname ?? '');
+    const isListed = () => names.every((name) => name in this.#book.byName());
+    const deadline = performance.now() + ANSWER_MS;
+    while (response.ok && !isListed() && performance.now() < deadline) await delay(POLL_MS, undefined, { signal });
   }
 
   /** Waits for notifications that are on their way. */

@@ -18,6 +18,7 @@ import type { ConductOptions, SeriesSource, StageInput, Tools } from './options.
 import { limitsOfSystem, projectVersion, rulesOf } from './project.ts';
 import { faultTools } from './run_faults.ts';
 import { liveStage } from './stages.ts';
+import { pageStretched } from './stretched_pages.ts';
 import { systemTools } from './systems.ts';
 
 export interface RunResult {
@@ -84,6 +85,7 @@ async function perform(options: ConductOptions, journal: Journal, registry: Proc
     journal.update({ tools: Object.fromEntries([...tools.values()].map(({ name, version }) => [name, version])) });
     await source.gather(options, journal, registry, tools);
     await judgeRun(options, journal, registry, tools);
+    await pageStretched(options, journal, registry, tools);
   } catch (error) {
     // Nothing was taken over yet, so the run can still be resumed.
     if (options.orphan !== undefined && tools.size === 0) throw error;

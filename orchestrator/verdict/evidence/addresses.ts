@@ -1,4 +1,5 @@
 /** Whether an address that the load used is one of a node. */
+import { groupBy } from '../../../kit/group_by.ts';
 import type { RunRecord } from '../../model/record.ts';
 
 const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'http:': '80', 'ws:': '80', 'https:': '443', 'wss:': '443' };
@@ -16,10 +17,13 @@ function canonical(address: string): string {
 /** @returns a function from an address to what it is of: `node 1`, an entry of `load.via`, or undefined */
 export function nodeFinder({ nodes, scenario }: RunRecord): (address: string) => string | undefined {
   const known = new Map((scenario.load.via ?? []).map((url) => [canonical(url), canonical(url)]));
-  for (const { index, url, ports } of nodes) {
+  const listeners = nodes.flatMap(({ index, url, ports }) => {
     const host = canonical(url).replace(/:\d+$/, '');
-    for (const port of Object.values(ports)) known.set(`${host}:${port}`, `node ${index}`);
-    known.set(canonical(url), `node ${index}`);
-  }
+    const addresses = new Set([canonical(url), ...Object.values(ports).map((port) => `${host}:${port}`)]);
+    return [...addresses].map((address) => ({ address, index }));
+  });
+  // Nodes behind one proxy differ only by their paths, which are not counted.
+  for (const [address, some] of groupBy(listeners, (listener) => listener.address))
+    known.set(address, some.length === 1 ? `node ${some[0]!.index}` : `the nodes at ${address}`);
   return (address) => known.get(canonical(address));
 }

@@ -1,0 +1,53 @@
+/** An alert in stretched time fires for the judge only. With `--page` it is sent to Alertmanager after the verdict, so that its route is tried. */
+import type { ProcessRegistry } from '../cluster/registry.ts';
+import { Rehearsal } from '../paging/rehearsal.ts';
+import { expandTemplate } from '../rule_text.ts';
+import type { Journal } from './journal.ts';
+import type { ConductOptions, Tools } from './options.ts';
+import { rulesOf } from './project.ts';
+
+const GRACE_MS = 1500;
+
+export async function pageStretched(
+  { routes, root, loaded, signal, emit }: ConductOptions,
+  journal: Journal,
+  registry: ProcessRegistry,
+  tools: Tools,
+): Promise<void> {
+  const { paging, verdict } = journal.record;
+  const fired = verdict?.criteria.filter(({ stretch, firing }) => stretch !== undefined && firing.length > 0) ?? [];
+  if (routes === undefined || paging === undefined || fired.length === 0) return;
+  const rules = await rulesOf(root, loaded.home, loaded.manifest);
+  // The verdict does not say which rule of a name fired, so the labels of each are tried.
+  const alerts = fired.flatMap(({ alert, firing }) =>
+    rules.alerts.get(alert)!.flatMap((rule) =>
+      firing.map((interval) => {
+        const own = Object.entries(rule.labels).map(([name, value]) => [name, expandTemplate(value, interval)]);
+        const annotations = { summary: expandTemplate(rule.annotations.summary ?? '', interval) };
+        return { labels: { ...interval.labels, ...Object.fromEntries(own), alertname: alert }, annotations };
+      }),
+    ),
+  );
+  const rehearsal = new Rehearsal({
+    binary: tools.get('alertmanager')!.path,
+    routes,
+    registry,
+    signal,
+    onNotification: (notification) => emit({ type: 'notified', notification }),
+  });
+  try {
+    await rehearsal.start();
+    await rehearsal.send(alerts);
+    const later = await rehearsal.finish();
+    journal.update({
+      paging: {
+        notifications: [...paging.notifications, ...later.notifications],
+        routed: { ...paging.routed, ...later.routed },
+        alerts: [...(paging.alerts ?? []), ...(later.alerts ?? [])],
+        problem: paging.problem ?? later.problem,
+      },
+    });
+  } finally {
+    await rehearsal.stop(GRACE_MS);
+  }
+}
