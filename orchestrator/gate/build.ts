@@ -1,15 +1,17 @@
 /** Each version is checked out into a folder of its own, and built there. Its own manifest says how to start its nodes. */
 import { addAbortListener } from 'node:events';
-import { cpSync, existsSync, readFileSync, symlinkSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { messageOf } from '../../kit/errors.ts';
 import { Child } from '../cluster/child.ts';
 import type { Side } from '../model/gate.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { Systems } from '../run/systems.ts';
+import { checkOut, type MissingSubmodule } from './checkout.ts';
 import { GateError } from './errors.ts';
-import { type Repository, type Version, WITHOUT_HOOK } from './repository.ts';
+import { WITHOUT_HOOK } from './git.ts';
+import type { Repository, Version } from './repository.ts';
 import type { Workplace } from './workplace.ts';
 
 const LOCK = 'package-lock.json';
@@ -20,33 +22,63 @@ export interface BuildOptions {
   readonly systems: Systems;
   /** A shell command, run in the root of the checkout. */
   readonly command?: string;
+  /** Paths from the root; absent with a stored base. */
+  readonly changed?: readonly string[];
 }
 
-/** @returns the systems that this version has */
-export async function build(side: Side, version: Version, options: BuildOptions, place: Workplace): Promise<Systems> {
+export interface Build {
+  /** The systems that this version has. */
+  readonly systems: Systems;
+  /** The files that it got from the worktree, because it has no manifest. */
+  readonly borrowed: readonly string[];
+}
+
+export async function build(side: Side, version: Version, options: BuildOptions, place: Workplace): Promise<Build> {
   const { repository, systems } = options;
   const tree = join(place.checkouts, side);
   const home = join(tree, repository.prefix);
   try {
-    await repository.checkOut(version, tree);
+    const missing = await checkOut(repository.root, version, tree, place.signal);
     const command = options.command ?? installation(tree, options);
     place.say('build', `${side}: ${command ?? 'nothing to build'}`);
     if (command !== undefined) await run(command, tree, side, place);
-    if (systems.manifestFile === undefined)
-      return new Systems((await import(pathToFileURL(join(home, 'services/index.ts')).href)).systems, home);
+    for (const submodule of missing) {
+      const warning = missingText(submodule, tree, options);
+      if (warning !== undefined) place.say('warning', `${side}: ${warning}`);
+    }
+    if (systems.manifestFile === undefined) {
+      const registry = await import(pathToFileURL(join(home, 'services/index.ts')).href);
+      return { systems: new Systems(registry.systems, home), borrowed: [] };
+    }
+    const borrowed: string[] = [];
     const file = basename(systems.manifestFile);
     if (!existsSync(join(home, file))) {
       place.say('build', `${side}: it has no ${file}, so it gets the missing files of the home from the worktree`);
-      for (const path of await repository.filesOfHome())
-        if (existsSync(join(systems.home, path)))
-          cpSync(join(systems.home, path), join(home, path), { recursive: true, force: false });
+      for (const path of await repository.filesOfHome()) {
+        if (!existsSync(join(systems.home, path))) continue;
+        if (!existsSync(join(home, path))) borrowed.push(join(home, path));
+        cpSync(join(systems.home, path), join(home, path), { recursive: true, force: false });
+      }
     }
-    return await Systems.file(file, home);
+    return { systems: await Systems.file(file, home), borrowed };
   } catch (error) {
     place.signal.throwIfAborted();
     const advice = side === 'base' ? '\nGive another --build command, or a stored run as --base.' : '';
     throw new GateError('GATE_FAILED', `the ${side}, ${version.name}, does not build: ${messageOf(error)}${advice}`);
   }
+}
+
+/** Undefined when the build has fetched it. @throws when the versions may differ in it */
+function missingText(
+  { folder, reason }: MissingSubmodule,
+  tree: string,
+  { changed }: BuildOptions,
+): string | undefined {
+  if (existsSync(folder) && readdirSync(folder).some((name) => name !== '.git')) return undefined;
+  const path = relative(tree, folder);
+  const text = `the submodule ${path} is missing (${reason}): fetch its commits into your clone, or let --build do it`;
+  if (changed?.some((each) => `${path}/`.startsWith(`${each}/`))) throw new Error(text);
+  return text;
 }
 
 /** The command that installs its packages, if one is needed. */

@@ -8,8 +8,7 @@ beforeEach(() => {
 });
 afterEach(() => project.remove());
 
-test('a diff that reaches nothing passes at once, and uncommitted changes that are left out are named', async () => {
-  project.write({ 'README.md': 'News' });
+test('a head without changes passes at once, and uncommitted changes that are left out are named', async () => {
   project.commit('Explain\n\nperf-regression-expected');
   project.write(nodeThat(''));
   const { code, stdout, stderr } = await project.gate('--base', 'HEAD~', '--head', 'HEAD').ended;
@@ -20,15 +19,30 @@ test('a diff that reaches nothing passes at once, and uncommitted changes that a
 
 test('a base that does not build is named with the output of its build, and a dirty worktree stays as it is', async () => {
   project.write({ 'new.c': '' });
-  // As in a hook. The build must not find the repository.
+  // As in a hook. The build must find its own checkout, not the repository.
   project.environment.GIT_DIR = join(project.repository, '.git');
-  const { code, stdout, stderr } = await project.gate('--base', 'main', '--build', 'git rev-parse || cat new.c').ended;
+  const { code, stdout, stderr } = await project.gate(
+    '--base',
+    'main',
+    '--build',
+    'git rev-parse --absolute-git-dir | grep -q base/.git && cat new.c',
+  ).ended;
   expect(code).toBe(4);
   expect(stderr + stdout).toMatch(
     /the worktree, with uncommitted changes.*the base, main .* does not build.*cat: new\.c.*stored run/s,
   );
   expect(project.git('status', '--porcelain')).toBe('?? new.c\n');
 });
+
+test.each(['docs/réglages.md', 'settings.test.json'])(
+  'a node may read %s, so a change of it is measured',
+  async (name) => {
+    project.write({ [name]: '' });
+    const { code, stderr } = await project.gate('--base', 'main', '--build', 'false').ended;
+    expect(stderr).toContain('pairs of get.js');
+    expect(code).toBe(4);
+  },
+);
 
 test('a base that cannot be used is refused', async () => {
   const refusal = (text: string) => ({ code: 2, stderr: expect.stringContaining(text) });

@@ -1,12 +1,13 @@
 /** What a gate compares: the two sides, and the systems that their difference reaches. */
 import type { SystemResult } from '../model/gate.ts';
-import { reachesAny, reachesOwn } from '../regression/reach.ts';
+import { reachesOwn } from '../regression/reach.ts';
 import type { RunDirectories } from '../run/directory.ts';
 import type { Systems } from '../run/systems.ts';
 import { unmeasured } from './compare.ts';
 import { GateError } from './errors.ts';
-import { EXPECTED, Repository, type Version } from './repository.ts';
+import { Repository, type Version } from './repository.ts';
 import { findStored, type Stored } from './stored.ts';
+import { EXPECTED, findWaiver } from './waiver.ts';
 
 export interface Wish {
   readonly base: string;
@@ -22,6 +23,10 @@ export interface GatePlan {
   /** The worktree has uncommitted changes that the head lacks. */
   readonly leavesOutChanges: boolean;
   readonly expected?: string;
+  /** Why a commit that seems to announce a regression does not count. */
+  readonly waiverWarning?: string;
+  /** Paths from the root; absent with a stored base. */
+  readonly changed?: readonly string[];
   /** Set when the base has commits that the head lacks. */
   readonly branchPoint?: string;
   readonly reached: readonly string[];
@@ -63,10 +68,13 @@ export async function planGate(
   const changed = await repository.changed(base, head);
   const common = await repository.commonCommit(base.commit!, head.commit);
   const isReached = (name: string) =>
-    wish.all || (systems.manifestFile === undefined ? reachesOwn(name, changed) : reachesAny(changed));
+    wish.all || (systems.manifestFile === undefined ? reachesOwn(name, changed) : changed.length > 0);
+  const waiver = flag === undefined ? await findWaiver(repository, base.commit!, head.commit ?? 'HEAD', wish.base) : {};
   return {
     ...choose(names.filter(isReached), 'no changed file reaches it; --all measures it anyway'),
     branchPoint: common === base.commit ? undefined : common?.slice(0, 7),
-    expected: flag ?? (await repository.announcement(base, head)),
+    expected: flag ?? waiver.by,
+    waiverWarning: waiver.warning,
+    changed,
   };
 }

@@ -1,17 +1,8 @@
-/** What the gate asks of git. It changes neither the files, nor the index, nor any branch. */
-import { execFile } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+/** The versions of the user's repository. The gate changes neither its files, nor its index, nor any branch. */
+import { cpSync, existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { promisify } from 'node:util';
 import { GateError } from './errors.ts';
-
-export const EXPECTED = 'perf-regression-expected';
-
-/** Takes away what git tells its hooks, which would lead to the wrong folder. */
-export const WITHOUT_HOOK = Object.fromEntries(
-  ['DIR', 'WORK_TREE', 'COMMON_DIR', 'PREFIX', 'INDEX_FILE'].map((name) => [`GIT_${name}`, undefined]),
-);
+import { entriesOf, git, gitOrNothing, submodulesOf, withIndex } from './git.ts';
 
 export interface Version {
   /** For people. */
@@ -19,17 +10,11 @@ export interface Version {
   /** Absent with uncommitted changes. */
   readonly commit?: string;
   readonly tree: string;
+  /** The submodules that have uncommitted changes, by their paths. The tree knows only their commits. */
+  readonly submodules?: Readonly<Record<string, Version>>;
 }
 
-async function git(cwd: string, words: readonly string[], index?: string): Promise<string> {
-  const env = { ...process.env, ...WITHOUT_HOOK, GIT_INDEX_FILE: index };
-  try {
-    return (await promisify(execFile)('git', words, { cwd, env, maxBuffer: 2 ** 28 })).stdout.trimEnd();
-  } catch (error) {
-    const { stderr, message } = error as Error & { readonly stderr?: string };
-    throw new GateError('GATE_FAILED', stderr?.trim() || message);
-  }
-}
+const MAIN_BRANCHES = ['main', 'master', 'origin/main', 'origin/master', 'origin/HEAD'];
 
 export class Repository {
   readonly root: string;
@@ -51,9 +36,7 @@ export class Repository {
 
   /** Undefined when there is no such commit. */
   async version(ref: string): Promise<Version | undefined> {
-    const commit = await git(this.root, ['rev-parse', '--verify', '--end-of-options', `${ref}^{commit}`]).catch(
-      () => undefined,
-    );
+    const commit = await gitOrNothing(this.root, ['rev-parse', '--verify', '--end-of-options', `${ref}^{commit}`]);
     if (commit === undefined) return undefined;
     const short = commit.slice(0, 7);
     return {
@@ -63,77 +46,50 @@ export class Repository {
     };
   }
 
-  /** The files as they are now, with new ones and without ignored ones. */
+  /** The files as they are now, also in submodules, with new ones and without ignored ones. */
   async worktree(): Promise<Version> {
     const real = resolve(this.root, await git(this.root, ['rev-parse', '--git-path', 'index']));
-    const tree = await this.#withIndex(async (index) => {
-      // It knows the files that are tracked although they are ignored.
+    const tree = await withIndex(async (index) => {
+      // The real index knows the files that are tracked although they are ignored.
       if (existsSync(real)) cpSync(real, index, { preserveTimestamps: true });
-      await git(this.root, ['add', '--all'], index);
-      return git(this.root, ['write-tree'], index);
+      await git(this.root, ['add', '--all'], { index });
+      return git(this.root, ['write-tree'], { index });
     });
+    const submodules: Record<string, Version> = {};
+    for (const path of (await submodulesOf(this.root, tree)).keys()) {
+      if (!existsSync(join(this.root, path, '.git'))) continue;
+      const version = await new Repository(join(this.root, path), '').worktree();
+      if (version.commit === undefined) submodules[path] = version;
+    }
     const head = await this.version('HEAD');
-    return head?.tree === tree ? head : { name: 'the worktree, with uncommitted changes', tree };
+    if (head?.tree === tree && Object.keys(submodules).length === 0) return head;
+    return { name: 'the worktree, with uncommitted changes', tree, submodules };
   }
 
   /** From the home, without ignored ones. */
   async filesOfHome(): Promise<string[]> {
-    const names = await git(join(this.root, this.prefix), [
-      'ls-files',
-      '-z',
-      '--cached',
-      '--others',
-      '--exclude-standard',
-    ]);
-    return names.split('\0').filter((name) => name !== '');
+    const words = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
+    return entriesOf(await git(join(this.root, this.prefix), words), '\0');
   }
 
   /** The last commit that both have; undefined when none is known. */
   commonCommit(one: string, other = 'HEAD'): Promise<string | undefined> {
-    return git(this.root, ['merge-base', '--end-of-options', one, other]).catch(() => undefined);
+    return gitOrNothing(this.root, ['merge-base', '--end-of-options', one, other]);
   }
 
+  /** Paths from the root. A renamed file has both of its names, and a submodule is one path. */
   async changed(base: Version, head: Version): Promise<string[]> {
-    const names = await git(this.root, ['diff-tree', '-r', '-z', '--name-only', base.tree, head.tree]);
-    return names.split('\0').filter((name) => name !== '');
+    const words = ['diff-tree', '-r', '-z', '--name-only', '--ignore-submodules=none', base.tree, head.tree];
+    return [...new Set([...entriesOf(await git(this.root, words), '\0'), ...Object.keys(head.submodules ?? {})])];
   }
 
-  /** A commit of the head, and not of the base, that announces a regression. */
-  async announcement(base: Version, head: Version): Promise<string | undefined> {
-    const range = `${base.commit}..${head.commit ?? 'HEAD'}`;
-    return (
-      (await git(this.root, [
-        'log',
-        '-1',
-        '--no-show-signature',
-        '--format=commit %h',
-        `--grep=${EXPECTED}`,
-        range,
-        '--',
-      ])) || undefined
-    );
+  /** The commits at the tips of the main branch, here and at the origin. */
+  async mainTips(): Promise<string[]> {
+    const tips = await Promise.all(MAIN_BRANCHES.map((ref) => this.version(ref)));
+    return tips.flatMap((tip) => tip?.commit ?? []);
   }
 
   async isMain({ commit }: Version): Promise<boolean> {
-    const tips = await Promise.all(
-      ['main', 'master', 'origin/main', 'origin/master', 'origin/HEAD'].map((ref) => this.version(ref)),
-    );
-    return tips.some((tip) => tip !== undefined && tip.commit === commit);
-  }
-
-  async checkOut({ tree }: Version, directory: string): Promise<void> {
-    await this.#withIndex(async (index) => {
-      await git(this.root, ['read-tree', tree], index);
-      await git(this.root, ['checkout-index', '--all', `--prefix=${directory}/`], index);
-    });
-  }
-
-  async #withIndex<T>(work: (file: string) => Promise<T>): Promise<T> {
-    const folder = mkdtempSync(join(tmpdir(), 'gameday-index-'));
-    try {
-      return await work(join(folder, 'index'));
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
-    }
+    return commit !== undefined && (await this.mainTips()).includes(commit);
   }
 }

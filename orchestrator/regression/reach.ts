@@ -1,14 +1,10 @@
-/** Whether changed files can alter what a system's nodes do. Paths are from the root of the repository. */
+/** Whether changed files can alter what the nodes of one of Gameday's own systems do. Of a user's system that is never certain. */
 
-const INERT = /\.md$|\.test\.\w+$|_test\.go$|^(docs|\.github)\/|^LICENSE$/;
+/** No node imports or reads these. */
+const INERT = /\.md$|\.test\.ts$/;
 
-/** Of a user's system nothing is known, so every file that may be code counts. */
-export function reachesAny(changed: readonly string[]): boolean {
-  return changed.some((path) => !INERT.test(path));
-}
-
-/** One of Gameday's own systems imports the kit, packages and itself. */
+/** An own system imports the kit, packages and itself. @param changed paths from the root of the repository */
 export function reachesOwn(system: string, changed: readonly string[]): boolean {
   const parts = [`services/${system}/`, 'kit/', 'package.json', 'package-lock.json'];
-  return reachesAny(changed.filter((path) => parts.some((part) => path.startsWith(part))));
+  return changed.some((path) => !INERT.test(path) && parts.some((part) => path.startsWith(part)));
 }
