@@ -1,0 +1,69 @@
+/** Finds out from Linux which programs serve a node's port. `start` may name only a wrapper, such as a shell script or `npm start`. */
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+
+const LISTENING = '0A';
+
+export interface Invocation {
+  /** Absolute. */
+  readonly executable: string;
+  readonly arguments: readonly string[];
+  readonly workingDirectory: string;
+}
+
+/**
+ * The process that listens on the port, then its ancestors up to the one that Gameday started.
+ * Empty on other systems, and when the listener is no descendant of that process, as with a container.
+ */
+export function servingChain(port: number, nodePid: number): Invocation[] {
+  if (process.platform !== 'linux') return [];
+  const sockets = listeningSockets(port);
+  for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
+    try {
+      const chain = chainOf(Number(pid), nodePid);
+      if (chain.length > 0 && holdsAny(pid, sockets)) return chain.map(invocationOf);
+    } catch {
+      // The process has ended, or is another user's.
+    }
+  }
+  return [];
+}
+
+/** As links in /proc/PID/fd name them. */
+function listeningSockets(port: number): string[] {
+  const tables = readdirSync('/proc/net').filter((name) => /^tcp6?$/.test(name));
+  const rows = tables.flatMap((name) => readFileSync(`/proc/net/${name}`, 'utf8').split('\n'));
+  return rows.flatMap((row) => {
+    const [, address = '', , state, , , , , , inode] = row.trim().split(/\s+/);
+    return state === LISTENING && Number.parseInt(address.split(':')[1]!, 16) === port ? [`socket:[${inode}]`] : [];
+  });
+}
+
+function chainOf(pid: number, nodePid: number): number[] {
+  const chain = [pid];
+  while (chain.at(-1) !== nodePid) {
+    const parent = Number(/^PPid:\s*(\d+)/m.exec(readFileSync(`/proc/${chain.at(-1)}/status`, 'utf8'))?.[1]);
+    if (!(parent > 0)) return [];
+    chain.push(parent);
+  }
+  return chain;
+}
+
+function holdsAny(pid: string, sockets: readonly string[]): boolean {
+  return readdirSync(`/proc/${pid}/fd`).some((descriptor) => {
+    try {
+      return sockets.includes(readlinkSync(`/proc/${pid}/fd/${descriptor}`));
+    } catch {
+      // It was closed meanwhile.
+      return false;
+    }
+  });
+}
+
+function invocationOf(pid: number): Invocation {
+  const words = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0');
+  return {
+    executable: readlinkSync(`/proc/${pid}/exe`),
+    arguments: words.slice(1).filter((word) => word !== ''),
+    workingDirectory: readlinkSync(`/proc/${pid}/cwd`),
+  };
+}
