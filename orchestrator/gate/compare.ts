@@ -5,13 +5,15 @@ import { writeHomeLibrary } from '../home_library.ts';
 import { describeNodes } from '../hosting.ts';
 import type { SystemResult, Trial, Trials } from '../model/gate.ts';
 import type { RunRecord } from '../model/record.ts';
-import { outcomeOf } from '../regression/outcome.ts';
+import { outcomeOf, withDoubts } from '../regression/outcome.ts';
 import { measureRounds, type SequenceOptions } from '../regression/sequence.ts';
 import { conduct } from '../run/conductor.ts';
 import { judgeStage } from '../run/stages.ts';
 import type { Systems } from '../run/systems.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
 import { traceShare } from '../traces/share.ts';
+import { isComparable } from './calibration.ts';
+import type { Checkouts } from './difference.ts';
 import { GateError } from './errors.ts';
 import { controlFigures } from './machine.ts';
 import { pairText } from './report.ts';
@@ -23,6 +25,7 @@ import type { Workplace } from './workplace.ts';
 export interface Comparison {
   readonly loaded: LoadedScenario;
   readonly built: { readonly head: Systems; readonly base?: Systems };
+  readonly checkouts: Checkouts;
   readonly stored?: StoredSystem;
   readonly pairs?: number;
 }
@@ -44,10 +47,10 @@ export async function compare(comparison: Comparison, place: Workplace): Promise
   const onPair = (trials: Trials, isRepeat: boolean) =>
     place.say(system, `${isRepeat ? 'repeat, ' : ''}${pairText(trials)}`);
   try {
-    const { measure, doubt, ...about } = await methodOf(comparison, place);
+    const { measure, doubts, ...about } = await methodOf(comparison, place);
     const rounds = await measureRounds({ measure, stored: stored?.trials, pairs, onPair });
-    const { reason, ...outcome } = outcomeOf(rounds, await firingFigures({ system, rounds }, place));
-    return { system, ...outcome, reason: doubt ? `${reason}; but ${doubt}` : reason, ...about, rounds };
+    const outcome = outcomeOf(rounds, await firingFigures({ system, rounds }, place));
+    return { system, ...withDoubts(outcome, doubts()), ...about, rounds };
   } catch (error) {
     place.signal.throwIfAborted();
     if (error instanceof GateError) return unmeasured(system, 'error', error.message);
@@ -55,26 +58,44 @@ export async function compare(comparison: Comparison, place: Workplace): Promise
   }
 }
 
-async function methodOf(
-  comparison: Comparison,
-  place: Workplace,
-): Promise<Pick<SystemResult, 'load' | 'workload'> & Pick<SequenceOptions, 'measure'> & { readonly doubt?: string }> {
-  const { loaded, built, stored } = comparison;
-  if (stored?.run !== undefined)
-    return { workload: workloadOf(stored.run), measure: async () => [await repeatRun(stored.run, comparison, place)] };
+interface Method extends Pick<SystemResult, 'load' | 'workload'>, Pick<SequenceOptions, 'measure'> {
+  /** The evidence that is missing after all that was measured so far. */
+  readonly doubts: () => readonly string[];
+}
+
+async function methodOf(comparison: Comparison, place: Workplace): Promise<Method> {
+  const { loaded, built, checkouts, stored } = comparison;
+  if (stored?.run !== undefined) {
+    const doubts = await doubtsOfStart(comparison, place);
+    const measure = async () => [await repeatRun(stored.run, comparison, place)];
+    return { workload: workloadOf(stored.run), measure, doubts: () => doubts };
+  }
   const workload = workloadOf(loaded);
   if (stored !== undefined && stored.workload !== workload)
     throw new GateError(
       'GATE_FAILED',
       `the base ran ${stored.workload}, and this would be ${workload}: give the same --scenario`,
     );
-  const rig = new Rig(loaded, built, place);
-  const { load, doubt } = stored === undefined ? await rig.calibrate() : { load: stored.load, doubt: undefined };
+  const rig = new Rig(loaded, built, checkouts, place);
+  const fitting = await rig.calibrate(stored === undefined ? 'base' : 'head');
+  const load = stored?.load ?? fitting;
+  if (!isComparable(load, fitting))
+    throw new GateError(
+      'GATE_FAILED',
+      'the stored gate did not time the same scenarios of the script, or it timed their think time: give a commit as --base',
+    );
   place.say(
     loaded.scenario.system,
     `each trial: a warm-up, ${load.operations} operations at full speed, then ${load.ratePerSecond} a second`,
   );
-  return { workload, load, doubt, measure: (sides) => rig.measure(sides, load) };
+  return { workload, load, measure: (sides) => rig.measure(sides, load), doubts: () => rig.doubts() };
+}
+
+/** Starts the head once to see what it runs: a repeated run starts its own nodes. */
+async function doubtsOfStart({ loaded, built, checkouts }: Comparison, place: Workplace): Promise<readonly string[]> {
+  const rig = new Rig(loaded, built, checkouts, place);
+  await rig.inspect('head');
+  return rig.doubts();
 }
 
 /** A run has Prometheus and a history at work, so only another run is comparable. */

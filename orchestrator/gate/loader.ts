@@ -1,71 +1,59 @@
 /** Short loads with the scenario's script. Both sides get the script of the worktree, with the same seeds. */
 import { addAbortListener } from 'node:events';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { loadScenario, plannedOperations } from '../../loadtests/profiles.ts';
+import { dirname, join } from 'node:path';
+import { plannedOperations } from '../../loadtests/profiles.ts';
 import { Child } from '../cluster/child.ts';
 import { reservePorts } from '../cluster/ports.ts';
+import type { ProcessCluster } from '../cluster/process_cluster.ts';
+import type { ExitStatus } from '../cluster/types.ts';
 import { type LoadInput, loadInput } from '../load/environment.ts';
 import { foundWanting, K6 } from '../load/k6.ts';
-import { parseLoadSummary } from '../load_summary.ts';
 import type { Side } from '../model/gate.ts';
 import { RUN_FILES } from '../model/record.ts';
-import type { LoadPlan } from '../model/scenario.ts';
 import { toolPaths } from '../run/systems.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
+import { Samples } from './samples.ts';
+import { executorOf, type Shape } from './shapes.ts';
+import { Summary } from './summary.ts';
 import type { Workplace } from './workplace.ts';
 
-export type Shape = Pick<LoadPlan, 'profile' | 'ratePerSecond' | 'durationMs' | 'closed'>;
+/** k6's exit code after `exec.test.fail()`. */
+const MARKED_AS_FAILED = 110;
+/** `loadtests/gate.ts` writes this to the console, followed by what setup() returned. */
+const SETUP = 'gate_setup ';
+/** Beyond the load itself, for a k6 that hangs. It limits setup() and teardown() on its own. */
+const PATIENCE_MS = 600_000;
 
-/** Times are in seconds. */
 export interface LoadResult {
-  readonly iterations: number;
-  readonly droppedShare: number;
-  readonly failedShare: number;
-  readonly iterationMean: number;
-  readonly p50: number;
-  readonly p95: number;
-  readonly isCutShort?: boolean;
-}
-
-/** A load that takes longer is cut short, and measured as far as it came. */
-const LOAD_MS_MAX = 20_000;
-
-export function readLoadResult(summaryFile: string): LoadResult {
-  const { metrics = [] } = parseLoadSummary(readFileSync(summaryFile, 'utf8')) ?? {};
-  const of = (metric: string) => metrics.find(({ name }) => name === metric)?.values;
-  const count = (metric: string) => of(metric)?.count ?? 0;
-  const iterations = count('iterations');
-  const times = of('gate_duration') ?? of('iteration_duration');
-  const { med = 0, 'p(95)': p95 = 0 } = of('operation_duration') ?? times ?? {};
-  const refused = of('iterations_begun')
-    ? 1 - count('operations_succeeded') / Math.max(1, count('operations'))
-    : Math.max(of('http_req_failed')?.value ?? (count('data_received') > 0 ? 0 : 1), 1 - (of('checks')?.value ?? 1));
-  const failedShare = Math.max(refused, count('gate_exceptions') / Math.max(1, iterations));
-  const iterationMean = (times?.avg ?? 0) / 1000;
-  return {
-    iterations,
-    droppedShare: count('dropped_iterations') / Math.max(1, iterations),
-    failedShare,
-    iterationMean,
-    p50: med / 1000,
-    p95: p95 / 1000,
-  };
+  readonly summary: Summary;
+  /** Absent unless they were asked for. */
+  readonly samples?: Samples;
+  /** Exceptions of iterations, also those of callbacks. */
+  readonly errors: readonly { readonly scenario: string; readonly message: string }[];
+  /** Iterations were cut off, or never began. */
+  readonly isCutShort: boolean;
 }
 
 export interface LoadOrder {
   readonly side: Side;
-  readonly targets: readonly string[];
+  readonly cluster: ProcessCluster;
   /** Counts the loads of a cluster. */
   readonly segment: number;
-  /** See `loadtests/gate.ts`. */
+  /** `Order` in `loadtests/gate.ts` explains these three. */
   readonly turns?: { readonly lengthMs: number; readonly place: number };
+  readonly isSampled: boolean;
+  readonly isLast: boolean;
 }
+
+type Files = Readonly<Record<'script' | 'summary' | 'samples' | 'console' | 'log', string>>;
 
 export class Loader {
   readonly #loaded: LoadedScenario;
   readonly #place: Workplace;
   readonly #prepared = new Map<string, Readonly<Record<string, string>> | undefined>();
+  /** What setup() returned. It runs once for each cluster, as it would in a run. */
+  readonly #setups = new WeakMap<ProcessCluster, unknown>();
 
   constructor(loaded: LoadedScenario, place: Workplace) {
     this.#loaded = loaded;
@@ -85,57 +73,128 @@ export class Loader {
     return this.#prepared.get(directory);
   }
 
-  async run(shape: Shape, { side, targets, segment, turns }: LoadOrder): Promise<LoadResult> {
-    const [{ home, scenario, manifest }, { root, scratch, directory, registry, tools, signal }] = [
-      this.#loaded,
-      this.#place,
-    ];
-    const input = this.#input(shape, segment, targets);
-    const environment = {
-      ...manifest.environment,
-      ...(await this.prepare(shape, segment)),
-      GAMEDAY_LOAD: JSON.stringify(input),
+  async run(shape: Shape, order: LoadOrder): Promise<LoadResult> {
+    const { cluster, isSampled } = order;
+    const files = this.#filesOf(order.side);
+    for (const file of Object.values(files)) rmSync(file, { force: true });
+    writeFileSync(files.script, this.#wrapper(shape, order));
+    const status = await this.#runK6(shape, order, files);
+    const log = readLog(files.log);
+    const tail = log.slice(-15).map(({ msg }) => msg);
+    if (foundWanting(status, tail.join('\n')) && status.code === MARKED_AS_FAILED)
+      throw new Error('the load script called the test failed');
+    if (!this.#setups.has(cluster)) {
+      const setup = readLog(files.console).find(({ msg }) => msg.startsWith(SETUP));
+      if (setup !== undefined) this.#setups.set(cluster, JSON.parse(setup.msg.slice(SETUP.length)));
+    }
+    const summary = Summary.read(files.summary);
+    const ports = [...cluster.plan.nodes, ...(cluster.plan.backing ?? [])].flatMap((each) => Object.values(each.ports));
+    const isClosed = shape.size.closed !== undefined;
+    return {
+      summary,
+      samples: isSampled ? await Samples.read(files.samples, ports) : undefined,
+      errors: log.flatMap(({ level, scenario, msg }) =>
+        level === 'error' && scenario !== undefined ? [{ scenario, message: msg.split('\n')[0]! }] : [],
+      ),
+      isCutShort: summary.count('gate_begun') > summary.iterations || (isClosed && summary.droppedShare > 0),
     };
-    const [script, summaryFile] = [join(scratch, side, 'load.js'), join(scratch, side, RUN_FILES.k6Summary)];
-    const logFile = join(directory.path, RUN_FILES.logs, `${scenario.system}-${side}`, 'k6.log');
-    for (const file of [summaryFile, logFile]) rmSync(file, { force: true });
-    const lines = [
-      `import * as script from ${JSON.stringify(join(home, 'loadtests', scenario.load.script))};`,
-      `import { inTurns } from ${JSON.stringify(join(root, 'loadtests/gate.ts'))};`,
-      `const load = inTurns(script, ${JSON.stringify(loadScenario(input))}, ${JSON.stringify(turns)});`,
-      'export const options = load.options, setup = load.setup, teardown = load.teardown;',
-      'export default load.iteration;',
-    ];
-    writeFileSync(script, lines.join('\n'));
+  }
+
+  async #runK6(shape: Shape, { cluster, segment, isSampled }: LoadOrder, files: Files): Promise<ExitStatus> {
+    const { registry, tools, signal } = this.#place;
+    const targets = cluster.nodes.map(({ url }) => url);
+    const environment = {
+      ...this.#loaded.manifest.environment,
+      ...(await this.prepare(shape, segment)),
+      GAMEDAY_LOAD: JSON.stringify(this.#input(shape, segment, targets)),
+    };
+    const flags = ['--log-format', 'json', ...(isSampled ? ['--out', `json=${files.samples}`] : [])];
     const api = await reservePorts(1);
     await api.release();
     const k6 = await K6.start({
-      ...{
-        binary: tools.get('k6')!.path,
-        script,
-        workingDirectory: home,
+      binary: tools.get('k6')!.path,
+      // k6 finds `.proto` files from the folder of its main script. For a script on stdin, that is the working directory.
+      script: '-',
+      workingDirectory: dirname(this.#script),
+      environment,
+      summaryFile: files.summary,
+      logFile: files.log,
+      historyFile: files.console,
+      apiPort: api.ports[0]!,
+      spawn: (child) => {
+        const words = ['-c', 'exec "$@" <"$0"', files.script, child.command, ...child.arguments, ...flags];
+        return Child.start({ ...child, command: 'sh', arguments: words }, registry);
       },
-      ...{ environment, summaryFile, logFile, historyFile: '/dev/null', apiPort: api.ports[0]! },
-      spawn: (child) => Child.start(child, registry),
     });
-    const late = AbortSignal.timeout(LOAD_MS_MAX);
+    const late = AbortSignal.timeout(1000 * shape.secondsMax + PATIENCE_MS);
     const listeners = [signal, late].map((each) => addAbortListener(each, () => k6.stop(3000)));
     const status = await k6.exited;
     for (const listener of listeners) listener[Symbol.dispose]();
     signal.throwIfAborted();
-    if ((!late.aborted || status.code === null) && foundWanting(status, k6.logTail()))
-      throw new Error('the load script called the test failed');
-    return { ...readLoadResult(summaryFile), isCutShort: late.aborted };
+    return status;
   }
 
-  #input(shape: Shape, segment: number, targets: readonly string[]): LoadInput {
+  get #script(): string {
+    return join(this.#loaded.home, 'loadtests', this.#loaded.scenario.load.script);
+  }
+
+  #filesOf(side: Side): Files {
+    const { scratch, directory } = this.#place;
+    return {
+      script: join(scratch, side, 'load.js'),
+      summary: join(scratch, side, RUN_FILES.k6Summary),
+      samples: join(scratch, side, 'samples.ndjson'),
+      console: join(scratch, side, 'console.log'),
+      log: join(directory.path, RUN_FILES.logs, `${this.#loaded.scenario.system}-${side}`, 'k6.log'),
+    };
+  }
+
+  /** The script that k6 runs. */
+  #wrapper(shape: Shape, { cluster, turns, isSampled, isLast }: LoadOrder): string {
+    const deadlineSeconds = this.#loaded.scenario.load.deadlineMs / 1000;
+    const executors = Object.entries(shape.sizes).map(([name, size]) => [
+      name,
+      executorOf(size, shape, deadlineSeconds),
+    ]);
+    const order = {
+      executor: executorOf(shape.size, shape, deadlineSeconds),
+      executors: Object.fromEntries(executors),
+      turns,
+      isSampled,
+      prepared: this.#setups.get(cluster),
+      isLast,
+    };
+    return [
+      `import { inTurns } from ${JSON.stringify(join(this.#place.root, 'loadtests/gate.ts'))};`,
+      `import * as script from ${JSON.stringify(this.#script)};`,
+      `const load = inTurns(script, ${JSON.stringify(order)});`,
+      'export const options = load.options, setup = load.setup, teardown = load.teardown;',
+      'export default load.iteration;',
+    ].join('\n');
+  }
+
+  #input({ size }: Shape, segment: number, targets: readonly string[]): LoadInput {
     const { scenario: given } = this.#loaded;
     const scenario = {
       ...given,
       objectives: {},
       faults: [],
-      load: { ...given.load, closed: undefined, ...shape, history: false },
+      load: { ...given.load, closed: undefined, ...size, history: false },
     };
     return loadInput({ runId: this.#place.directory.id, segment, seed: segment, targets, scenario, prometheusUrl: '' });
   }
+}
+
+/** k6 writes a JSON object for each message, and its summary as text. */
+function readLog(file: string): { readonly msg: string; readonly level?: string; readonly scenario?: string }[] {
+  const lines = readFileSync(file, 'utf8').split('\n');
+  return lines
+    .filter((line) => line.trim() !== '')
+    .map((line) => {
+      try {
+        return { msg: line, ...JSON.parse(line) };
+      } catch {
+        return { msg: line };
+      }
+    });
 }

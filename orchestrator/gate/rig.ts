@@ -1,49 +1,38 @@
 /** Measures both versions on new clusters: a warm-up that is dropped, a closed load for capacity, then a fixed rate for latency. */
-import { existsSync, rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { realpathSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { messageOf } from '../../kit/errors.ts';
-import type { SystemManifest } from '../../kit/system.ts';
 import { ProcessCluster } from '../cluster/process_cluster.ts';
 import { readyTimeoutMs } from '../cluster/readiness.ts';
 import { processesOf } from '../hosting.ts';
 import type { GateLoad, Side, Trial } from '../model/gate.ts';
 import { RUN_FILES } from '../model/record.ts';
-import { percent } from '../regression/outcome.ts';
 import { type Systems, toolPaths } from '../run/systems.ts';
 import type { LoadedScenario } from '../scenario/load.ts';
+import { FIRST_LOAD, fittingLoad, SECONDS, TURN } from './calibration.ts';
+import { type Checkouts, sameness } from './difference.ts';
 import { GateError } from './errors.ts';
-import { Loader, type LoadResult, type Shape } from './loader.ts';
+import { Evidence, fewerAnswers, unusable, wrongAnswers } from './evidence.ts';
+import { latenciesOf, pauses, throughputOf, throughputsOf } from './figures.ts';
+import { Loader, type LoadOrder, type LoadResult } from './loader.ts';
 import { controlFigures, cpuSeconds } from './machine.ts';
+import { type Program, programOf } from './program.ts';
+import { servingChain } from './serving.ts';
+import { closed, FIRST_LOAD_SECONDS_MAX, fixed, type Shape } from './shapes.ts';
 import type { Workplace } from './workplace.ts';
 
-const CLIENTS = 24;
-/** For which each side works in each measured load. */
-const SECONDS = 2;
 /** With the start of the clusters and of k6. */
 export const PAIR_MS = 25_000;
-/** A turn holds several operations of each client. Its length is no divisor of a second, so that timers of nodes meet both sides. */
-const TURN = { msMin: 230, msMax: 1900, operations: 6 };
 /** The kernel counts in steps of 10 ms. */
 const CPU_SECONDS_MIN = 0.3;
-/** The fixed rate, as a share of the base's capacity. k6 makes a client for each operation of two seconds, so it has a limit. */
-const FIXED = { share: 0.25, perSecondMax: 150 };
 /** Above this share of a side's capacity its latency is that of a queue. */
 const SATURATED_SHARE = 0.8;
 const DROPPED_SHARE_MAX = 0.05;
-const FAILED_SHARE_MAX = 0.01;
 const NEWER_SCRIPT =
   "\nBoth sides get the worktree's load script. If the base cannot serve it, give another --scenario.";
 
-const closed = (count: number): Shape => ({
-  profile: 'count',
-  ratePerSecond: 0,
-  durationMs: 0,
-  closed: { count, concurrency: CLIENTS },
-});
-const fixed = (ratePerSecond: number): Shape => ({ profile: 'steady', ratePerSecond, durationMs: 2000 * SECONDS });
-
-/** By Little's law, which leaves out the turns of the other side. */
-const throughputOf = ({ iterationMean }: LoadResult) => CLIENTS / iterationMean;
+type Built = Readonly<Partial<Record<Side, Systems>>>;
+type Step = Pick<LoadOrder, 'segment' | 'isSampled'> & { readonly turnMs?: number; readonly isLast?: boolean };
 
 /** One version while its cluster runs. */
 interface Running {
@@ -56,80 +45,94 @@ interface Running {
 
 export class Rig {
   readonly #loaded: LoadedScenario;
-  readonly #built: Readonly<Partial<Record<Side, Systems>>>;
+  readonly #built: Built;
+  readonly #checkouts: Checkouts;
   readonly #place: Workplace;
   readonly #loader: Loader;
+  readonly #evidence: Evidence;
+  readonly #programs: Partial<Record<Side, Program>> = {};
 
-  constructor(loaded: LoadedScenario, built: Readonly<Partial<Record<Side, Systems>>>, place: Workplace) {
+  constructor(loaded: LoadedScenario, built: Built, checkouts: Checkouts, place: Workplace) {
     this.#loaded = loaded;
     this.#built = built;
+    this.#checkouts = checkouts;
     this.#place = place;
     this.#loader = new Loader(loaded, place);
+    this.#evidence = new Evidence((text) => place.say('warning', text));
   }
 
-  /** Finds a load that fits the base on this machine. `doubt` says why the two sides may not differ at all. */
-  calibrate(): Promise<{ readonly load: GateLoad; readonly doubt?: string }> {
-    return this.#onClusters(['base'], async (all) => {
-      const doubt = this.#doubt(await this.#built.base!.manifest(this.#loaded.scenario.system), all[0]!.cluster!);
-      if (doubt !== undefined) this.#place.say('warning', doubt);
-      let [operations, capacity] = [4 * CLIENTS, 0];
-      for (let segment = 0; segment < 3; segment++) {
-        const [result] = await this.#each(all, (one) => this.#load(one, closed(operations), segment));
-        capacity = throughputOf(result!);
-        operations = Math.max(4 * CLIENTS, Math.round(capacity * SECONDS));
-      }
-      const turnMs = Math.min(
-        TURN.msMax,
-        Math.max(TURN.msMin, Math.round((1000 * TURN.operations * CLIENTS) / capacity)),
-      );
-      const ratePerSecond = Math.min(FIXED.perSecondMax, Math.ceil(capacity * FIXED.share));
-      return { load: { operations, turnMs, ratePerSecond }, doubt };
+  /** The evidence that is missing so far. */
+  doubts(): string[] {
+    return this.#evidence.doubts;
+  }
+
+  /** Starts a side only to see what it runs. */
+  inspect(side: Side): Promise<void> {
+    return this.#onClusters([side], async () => {});
+  }
+
+  /** Finds a load that fits the side on this machine. */
+  calibrate(side: Side): Promise<GateLoad> {
+    return this.#onClusters([side], async (all) => {
+      const refit = async (shape: Shape, step: Step) => {
+        const [result] = await this.#each(all, (one) => this.#load(one, shape, step));
+        return fittingLoad(result!);
+      };
+      const first = { ...closed(FIRST_LOAD), secondsMax: FIRST_LOAD_SECONDS_MAX };
+      let load = await refit(first, { segment: 0, isSampled: true });
+      const last = closed(load).pausingSeconds > SECONDS ? 1 : 2;
+      for (let segment = 1; segment <= last; segment++)
+        load = await refit(closed(load), { segment, isSampled: isSampled(load), isLast: segment === last });
+      return load;
     });
   }
 
   /** @returns a trial for each side, in their order */
-  async measure(sides: readonly Side[], { operations, ratePerSecond, turnMs }: GateLoad): Promise<Trial[]> {
-    const [warmUp, full, paced] = [closed(2 * operations), closed(operations), fixed(ratePerSecond)];
+  async measure(sides: readonly Side[], load: GateLoad): Promise<Trial[]> {
+    const [warmUp, full, paced] = [closed(load, 2), closed(load), fixed(load)];
     for (const [segment, shape] of [warmUp, full, paced].entries()) await this.#loader.prepare(shape, segment);
     const control = await controlFigures();
+    const step = (segment: number, turnMs?: number) => ({ segment, turnMs, isSampled: isSampled(load) });
     return this.#onClusters(sides, async (all) => {
-      await this.#each(all, (one) => this.#load(one, warmUp, 0));
+      await this.#each(all, (one) => this.#load(one, warmUp, step(0)));
       const cpuOf = ({ cluster }: Running) => cpuSeconds(cluster!.all.map(({ pid }) => pid!));
       const before = all.map(cpuOf);
-      const busy = await this.#each(all, (one) => this.#load(one, full, 1, turnMs));
+      const busy = await this.#each(all, (one) => this.#load(one, full, step(1, load.turnMs)));
       const used = all.map((one) => cpuOf(one) - before[one.place]!);
       return this.#each(all, async (one) => {
         const [result, seconds] = [busy[one.place]!, used[one.place]!];
+        const ofBase = busy[sides.indexOf('base')];
+        const lack = one.side === 'head' && ofBase !== undefined ? fewerAnswers(ofBase, result) : undefined;
+        if (lack !== undefined) throw new Error(lack);
+        const calm = wouldSaturate(load, result)
+          ? undefined
+          : await this.#load(one, paced, { ...step(2, TURN.msMin), isLast: true });
+        const cpu = Math.max(seconds, CPU_SECONDS_MIN) / result.summary.iterations;
         const capacity = {
           ...control,
-          throughput: throughputOf(result),
-          cpu: Math.max(...used) < CPU_SECONDS_MIN ? undefined : Math.max(seconds, CPU_SECONDS_MIN) / result.iterations,
-          isCutShort: result.isCutShort || undefined,
+          throughput: throughputOf(result, load),
+          cpu: Math.max(...used) < CPU_SECONDS_MIN ? undefined : cpu,
+          isCutShort: result.isCutShort || calm?.isCutShort || undefined,
         };
-        const calm =
-          ratePerSecond > SATURATED_SHARE * capacity.throughput
-            ? undefined
-            : await this.#load(one, paced, 2, TURN.msMin);
-        if (calm === undefined || calm.droppedShare > DROPPED_SHARE_MAX) return { ...capacity, isSaturated: true };
-        return { ...capacity, p50: calm.p50, p95: calm.p95 };
+        if (calm === undefined || calm.summary.droppedShare > DROPPED_SHARE_MAX)
+          return { ...capacity, isSaturated: true };
+        return { ...capacity, ...latenciesOf(calm, load) };
       });
     });
   }
 
-  async #load(one: Running, shape: Shape, segment: number, turnMs?: number): Promise<LoadResult> {
+  async #load(one: Running, shape: Shape, { turnMs, isLast = false, ...step }: Step): Promise<LoadResult> {
     const { side, place, cluster } = one;
     const turns = turnMs === undefined ? undefined : { lengthMs: turnMs, place };
-    const result = await this.#loader.run(shape, {
-      side,
-      segment,
-      turns,
-      targets: cluster!.nodes.map(({ url }) => url),
-    });
+    const result = await this.#loader.run(shape, { ...step, side, cluster: cluster!, turns, isLast });
     if (one.crash !== undefined) throw new Error(one.crash);
-    if (result.iterationMean === 0) throw new Error('no operation was answered');
-    // Errors may be quick, so they must not count as work. A cluster that has just started may have some.
-    if (segment > 0 && result.failedShare > FAILED_SHARE_MAX)
-      throw new Error(`${percent(result.failedShare)} of the operations failed${side === 'base' ? NEWER_SCRIPT : ''}`);
+    const useless = unusable(result);
+    if (useless !== undefined) throw new Error(useless);
+    // A cluster that has just started may give some errors.
+    const isWarmUp = step.segment === 0;
+    const wrong = isWarmUp ? undefined : wrongAnswers(result);
+    if (wrong !== undefined) throw new Error(`${wrong}${side === 'base' ? NEWER_SCRIPT : ''}`);
+    this.#evidence.add(side, isWarmUp ? 'warm-up' : shape.size.closed ? 'closed' : 'fixed', result);
     return result;
   }
 
@@ -152,6 +155,7 @@ export class Rig {
     const all = sides.map((side, place): Running => ({ side, place }));
     try {
       await this.#each(all, (one) => this.#start(one));
+      if (this.#programs.head === undefined) await this.#comparePrograms(all);
       return await work(all);
     } finally {
       await Promise.all(all.map(({ cluster }) => cluster?.stop(0)));
@@ -174,14 +178,32 @@ export class Rig {
     });
   }
 
-  #doubt(manifest: SystemManifest, { plan }: ProcessCluster): string | undefined {
-    const { command, arguments: words } = manifest.start!(plan.nodes[0]!, plan);
-    const paths = [command, ...words].map((word) => resolve(this.#built.base!.home, word));
-    if (paths.some((path) => path.startsWith(this.#place.checkouts) && existsSync(path))) return undefined;
-    return `\`start\` names no file of the checkout, so both sides may run the same ${command}`;
+  async #comparePrograms(all: readonly Running[]): Promise<void> {
+    for (const { side, cluster } of all) {
+      const { plan, nodes } = cluster!;
+      const systems = this.#built[side]!;
+      const manifest = await systems.manifest(this.#loaded.scenario.system);
+      const chain = servingChain(Number(new URL(nodes[0]!.url).port), nodes[0]!.pid!);
+      const start = manifest.start!(plan.nodes[0]!, plan);
+      this.#programs[side] = programOf(start, chain, systems.home, realpathSync(this.#place.scratch));
+    }
+    const doubt = sameness(this.#checkouts, this.#programs);
+    if (doubt !== undefined) this.#evidence.doubt(doubt);
   }
 
   #logsOf(side: Side): string {
     return join(this.#place.directory.path, RUN_FILES.logs, `${this.#loaded.scenario.system}-${side}`);
   }
+}
+
+function isSampled({ scenarios }: GateLoad): boolean {
+  return scenarios !== undefined;
+}
+
+/** Whether the fixed rate is too much for a side that did this in the closed load. */
+function wouldSaturate(load: GateLoad, result: LoadResult): boolean {
+  return [...throughputsOf(result, load.turnMs)].some(([name, throughput]) => {
+    const { ratePerSecond } = load.scenarios?.[name] ?? load;
+    return !pauses(load, name) && ratePerSecond > SATURATED_SHARE * throughput;
+  });
 }

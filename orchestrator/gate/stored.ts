@@ -5,8 +5,8 @@ import { GATE_FILE, type GateLoad, type GateRecord, type Trial } from '../model/
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { type RunDirectories, type RunDirectory, readRecord } from '../run/directory.ts';
 import { GateError } from './errors.ts';
-import { readLoadResult } from './loader.ts';
 import { machineText } from './machine.ts';
+import { Summary } from './summary.ts';
 
 export const GATES = 'gates';
 
@@ -32,9 +32,13 @@ export function findStored(word: string, directories: RunDirectories, workingDir
   return /^\d{8}T/.test(word) ? ofRun(directories.find(word, workingDirectory), directories) : undefined;
 }
 
+/** The times of operations, or else of requests: those of iterations would include think time. */
 export function trialOfRun({ path }: RunDirectory, { load }: RunRecord): Trial {
-  const { p50, p95, droppedShare, failedShare } = readLoadResult(join(path, load!.summaryPath));
-  return droppedShare + failedShare > 0.01 ? { isSaturated: true } : { p50, p95 };
+  const summary = Summary.read(join(path, load!.summaryPath));
+  if (summary.droppedShare + summary.failedShare > 0.01) return { isSaturated: true };
+  const operations = summary.times('operation_duration');
+  if (operations !== undefined) return { p50: operations.p50, p95: operations.p95 };
+  return summary.times('http_req_duration') ?? summary.times('grpc_req_duration') ?? {};
 }
 
 function ofGate(file: string): Stored {
@@ -47,8 +51,8 @@ function ofGate(file: string): Stored {
   if (record?.version !== 1 || !Array.isArray(record.systems))
     throw new GateError('USAGE', `${file} is not the record of a gate in version 1`);
   refuseOtherMachine(record.id, record.machine);
-  const measured = (record as GateRecord).systems.flatMap(({ system, load, workload, rounds, result }) =>
-    load && workload && result !== 'inconclusive'
+  const measured = (record as GateRecord).systems.flatMap(({ system, load, workload, rounds, result, doubts }) =>
+    load && workload && result !== 'inconclusive' && doubts === undefined
       ? [[system, { load, workload, trials: rounds.flatMap(({ head }) => head) }] as const]
       : [],
   );

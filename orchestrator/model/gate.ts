@@ -5,9 +5,9 @@ export const GATE_FILE = 'gate.json';
 
 /**
  * `throughput`: operations a second of clients that wait for their answers. `cpu`: seconds of the nodes for each of those operations.
- * `p50`, `p95`: seconds at a fixed rate below saturation.
+ * `p50`, `p95`, `mean`: seconds at a fixed rate below saturation. `mean` stands in for `throughput` where the script pauses.
  */
-export const FIGURES = ['throughput', 'cpu', 'p50', 'p95'] as const;
+export const FIGURES = ['throughput', 'cpu', 'p50', 'p95', 'mean'] as const;
 export type Figure = (typeof FIGURES)[number];
 export type Side = 'base' | 'head';
 
@@ -19,7 +19,7 @@ export interface Trial extends Readonly<Partial<Record<Figure, number>>> {
   readonly others?: number;
   /** It could not keep up with the fixed rate. */
   readonly isSaturated?: boolean;
-  /** Its closed load did not end in time. Requests that were still open are in no figure. */
+  /** A load of it did not end in time. Requests that were still open are in no figure. */
   readonly isCutShort?: boolean;
 }
 
@@ -39,18 +39,31 @@ export interface FigureResult extends Estimate, Readonly<Record<Side, number>> {
   readonly figure: Figure;
 }
 
+/** The load for one scenario of the script. */
+export interface ScenarioLoad {
+  /** Of the closed load. */
+  readonly operations: number;
+  readonly ratePerSecond: number;
+  /** Seconds of its longest iteration, if it has think time. */
+  readonly pausingSeconds?: number;
+}
+
 /** The same for both sides. */
 export interface GateLoad {
   /** Of the closed load. */
   readonly operations: number;
   readonly turnMs: number;
   readonly ratePerSecond: number;
+  /** Present when each request is timed: by the names of the script's scenarios, or `default` for an only one. The numbers above are their sums. */
+  readonly scenarios?: Readonly<Record<string, ScenarioLoad>>;
 }
 
 export interface SystemResult {
   readonly system: string;
   readonly result: Verdict['result'] | 'skipped' | 'error';
   readonly reason: string;
+  /** The evidence that a pass would need and that is missing. It is part of `reason`, too. */
+  readonly doubts?: readonly string[];
   /** Script and size of the cluster. */
   readonly workload?: string;
   readonly load?: GateLoad;

@@ -17,6 +17,7 @@ export const FIGURE_NAMES: Readonly<Record<Figure, string>> = {
   cpu: 'CPU time per operation',
   p50: 'median latency',
   p95: 'p95 latency',
+  mean: 'mean latency',
 };
 
 export const percent = (ratio: number) => `${(100 * ratio).toFixed(1)}%`;
@@ -43,7 +44,8 @@ export function disturbance(trials: Trials): string | undefined {
 }
 
 /** Whether its figures belong into the history. Wide bounds are no obstacle: leaving those results out would hide drift. */
-export function isUndisturbed({ result, rounds }: SystemResult): boolean {
+export function isUndisturbed({ result, rounds, doubts }: SystemResult): boolean {
+  if (doubts !== undefined) return false;
   if (result !== 'inconclusive') return result === 'pass' || result === 'fail';
   return disturbance(together(rounds)) === undefined;
 }
@@ -81,4 +83,14 @@ export function outcomeOf(
   return inconclusive(
     `${FIGURE_NAMES[widest.figure]} may be up to ${percent(widest.upper)} worse, and a pass needs less than 15%: ${advice}`,
   );
+}
+
+/** Evidence that is missing leaves a failure standing, and makes a pass inconclusive. @param doubts each with its next step */
+export function withDoubts<Outcome extends Pick<SystemResult, 'result' | 'reason'>>(
+  outcome: Outcome,
+  doubts: readonly string[],
+): Outcome & Pick<SystemResult, 'doubts'> {
+  if (doubts.length === 0) return outcome;
+  const result = outcome.result === 'pass' ? 'inconclusive' : outcome.result;
+  return { ...outcome, result, reason: `${outcome.reason}; but ${doubts.join('; and ')}`, doubts };
 }

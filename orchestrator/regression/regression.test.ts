@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import type { Side, Trial } from '../model/gate.ts';
 import { addToHistory, driftOf, readHistory } from './history.ts';
-import { isUndisturbed, outcomeOf } from './outcome.ts';
-import { reachesAny, reachesOwn } from './reach.ts';
+import { isUndisturbed, outcomeOf, withDoubts } from './outcome.ts';
+import { reachesOwn } from './reach.ts';
 import { measureRounds, type SequenceOptions } from './sequence.ts';
 import { estimate } from './statistics.ts';
 
@@ -83,14 +83,23 @@ test.each([
 });
 
 test.each([
-  ['services/kv/app.ts', true, true],
-  ['kit/http.ts', true, true],
-  ['package-lock.json', true, true],
-  ['services/graph/app.ts', false, true],
-  ['services/kv/app.test.ts', false, false],
-  ['services/kv/README.md', false, false],
-])('%s reaches kv: %s; a system of a user: %s', (path, own, any) => {
-  expect([reachesOwn('kv', [path]), reachesAny([path])]).toEqual([own, any]);
+  ['services/kv/app.ts', true],
+  ['kit/http.ts', true],
+  ['package-lock.json', true],
+  ['services/graph/app.ts', false],
+  ['services/kv/app.test.ts', false],
+  ['services/kv/README.md', false],
+])('%s reaches kv: %s', (path, reaches) => {
+  expect(reachesOwn('kv', [path])).toBe(reaches);
+});
+
+test('missing evidence makes a pass inconclusive, leaves a failure standing, and keeps both out of the history', async () => {
+  const passed = await gate(() => ({}));
+  const measured = [passed, { ...passed, result: 'fail' as const }];
+  const results = measured.map((each) => withDoubts({ system: 'kv', ...each }, ['both sides ran the same']));
+  expect(results.map(({ result }) => result)).toEqual(['inconclusive', 'fail']);
+  expect(results[0]!.reason).toMatch(/; but both sides ran the same$/);
+  expect(results.map(isUndisturbed)).toEqual([false, false]);
 });
 
 test('the history takes a result with wide bounds, but none of a busy machine', async () => {

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
 import { makeFolder } from '../../data_directory.ts';
 import { expectedMs } from '../../drill/plan.ts';
@@ -12,6 +12,7 @@ import { GateError } from '../../gate/errors.ts';
 import { machineText } from '../../gate/machine.ts';
 import { type GatePlan, planGate, type Wish } from '../../gate/plan.ts';
 import { renderMarkdown, rowsOf, verdictText } from '../../gate/report.ts';
+import type { Version } from '../../gate/repository.ts';
 import { PAIR_MS } from '../../gate/rig.ts';
 import { sendSeries } from '../../gate/send.ts';
 import { GATES } from '../../gate/stored.ts';
@@ -60,7 +61,7 @@ export async function gateCommand(command: Context, flags: GateFlags): Promise<E
   const { base, head, expected, skipped, repository } = plan;
   const record: GateRecord = {
     ...{ version: 1, id, startedAt: startedAt.getTime(), machine: machineText(), expected },
-    sides: { base: 'tree' in base ? base : { name: base.name }, head },
+    sides: { base: 'tree' in base ? recorded(base) : { name: base.name }, head: recorded(head) },
     systems: [...skipped, ...(await measure(context, plan, scenarios, directory, flags))],
   };
   writeFileSync(join(directory.path, GATE_FILE), `${JSON.stringify(record, null, 2)}\n`);
@@ -83,6 +84,10 @@ export async function gateCommand(command: Context, flags: GateFlags): Promise<E
     ).catch(warn('the results were not sent'));
   }
   return conclude(context, record, directory, flags);
+}
+
+function recorded({ submodules: _, ...version }: Version): Version {
+  return version;
 }
 
 function say(context: Context, what: string, text: string): void {
@@ -125,10 +130,11 @@ async function loadScenario({ root, systems }: Context, file: string): Promise<L
 }
 
 function showPlan(context: Context, plan: GatePlan, scenarios: readonly LoadedScenario[], { pairs }: GateFlags): void {
-  const { base, head, leavesOutChanges, expected, branchPoint } = plan;
+  const { base, head, leavesOutChanges, expected, waiverWarning, branchPoint } = plan;
   say(context, 'base', 'tree' in base ? base.name : `${base.name}; without pairs the bounds are wider`);
   say(context, 'head', `${head.name}${leavesOutChanges ? '; uncommitted changes are not measured' : ''}`);
   if (expected !== undefined) say(context, 'expected', `a regression was announced by ${expected}`);
+  if (waiverWarning !== undefined) say(context, 'warning', waiverWarning);
   if (branchPoint)
     say(
       context,
@@ -151,7 +157,7 @@ function showPlan(context: Context, plan: GatePlan, scenarios: readonly LoadedSc
 
 async function measure(
   context: Context,
-  { repository, base, head }: GatePlan,
+  { repository, base, head, changed }: GatePlan,
   scenarios: readonly LoadedScenario[],
   directory: RunDirectory,
   flags: GateFlags,
@@ -179,15 +185,23 @@ async function measure(
       rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   });
   try {
-    const options = { repository, systems, command: flags.build };
-    const built = {
-      base: 'tree' in base ? await build('base', base, options, place) : undefined,
-      head: await build('head', head, options, place),
+    const options = { repository, systems, command: flags.build, changed };
+    const from = Date.now();
+    const ofBase = 'tree' in base ? await build('base', base, options, place) : undefined;
+    const ofHead = await build('head', head, options, place);
+    const built = { base: ofBase?.systems, head: ofHead.systems };
+    const checkouts = {
+      worktree: realpathSync(repository.root),
+      folder: place.checkouts,
+      changed,
+      manifest: systems.manifestFile && join(repository.prefix, basename(systems.manifestFile)),
+      borrowed: ofBase?.borrowed ?? [],
+      building: { from, to: Date.now() },
     };
     const results: SystemResult[] = [];
     for (const loaded of scenarios) {
       const stored = 'tree' in base ? undefined : base.systems.get(loaded.scenario.system);
-      results.push(await compare({ loaded, built, stored, pairs: flags.pairs }, place));
+      results.push(await compare({ loaded, built, checkouts, stored, pairs: flags.pairs }, place));
     }
     return results;
   } catch (error) {

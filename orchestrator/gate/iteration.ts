@@ -1,0 +1,91 @@
+/**
+ * The time for which one iteration of a script waited for the nodes, from k6's samples of its requests. Think time of any form, the script's
+ * own work and requests to other addresses are not in it.
+ */
+
+/** Epoch ms. */
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The times of the messages of a WebSocket connection or a gRPC stream. */
+export interface Session {
+  readonly isWebSocket: boolean;
+  readonly sent: number[];
+  readonly received: number[];
+}
+
+export interface Iteration {
+  readonly begunMs: number;
+  /** Whether it waited for its turn. */
+  readonly hasWaited: boolean;
+  /** Requests to the nodes, and the opening of connections. */
+  readonly requests: Span[];
+  readonly sessions: Session[];
+  /** Samples of `operation_duration`: the script says itself how long it waited. */
+  readonly operations: Span[];
+  /** How long handlers of `k6/ws` ran while an answer was due. */
+  deafMs: number;
+}
+
+export interface IterationTime {
+  readonly hasWaited: boolean;
+  readonly wallMs: number;
+  /** The sum of its waits for the nodes; 0 when it asked them nothing. */
+  readonly latencyMs: number;
+  /** The time in which it waited for no node. */
+  readonly idleMs: number;
+  /** Its WebSocket messages do not show how long the answers took. */
+  readonly isUnclear: boolean;
+}
+
+/** A handler that runs for longer is taken to pause. */
+const DEAF_MS_MAX = 10;
+
+export function timeOf(iteration: Iteration, endedMs: number): IterationTime {
+  const { begunMs, hasWaited, requests, sessions, operations, deafMs } = iteration;
+  const waits = [...requests, ...sessions.flatMap(exchangesOf)];
+  const latencyMs = (operations.length > 0 ? operations : waits).reduce((sum, { from, to }) => sum + to - from, 0);
+  const wasDeaf = deafMs > Math.max(DEAF_MS_MAX, latencyMs / 4);
+  const wallMs = endedMs - begunMs;
+  return {
+    hasWaited,
+    wallMs,
+    latencyMs,
+    idleMs: Math.max(0, wallMs - coveredMs([...waits, ...operations])),
+    isUnclear: operations.length === 0 && (wasDeaf || !sessions.every(isDialogue)),
+  };
+}
+
+/** What is sent after the last answer, such as the frame that closes the connection, is no question. */
+function questionsOf({ sent, received }: Session): number[] {
+  return sent.filter((at) => at <= (received.at(-1) ?? 0));
+}
+
+/** Pairs from the end: a greeting comes before the answers, and the last message of a stream completes its answer. */
+function exchangesOf(session: Session): Span[] {
+  const questions = questionsOf(session);
+  const count = Math.min(questions.length, session.received.length);
+  const answers = session.received.slice(session.received.length - count);
+  return answers.map((to, index) => ({ from: Math.min(to, questions.at(index - count)!), to }));
+}
+
+/** Whether each message got one answer, apart from a greeting. */
+function isDialogue(session: Session): boolean {
+  if (!session.isWebSocket) return true;
+  const questions = questionsOf(session).length;
+  if (questions === 0 && session.sent.length > 0) return false;
+  return [0, 1].includes(session.received.length - questions);
+}
+
+/** The time in which at least one of the spans lasts. */
+function coveredMs(spans: readonly Span[]): number {
+  let covered = 0;
+  let reached = 0;
+  for (const { from, to } of spans.toSorted((a, b) => a.from - b.from)) {
+    covered += Math.max(0, to - Math.max(from, reached));
+    reached = Math.max(reached, to);
+  }
+  return covered;
+}

@@ -1,0 +1,172 @@
+/** Reads the samples that k6 wrote with `--out json`: where the requests went, which failed, and how long each iteration waited for the nodes. */
+import { createReadStream } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { type Iteration, type IterationTime, type Session, timeOf } from './iteration.ts';
+
+/** Most lines are of other metrics, and need not be parsed. */
+const WANTED =
+  /"metric":"(?:gate_(?:begun|exceptions|deafness)|(?:iteration|operation|http_req|grpc_req)_duration|http_req_(?:failed|blocked)|checks|ws_(?:connecting|msgs_\w+)|grpc_streams\w*)"/;
+/**
+ * The gRPC statuses that no script expects: UNKNOWN, DEADLINE_EXCEEDED, PERMISSION_DENIED, RESOURCE_EXHAUSTED, UNIMPLEMENTED, INTERNAL,
+ * UNAVAILABLE, DATA_LOSS and UNAUTHENTICATED. The others, such as NOT_FOUND, may be right answers.
+ */
+const GRPC_FAILURES = ['2', '4', '7', '8', '12', '13', '14', '15', '16'];
+
+export interface Sample {
+  readonly metric: string;
+  readonly data: {
+    readonly time: string;
+    readonly value: number;
+    readonly tags?: Readonly<Record<string, string>> | null;
+    readonly metadata?: Readonly<Record<string, string>>;
+  };
+}
+
+export interface Tally {
+  all: number;
+  failed: number;
+}
+
+/** What one scenario of the script did. */
+export interface ScenarioSamples {
+  readonly iterations: IterationTime[];
+  /** Requests and connections to the nodes. */
+  readonly requests: Tally;
+  /** Those to other addresses. */
+  readonly others: Tally;
+  readonly otherAddresses: Set<string>;
+  /** gRPC calls with the status OK, and messages that were received. */
+  readonly answers: { calls: number; good: number };
+  exceptions: number;
+}
+
+interface Open extends Iteration {
+  readonly scenario: ScenarioSamples;
+  /** By their tags `url`. */
+  readonly lastSessions: Map<string, Session>;
+}
+
+export class Samples {
+  readonly scenarios = new Map<string, ScenarioSamples>();
+  /** Of iterations, by name. */
+  readonly checks = new Map<string, Tally>();
+  /** The names of the checks that failed in setup() or teardown(). */
+  readonly failedOutside = new Set<string>();
+  readonly #ports: ReadonlySet<number>;
+  /** By virtual user. */
+  readonly #open = new Map<string, Open>();
+
+  /** @param ports of the nodes. They are drawn for each cluster, so no other address has one of them. */
+  constructor(ports: readonly number[]) {
+    this.#ports = new Set(ports);
+  }
+
+  static async read(file: string, ports: readonly number[]): Promise<Samples> {
+    const samples = new Samples(ports);
+    for await (const line of createInterface({ input: createReadStream(file) }))
+      if (WANTED.test(line) && line.includes('"type":"Point"')) samples.add(JSON.parse(line));
+    return samples;
+  }
+
+  /** The samples of each virtual user have to come in their order. */
+  add({ metric, data }: Sample): void {
+    const { value, tags, metadata } = data;
+    const user = metadata?.gate_user;
+    if (user === undefined) {
+      if (metric === 'checks' && value === 0) this.failedOutside.add(tags?.check ?? '');
+      return;
+    }
+    const atMs = epochMs(data.time);
+    if (metric === 'gate_begun') this.#open.set(user, this.#begin(tags!.part!, atMs, tags!.waited === 'true'));
+    const open = this.#open.get(user);
+    if (open === undefined) return;
+    if (metric === 'iteration_duration') {
+      open.scenario.iterations.push(timeOf(open, atMs));
+      this.#open.delete(user);
+    } else if (metric === 'checks') this.#check(tags?.check ?? '', value === 0);
+    else if (metric === 'gate_exceptions') open.scenario.exceptions += 1;
+    else if (metric === 'gate_deafness') open.deafMs += value;
+    else if (metric === 'operation_duration') open.operations.push({ from: atMs - value, to: atMs });
+    else if (metric !== 'gate_begun') this.#addTraffic(open, { metric, data }, atMs);
+  }
+
+  #addTraffic(open: Open, { metric, data }: Sample, atMs: number): void {
+    const { scenario, requests, lastSessions } = open;
+    const { url = '', status = '' } = data.tags ?? {};
+    const address = addressOf({ metric, data });
+    const isToNodes = address.split(' ').every((each) => this.#ports.has(Number(/:(\d+)$/.exec(each)?.[1])));
+    const count = (hasFailed: boolean) => {
+      add(isToNodes ? scenario.requests : scenario.others, hasFailed);
+      if (!isToNodes) scenario.otherAddresses.add(address);
+    };
+    if (metric === 'http_req_failed') count(data.value === 1);
+    if (metric === 'grpc_req_duration') count(GRPC_FAILURES.includes(status));
+    if (metric === 'ws_connecting') count(status !== '101');
+    if (!isToNodes) return;
+
+    if (metric === 'grpc_req_duration' || metric === 'ws_connecting') scenario.answers.calls += 1;
+    if (metric.endsWith('_received') || (metric === 'grpc_req_duration' && status === '0')) scenario.answers.good += 1;
+    // A stream lasts for as long as the script holds it open, so only its messages tell times.
+    if (metric === 'http_req_duration' || (metric === 'grpc_req_duration' && !lastSessions.has(url)))
+      requests.push({ from: atMs - data.value, to: atMs });
+    // The wait for a connection comes before the request, whose duration k6 has just written.
+    if (metric === 'http_req_blocked') {
+      const sentMs = requests.at(-1)?.from ?? atMs;
+      requests.push({ from: sentMs - data.value, to: sentMs });
+    }
+    if (metric === 'ws_connecting') requests.push({ from: atMs, to: atMs + data.value });
+    if (metric === 'ws_connecting' || metric === 'grpc_streams') {
+      const session = { isWebSocket: metric === 'ws_connecting', sent: [], received: [] };
+      open.sessions.push(session);
+      lastSessions.set(url, session);
+    }
+    if (metric.endsWith('_sent')) lastSessions.get(url)?.sent.push(atMs);
+    if (metric.endsWith('_received')) lastSessions.get(url)?.received.push(atMs);
+  }
+
+  #begin(name: string, begunMs: number, hasWaited: boolean): Open {
+    const scenario = this.scenarios.get(name) ?? {
+      iterations: [],
+      requests: { all: 0, failed: 0 },
+      others: { all: 0, failed: 0 },
+      otherAddresses: new Set(),
+      answers: { calls: 0, good: 0 },
+      exceptions: 0,
+    };
+    this.scenarios.set(name, scenario);
+    return {
+      scenario,
+      begunMs,
+      hasWaited,
+      requests: [],
+      sessions: [],
+      operations: [],
+      deafMs: 0,
+      lastSessions: new Map(),
+    };
+  }
+
+  #check(name: string, hasFailed: boolean): void {
+    const tally = this.checks.get(name) ?? { all: 0, failed: 0 };
+    this.checks.set(name, tally);
+    add(tally, hasFailed);
+  }
+}
+
+function add(tally: Tally, hasFailed: boolean): void {
+  tally.all += 1;
+  if (hasFailed) tally.failed += 1;
+}
+
+/** Host and port; several for a batch whose requests have names. A name in place of the URL gives that name. */
+function addressOf({ metric, data }: Sample): string {
+  const ofTag = /^(?:\w+:\/\/\/?)?(?:[^/?#]*@)?([^/?#]*)/.exec(data.tags?.url ?? '')![1]!;
+  const noted = metric.startsWith('http_') ? data.metadata?.gate_addresses : undefined;
+  return noted === undefined || noted.split(' ').includes(ofTag) ? ofTag : noted;
+}
+
+/** With the fractions of a millisecond that `Date` drops. */
+function epochMs(time: string): number {
+  const fraction = /\.\d+/.exec(time)?.[0] ?? '';
+  return Date.parse(time.replace(fraction, '')) + 1000 * Number(fraction);
+}
