@@ -5,12 +5,11 @@
 import execution from 'k6/execution';
 import http from 'k6/http';
 import type { Options } from 'k6/options';
+import { originOf, POSITIONS } from './request_origin.ts';
 
 /** `orchestrator/model/traffic.ts` has the same two names. */
 const ADDRESS_TAG = 'gameday_address';
 const OUTSIDE_LOAD = 'setup';
-
-const ORIGIN = /^(\w+:\/\/)(?:[^/?#]*@)?([^/?#]*)/;
 
 interface Params {
   readonly tags?: object;
@@ -18,36 +17,13 @@ interface Params {
 
 type Call = (...parameters: unknown[]) => unknown;
 
-/** Where the URL and the params stand among the arguments. */
-const POSITIONS: Readonly<Record<string, readonly [url: number, params: number]>> = {
-  get: [0, 1],
-  head: [0, 1],
-  post: [0, 2],
-  put: [0, 2],
-  patch: [0, 2],
-  del: [0, 2],
-  options: [0, 2],
-  request: [1, 3],
-  asyncRequest: [1, 3],
-};
-
 let hosts: Readonly<Record<string, string>> | undefined;
 
-/** @param url a text, or what the template `http.url` returns */
 function addressOf(url: unknown): string {
   // setup() and teardown() run as the virtual user 0.
   if (__VU === 0) return OUTSIDE_LOAD;
-  const [, scheme = '', address = ''] = ORIGIN.exec(String((url as { url?: string } | null)?.url ?? url)) ?? [];
-  return scheme + dialled(address, scheme === 'https://' ? ':443' : ':80');
-}
-
-/** The option `hosts` sends a name, with or without a port, to another address. */
-function dialled(address: string, defaultPort: string): string {
   hosts ??= execution.test.options.hosts ?? {};
-  const [, host = '', port = defaultPort] = /^(.*?)(:\d+)?$/.exec(address) ?? [];
-  const other = hosts[host + port] ?? hosts[host];
-  if (other === undefined) return address;
-  return /^[^:]*:\d+$|\]:\d+$/.test(other) ? other : other + port;
+  return originOf(url, hosts);
 }
 
 function tagged(params: unknown, url: unknown): Params {

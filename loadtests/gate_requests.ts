@@ -6,12 +6,10 @@ import exec from 'k6/execution';
 import http from 'k6/http';
 import { Trend } from 'k6/metrics';
 import ws from 'k6/ws';
+import { originOf, POSITIONS } from './request_origin.ts';
 
 type Call = (...values: unknown[]) => unknown;
 type Calls = Record<string, Call>;
-
-/** The position of the URL among the arguments of each function. */
-const URL_POSITIONS = { get: 0, head: 0, post: 0, put: 0, patch: 0, del: 0, options: 0, request: 1, asyncRequest: 1 };
 
 /** The time for which a handler of `k6/ws` ran while an answer was due. k6 stamps a message only when no handler runs. */
 const deafness = new Trend('gate_deafness', true);
@@ -20,7 +18,7 @@ const deafness = new Trend('gate_deafness', true);
 let metadata: Record<string, string | number | boolean> | undefined;
 let hosts: Readonly<Record<string, string>> = {};
 
-for (const [name, position] of Object.entries(URL_POSITIONS)) noteAddresses(name, (values) => [values[position]]);
+for (const [name, [position]] of Object.entries(POSITIONS)) noteAddresses(name, (values) => [values[position]]);
 noteAddresses('batch', ([requests]) =>
   Object.values(requests as object).map((request) => (Array.isArray(request) ? request[1] : request)),
 );
@@ -48,12 +46,9 @@ function noteAddresses(name: string, urlsOf: (values: unknown[]) => unknown[]): 
   };
 }
 
-/** @param url a text, the result of `http.url`, or a request of a batch */
+/** `127.0.0.1:8080` */
 function addressOf(url: unknown): string {
-  if (typeof url === 'object' && url !== null) return addressOf((url as { url?: unknown }).url);
-  const [, address = '', host = ''] = /^\w+:\/\/(?:[^/?#]*@)?(([^/?#]*?)(?::\d+)?)(?:[/?#]|$)/.exec(String(url)) ?? [];
-  const renamed = hosts[address] ?? hosts[host];
-  return renamed !== undefined && /:\d+$/.test(renamed) ? renamed : address;
+  return originOf(url, hosts).replace(/^\w+:\/\//, '');
 }
 
 function noteDeafness(): void {

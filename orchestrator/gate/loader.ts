@@ -1,7 +1,7 @@
 /** Short loads with the scenario's script. Both sides get the script of the worktree, with the same seeds. */
 import { addAbortListener } from 'node:events';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { plannedOperations } from '../../loadtests/profiles.ts';
 import { Child } from '../cluster/child.ts';
 import { reservePorts } from '../cluster/ports.ts';
@@ -46,7 +46,7 @@ export interface LoadOrder {
   readonly isLast: boolean;
 }
 
-type Files = Readonly<Record<'script' | 'summary' | 'samples' | 'console' | 'log', string>>;
+type Files = Readonly<Record<'summary' | 'samples' | 'console' | 'log', string>>;
 
 export class Loader {
   readonly #loaded: LoadedScenario;
@@ -77,7 +77,6 @@ export class Loader {
     const { cluster, isSampled } = order;
     const files = this.#filesOf(order.side);
     for (const file of Object.values(files)) rmSync(file, { force: true });
-    writeFileSync(files.script, this.#wrapper(shape, order));
     const status = await this.#runK6(shape, order, files);
     const log = readLog(files.log);
     const tail = log.slice(-15).map(({ msg }) => msg);
@@ -100,7 +99,8 @@ export class Loader {
     };
   }
 
-  async #runK6(shape: Shape, { cluster, segment, isSampled }: LoadOrder, files: Files): Promise<ExitStatus> {
+  async #runK6(shape: Shape, order: LoadOrder, files: Files): Promise<ExitStatus> {
+    const { cluster, segment, isSampled } = order;
     const { registry, tools, signal } = this.#place;
     const targets = cluster.nodes.map(({ url }) => url);
     const environment = {
@@ -113,18 +113,15 @@ export class Loader {
     await api.release();
     const k6 = await K6.start({
       binary: tools.get('k6')!.path,
-      // k6 finds `.proto` files from the folder of its main script. For a script on stdin, that is the working directory.
-      script: '-',
-      workingDirectory: dirname(this.#script),
+      script: this.#script,
+      entry: this.#wrapper(shape, order),
+      workingDirectory: this.#loaded.home,
       environment,
       summaryFile: files.summary,
       logFile: files.log,
       historyFile: files.console,
       apiPort: api.ports[0]!,
-      spawn: (child) => {
-        const words = ['-c', 'exec "$@" <"$0"', files.script, child.command, ...child.arguments, ...flags];
-        return Child.start({ ...child, command: 'sh', arguments: words }, registry);
-      },
+      spawn: (child) => Child.start({ ...child, arguments: [...child.arguments, ...flags] }, registry),
     });
     const late = AbortSignal.timeout(1000 * shape.secondsMax + PATIENCE_MS);
     const listeners = [signal, late].map((each) => addAbortListener(each, () => k6.stop(3000)));
@@ -141,7 +138,6 @@ export class Loader {
   #filesOf(side: Side): Files {
     const { scratch, directory } = this.#place;
     return {
-      script: join(scratch, side, 'load.js'),
       summary: join(scratch, side, RUN_FILES.k6Summary),
       samples: join(scratch, side, 'samples.ndjson'),
       console: join(scratch, side, 'console.log'),
