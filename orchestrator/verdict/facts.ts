@@ -78,9 +78,11 @@ function unseenFaults(record: RunRecord): { readonly fault: string; readonly tex
   return record.scenario.faults.flatMap(({ name, repeat }) => {
     const injections = record.faults.filter((fault) => fault.name === name);
     const promised = repeat?.count ?? 1;
-    const seen = injections.filter((fault) => fault.injectedAt !== undefined && fault.error === undefined);
+    const seen = injections.filter(
+      (fault) => fault.injectedAt !== undefined && (fault.error ?? fault.noEffect) === undefined,
+    );
     if (seen.length >= promised) return [];
-    const error = injections.find((fault) => fault.error !== undefined)?.error;
+    const error = injections.map((fault) => fault.error ?? fault.noEffect).find((reason) => reason !== undefined);
     const missing = promised === 1 ? 'was never injected' : `was injected only ${seen.length} of ${promised} times`;
     const why = error === undefined ? missing : `failed: ${error}`;
     return [{ fault: name, text: `the fault "${name}" of the scenario ${why}` }];
