@@ -3,6 +3,7 @@ import type { FaultKind, NodeFaultSet, NodePlace, SystemCheckers, SystemManifest
 import type { Machines } from '../../simulator/cluster/machines.ts';
 import { START_SPREAD_US } from '../../simulator/cluster/steady.ts';
 import type { ModelProcess } from '../../simulator/cluster/types.ts';
+import type { Ending } from '../cluster/process_tree.ts';
 import type { Cluster, ClusterNode, NodeState } from '../cluster/types.ts';
 import { createFaults } from '../faults/kinds.ts';
 import { struckLinks } from '../faults/struck_links.ts';
@@ -59,6 +60,7 @@ export class SimulatedCluster implements Cluster {
       available: () => this.nodes.length > 1 || 'one process has no links',
       inject: async (strike) => {
         const heals = struckLinks(strike, links()).map((link) => disturb(link, strike.parameters));
+        strike.note({ effect: 'the simulator applied it to the links' });
         return async () => {
           for (const heal of heals) heal();
         };
@@ -116,6 +118,11 @@ class SimulatedNode implements ClusterNode {
     this.state = 'stopped';
   }
 
+  async terminate(): Promise<Ending> {
+    await this.kill();
+    return 'in order';
+  }
+
   async pause(): Promise<void> {
     this.#machines.pause(this.index);
     this.state = 'paused';
@@ -139,7 +146,6 @@ class SimulatedNode implements ClusterNode {
 
   readiness = async () => (await this.isReady()) || 'is not ready';
   serves = this.isReady;
-  terminate = this.kill;
   hasRole = async () => false;
   outOfService = async () => {};
   logTail = () => '';

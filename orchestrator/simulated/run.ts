@@ -7,7 +7,7 @@ import type { NetworkProfile } from '../../simulator/cluster/profiles.ts';
 import { START_SPREAD_US } from '../../simulator/cluster/steady.ts';
 import type { ClusterModel, ModelSystem } from '../../simulator/cluster/types.ts';
 import { CLUSTER_MODELS } from '../../simulator/cluster_models.ts';
-import { brokenPromises, FaultScheduler } from '../faults/scheduler.ts';
+import { FaultScheduler } from '../faults/scheduler.ts';
 import { describeNodes, processesOf } from '../hosting.ts';
 import { type FaultRecord, RUN_FILES, sampledText } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
@@ -115,21 +115,21 @@ class SimulatedRun {
       await this.#clock.advance(now() + (this.#model.startUs + START_SPREAD_US) / 1000);
       await this.#pass(MARGIN_MS);
       await this.#flush();
-      const faults = this.#startFaults();
+      const faultsDone = this.#startFaults();
       const load = await this.#runLoad();
       await this.#settle();
-      await faults.done;
+      await faultsDone;
       const { traceHash } = this.#machines;
       const figures = this.#figures!.result(load, this.#options.loaded.scenario.nodes, this.#model.parts);
       writeFileSync(join(this.#journal.directory.path, RUN_FILES.simulation), JSON.stringify(figures));
-      this.#journal.update({ inconclusive: brokenPromises(faults.scheduler.outcomes), traceHash });
+      this.#journal.update({ traceHash });
       await this.#flush();
     } finally {
       this.#journal.enter('done', now());
     }
   }
 
-  #startFaults(): { readonly scheduler: FaultScheduler; readonly done: Promise<void> } {
+  #startFaults(): Promise<void> {
     const { loaded, seed, signal, emit } = this.#options;
     const { faults: plans, load, settleMs } = loaded.scenario;
     const [clock, { nodes, faults }] = [this.#clock, this.#cluster];
@@ -147,7 +147,7 @@ class SimulatedRun {
     const running = scheduler.run({ loadStartedAt, loadEndsAt, giveUpAt: loadEndsAt + settleMs }, signal);
     // Thrown when the run has settled.
     running.catch(() => undefined);
-    return { scheduler, done: running };
+    return running;
   }
 
   async #runLoad(): Promise<SimulatedLoad> {
