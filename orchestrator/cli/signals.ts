@@ -3,8 +3,7 @@
  * does a mistake in the program: no child outlives this process unless it is killed outright.
  */
 import { join } from 'node:path';
-import { signalGroup } from '../cluster/child.ts';
-import { isRunning } from '../cluster/identity.ts';
+import { ProcessTree } from '../cluster/process_tree.ts';
 import { readRegistry } from '../cluster/registry.ts';
 import { INTERRUPTIONS, Interruption, type InterruptionSignal } from '../model/interruption.ts';
 import { RUN_FILES } from '../model/record.ts';
@@ -50,7 +49,7 @@ export class SignalWatch {
   /** For a mistake in the program: nobody is left who could end the children. */
   endChildren(): void {
     const registry = this.#runDirectory && readRegistry(join(this.#runDirectory, RUN_FILES.processes));
-    for (const child of registry ? registry.processes : []) if (isRunning(child)) signalGroup(child.pid, 'SIGKILL');
+    if (registry) new ProcessTree(registry.processes).killNow();
   }
 
   #received(signal: InterruptionSignal): void {
