@@ -14,7 +14,7 @@ export interface NodePlace {
   readonly dataDirectory: string;
 }
 
-/** How to start a node: a child process of the orchestrator, in a process group of its own. */
+/** How to start a node: a child process of the orchestrator that stays in the foreground. All its descendants belong to the node. */
 export interface NodeCommand {
   readonly command: string;
   readonly arguments: readonly string[];
@@ -213,8 +213,8 @@ export interface Elsewhere {
   readonly backing?: readonly ElsewhereTarget[];
   /** Ends it without warning, as SIGKILL does. */
   kill?(index: number): Promise<void>;
-  /** Ends it in order, as SIGTERM does. */
-  stop?(index: number): Promise<void>;
+  /** Ends it in order, as SIGTERM does. Resolves with `killed` when the node took too long and had to be killed. */
+  stop?(index: number): Promise<unknown>;
   start?(index: number): Promise<void>;
   pause?(index: number): Promise<void>;
   resume?(index: number): Promise<void>;
@@ -281,6 +281,8 @@ export interface SystemManifest {
   readonly backing?: BackingService;
   /** How long a run waits until all nodes are ready, started or not; 30 when absent. */
   readonly readyWithinSeconds?: number;
+  /** How long `restart` and `upgrade` wait for a node or a backing server to end after SIGTERM, before they kill it; 30 when absent. */
+  readonly stopWithinSeconds?: number;
   /** HTTP paths on the first port. */
   readonly paths?: {
     /** Answers 200 while the process lives. Absent: a node lives when it accepts a TCP connection. */

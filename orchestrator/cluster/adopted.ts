@@ -1,11 +1,12 @@
 /** A process that an earlier command started and left running: known by its identity, watched by looking. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Child, signalGroup } from './child.ts';
-import { isRunning, type ProcessIdentity } from './identity.ts';
+import { isRunning } from './identity.ts';
+import type { TreeRoot } from './process_tree.ts';
 import type { ExitStatus } from './types.ts';
 
 /** What a node needs of its process. */
-export type NodeProcess = Pick<Child, 'pid' | 'status' | 'exited' | 'signal' | 'stop' | 'release'>;
+export type NodeProcess = Pick<Child, 'pid' | 'root' | 'status' | 'exited' | 'signal' | 'stop' | 'release'>;
 
 /** Outside Linux each look starts `ps`, and a process may be watched for hours. */
 const POLL_MS = process.platform === 'linux' ? 20 : 500;
@@ -13,32 +14,32 @@ const POLL_MS = process.platform === 'linux' ? 20 : 500;
 const GONE: ExitStatus = { code: null, signal: null };
 
 export class AdoptedProcess implements NodeProcess {
-  readonly #identity: ProcessIdentity;
+  readonly root: TreeRoot;
   #exited: Promise<ExitStatus> | undefined;
 
-  constructor(identity: ProcessIdentity) {
-    this.#identity = identity;
+  constructor(root: TreeRoot) {
+    this.root = root;
   }
 
   get pid(): number {
-    return this.#identity.pid;
+    return this.root.pid;
   }
 
   get status(): ExitStatus | undefined {
-    return isRunning(this.#identity) ? undefined : GONE;
+    return isRunning(this.root) ? undefined : GONE;
   }
 
   /** Looks for its end from the first time that somebody asks. */
   get exited(): Promise<ExitStatus> {
     this.#exited ??= (async () => {
-      while (isRunning(this.#identity)) await delay(POLL_MS);
+      while (isRunning(this.root)) await delay(POLL_MS);
       return GONE;
     })();
     return this.#exited;
   }
 
   signal(signal: NodeJS.Signals): void {
-    if (isRunning(this.#identity)) signalGroup(this.pid, signal);
+    if (isRunning(this.root)) signalGroup(this.pid, signal);
   }
 
   async stop(graceMs: number): Promise<ExitStatus> {

@@ -2,7 +2,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, fstatSync, openSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import { ENDED_AT_ONCE, identify } from './identity.ts';
 import { tailOf } from './log_cause.ts';
+import { MARK_VARIABLE, withMarkAsLimit } from './mark.ts';
+import { ProcessTree, type TreeRoot } from './process_tree.ts';
 import type { ProcessRegistry } from './registry.ts';
 import type { ExitStatus } from './types.ts';
 
@@ -16,6 +19,8 @@ export interface ChildOptions {
   readonly workingDirectory: string;
   /** Appended to. */
   readonly logFile: string;
+  /** See `mark.ts`. A marked child stays in the registry when it ends: its descendants may go on. */
+  readonly mark?: string;
 }
 
 /** The process could not even be created. */
@@ -44,6 +49,7 @@ interface ChildLog {
 export class Child {
   readonly name: string;
   readonly pid: number;
+  readonly root: TreeRoot;
   /** Resolves once; never rejects. */
   readonly exited: Promise<ExitStatus>;
   readonly #process: ChildProcess;
@@ -54,10 +60,11 @@ export class Child {
   private constructor(
     name: string,
     process: ChildProcess,
-    { pid, exited, log }: { pid: number; exited: Promise<ExitStatus>; log: ChildLog },
+    { root, exited, log }: { root: TreeRoot; exited: Promise<ExitStatus>; log: ChildLog },
   ) {
     this.name = name;
-    this.pid = pid;
+    this.pid = root.pid;
+    this.root = root;
     this.#process = process;
     this.#log = log;
     this.exited = exited.then((status) => {
@@ -71,12 +78,18 @@ export class Child {
     const log = openSync(options.logFile, 'a');
     const logStart = fstatSync(log).size;
     try {
-      const child = spawn(options.command, options.arguments, {
-        cwd: options.workingDirectory,
+      const { mark, workingDirectory } = options;
+      const marker = mark === undefined ? {} : { [MARK_VARIABLE]: mark };
+      const env = childEnvironment(process.env, { ...options.environment, ...registry.environment(), ...marker });
+      const words = [options.command, ...options.arguments];
+      const [command, ...rest] =
+        mark === undefined ? words : withMarkAsLimit(words, mark, { path: env.PATH, workingDirectory });
+      const child = spawn(command!, rest, {
+        cwd: workingDirectory,
         // A group of its own: signals reach what it started too, and Ctrl-C in the terminal reaches only the orchestrator.
         detached: true,
         stdio: ['ignore', log, log],
-        env: childEnvironment(process.env, { ...options.environment, ...registry.environment() }),
+        env,
       });
       const exited = new Promise<ExitStatus>((resolve) => {
         child.once('exit', (code, signal) => resolve({ code, signal }));
@@ -87,15 +100,16 @@ export class Child {
       });
       const { pid } = child;
       if (pid === undefined) throw new Error(`${options.name} has no process id`);
+      const root = { pid, started: identify(pid)?.started ?? ENDED_AT_ONCE, mark };
       try {
-        registry.add(options.name, pid);
+        registry.add(options.name, pid, mark);
       } catch (error) {
         // Nobody would find it again.
-        signalGroup(pid, 'SIGKILL');
+        new ProcessTree([root]).killNow();
         throw error;
       }
-      const started = new Child(options.name, child, { pid, exited, log: { file: options.logFile, start: logStart } });
-      void exited.then(() => started.#released || registry.remove(pid));
+      const started = new Child(options.name, child, { root, exited, log: { file: options.logFile, start: logStart } });
+      if (mark === undefined) void exited.then(() => started.#released || registry.remove(pid));
       return started;
     } finally {
       closeSync(log);

@@ -17,6 +17,7 @@ case "$*" in
   *'ps --all --quiet') cat "$(dirname "$0")/containers" 2>/dev/null || true ;;
   *'--status exited') cat "$(dirname "$0")/exited" 2>/dev/null || true ;;
   *' ps '*) for word; do :; done; echo "container-of-$word" ;;
+  inspect*) cat "$(dirname "$0")/exit-code" ;;
   *' logs '*) echo 'stress_node: port 8080 is in use' ;;
   *' up '*) ! cat "$(dirname "$0")/refusal" >&2 ;;
 esac
@@ -71,6 +72,17 @@ test('Docker does what a fault asks for; a partition leaves the clients their ne
     'network disconnect loom container-of-kv-b',
     'network connect --alias kv-1.peer loom container-of-kv-b',
   ]);
+});
+
+test.each([
+  ['0', undefined],
+  ['137', 'killed'],
+])('a container gets the time of the manifest to stop, and its exit code %s says how it ended', async (code, how) => {
+  describe({ 'kv-a': node('0', '8080') });
+  writeFileSync(join(directory, 'exit-code'), `${code}\n`);
+  const { elsewhere } = await inContainers({ ...manifest, stopWithinSeconds: 45 }, directory);
+  expect(await elsewhere!.stop!(0)).toBe(how);
+  expect(asked()).toContain('stop -t 45 container-of-kv-a');
 });
 
 test('a partition that would cut no network fails', async () => {

@@ -4,6 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { Elsewhere, ElsewhereTarget, SystemManifest } from '../../kit/system.ts';
+import { stopTimeoutMs } from '../stop_timeout.ts';
 import { causeIn } from './log_cause.ts';
 
 /** In the home of the systems. */
@@ -11,6 +12,9 @@ export const COMPOSE_FILE = 'docker-compose.scale-test.yml';
 
 /** A run removes its containers and their data, so it keeps them apart from those of `docker compose up`. */
 const PROJECT = 'gameday-run';
+
+/** The exit code of a container that SIGKILL has ended. */
+const KILLED = '137';
 
 /** Docker or Compose could not do it, in their words. */
 export class ComposeError extends Error {
@@ -81,7 +85,12 @@ export async function inContainers(manifest: SystemManifest, home: string): Prom
     targets: nodes.map(targetOf),
     backing: backing.map(targetOf),
     kill: onContainer('kill'),
-    stop: onContainer('stop'),
+    async stop(index) {
+      const container = await containerOf(index);
+      await docker(['stop', '-t', String(stopTimeoutMs(manifest) / 1000), container], home);
+      const code = await docker(['inspect', '--format', '{{.State.ExitCode}}', container], home);
+      return code.trim() === KILLED ? 'killed' : undefined;
+    },
     start: onContainer('start'),
     pause: onContainer('pause'),
     resume: onContainer('unpause'),

@@ -2,9 +2,11 @@
 import type { ElsewhereTarget, NodeFaultSet, NodePlace, SystemManifest } from '../../kit/system.ts';
 import { within } from '../../kit/within.ts';
 import type { Hook } from '../scenario/fault_kinds.ts';
+import { stopTimeoutMs } from '../stop_timeout.ts';
 import { NodeClient } from './node_client.ts';
 import { untilOutOfService } from './out_of_service.ts';
 import { manifestOfServers } from './process_node.ts';
+import type { Ending } from './process_tree.ts';
 import { waitUntilReady } from './readiness.ts';
 import type { Cluster, ClusterNode, ClusterOptions, NodeState } from './types.ts';
 
@@ -89,16 +91,16 @@ class ElsewhereNode implements ClusterNode {
     return this.#bringBack('start');
   }
 
-  kill(): Promise<void> {
-    return this.#hook('kill', 'stopped');
+  async kill(): Promise<void> {
+    await this.#hook('kill', 'stopped');
   }
 
-  terminate(): Promise<void> {
-    return this.#hook('stop', 'stopped');
+  async terminate(): Promise<Ending> {
+    return (await this.#hook('stop', 'stopped')) === 'killed' ? 'killed' : 'in order';
   }
 
-  pause(): Promise<void> {
-    return this.#hook('pause', 'paused');
+  async pause(): Promise<void> {
+    await this.#hook('pause', 'paused');
   }
 
   resume(): Promise<void> {
@@ -115,12 +117,12 @@ class ElsewhereNode implements ClusterNode {
       );
   }
 
-  disconnect(): Promise<void> {
-    return this.#hook('disconnect', 'running');
+  async disconnect(): Promise<void> {
+    await this.#hook('disconnect', 'running');
   }
 
-  connect(): Promise<void> {
-    return this.#hook('connect', 'running');
+  async connect(): Promise<void> {
+    await this.#hook('connect', 'running');
   }
 
   logTail(): string {
@@ -174,17 +176,19 @@ class ElsewhereNode implements ClusterNode {
     throw this.#notOurs('told to misbehave');
   }
 
-  async #hook(name: Hook, state: NodeState): Promise<void> {
+  async #hook(name: Hook, state: NodeState): Promise<unknown> {
     const { elsewhere } = this.#manifest;
     if (elsewhere?.[name] === undefined)
       throw new Error(`the manifest of ${this.#manifest.name} has no \`elsewhere.${name}\``);
     const work = () => elsewhere[name]!(this.index);
-    await this.#limited(`elsewhere.${name}(${this.index})`, work);
+    const limitMs = HOOK_MS + (name === 'stop' ? stopTimeoutMs(this.#manifest) : 0);
+    const result = await this.#limited(`elsewhere.${name}(${this.index})`, limitMs, work);
     this.#state = state;
+    return result;
   }
 
   /** A run that was interrupted has seconds left, of which a hook that hangs may not take all; one that is about to come back is waited for. */
-  async #limited(what: string, work: () => Promise<void>): Promise<void> {
+  async #limited(what: string, limitMs: number, work: () => Promise<unknown>): Promise<unknown> {
     const given = new AbortController();
     let timer: NodeJS.Timeout | undefined;
     const hurry = (): void => {
@@ -194,7 +198,7 @@ class ElsewhereNode implements ClusterNode {
     if (this.#signal.aborted) hurry();
     else this.#signal.addEventListener('abort', hurry, { once: true });
     try {
-      await within(HOOK_MS, what, work, given.signal);
+      return await within(limitMs, what, work, given.signal);
     } finally {
       clearTimeout(timer);
       this.#signal.removeEventListener('abort', hurry);

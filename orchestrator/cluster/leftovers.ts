@@ -1,10 +1,9 @@
 /** What a killed orchestrator left behind, found by the registries of its runs and by the marker in the children's environment. */
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { globSync } from 'tinyglobby';
-import { signalGroup } from './child.ts';
 import { identify, isRunning, type ProcessIdentity } from './identity.ts';
+import { ProcessTree } from './process_tree.ts';
 import {
   type RegisteredProcess,
   type RegistryContent,
@@ -35,7 +34,7 @@ export function findLeftovers(base: string): LeftoverSearch {
   const registered = registries
     .filter((entry) => !looksAfter(entry.content))
     .flatMap(({ content }) => content.processes.map((entry) => ({ ...entry, runId: content.runId })))
-    .filter(isRunning);
+    .flatMap(livingOf);
   const known = new Set(registered.map((entry) => entry.pid));
   const marked = markedProcesses(base).filter((entry) => !known.has(entry.pid) && !aliveIds.has(entry.runId));
   return {
@@ -44,17 +43,23 @@ export function findLeftovers(base: string): LeftoverSearch {
   };
 }
 
-/** Ends them: a paused one is woken first. Resolves with those that would not go. */
+/** Of a node all its processes, also when its command has ended. */
+function livingOf(entry: Leftover): Leftover[] {
+  if (entry.mark === undefined) return isRunning(entry) ? [entry] : [];
+  return new ProcessTree([entry]).members().map(({ pid, started }) => ({ ...entry, pid, started }));
+}
+
+/** Ends them and their descendants: a paused one is woken first. Resolves with those that would not go. */
 export async function endLeftovers(leftovers: readonly Leftover[], graceMs: number): Promise<Leftover[]> {
-  const send = (signal: NodeJS.Signals) => {
-    for (const entry of leftovers.filter(isRunning)) signalGroup(entry.pid, signal);
-  };
-  send('SIGTERM');
-  send('SIGCONT');
-  if (await allGone(leftovers, graceMs)) return [];
-  send('SIGKILL');
-  await allGone(leftovers, 2000);
-  return leftovers.filter(isRunning);
+  if (leftovers.length === 0) return [];
+  try {
+    await new ProcessTree(leftovers).terminate(graceMs);
+    return [];
+  } catch (error) {
+    const left = leftovers.filter(isRunning);
+    if (left.length === 0) throw error;
+    return left;
+  }
 }
 
 /**
@@ -70,15 +75,6 @@ export function removeJudgeCopies(base: string, inUse: (runDirectory: string) =>
   const left = copies.filter((copy) => !inUse(dirname(copy)));
   for (const copy of left) rmSync(copy, { recursive: true, force: true });
   return left.length;
-}
-
-async function allGone(leftovers: readonly Leftover[], withinMs: number): Promise<boolean> {
-  const deadline = performance.now() + withinMs;
-  while (leftovers.some(isRunning)) {
-    if (performance.now() > deadline) return false;
-    await delay(20);
-  }
-  return true;
 }
 
 /** Linux only: elsewhere a process's environment cannot be read, and the registry is all there is. */

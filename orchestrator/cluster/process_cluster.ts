@@ -71,8 +71,10 @@ export class ProcessCluster implements Cluster {
    */
   async stop(graceMs: number): Promise<void> {
     const deadline = performance.now() + graceMs;
+    const errors: unknown[] = [];
     for (const node of this.all)
-      if (node.state !== 'stopped') await node.terminate(Math.max(0, deadline - performance.now()));
+      await node.terminate(Math.max(0, deadline - performance.now())).catch((error: unknown) => errors.push(error));
+    if (errors.length > 0) throw errors[0];
   }
 }
 

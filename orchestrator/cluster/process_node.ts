@@ -1,12 +1,18 @@
-/** One node of a cluster as a process: what a fault does to it and what can be asked of it. */
+/** One node of a cluster as processes of this machine: what a fault does to it and what can be asked of it. */
 import { mkdirSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import { portOwner } from '../../kit/port_owner.ts';
 import type { BackingService, ClusterPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../kit/system.ts';
-import type { NodeProcess } from './adopted.ts';
+import { REMAINS_GRACE_MS } from '../stop_timeout.ts';
+import { AdoptedProcess, type NodeProcess } from './adopted.ts';
 import { Child } from './child.ts';
-import { processState } from './identity.ts';
+import { isRunning } from './identity.ts';
+import { newMark } from './mark.ts';
 import { NodeClient } from './node_client.ts';
+import { NodeLife } from './node_life.ts';
 import { untilOutOfService } from './out_of_service.ts';
+import type { ProcessTable } from './process_table.ts';
+import type { Ending } from './process_tree.ts';
 import type { ProcessRegistry } from './registry.ts';
 import { moveDataAside } from './replacement.ts';
 import type { ClusterNode, ClusterOptions, ExitStatus, NodeState } from './types.ts';
@@ -25,8 +31,6 @@ export interface NodeOptions {
   readonly onUnexpectedExit: ClusterOptions['onUnexpectedExit'];
 }
 
-/** A signal is delivered at once; this is for a machine that is not there at the moment. */
-const STOPPED_MS_MAX = 2000;
 /** A node that goes on answers sooner, and one that stands still is not waited for. */
 const ANSWER_MS = 300;
 
@@ -39,13 +43,16 @@ export class ProcessNode implements ClusterNode {
   readonly logFile: string;
   readonly #options: NodeOptions;
   readonly #client: NodeClient;
-  #child: NodeProcess | undefined;
-  #paused = false;
+  /** Kept until its last process is gone, which may be long after its command has ended. */
+  #life: NodeLife | undefined;
+  #processCount: number | undefined;
   #upgraded = false;
-  /** Whose end, when it comes, is wanted. */
-  #endExpected: NodeProcess | undefined;
-  /** The id under which it joined after its data were lost; undefined for a node that is what it was at first. */
+  /** The life that is being ended on purpose. */
+  #ending: NodeLife | undefined;
+  /** The life that is about to end by itself, as a fault wants it. */
+  #endExpected: NodeLife | undefined;
   #lastStarted: Child | undefined;
+  /** The id under which it joined after its data were lost; undefined for a node that is what it was at first. */
   #rejoinedAs: number | undefined;
 
   constructor(options: NodeOptions) {
@@ -62,23 +69,41 @@ export class ProcessNode implements ClusterNode {
     this.#client = new NodeClient(manifest, this.url);
   }
 
+  /** A node runs as long as its command does. */
   get state(): NodeState {
-    if (this.#child === undefined || this.#child.status !== undefined) return 'stopped';
-    return this.#paused ? 'paused' : 'running';
+    const life = this.#life;
+    if (life === undefined || life === this.#ending || life.command.status !== undefined) return 'stopped';
+    return life.isPaused ? 'paused' : 'running';
   }
 
-  /** Of the last start; 0 before the first. */
+  /** Of the command; 0 before the first start, and after it was ended. */
   get pid(): number {
-    return this.#child?.pid ?? 0;
+    return this.#life?.command.pid ?? 0;
   }
 
   get exitStatus(): ExitStatus | undefined {
-    return this.#child?.status;
+    return this.#life?.command.status;
   }
 
-  /** Starts the process; it is ready only later. */
+  get processCount(): number | undefined {
+    return this.#processCount;
+  }
+
+  processIds(table?: ProcessTable): number[] {
+    return this.#life?.processes(table).map(({ pid }) => pid) ?? [];
+  }
+
+  get isInBackground(): boolean {
+    const isOnPurpose = this.#life === this.#ending || this.#life === this.#endExpected;
+    return !isOnPurpose && this.exitStatus?.code === 0 && this.processIds().length > 0;
+  }
+
+  /** Starts the command once nothing is left of an earlier life; the node is ready only later. */
   async start(): Promise<void> {
     if (this.state !== 'stopped') throw new Error(`${this.name} is ${this.state} and cannot be started`);
+    await this.#endRemains();
+    const startedMeanwhile = this.#options.registry.sharedAs(this.name).find(isRunning);
+    if (startedMeanwhile !== undefined) return this.adopt(new AdoptedProcess(startedMeanwhile));
     const { manifest, earlier, place, plan, registry, workingDirectory, logFile } = this.#options;
     mkdirSync(place.dataDirectory, { recursive: true });
     const starter = this.#upgraded ? manifest : (earlier ?? manifest);
@@ -90,16 +115,24 @@ export class ProcessNode implements ClusterNode {
       environment,
     } = this.#rejoinedAs === undefined ? starter.start!(place, given) : manifest.rejoin!(place, plan, this.#rejoinedAs);
     const child = await Child.start(
-      { name: this.name, command, arguments: words, environment, workingDirectory, logFile },
+      { name: this.name, command, arguments: words, environment, workingDirectory, logFile, mark: newMark() },
       registry,
     );
-    this.#child = child;
+    const life = new NodeLife(child, registry);
+    this.#life = life;
     this.#lastStarted = child;
-    this.#paused = false;
     void child.exited.then((status) => {
-      // Whoever ends a node on purpose has let go of the child before.
-      if (this.#child === child && this.#endExpected !== child) this.#options.onUnexpectedExit(this, status);
+      life.commandEnded();
+      if (life !== this.#ending && life !== this.#endExpected) this.#options.onUnexpectedExit(this, status);
     });
+  }
+
+  /** Ends the processes that have outlived the node's command: no two servers may work on the same data. */
+  async #endRemains(): Promise<void> {
+    const { registry } = this.#options;
+    await this.terminate(REMAINS_GRACE_MS);
+    for (const entry of registry.sharedAs(this.name))
+      if (!isRunning(entry)) await new NodeLife(new AdoptedProcess(entry), registry).terminate(REMAINS_GRACE_MS);
   }
 
   /** The version under test is what starts from now on, not the one before. */
@@ -119,58 +152,56 @@ export class ProcessNode implements ClusterNode {
   /** Takes over a process that an earlier command started. */
   adopt(process: NodeProcess): void {
     if (this.state !== 'stopped') throw new Error(`${this.name} is ${this.state} and has a process`);
-    this.#child = process;
-    this.#paused = processState(process.pid) === 'T';
+    this.#life = new NodeLife(process, this.#options.registry);
   }
 
-  /** SIGKILL; resolves when the process is gone. */
+  /** SIGKILL; resolves when all processes are gone. */
   async kill(): Promise<void> {
-    const child = this.#letGo('killed');
-    child.signal('SIGKILL');
-    await child.exited;
+    const life = this.#lifeTo('be killed');
+    this.#ending = life;
+    this.#processCount = await life.kill();
+    this.#life = undefined;
   }
 
-  /** SIGTERM, SIGKILL after `graceMs`; resolves when the process is gone. */
-  async terminate(graceMs: number): Promise<void> {
-    await this.#letGo('terminated').stop(graceMs);
+  /** SIGTERM, SIGKILL after `graceMs`; resolves when all processes are gone. Of a stopped node it ends what is left. */
+  async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
+    const life = this.#life;
+    if (life === undefined) return 'in order';
+    this.#ending = life;
+    this.#processCount = life.processes().length;
+    const ending = await life.terminate(graceMs, interruption);
+    if (this.#life === life) this.#life = undefined;
+    return ending;
   }
 
   /** The orchestrator may end while the node goes on. */
   release(): void {
-    this.#child?.release();
+    this.#life?.command.release();
   }
 
-  /** SIGSTOP; resolves when the process stands still, where that can be seen. */
+  /** SIGSTOP; resolves when all processes stand still. */
   async pause(): Promise<void> {
-    if (this.state !== 'running') throw new Error(`${this.name} is ${this.state} and cannot be paused`);
-    this.#child?.signal('SIGSTOP');
-    this.#paused = true;
-    const deadline = performance.now() + STOPPED_MS_MAX;
-    while (processState(this.pid) !== 'T' && process.platform === 'linux') {
-      if (performance.now() > deadline) throw new Error(`${this.name} is still running after SIGSTOP`);
-      await delay(5);
-    }
+    if (this.state === 'paused') throw new Error(`${this.name} is paused and cannot be paused`);
+    this.#processCount = await this.#lifeTo('be paused').pause();
   }
 
-  /** SIGCONT. Throws, with the node awake, when somebody else had woken it before: then it has not stood still all the time. */
+  /** SIGCONT. Throws, with the node awake, when somebody else had woken a process before: then it has not stood still all the time. */
   resume(): void {
-    if (this.state === 'stopped') throw new Error(`${this.name} is stopped and cannot be resumed`);
-    const wasAwake = process.platform === 'linux' && this.#paused && processState(this.pid) !== 'T';
-    this.#child?.signal('SIGCONT');
-    this.#paused = false;
-    if (wasAwake) throw new Error(`${this.name} was resumed too early, by something other than Gameday`);
+    const hasHeld = this.#life?.resume();
+    this.#lifeTo('be resumed');
+    if (!hasHeld) throw new Error(`${this.name} was resumed too early, by something other than Gameday`);
   }
 
   /** The running process is about to end by itself: resolves with how, or undefined when it has not in time. */
   async endsWithin(timeoutMs: number, signal: AbortSignal): Promise<string | undefined> {
-    const child = this.#child;
-    if (child === undefined) throw new Error(`${this.name} is stopped and cannot end`);
-    this.#endExpected = child;
+    const life = this.#life;
+    if (life === undefined) throw new Error(`${this.name} is stopped and cannot end`);
+    this.#endExpected = life;
     const aborter = new AbortController();
     const late = delay(timeoutMs, undefined, { signal: AbortSignal.any([aborter.signal, signal]) }).catch(
       () => undefined,
     );
-    const status = await Promise.race([child.exited, late]);
+    const status = await Promise.race([life.command.exited, late]);
     aborter.abort();
     if (status === undefined) this.#endExpected = undefined;
     return status && (status.signal ? `ended by ${status.signal}` : `exit code ${status.code}`);
@@ -181,6 +212,7 @@ export class ProcessNode implements ClusterNode {
     const { manifest, place, plan } = this.#options;
     if (manifest.rejoin === undefined)
       throw new Error(`${manifest.name} cannot replace a damaged node: its manifest has no \`rejoin\``);
+    await this.#endRemains();
     this.#rejoinedAs = moveDataAside(place, plan.nodes.length);
     await this.start();
   }
@@ -202,11 +234,20 @@ export class ProcessNode implements ClusterNode {
     return this.#client.readiness();
   }
 
-  /** What the manifest's command has started may have left the process group, as a container does. */
-  outOfService(signal: AbortSignal): Promise<void> {
+  /** The server may be no descendant of the manifest's command, as in a container. */
+  async outOfService(signal: AbortSignal): Promise<void> {
+    if (this.state === 'paused' && this.#isPortPaused()) return;
     const readiness = () => Promise.race([this.readiness(), delay(ANSWER_MS, 'no answer')]);
     const what = `its process was ${this.state}: the command in the manifest has to be the node itself`;
     return untilOutOfService({ name: this.name, readiness }, what, signal);
+  }
+
+  /** Without a path, a node counts as ready when its port accepts connections, which the kernel does for a paused process, too. */
+  #isPortPaused(): boolean {
+    const { paths, ports } = this.#options.manifest;
+    if (paths?.ready !== undefined || paths?.health !== undefined) return false;
+    const owner = portOwner(this.place.ports[ports[0]!.name]!);
+    return owner !== undefined && this.processIds().includes(owner.pid);
   }
 
   /** A client's request, which only a working cluster can answer. */
@@ -223,12 +264,10 @@ export class ProcessNode implements ClusterNode {
     return this.#lastStarted?.logTail(lines) ?? '';
   }
 
-  #letGo(what: string): NodeProcess {
-    const child = this.#child;
-    if (child === undefined || child.status !== undefined)
-      throw new Error(`${this.name} is stopped and cannot be ${what}`);
-    this.#child = undefined;
-    return child;
+  #lifeTo(what: string): NodeLife {
+    if (this.#life === undefined || this.state === 'stopped')
+      throw new Error(`${this.name} is stopped and cannot ${what}`);
+    return this.#life;
   }
 }
 

@@ -17,6 +17,8 @@ export class ClusterStartError extends Error {
 
 const READY_SECONDS = 30;
 const POLL_MS = 50;
+const FOREGROUND_ADVICE =
+  'Let `start` run the server in the foreground: `daemonize no` for Redis, `daemon off;` for nginx, `postgres` instead of `pg_ctl`, no `&` in a script';
 /** Of the end of a log, in which the cause of a failed start is looked for. */
 export const LOG_LINES = 40;
 
@@ -37,6 +39,7 @@ export async function waitUntilReady(
   const deadline = performance.now() + readyTimeoutMs;
   for (let last = -1; ; ) {
     signal.throwIfAborted();
+    assertInForeground(nodes);
     const dead = nodes.filter((node) => node.state === 'stopped');
     if (dead.length > 0 && (onMissing === undefined || dead.length === nodes.length)) throw deadNode(dead[0]!);
     const ready = (await Promise.all(nodes.map((node) => node.isReady()))).filter(Boolean).length;
@@ -51,10 +54,20 @@ export async function waitUntilReady(
   }
 }
 
+/** @throws ClusterStartError when the command of a node has left its server in the background */
+export function assertInForeground(nodes: readonly ClusterNode[]): void {
+  const node = nodes.find(({ isInBackground }) => isInBackground);
+  if (node === undefined) return;
+  throw new ClusterStartError(
+    `${node.name} put itself into the background: its command exited with code 0 and left a server running. ${FOREGROUND_ADVICE}`,
+  );
+}
+
 function deadNode(node: ClusterNode): ClusterStartError {
   const status = node.exitStatus;
   const how = status?.signal ? `was ended by ${status.signal}` : `exited with code ${status?.code}`;
-  const message = `${node.name} ${how} before it was ready${causeOf(node)}`;
+  const hint = status?.code === 0 ? `\n  Does it put itself into the background? ${FOREGROUND_ADVICE}` : '';
+  const message = `${node.name} ${how} before it was ready${causeOf(node)}${hint}`;
   return new ClusterStartError(message, /EADDRINUSE|address already in use/i.test(node.logTail(LOG_LINES)));
 }
 

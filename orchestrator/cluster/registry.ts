@@ -4,13 +4,14 @@
  */
 import { readFileSync } from 'node:fs';
 import { replaceFile } from '../replace_file.ts';
-import { identify, type ProcessIdentity } from './identity.ts';
+import { ENDED_AT_ONCE, identify, type ProcessIdentity } from './identity.ts';
+import { isAlive, type TreeRoot } from './process_tree.ts';
 
 /** Environment variables that every child carries; on Linux they find even a child that was never registered. */
 export const RUN_ID_VARIABLE = 'GAMEDAY_RUN_ID';
 export const RUN_DIRECTORY_VARIABLE = 'GAMEDAY_RUN_DIRECTORY';
 
-export interface RegisteredProcess extends ProcessIdentity {
+export interface RegisteredProcess extends TreeRoot {
   /** `node 1`, `prometheus`, `k6`. */
   readonly name: string;
 }
@@ -27,12 +28,14 @@ export class ProcessRegistry {
   readonly runId: string;
   readonly runDirectory: string;
   readonly #file: string;
+  readonly #isShared: boolean;
   #content: RegistryContent;
 
   constructor(options: {
     readonly file: string;
     readonly runId: string;
     readonly runDirectory: string;
+    /** Of a cluster that stays. Several commands may work on it at once, so the file has the last word. */
     readonly detached?: boolean;
     /** Of an earlier registry in the same place, still running. */
     readonly inherited?: readonly RegisteredProcess[];
@@ -40,6 +43,7 @@ export class ProcessRegistry {
     this.#file = options.file;
     this.runId = options.runId;
     this.runDirectory = options.runDirectory;
+    this.#isShared = options.detached === true;
     const self = options.detached ? undefined : identify(process.pid);
     this.#content = {
       version: 1,
@@ -61,19 +65,29 @@ export class ProcessRegistry {
     return this.#content.processes;
   }
 
-  add(name: string, pid: number): void {
-    const identity = identify(pid);
-    if (identity === undefined) return;
-    this.#content = { ...this.#content, processes: [...this.#content.processes, { name, ...identity }] };
+  /** The processes of that name that any command has started in a cluster that stays. Empty in a run. */
+  sharedAs(name: string): readonly RegisteredProcess[] {
+    return this.#isShared ? this.#latest().filter((entry) => entry.name === name) : [];
+  }
+
+  add(name: string, pid: number, mark?: string): void {
+    const started = identify(pid)?.started ?? ENDED_AT_ONCE;
+    if (started === ENDED_AT_ONCE && mark === undefined) return;
+    this.#content = { ...this.#content, processes: [...this.#latest(), { name, pid, started, mark }] };
     this.#write();
   }
 
   /** Never throws: an entry that stays on a full disk names a process that is gone, and is known to be. */
   remove(pid: number): void {
-    this.#content = { ...this.#content, processes: this.#content.processes.filter((entry) => entry.pid !== pid) };
+    this.#content = { ...this.#content, processes: this.#latest().filter((entry) => entry.pid !== pid) };
     try {
       this.#write();
     } catch {}
+  }
+
+  #latest(): readonly RegisteredProcess[] {
+    const stored = this.#isShared ? readRegistry(this.#file)?.processes.filter(isAlive) : undefined;
+    return stored ?? this.#content.processes;
   }
 
   #write(): void {

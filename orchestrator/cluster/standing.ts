@@ -6,12 +6,14 @@ import type { LinkPlan, PortPlan, SystemManifest } from '../../kit/system.ts';
 import { makeFolder } from '../data_directory.ts';
 import type { DialledLink } from '../links.ts';
 import { replaceFile } from '../replace_file.ts';
+import { REMAINS_GRACE_MS } from '../stop_timeout.ts';
 import { AdoptedProcess } from './adopted.ts';
 import { Child, type ChildOptions } from './child.ts';
 import { isRunning } from './identity.ts';
 import { causeIn, tailOf } from './log_cause.ts';
 import { isPortFree } from './ports.ts';
 import { ProcessCluster } from './process_cluster.ts';
+import { ProcessTree } from './process_tree.ts';
 import { LOG_LINES, readyTimeoutMs } from './readiness.ts';
 import { ProcessRegistry, type RegisteredProcess, readRegistry } from './registry.ts';
 import type { ClusterNode, ClusterOptions } from './types.ts';
@@ -147,6 +149,7 @@ export class StandingClusters {
       );
     }
     this.#refuseOtherData(manifest, ports, hostNodes, commandFor('down', '--delete-data'));
+    await this.#endRemains(manifest.name);
     await refuseTakenPorts(manifest, count, ports, (port) => commandFor('up', `--port ${port}`));
     const directory = this.#folder(manifest.name);
     makeFolder(directory);
@@ -246,6 +249,12 @@ export class StandingClusters {
   /** The nodes must have ended. */
   deleteData(system: string): void {
     rmSync(this.#folder(system), { recursive: true, force: true });
+  }
+
+  /** Ends the processes that have outlived the commands of their nodes: they hold the ports and the data. */
+  async #endRemains(system: string): Promise<void> {
+    const remains = readRegistry(this.#registryFile(system))?.processes ?? [];
+    if (remains.length > 0) await new ProcessTree(remains).terminate(REMAINS_GRACE_MS);
   }
 
   /** Members know each other by their ports: data of another set of nodes cannot be continued, and must not be lost by accident. */

@@ -1,6 +1,8 @@
 /** What a run needs of a cluster, wherever its nodes run. `places.ts` lists the places. */
 import type { ClusterPlan, LinkPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../kit/system.ts';
 import type { DialledLink } from '../links.ts';
+import type { ProcessTable } from './process_table.ts';
+import type { Ending } from './process_tree.ts';
 import type { ProcessRegistry } from './registry.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
@@ -24,6 +26,12 @@ export interface ClusterNode {
   readonly state: NodeState;
   /** Of a process of this machine. */
   readonly pid?: number;
+  /** All its processes, where they are processes of this machine. */
+  processIds?(table?: ProcessTable): readonly number[];
+  /** How many processes were struck when it was last paused or ended, where that can be seen. */
+  readonly processCount?: number | undefined;
+  /** Its command has ended with code 0, and processes that it started go on. */
+  readonly isInBackground?: boolean;
   /** How it has ended, where that can be seen. */
   readonly exitStatus?: ExitStatus | undefined;
   /** Where its output is kept; undefined when it is not. */
@@ -42,7 +50,8 @@ export interface ClusterNode {
   start(): Promise<void>;
   /** Resolves when it is gone. */
   kill(): Promise<void>;
-  terminate(graceMs: number): Promise<void>;
+  /** Ends it in order, and kills it after `graceMs`. An interruption may shorten the wait. */
+  terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending>;
   /** Resolves when it stands still. */
   pause(): Promise<void>;
   resume(): void | Promise<void>;

@@ -3,16 +3,17 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../kit/system.ts';
 import { AdoptedProcess, type NodeProcess } from '../cluster/adopted.ts';
-import { isRunning } from '../cluster/identity.ts';
 import { endLeftovers } from '../cluster/leftovers.ts';
 import { ProcessCluster } from '../cluster/process_cluster.ts';
+import { isAlive } from '../cluster/process_tree.ts';
 import { waitUntilReady } from '../cluster/readiness.ts';
 import { type RegisteredProcess, readRegistry } from '../cluster/registry.ts';
 import type { ClusterNode, ClusterOptions, ExitStatus } from '../cluster/types.ts';
 import { ToxiproxyApi } from '../faults/toxiproxy.ts';
 import { K6 } from '../load/k6.ts';
-import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { type FaultRecord, RUN_FILES, type RunRecord } from '../model/record.ts';
 import { loadFiles } from '../model/segment.ts';
+import { stopTimeoutMs } from '../stop_timeout.ts';
 import { PromApi } from '../verdict/api.ts';
 import { EXIT_CODE_CALLED_FAILED } from '../verdict/facts.ts';
 import type { Prometheus } from '../verdict/prometheus.ts';
@@ -27,7 +28,7 @@ export class Orphan {
   /** As the killed orchestrator left it. */
   readonly record: RunRecord;
   readonly state: ResumeState;
-  /** Those that still run. */
+  /** Those that still run, and nodes of which any process does. */
   readonly processes: readonly RegisteredProcess[];
   #lastSeen: Promise<number> | undefined;
 
@@ -35,7 +36,7 @@ export class Orphan {
     this.path = path;
     this.record = record;
     this.state = state;
-    this.processes = (readRegistry(join(path, RUN_FILES.processes))?.processes ?? []).filter(isRunning);
+    this.processes = (readRegistry(join(path, RUN_FILES.processes))?.processes ?? []).filter(isAlive);
   }
 
   /** @returns the reason when the run cannot be resumed */
@@ -101,8 +102,12 @@ export class Orphan {
     for (const node of [...cluster.backing, ...cluster.nodes]) {
       const child = this.#process(node.name);
       if (child !== undefined) node.adopt(child);
-      if (node.state === 'paused') node.resume();
-      if (node.state === 'stopped' && this.#wasEnded(node.index)) await node.start();
+      // Also where its command is not stopped: the orchestrator may have been killed halfway through a signal for all.
+      if (node.state !== 'stopped') node.resume();
+      if (!this.#wasEnded(node)) continue;
+      // A node that still runs may be in the middle of its shutdown.
+      await node.terminate(stopTimeoutMs(options.manifest), options.signal);
+      await node.start();
     }
     const running = cluster.nodes.filter(({ state }) => state !== 'stopped');
     const heal = (node: ClusterNode) => faultToken !== undefined && node.applyFaults({});
@@ -113,12 +118,18 @@ export class Orphan {
     return cluster;
   }
 
-  /** A fault on backing servers does not record which. */
-  #wasEnded(index: number): boolean {
-    const servers = index >= this.state.plan!.nodes.length ? [index] : [];
+  /** Of a fault on backing servers only the target says which: `nats`, `nats:0`. */
+  #wasEnded({ index, service, place }: ClusterNode): boolean {
+    const isTarget = ({ target, node, nodes = [] }: FaultRecord) =>
+      service === undefined
+        ? node === index || nodes.includes(index)
+        : [service, `${service}:${place.index}`].includes(target);
     return this.record.faults.some(
-      ({ kind, healthBefore, healedAt, node, nodes = node === undefined ? servers : [node] }) =>
-        ENDING_FAULTS.includes(kind) && healthBefore !== undefined && healedAt === undefined && nodes.includes(index),
+      (fault) =>
+        ENDING_FAULTS.includes(fault.kind) &&
+        fault.healthBefore !== undefined &&
+        fault.healedAt === undefined &&
+        isTarget(fault),
     );
   }
 

@@ -71,6 +71,7 @@ const FIELDS = {
     }),
   ),
   readyWithinSeconds: optional(whole(1, 3600)),
+  stopWithinSeconds: optional(whole(1, 3600)),
   paths: optional(object({ health: optional(URL_PATH), ready: optional(URL_PATH), probe: optional(URL_PATH) })),
   metrics: optional(
     object({

@@ -5,6 +5,7 @@ import type { NodeFaultSet, SystemManifest } from '../../../kit/system.ts';
 import { until } from '../../../kit/until.ts';
 import { NodeClient } from '../../cluster/node_client.ts';
 import { untilOutOfService } from '../../cluster/out_of_service.ts';
+import type { Ending } from '../../cluster/process_tree.ts';
 import type { ClusterNode, NodeState } from '../../cluster/types.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { PodPlace } from '../layout.ts';
@@ -72,8 +73,11 @@ export class PodNode implements ClusterNode {
     this.#delete(1);
   }
 
-  async terminate(graceMs: number): Promise<void> {
+  /** A deleted pod leaves no exit code. The kubelet has killed one that was there until its grace period was over. */
+  async terminate(graceMs: number): Promise<Ending> {
+    const started = performance.now();
     await this.#delete(Math.ceil(graceMs / 1000));
+    return performance.now() - started >= graceMs ? 'killed' : 'in order';
   }
 
   /** The new pod has the volume of the old one, and another address. */

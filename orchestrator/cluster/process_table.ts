@@ -1,0 +1,146 @@
+/** The living processes of this machine: from `/proc` on Linux, from `ps` elsewhere. */
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { markIn, markOf } from './mark.ts';
+
+export interface ProcessRow {
+  readonly pid: number;
+  /** See `ProcessIdentity`. */
+  readonly started: string;
+  readonly parent: number;
+  /** The pid of the session's leader. From `ps` it is the process group: macOS shows no sessions. */
+  readonly session: number;
+  /** One letter: `T` is stopped, `t` stopped under a debugger, `D` waits in the kernel. */
+  readonly state: string;
+}
+
+/** All processes at one moment. */
+export interface ProcessTable {
+  readonly rows: readonly ProcessRow[];
+  /** The processes that carry a mark. @param since `started` of the marked command: older processes need no look */
+  marked(mark: string, since: string): readonly ProcessRow[];
+}
+
+/** How often `/proc` is listed for one table, while processes keep appearing. */
+const LISTINGS_MAX = 5;
+const PS_COLUMNS = 'pid=,ppid=,pgid=,stat=,lstart=';
+const PS_OUTPUT_BYTES_MAX = 256 * 1024 * 1024;
+
+export function readProcessTable(): ProcessTable {
+  return process.platform === 'linux' ? tableFromProc() : tableFromPs();
+}
+
+/** Undefined when no such process lives. */
+export function readProcess(pid: number): ProcessRow | undefined {
+  if (process.platform === 'linux') return rowFromProc(pid, bootId());
+  try {
+    return rowsFromPs(ps('-o', PS_COLUMNS, '-p', String(pid)))[0];
+  } catch {
+    return undefined;
+  }
+}
+
+export function isStopped({ state }: ProcessRow): boolean {
+  return state === 'T' || state === 't';
+}
+
+function tableFromProc(): ProcessTable {
+  const boot = bootId();
+  const listed = new Map<number, ProcessRow | undefined>();
+  // A process may fork and end between the listing and the look at it. The next listing has its child.
+  for (let listing = 0; listing < LISTINGS_MAX; listing += 1) {
+    const pids = readdirSync('/proc').map(Number).filter(Number.isInteger);
+    const unread = pids.filter((pid) => !listed.has(pid));
+    if (unread.length === 0) break;
+    for (const pid of unread) listed.set(pid, rowFromProc(pid, boot));
+  }
+  const rows = [...listed.values()].filter((row) => row !== undefined);
+  const marks = new Map<number, string | undefined>();
+  const cachedMarkOf = (pid: number) => {
+    if (!marks.has(pid)) marks.set(pid, markOf(pid));
+    return marks.get(pid);
+  };
+  return {
+    rows,
+    marked: (mark, since) =>
+      rows.filter((row) => ticksOf(row.started) >= ticksOf(since) && cachedMarkOf(row.pid) === mark),
+  };
+}
+
+function rowFromProc(pid: number, boot: string): ProcessRow | undefined {
+  try {
+    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
+    // Field 2 of proc_pid_stat(5), the command, is in parentheses and may hold spaces and parentheses itself.
+    const rest = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+    const field = (number: number) => rest[number - 3]!;
+    const state = field(3);
+    // A zombie whose other threads have not ended yet still holds its files and ports.
+    const threads = Number(field(20));
+    if ((state === 'Z' || state === 'X') && threads <= 1) return undefined;
+    // The start is counted from boot, so the boot belongs to it.
+    return { pid, started: `${boot}:${field(22)}`, parent: Number(field(4)), session: Number(field(6)), state };
+  } catch {
+    return undefined;
+  }
+}
+
+function bootId(): string {
+  return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
+}
+
+/** 0 for a start that is not known. */
+function ticksOf(started: string): number {
+  return Number(started.split(':')[1]) || 0;
+}
+
+/** Exported so that it is tested on Linux, too. */
+export function tableFromPs(): ProcessTable {
+  const rows = rowsFromPs(ps('-A', '-o', PS_COLUMNS));
+  let marks: ReadonlyMap<number, string | undefined> | undefined;
+  return {
+    rows,
+    marked(mark) {
+      marks ??= marksFromPs();
+      return rows.filter(({ pid }) => marks?.get(pid) === mark);
+    },
+  };
+}
+
+function rowsFromPs(output: string): ProcessRow[] {
+  return output.split('\n').flatMap((line) => {
+    const [pid, parent, group, state, ...started] = line.trim().split(/\s+/);
+    if (state === undefined || state.startsWith('Z')) return [];
+    return {
+      pid: Number(pid),
+      started: started.join(' '),
+      parent: Number(parent),
+      session: Number(group),
+      state: state[0]!,
+    };
+  });
+}
+
+/** `ps e` appends the environment to the command. The command is cut off: a mark among its words is none. */
+function marksFromPs(): Map<number, string | undefined> {
+  const commands = commandsFromPs('axww');
+  const marks = new Map<number, string | undefined>();
+  for (const [pid, text] of commandsFromPs('axeww')) {
+    const command = commands.get(pid);
+    if (command !== undefined && text.startsWith(command))
+      marks.set(pid, markIn(text.slice(command.length).split(' ')));
+  }
+  return marks;
+}
+
+function commandsFromPs(options: string): Map<number, string> {
+  const lines = ps(options, '-o', 'pid=,command=').matchAll(/^ *(\d+) +(.*)$/gm);
+  return new Map([...lines].map(([, pid, command]) => [Number(pid), command!.trimEnd()]));
+}
+
+function ps(...words: string[]): string {
+  return execFileSync('ps', words, {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'ignore'],
+    maxBuffer: PS_OUTPUT_BYTES_MAX,
+  });
+}
