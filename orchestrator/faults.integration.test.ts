@@ -130,11 +130,13 @@ describe('a cluster under faults', () => {
       const loadStartedAt = Date.now();
       const [loadEndsAt, giveUpAt] = [loadStartedAt + 10_000, loadStartedAt + 40_000];
       faults.begin(cluster.nodes, { loadStartedAt, loadEndsAt, giveUpAt }, end.signal);
-      const broken = await faults.finish();
+      await faults.finish();
+      const broken = [...outcomes.values()].flatMap(({ error, noEffect }) => error ?? noEffect ?? []);
       expect({ broken, outcomes: step.map(({ name }) => outcomes.get(name)) }).toMatchObject({
         broken: [],
         outcomes: step.map(({ name }) => ({
           ...{ name, healthBefore: '3/3', healthAfter: '3/3' },
+          effect: expect.any(String),
           injectedAt: expect.any(Number),
           healedAt: expect.any(Number),
           recoveredAt: expect.any(Number),

@@ -10,6 +10,7 @@ import { until } from '../kit/until.ts';
 import { obtain } from '../tools/obtain.ts';
 import { Child } from './cluster/child.ts';
 import { reservePorts } from './cluster/ports.ts';
+import { readProcessTable } from './cluster/process_table.ts';
 import { ProcessRegistry } from './cluster/registry.ts';
 import type { ClusterNode } from './cluster/types.ts';
 import { linkFaults } from './faults/links.ts';
@@ -87,9 +88,10 @@ afterAll(async () => {
 });
 
 async function inject(kind: LinkFaultKind, target: Partial<Strike>, parameters: FaultParameters = {}): Promise<Heal> {
-  const fault = linkFaults({ api, dialled }, 'no links')[kind];
+  const fault = linkFaults({ api, dialled: links, nodes: [], readProcessTable }, 'no links')[kind];
   expect(fault.available()).toBe(true);
-  const signal = new AbortController().signal;
+  // As in an interrupted run, the heal waits for no evidence: `link_effect.integration.test.ts` is about that.
+  const signal = AbortSignal.abort();
   const heal = await fault.inject({
     name: `${kind}-test`,
     nodes: [],
@@ -97,6 +99,7 @@ async function inject(kind: LinkFaultKind, target: Partial<Strike>, parameters: 
     seed: 11,
     signal,
     struck: () => {},
+    note: () => {},
     ...target,
   });
   // Each heal is called once, by the test or after it.
@@ -263,44 +266,6 @@ function isLinked(faults: RunFaults): boolean {
     return false;
   }
 }
-
-test('a fault of links that no node uses has disturbed nothing', async () => {
-  const registry = new ProcessRegistry({ file: join(directory, 'idle.json'), runId: 'run', runDirectory: directory });
-  const fault = { kind: 'partition', parameters: {}, atMs: 0, healAfterMs: 50 };
-  const plans = [0, 2].map((node) => ({ ...fault, name: `cut-${node}`, target: `node:${node}` }));
-  const loaded = { scenario: { faults: plans }, manifest: { links: { port: 'peer' } } };
-  const faults = new RunFaults({
-    ...{ root: directory, runDirectory: directory, registry, seed: 1, onChange: () => {} },
-    loaded: loaded as unknown as RunFaultsOptions['loaded'],
-    tools: await obtain(['toxiproxy-server']),
-  });
-  try {
-    const server = new EchoServer();
-    servers.push(server);
-    const address = `127.0.0.1:${await server.listen()}`;
-    const between = [
-      { from: 0, to: 1, address },
-      { from: 2, to: 1, address },
-    ];
-    const [used] = await faults.clusterOptions().openLinks!(between);
-    const socket = connect(used!.port, used!.host);
-    socket.write('hello');
-    const ready = { state: 'running', isReady: async () => true, serves: async () => true };
-    const now = Date.now();
-    faults.begin(
-      [0, 1, 2].map((index) => ({ ...ready, index })) as unknown as Parameters<RunFaults['begin']>[0],
-      { loadStartedAt: now, loadEndsAt: now + 1000, giveUpAt: now + 5000 },
-      new AbortController().signal,
-    );
-    expect(await faults.finish()).toEqual([]);
-    socket.destroy();
-    expect(await faults.withoutEffect()).toEqual([
-      expect.stringMatching(/^fault "cut-2": nothing was sent over the links that it disturbed/),
-    ]);
-  } finally {
-    await faults.stop(2000);
-  }
-});
 
 test('a Toxiproxy that ends in the middle of a run ends the run: what is cut off then is no fault of the nodes', async () => {
   const registry = new ProcessRegistry({ file: join(directory, 'run.json'), runId: 'run', runDirectory: directory });

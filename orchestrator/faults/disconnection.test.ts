@@ -9,7 +9,8 @@ const nodes = [0, 1, 2].map((index) => ({
   disconnect: async () => void done.push(`disconnect ${index}`),
   connect: async () => void done.push(`connect ${index}`),
 })) as unknown as ClusterNode[];
-const inject = (strike: Partial<Strike>) => disconnection.inject({ nodes, parameters: {}, ...strike } as Strike);
+const note: Strike['note'] = () => {};
+const inject = (strike: Partial<Strike>) => disconnection.inject({ nodes, parameters: {}, note, ...strike } as Strike);
 
 test('the smaller side of a partition is taken off the network, and comes back', async () => {
   const heal = await inject({ groups: [[2], [0, 1]] });

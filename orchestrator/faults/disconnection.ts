@@ -1,14 +1,16 @@
 /** A partition without proxies: single nodes are taken off the network, clients included. */
 import type { ClusterNode } from '../cluster/types.ts';
 import { NotInForceError } from './not_in_force.ts';
-import { injectIntoEach } from './process.ts';
+import { injectWithEffect } from './process.ts';
 import type { Fault, Strike } from './types.ts';
+
+const EFFECT = 'the hook `disconnect` reported success; the traffic of nodes elsewhere cannot be seen';
 
 export const disconnection: Fault = {
   kind: 'partition',
   available: () => true,
   inject: (strike) =>
-    injectIntoEach({ ...strike, nodes: cutOff(strike) }, async (node) => {
+    injectWithEffect({ ...strike, nodes: cutOff(strike) }, EFFECT, async (node) => {
       await node.disconnect!();
       return () => node.connect!();
     }),

@@ -1,6 +1,7 @@
 /** All faults, as far as this machine and this cluster support them. */
 import type { SystemManifest } from '../../kit/system.ts';
 import { hasLinks } from '../links.ts';
+import { stopTimeoutMs } from '../stop_timeout.ts';
 import { disconnection } from './disconnection.ts';
 import { type LinkOptions, linkFaults } from './links.ts';
 import { type NetemOptions, netemAvailable, packetLoss } from './netem.ts';
@@ -39,7 +40,7 @@ export function createFaults({
 }: FaultsOptions): Faults {
   const { name } = manifest;
   return {
-    ...processFaults(desk),
+    ...processFaults(desk, stopTimeoutMs(manifest)),
     operate,
     silence: silence(silencers),
     ...linkFaults(links, hasLinks(manifest) ? remedy.links : `${name} does not support proxies between its nodes`),

@@ -4,12 +4,12 @@ import type { Toxic, ToxiproxyApi } from './toxiproxy.ts';
 import type { Strike } from './types.ts';
 
 const BOTH_WAYS = [
-  { from: 0, to: 1 },
-  { from: 1, to: 0 },
+  { from: 0, to: 1, host: '127.0.0.1', port: 1 },
+  { from: 1, to: 0, host: '127.0.0.1', port: 2 },
 ];
 
 /** Two nodes, a proxy each way. */
-class Proxies implements Pick<ToxiproxyApi, 'proxies' | 'addToxic' | 'removeToxic'> {
+class Proxies implements Pick<ToxiproxyApi, 'proxies' | 'addToxic' | 'removeToxic' | 'closedBytes'> {
   readonly toxics = new Map<string, Toxic[]>([
     ['node_0-node_1', []],
     ['node_1-node_0', []],
@@ -25,6 +25,11 @@ class Proxies implements Pick<ToxiproxyApi, 'proxies' | 'addToxic' | 'removeToxi
     });
     return Object.fromEntries([...this.toxics].map(([name, toxics]) => [name, proxy(name, toxics)]));
   }
+  #received = 0;
+
+  async closedBytes() {
+    return () => ({ received: this.#received++, sent: 0 });
+  }
   async addToxic(proxy: string, toxic: Toxic): Promise<void> {
     this.toxics.get(proxy)!.push(toxic);
   }
@@ -36,15 +41,20 @@ class Proxies implements Pick<ToxiproxyApi, 'proxies' | 'addToxic' | 'removeToxi
   }
 }
 
+const readProcessTable = () => ({ rows: [], marked: () => [] });
+
 const strike = {
   ...{ name: 'cut', nodes: [{ index: 0 }], parameters: { probability: 1, delayMs: 20 }, seed: 1 },
-  ...{ signal: new AbortController().signal, struck: () => undefined },
+  ...{ signal: new AbortController().signal, struck: () => undefined, note: () => undefined },
 } as unknown as Strike;
 
 describe('a fault of links that vanishes behind our back was not in force for as long as was promised', () => {
   let proxies: Proxies;
   const inject = (kind: 'partition' | 'stall') =>
-    linkFaults({ api: proxies as unknown as ToxiproxyApi, dialled: BOTH_WAYS }, 'no links')[kind].inject(strike);
+    linkFaults(
+      { api: proxies as unknown as ToxiproxyApi, dialled: BOTH_WAYS, nodes: [], readProcessTable },
+      'no links',
+    )[kind].inject(strike);
 
   beforeEach(() => {
     proxies = new Proxies();

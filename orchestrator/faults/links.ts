@@ -6,11 +6,14 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { groupBy } from '../../kit/group_by.ts';
 import { Prng } from '../../kit/prng.ts';
-import type { LinkFaultKind } from '../../kit/system.ts';
+import type { LinkFaultKind, LinkPlan } from '../../kit/system.ts';
+import type { ProcessTable } from '../cluster/process_table.ts';
+import type { ClusterNode } from '../cluster/types.ts';
 import type { Link } from '../links.ts';
+import { type Treatment, withLinkEffect } from './link_effect.ts';
 import { NotInForceError } from './not_in_force.ts';
 import { struckLinks } from './struck_links.ts';
-import { proxyName, type Toxic, type ToxiproxyApi } from './toxiproxy.ts';
+import { proxyName, type Stream, type Toxic, type ToxiproxyApi } from './toxiproxy.ts';
 import type { Fault, Heal, Strike } from './types.ts';
 
 /** TCP's shortest retransmission time-out on Linux (TCP_RTO_MIN). */
@@ -19,41 +22,41 @@ const STALL_MS = 200;
 export interface LinkOptions {
   readonly api: ToxiproxyApi;
   /** Who dials whom: a proxy stands on each of these links. */
-  readonly dialled: readonly Link[];
-  /** Notes the proxies of each strike by its name, for who looks later whether anything went through them. */
-  readonly struck?: Map<string, readonly string[]>;
+  readonly dialled: readonly LinkPlan[];
+  /** The nodes and the backing servers, whose connections past the proxies are looked for. */
+  readonly nodes: readonly ClusterNode[];
+  readonly readProcessTable: () => ProcessTable;
 }
 
 /** `links` is undefined in a cluster whose nodes dial each other directly; `why` says what to do about it. */
 export function linkFaults(links: LinkOptions | undefined, why: string): Readonly<Record<LinkFaultKind, Fault>> {
-  const fault = (kind: LinkFaultKind, inject: (links: LinkOptions, strike: Strike) => Promise<Heal>): Fault => ({
+  const fault = (
+    kind: LinkFaultKind,
+    treatment: Treatment,
+    inject: (links: LinkOptions, strike: Strike) => Promise<Heal>,
+  ): Fault => ({
     kind,
     available: () => (links === undefined ? why : true),
     inject: (strike) => {
       if (links === undefined) throw new Error(why);
-      return inject(links, strike);
+      const streams = struckStreams(links, strike);
+      return withLinkEffect(links, strike, { streams, treatment }, () => inject(links, strike));
     },
   });
   return {
     // Bytes vanish and the connection stays, as when a cable is cut; at the heal it is closed, since its stream has a hole.
-    partition: fault('partition', (at, strike) => poison(at, strike, 'timeout', { timeout: 0 })),
-    latency: fault('latency', (at, strike) => {
+    partition: fault('partition', 'dropped', (at, strike) => poison(at, strike, 'timeout', { timeout: 0 })),
+    latency: fault('latency', 'delayed', (at, strike) => {
       const { delayMs = 0, jitterMs = 0 } = strike.parameters;
       return poison(at, strike, 'latency', { latency: delayMs, jitter: jitterMs });
     }),
-    bandwidth: fault('bandwidth', (at, strike) => {
+    bandwidth: fault('bandwidth', 'delayed', (at, strike) => {
       const rate = Math.max(1, Math.round((strike.parameters.bytesPerSecond ?? 0) / 1000));
       return poison(at, strike, 'bandwidth', { rate });
     }),
-    reset: fault('reset', (at, strike) => poison(at, strike, 'reset_peer', { timeout: 0 })),
-    stall: fault('stall', async (at, strike) => new Stalls(at, strike).begin()),
+    reset: fault('reset', 'dropped', (at, strike) => poison(at, strike, 'reset_peer', { timeout: 0 })),
+    stall: fault('stall', 'delayed', async (at, strike) => new Stalls(at, strike).begin()),
   };
-}
-
-/** A stream of a proxy. */
-interface Stream {
-  readonly proxy: string;
-  readonly stream: Toxic['stream'];
 }
 
 function streamsOf({ from, to }: Link, dialled: readonly Link[]): Stream[] {
@@ -63,13 +66,8 @@ function streamsOf({ from, to }: Link, dialled: readonly Link[]): Stream[] {
   return [...(isDialled(from, to) ? [upstream] : []), ...(isDialled(to, from) ? [downstream] : [])];
 }
 
-function struckStreams({ dialled, struck }: LinkOptions, strike: Strike): Stream[] {
-  const streams = struckLinks(strike, dialled).flatMap((link) => streamsOf(link, dialled));
-  struck?.set(
-    strike.name,
-    streams.map(({ proxy }) => proxy),
-  );
-  return streams;
+function struckStreams({ dialled }: LinkOptions, strike: Strike): Stream[] {
+  return struckLinks(strike, dialled).flatMap((link) => streamsOf(link, dialled));
 }
 
 /** The same toxic on every stream that the strike is about, read back before it counts. */
@@ -158,7 +156,6 @@ class Stalls {
   }
 
   begin(): Heal {
-    struckStreams(this.#links, this.#strike);
     const struck = struckLinks(this.#strike, this.#links.dialled);
     const disturbing = struck.map((link) => this.#disturb(link));
     return async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { netemAvailable, netemScript } from './netem.ts';
+import { lossIn, netemAvailable, netemScript } from './netem.ts';
 
 const LINUX_ROOT = { platform: 'linux', root: true };
 const works = () => undefined;
@@ -37,4 +37,16 @@ describe('packet loss', () => {
     expect(script.match(/match ip dport \d+/g)).toEqual(['match ip dport 9081', 'match ip dport 9082']);
     expect(script.split('\n').slice(0, 2)).toEqual(['trap "tc qdisc del dev lo root" EXIT', 'trap "exit 0" TERM INT']);
   });
+});
+
+test('the loss has had its effect when netem has dropped packets, whatever other queues did', () => {
+  const statistics = (dropped: number) =>
+    [
+      'qdisc prio 1: root refcnt 2 bands 2 priomap 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0',
+      ' Sent 9000 bytes 90 pkt (dropped 7, overlimits 0 requeues 0)',
+      'qdisc netem 20: parent 1:2 limit 1000 loss 5%',
+      ` Sent 800 bytes 8 pkt (dropped ${dropped}, overlimits 0 requeues 0)`,
+    ].join('\n');
+  expect(lossIn(statistics(3))).toEqual({ effect: 'the kernel dropped 3 packets' });
+  expect(lossIn(statistics(0))).toEqual({ noEffect: expect.stringContaining('no packet was dropped') });
 });

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Child, ChildOptions } from '../cluster/child.ts';
-import type { Fault, Strike } from './types.ts';
+import type { Fault, Finding, Strike } from './types.ts';
 
 export interface NetemOptions {
   /** The peers' port of each node. */
@@ -56,13 +56,23 @@ export function netemScript(ports: readonly number[], probability: number): stri
   ].join('\n');
 }
 
+/** @param statistics the output of `tc -s qdisc show` */
+export function lossIn(statistics: string): Finding {
+  const dropped = Number(/^qdisc netem .*\n.*\(dropped (\d+)/m.exec(statistics)?.[1] ?? 0);
+  if (dropped > 0) return { effect: `the kernel dropped ${dropped} ${dropped === 1 ? 'packet' : 'packets'}` };
+  return {
+    noEffect:
+      'no packet was dropped while it lasted: nodes have to talk on the port `links.port`. If they do, let it last longer or raise its probability',
+  };
+}
+
 const IN_FORCE_MS_MAX = 3000;
 
 export function packetLoss(options: NetemOptions | undefined, available: () => true | string): Fault {
   return {
     kind: 'packet_loss',
     available,
-    async inject({ name, nodes, parameters }: Strike) {
+    async inject({ name, nodes, parameters, note }: Strike) {
       if (options === undefined) throw new Error('the manifest has no `links`');
       const { ports, spawn, workingDirectory, logFile } = options;
       const script = netemScript(
@@ -83,7 +93,9 @@ export function packetLoss(options: NetemOptions | undefined, available: () => t
         await delay(50);
       }
       return async () => {
+        const { stdout } = spawnSync('tc', ['-s', 'qdisc', 'show', 'dev', 'lo'], { encoding: 'utf8' });
         await child.stop(3000);
+        note(lossIn(stdout));
       };
     },
   };

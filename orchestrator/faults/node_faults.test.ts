@@ -61,7 +61,7 @@ class ObedientNode {
 function setUp() {
   const node = new ObedientNode();
   const desk = new NodeFaultDesk();
-  const faults = { ...nodeFaults({ desk, available: () => true }), ...processFaults(desk) };
+  const faults = { ...nodeFaults({ desk, available: () => true }), ...processFaults(desk, 30_000) };
   const inject = (kind: keyof typeof faults, name: string = kind, parameters: FaultParameters = {}) =>
     faults[kind].inject({
       name,
@@ -70,6 +70,7 @@ function setUp() {
       seed: 1,
       signal: new AbortController().signal,
       struck: () => {},
+      note: () => {},
     });
   return { node, inject };
 }

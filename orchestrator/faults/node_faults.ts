@@ -7,7 +7,7 @@ import { FSYNC_LIES, type NodeFaultKind, type NodeFaultSet } from '../../kit/sys
 import type { ClusterNode } from '../cluster/types.ts';
 import type { FaultParameters } from '../model/scenario.ts';
 import { NotInForceError } from './not_in_force.ts';
-import { injectIntoEach } from './process.ts';
+import { injectWithEffect } from './process.ts';
 import type { Fault, Strike } from './types.ts';
 
 /** A node that was started again answers by then, also on a busy machine, or the fault is not in force. */
@@ -194,7 +194,7 @@ export function nodeFaults({ desk, available }: NodeFaultsOptions): Readonly<Rec
     kind,
     available: () => available(kind),
     inject: (strike) =>
-      injectIntoEach(strike, async (node) => {
+      injectWithEffect(strike, 'each target reported it as in force', async (node) => {
         await desk.add(node, strike.name, partOf(kind, strike.parameters));
         return () => desk.remove(node, strike.name);
       }),
@@ -211,12 +211,16 @@ export function nodeFaults({ desk, available }: NodeFaultsOptions): Readonly<Rec
     torn_write: {
       kind: 'torn_write',
       available: () => available('torn_write'),
-      inject: (strike) => injectIntoEach(strike, (node) => tearWrite(desk, strike, node)),
+      inject: (strike) =>
+        injectWithEffect(strike, 'each target died of its torn write', (node) => tearWrite(desk, strike, node)),
     },
     flipped_bit: {
       kind: 'flipped_bit',
       available: () => available('flipped_bit'),
-      inject: (strike) => injectIntoEach(strike, (node) => flipBit(desk, strike, node)),
+      inject: (strike) =>
+        injectWithEffect(strike, 'each target refused to start on its damaged data', (node) =>
+          flipBit(desk, strike, node),
+        ),
     },
   };
 }

@@ -16,9 +16,11 @@ export function silence(silencers: Silencers | undefined): Fault {
       if (silencers === undefined) return 'only in scenarios';
       return process.platform === 'win32' ? 'Windows has no SIGSTOP' : true;
     },
-    async inject({ observer }) {
+    async inject({ observer, note }) {
       if (observer === undefined || silencers === undefined) throw new Error('no observer to silence');
-      return silencers[observer]();
+      const heal = silencers[observer]();
+      note({ effect: observer === 'load' ? 'k6 was paused' : 'the orchestrator refused its scrapes' });
+      return heal;
     },
   };
 }

@@ -6,7 +6,7 @@ import type { FaultRecord } from '../model/record.ts';
 import type { FaultPlan } from '../model/scenario.ts';
 import type { Clock } from './clock.ts';
 import { createFaults } from './kinds.ts';
-import { brokenPromises, FaultScheduler } from './scheduler.ts';
+import { FaultScheduler } from './scheduler.ts';
 import type { Faults } from './types.ts';
 
 /** Time moves only when everybody waits. */
@@ -170,6 +170,10 @@ function setUp(plans: readonly FaultPlan[], change: (faults: Faults, clock: Cloc
   return { clock, cluster, scheduler, changes, abort, run };
 }
 
+function errorsOf({ outcomes }: FaultScheduler): string[] {
+  return outcomes.flatMap(({ error }) => error ?? []);
+}
+
 describe('the schedule of faults', () => {
   test('kills the leader on the clock of the load, starts it again, and measures both recoveries', async () => {
     const { clock, cluster, scheduler, run } = setUp([plan()]);
@@ -180,9 +184,10 @@ describe('the schedule of faults', () => {
         ...{ name: 'dies', kind: 'kill', target: 'leader', node: 1 },
         ...{ injectedAt: 6000, serviceRecoveredAt: 6600, healedAt: 9000, recoveredAt: 9900 },
         ...{ healthBefore: '3/3', healthAfter: '3/3' },
+        effect: 'the node answered no more',
       },
     ]);
-    expect(brokenPromises(scheduler.outcomes)).toEqual([]);
+    expect(errorsOf(scheduler)).toEqual([]);
   });
 
   test.each([
@@ -197,7 +202,7 @@ describe('the schedule of faults', () => {
     }));
     await clock.drive(run());
     expect(scheduler.outcomes).toMatchObject([{ injectedAt: 6000, healedAt: 9000 + takesMs }]);
-    expect(brokenPromises(scheduler.outcomes)).toEqual(broken);
+    expect(errorsOf(scheduler)).toEqual(broken);
   });
 
   test('pauses and wakes', async () => {
@@ -234,32 +239,28 @@ describe('the schedule of faults', () => {
     const { clock, cluster, scheduler, run } = setUp([plan()]);
     cluster.leaderlessUntil = 50_000;
     await clock.drive(run());
-    expect(brokenPromises(scheduler.outcomes)).toEqual([
-      'fault "dies" (kill leader): no running node matched the target "leader"',
-    ]);
+    expect(errorsOf(scheduler)).toEqual(['no running node matched the target "leader"']);
   });
 
   test('a node that does not start again is a broken promise', async () => {
     const { clock, cluster, scheduler, run } = setUp([plan()]);
     cluster.nodes[1]!.failsToStart = true;
     await clock.drive(run());
-    expect(brokenPromises(scheduler.outcomes)[0]).toContain('could not be healed: no space left');
+    expect(errorsOf(scheduler)[0]).toContain('could not be healed: no space left');
     expect(scheduler.outcomes[0]).toMatchObject({ healthAfter: '2/3' });
   });
 
   test('a system that has not recovered when the run ends is a broken promise', async () => {
     const { clock, cluster, scheduler, run } = setUp([plan()]);
     await clock.drive(run(), { 9500: () => void cluster.nodes[2]!.kill() });
-    expect(brokenPromises(scheduler.outcomes)).toEqual([
-      'fault "dies" was healed, but the system had not recovered when the run ended',
-    ]);
+    expect(errorsOf(scheduler)).toEqual(['it was healed, but the system had not recovered when the run ended']);
   });
 
   test('a fault into a cluster that had not recovered from nothing known is a broken promise', async () => {
     const { clock, cluster, scheduler, run } = setUp([plan()]);
     cluster.nodes[0]!.state = 'stopped';
     await clock.drive(run());
-    expect(brokenPromises(scheduler.outcomes)).toEqual(['fault "dies" was injected when only 2/3 nodes were ready']);
+    expect(errorsOf(scheduler)).toEqual(['it was injected when only 2/3 nodes were ready']);
   });
 
   test('faults may overlap', async () => {
@@ -272,7 +273,7 @@ describe('the schedule of faults', () => {
     ]);
     // With two of three gone nobody is served until one is back.
     expect(scheduler.outcomes[1]!.serviceRecoveredAt).toBe(8000);
-    expect(brokenPromises(scheduler.outcomes)).toEqual([]);
+    expect(errorsOf(scheduler)).toEqual([]);
   });
 
   test('an abort leaves what is in force to be healed, and plans nothing more', async () => {
@@ -285,9 +286,9 @@ describe('the schedule of faults', () => {
     await scheduler.healAll();
     expect(cluster.nodes[1]!.log).toEqual(['6000 pause', '7000 resume']);
     expect(cluster.nodes[0]!.log).toEqual([]);
-    expect(brokenPromises(scheduler.outcomes)).toEqual([
-      'fault "dies" was healed, but the system had not recovered when the run ended',
-      'fault "later" was never injected',
+    expect(scheduler.outcomes.map(({ healedAt, recoveredAt }) => [healedAt, recoveredAt])).toEqual([
+      [7000, undefined],
+      [undefined, undefined],
     ]);
   });
 
@@ -302,7 +303,7 @@ describe('the schedule of faults', () => {
         ['dies', 2, 10_000],
         ['dies', 3, 14_000],
       ]);
-      expect(brokenPromises(scheduler.outcomes)).toEqual([]);
+      expect(errorsOf(scheduler)).toEqual([]);
     });
 
     test('the next one waits for the recovery from the one before, and is late', async () => {
@@ -319,12 +320,11 @@ describe('the schedule of faults', () => {
       expect(scheduler.outcomes[0]).toMatchObject(health);
     });
 
-    test('one that the load would not cover is not injected, and fewer than promised is a broken promise', async () => {
+    test('one that the load would not cover is not injected', async () => {
       const { clock, cluster, scheduler, run } = setUp([plan({ ...repeated, target: 'node:0' })]);
       cluster.nodes[2]!.readyAt = 49_500;
       await clock.drive(run());
       expect(scheduler.outcomes.filter(({ injectedAt }) => injectedAt !== undefined)).toHaveLength(1);
-      expect(brokenPromises(scheduler.outcomes)).toContain('fault "dies" was injected only 1 of 3 times');
     });
   });
 
@@ -337,7 +337,7 @@ describe('the schedule of faults', () => {
     expect(scheduler.outcomes.map(({ nodes }) => nodes)).toEqual([[0, 1, 2], expect.any(Array)]);
     expect(scheduler.outcomes[1]!.nodes).toHaveLength(2);
     expect(cluster.nodes.every(({ log }) => log[0] === '6000 kill' && log[1] === '9000 start')).toBe(true);
-    expect(brokenPromises(scheduler.outcomes)).toEqual([]);
+    expect(errorsOf(scheduler)).toEqual([]);
   });
 
   test('the recovery counts from the blow, not from when the fault was sure of it', async () => {
@@ -360,8 +360,6 @@ describe('the schedule of faults', () => {
   test('a fault that is not available here is a broken promise that says why', async () => {
     const { clock, scheduler, run } = setUp([plan({ kind: 'slow_fsync', target: 'node:0' })]);
     await clock.drive(run());
-    expect(brokenPromises(scheduler.outcomes)).toEqual([
-      'fault "dies" (slow_fsync node:0): not available: kv does not support it',
-    ]);
+    expect(errorsOf(scheduler)).toEqual(['not available: kv does not support it']);
   });
 });

@@ -7,7 +7,6 @@
  */
 
 import { messageOf } from '../../kit/errors.ts';
-import { groupBy } from '../../kit/group_by.ts';
 import type { Prng } from '../../kit/prng.ts';
 import { OBSERVERS } from '../../kit/system.ts';
 import type { ClusterNode } from '../cluster/types.ts';
@@ -15,7 +14,7 @@ import { type FaultRecord, injectionName, plannedInjections } from '../model/rec
 import type { FaultPlan } from '../model/scenario.ts';
 import type { Clock } from './clock.ts';
 import { chooseTargets, divide } from './target.ts';
-import type { Faults, Heal, Strike } from './types.ts';
+import type { Faults, Finding, Heal, Strike } from './types.ts';
 
 export interface SchedulerOptions {
   readonly plans: readonly FaultPlan[];
@@ -56,6 +55,9 @@ interface Injection {
   readonly plannedAt: number;
 }
 
+/** A strike before it falls. */
+type Aim = Omit<Strike, 'struck' | 'note'>;
+
 interface Blow {
   readonly injectedAt: number;
   /** Whether clients were served again before it was time to give up. */
@@ -86,6 +88,10 @@ export class FaultScheduler {
     const settled = await Promise.allSettled(this.#options.plans.map((plan) => this.#runPlan(plan, schedule, signal)));
     signal.throwIfAborted();
     for (const result of settled) if (result.status === 'rejected') throw result.reason;
+    for (const [name, outcome] of this.#outcomes) {
+      const error = outcome.error ?? unsoundness(outcome, this.outcomes);
+      if (error !== outcome.error) this.#update(name, { error });
+    }
   }
 
   /** Undoes every fault that is still in force. Never rejects: what could not be healed is in the outcome. */
@@ -142,15 +148,16 @@ export class FaultScheduler {
       blow ??= { injectedAt, service: this.#awaitService(name, giveUpAt, signal) };
       return blow;
     };
+    const note = (finding: Finding) => this.#update(name, finding);
     try {
-      this.#heals.set(name, await fault.inject({ ...strike, struck }));
+      this.#heals.set(name, await fault.inject({ ...strike, struck, note }));
       return struck();
     } catch (error) {
       return this.#fail(name, `could not be injected: ${messageOf(error)}`);
     }
   }
 
-  async #aim(name: string, plan: FaultPlan, signal: AbortSignal): Promise<Omit<Strike, 'struck'> | undefined> {
+  async #aim(name: string, plan: FaultPlan, signal: AbortSignal): Promise<Aim | undefined> {
     const { clock, nodes } = this.#options;
     const random = this.#options.random.fork(name);
     const strike = { name, parameters: plan.parameters, seed: random.fork('strike').seed, signal };
@@ -230,7 +237,7 @@ export class FaultScheduler {
 }
 
 /** Which nodes it is, as a record says it. */
-function whom({ nodes, groups, observer }: Omit<Strike, 'struck'>): Partial<FaultRecord> {
+function whom({ nodes, groups, observer }: Aim): Partial<FaultRecord> {
   if (observer !== undefined) return {};
   if (groups !== undefined) return { groups };
   // The target says which servers.
@@ -238,36 +245,14 @@ function whom({ nodes, groups, observer }: Omit<Strike, 'struck'>): Partial<Faul
   return nodes.length === 1 ? { node: nodes[0]!.index } : { nodes: nodes.map((node) => node.index) };
 }
 
-/** Reasons for which a run cannot be concluded: what the scenario promised and did not happen. */
-export function brokenPromises(outcomes: readonly FaultRecord[]): string[] {
-  return [...outcomes.flatMap((outcome) => brokenPromise(outcome, outcomes)), ...tooFew(outcomes)];
-}
-
-function brokenPromise(outcome: FaultRecord, outcomes: readonly FaultRecord[]): string[] {
-  const { injection, kind, target, injectedAt, healedAt, recoveredAt, error, healthBefore } = outcome;
-  const fault = `fault "${injectionName(outcome)}"`;
-  if (error !== undefined) return [`${fault} (${kind} ${target}): ${error}`];
-  // Those of a repeated fault are counted together.
-  if (injectedAt === undefined) return injection === undefined ? [`${fault} was never injected`] : [];
-  if (healedAt === undefined) return [`${fault} was never healed`];
+/** Why an injection that was carried out and healed proves nothing. */
+function unsoundness(outcome: FaultRecord, outcomes: readonly FaultRecord[]): string | undefined {
+  const { injectedAt, healedAt, recoveredAt, healthBefore } = outcome;
+  if (injectedAt === undefined || healedAt === undefined) return undefined;
   if (!isWhole(healthBefore) && !outcomes.some((other) => other !== outcome && inForce(other, injectedAt)))
-    return [`${fault} was injected when only ${healthBefore} nodes were ready`];
+    return `it was injected when only ${healthBefore} nodes were ready`;
   // Whether it would have in time is not known: a run that ends before the objective `recovery` is over sees no alert for it.
-  return recoveredAt === undefined ? [`${fault} was healed, but the system had not recovered when the run ended`] : [];
-}
-
-function tooFew(outcomes: readonly FaultRecord[]): string[] {
-  const repeated = groupBy(
-    outcomes.filter(({ injection }) => injection !== undefined),
-    ({ name }) => name,
-  );
-  return [...repeated].flatMap(([name, injections]) => {
-    const injected = injections.filter(({ injectedAt }) => injectedAt !== undefined).length;
-    if (injected === injections.length) return [];
-    const late = injections.filter(({ lateMs }) => lateMs !== undefined).length;
-    const why = late === 0 ? '' : `; ${late} were late, because the system had not yet recovered from the previous one`;
-    return [`fault "${name}" was injected only ${injected} of ${injections.length} times${why}`];
-  });
+  return recoveredAt === undefined ? 'it was healed, but the system had not recovered when the run ended' : undefined;
 }
 
 /** From the injection to the end of the recovery. */

@@ -12,6 +12,18 @@ export interface Toxic {
   readonly attributes: Readonly<Record<string, number>>;
 }
 
+/** One of the two streams of a proxy. */
+export interface Stream {
+  readonly proxy: string;
+  readonly stream: Toxic['stream'];
+}
+
+/** Bytes that a proxy has read on a stream, and passed on. */
+interface StreamBytes {
+  readonly received: number;
+  readonly sent: number;
+}
+
 interface Proxy {
   readonly name: string;
   readonly listen: string;
@@ -97,11 +109,15 @@ export class ToxiproxyApi {
     return (await this.#ask('GET', '/proxies')) as Record<string, Proxy>;
   }
 
-  /** Names of the proxies through which anything was ever sent. A connection counts once it is closed. */
-  async used(): Promise<ReadonlySet<string>> {
-    const lines = await (await fetch(`${this.url}/metrics`, { signal: AbortSignal.timeout(CALL_MS_MAX) })).text();
-    const sent = lines.matchAll(/^toxiproxy_proxy_received_bytes_total\{[^}]*proxy="([^"]+)"[^}]*\} (?!0$)/gm);
-    return new Set([...sent].map(([, proxy]) => proxy!));
+  /** The bytes of each stream so far. A connection counts once it is closed. */
+  async closedBytes(): Promise<(stream: Stream) => StreamBytes> {
+    const page = await this.#askForText('GET', '/metrics');
+    const lines = page.matchAll(/^toxiproxy_proxy_(\w+)_bytes_total\{direction="(\w+)".*proxy="([^"]+)".*\} (\S+)$/gm);
+    const counts = new Map([...lines].map(([, what, stream, proxy, bytes]) => [`${what} ${proxy} ${stream}`, bytes]));
+    return ({ proxy, stream }) => ({
+      received: Number(counts.get(`received ${proxy} ${stream}`) ?? 0),
+      sent: Number(counts.get(`sent ${proxy} ${stream}`) ?? 0),
+    });
   }
 
   async addToxic(proxy: string, toxic: Toxic): Promise<void> {
@@ -118,6 +134,11 @@ export class ToxiproxyApi {
   }
 
   async #ask(method: string, path: string, body?: object): Promise<unknown> {
+    const text = await this.#askForText(method, path, body);
+    return text === '' ? undefined : (JSON.parse(text) as unknown);
+  }
+
+  async #askForText(method: string, path: string, body?: object): Promise<string> {
     const response = await fetch(this.url + path, {
       method,
       signal: AbortSignal.timeout(CALL_MS_MAX),
@@ -128,6 +149,6 @@ export class ToxiproxyApi {
     const text = await response.text();
     if (!response.ok)
       throw new ToxiproxyError(`toxiproxy refused ${method} ${path}: ${response.status} ${text.trim()}`);
-    return text === '' ? undefined : (JSON.parse(text) as unknown);
+    return text;
   }
 }

@@ -1,9 +1,13 @@
 import type { FaultKind, Observer } from '../../kit/system.ts';
 import type { ClusterNode } from '../cluster/types.ts';
+import type { FaultRecord } from '../model/record.ts';
 import type { FaultParameters } from '../model/scenario.ts';
 
 /** Undoes a fault. Called once; resolves when the cause is gone, which is before the system has recovered. */
 export type Heal = () => Promise<void>;
+
+/** What a fault has seen of its own effect. */
+export type Finding = Pick<FaultRecord, 'effect' | 'noEffect' | 'deviation'>;
 
 /** One injection, its target found. */
 export interface Strike {
@@ -20,8 +24,10 @@ export interface Strike {
   readonly seed: number;
   /** Aborted when the run is given up: an injection that still waits for something stops waiting. */
   readonly signal: AbortSignal;
-  /** The blow has fallen, and what follows only makes sure of it: from here on the recovery counts. At the latest when `inject` resolves. */
+  /** Call once the fault is applied, before it is verified: the recovery counts from here. At the latest when `inject` resolves. */
   struck(): void;
+  /** Adds to the record of the injection. Each fault notes `effect` or `noEffect`, at the latest in its heal. */
+  note(finding: Finding): void;
 }
 
 /** `available` is true, or the reason why this machine or this cluster cannot do it. */

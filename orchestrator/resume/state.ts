@@ -13,8 +13,6 @@ export interface ResumeState {
   readonly prometheusUrl: string;
   readonly toxiproxyUrl?: string;
   readonly traceShare?: number;
-  /** Proxies that were disturbed, by injection. */
-  readonly struck: readonly (readonly [string, readonly string[]])[];
   readonly clockSteps: readonly { readonly ms: number; readonly text: string }[];
   /** The last one that was started. */
   readonly segment: Segment;

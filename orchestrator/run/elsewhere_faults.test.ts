@@ -5,6 +5,7 @@ import type { Elsewhere, SystemManifest } from '../../kit/system.ts';
 import { connectElsewhere } from '../cluster/elsewhere.ts';
 import { NodeFaultDesk } from '../faults/node_faults.ts';
 import { processFaults } from '../faults/process.ts';
+import type { Finding } from '../faults/types.ts';
 
 let server: Server;
 let ready: boolean;
@@ -37,10 +38,12 @@ async function inject(
     logDirectory: '',
   });
   let struck = 0;
-  const faults = processFaults(new NodeFaultDesk());
-  const strike = { name: 'f', nodes, parameters: {}, seed: 1, signal, struck: () => (struck += 1) };
+  const faults = processFaults(new NodeFaultDesk(), 30_000);
+  const found: Finding = {};
+  const note = (finding: Finding) => Object.assign(found, finding);
+  const strike = { name: 'f', nodes, parameters: {}, seed: 1, signal, struck: () => (struck += 1), note };
   abort();
-  return { heal: await faults[kind].inject(strike), struck };
+  return { heal: await faults[kind].inject(strike), struck, found };
 }
 
 test('a node that answers no more was struck, and is healed by its hook', async () => {
@@ -54,6 +57,18 @@ test('a node that answers no more was struck, and is healed by its hook', async 
   expect(struck).toBe(1);
   await heal();
   expect(ready).toBe(true);
+});
+
+test('a hook that had to kill its node says so', async () => {
+  const stop = async () => {
+    ready = false;
+    return 'killed';
+  };
+  const { found } = await inject('restart', { stop });
+  expect(found).toEqual({
+    effect: 'the node answered no more',
+    deviation: expect.stringMatching(/^node 0 did not end within 30 s of SIGTERM and was killed/),
+  });
 });
 
 test('hooks that do nothing are no fault, and what they may do yet is undone', async () => {

@@ -7,7 +7,7 @@ import { messageOf } from '../../kit/errors.ts';
 import type { SystemManifest } from '../../kit/system.ts';
 import { startCluster } from '../cluster/places.ts';
 import { manifestOf, obtainPreviousVersion } from '../cluster/previous_version.ts';
-import { readyTimeoutMs } from '../cluster/readiness.ts';
+import { assertInForeground, readyTimeoutMs } from '../cluster/readiness.ts';
 import type { ProcessRegistry } from '../cluster/registry.ts';
 import { releaseOf } from '../cluster/releases.ts';
 import type { Cluster, ClusterNode, ClusterOptions } from '../cluster/types.ts';
@@ -170,7 +170,6 @@ class Observation {
     const { links, otlpEndpoint } = orphan.state.plan!;
     this.#prometheus = orphan.prometheus();
     this.#faults.adopt(orphan.toxiproxy(), links);
-    for (const [name, proxies] of orphan.state.struck) this.#faults.struck.set(name, proxies);
     this.#clock.seen.push(...orphan.state.clockSteps);
     const paused = withPause(this.#journal.record, await orphan.lastSeen(), Date.now() + WARM_UP_MS);
     // The faults stay in the record until they are undone, in case this process is killed too.
@@ -248,6 +247,7 @@ class Observation {
       onSegment: () => this.#saveState(),
       onLook: () => {
         this.#faults.assertLinked();
+        assertInForeground(this.#cluster!.all);
         if (this.#clock.seen.length > clockSteps) this.#saveState();
         clockSteps = this.#clock.seen.length;
       },
@@ -258,7 +258,7 @@ class Observation {
     writeResumeState(this.#journal.directory.path, {
       ...{ version: 1, plan: this.#cluster!.plan, segment: this.#load!.segment!, traceShare: this.#options.traceShare },
       ...{ prometheusUrl: this.#prometheus!.url, toxiproxyUrl: this.#faults.toxiproxyUrl },
-      ...{ struck: [...this.#faults.struck], clockSteps: this.#clock.seen },
+      clockSteps: this.#clock.seen,
     });
   }
 
@@ -275,7 +275,8 @@ class Observation {
     const { settleMs } = loaded.scenario;
     this.enter('settling', settleMs);
     const settledAt = Date.now() + settleMs;
-    const broken = await this.#faults.finish();
+    await this.#faults.finish();
+    const broken: string[] = [];
     this.#faults.assertLinked();
     const isLong = (this.#journal.record.load!.planned ?? 0) >= LONG_HISTORY;
     await (isLong ? this.#server!.whileBlocked(() => this.#check()) : this.#check());
@@ -325,7 +326,6 @@ class Observation {
         Promise.all(
           [this.#load?.k6, this.#cluster, this.#prometheus, this.#rehearsal].map((part) => part?.stop(graceMs)),
         ),
-      () => this.#noteIdleFaults(),
       () => this.#faults.stop(graceMs),
       () => this.#server?.stop(),
       () => this.#options.orphan?.clearAway(this.#registry.processes, graceMs),
@@ -339,12 +339,6 @@ class Observation {
         .catch((error: unknown) => errors.push(error));
     }
     if (errors.length > 0) throw errors[0];
-  }
-
-  async #noteIdleFaults(): Promise<void> {
-    if (this.#options.signal.aborted) return;
-    const idle = await this.#faults.withoutEffect();
-    this.#journal.update({ inconclusive: [...this.#journal.record.inconclusive, ...idle] });
   }
 
   /** What is not out by then is missing elsewhere, and nothing else: a warning. */
@@ -427,7 +421,6 @@ class Observation {
   #faultChanged(outcome: FaultRecord): void {
     const before = this.#journal.fault(outcome);
     this.#metrics.fault(outcome);
-    if (outcome.healedAt !== before?.healedAt) this.#saveState();
     const step = faultStep(before, outcome);
     if (step) this.#options.emit({ type: 'fault', step, outcome, loadStartedAt: this.#loadStartedAt });
   }

@@ -1,21 +1,21 @@
 /** The faults of one run: what must stand ready before the nodes start, the schedule, and the end of it all. */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { Prng } from '../../kit/prng.ts';
 import type { LinkPlan } from '../../kit/system.ts';
 import type { ToolName } from '../../tools/obtain.ts';
 import type { NodeProcess } from '../cluster/adopted.ts';
 import { Child } from '../cluster/child.ts';
 import { reservePorts } from '../cluster/ports.ts';
+import { readProcessTable } from '../cluster/process_table.ts';
 import type { ProcessRegistry } from '../cluster/registry.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { systemClock } from '../faults/clock.ts';
 import { createFaults } from '../faults/kinds.ts';
 import type { Silencers } from '../faults/observation.ts';
-import { brokenPromises, FaultScheduler, type Schedule } from '../faults/scheduler.ts';
+import { FaultScheduler, type Schedule } from '../faults/scheduler.ts';
 import { startToxiproxy, type ToxiproxyApi, ToxiproxyError } from '../faults/toxiproxy.ts';
-import type { DialledLink, Link } from '../links.ts';
+import type { DialledLink } from '../links.ts';
 import { type FaultRecord, RUN_FILES } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { placeOf } from '../place.ts';
@@ -35,10 +35,6 @@ export interface RunFaultsOptions {
   readonly site?: Site;
   readonly onChange: (outcome: FaultRecord) => void;
 }
-
-/** Until a proxy has seen that the connections of a node have ended with it. */
-const CLOSED_MS_MAX = 1000;
-const POLL_MS = 100;
 
 export function needsLinks({ faults }: Scenario): boolean {
   return faults.some(({ kind }) => isLinkFault(kind));
@@ -67,9 +63,7 @@ export class RunFaults {
   readonly #options: RunFaultsOptions;
   readonly #abort = new AbortController();
   #toxiproxy: Toxiproxy | undefined;
-  #dialled: readonly Link[] = [];
-  /** Proxies that were disturbed, by injection. */
-  readonly struck = new Map<string, readonly string[]>();
+  #dialled: readonly LinkPlan[] = [];
   #scheduler: FaultScheduler | undefined;
   #running: Promise<void> = Promise.resolve();
 
@@ -94,7 +88,7 @@ export class RunFaults {
   }
 
   /** Goes on with the proxies of an orchestrator that was killed. */
-  adopt(toxiproxy: Toxiproxy | undefined, links: readonly Link[] = []): void {
+  adopt(toxiproxy: Toxiproxy | undefined, links: readonly LinkPlan[] = []): void {
     this.#toxiproxy = toxiproxy;
     this.#dialled = links;
   }
@@ -122,9 +116,7 @@ export class RunFaults {
         ...createFaults({
           manifest,
           silencers,
-          ...(this.#toxiproxy
-            ? { links: { api: this.#toxiproxy.api, dialled: this.#dialled, struck: this.struck } }
-            : {}),
+          links: this.#toxiproxy && { api: this.#toxiproxy.api, dialled: this.#dialled, nodes, readProcessTable },
           ...(peerPort === undefined || nodes.some(({ pid }) => pid === undefined)
             ? {}
             : { netem: { ...spawn, ports: nodes.map(({ place }) => place.ports[peerPort]!) } }),
@@ -154,10 +146,9 @@ export class RunFaults {
     );
   }
 
-  /** Resolves when all faults are healed and recovered from, or it was time to give up: with what was promised and did not happen. */
-  async finish(): Promise<string[]> {
+  /** Resolves when all faults are healed and recovered from, or it was time to give up. */
+  async finish(): Promise<void> {
     await this.#running;
-    return brokenPromises(this.#scheduler?.outcomes ?? []);
   }
 
   /** Plans nothing more. */
@@ -172,20 +163,6 @@ export class RunFaults {
     await this.#scheduler?.healAll();
   }
 
-  /** Once the nodes have ended: faults of links that none of them used, so that nothing was disturbed. */
-  async withoutEffect(): Promise<string[]> {
-    if (this.#toxiproxy === undefined || this.struck.size === 0) return [];
-    for (const deadline = performance.now() + CLOSED_MS_MAX; ; await delay(POLL_MS)) {
-      const used = await this.#toxiproxy.api.used();
-      const idle = [...this.struck].filter(([, proxies]) => !proxies.some((proxy) => used.has(proxy)));
-      if (idle.length === 0 || performance.now() > deadline)
-        return idle.map(
-          ([name]) =>
-            `fault "${name}": nothing was sent over the links that it disturbed: nodes have to connect to the addresses in \`plan.links\``,
-        );
-    }
-  }
-
   /** Ends what stood between the nodes; last, since it cuts them off from each other. */
   async stop(graceMs: number): Promise<void> {
     await this.#toxiproxy?.child.stop(graceMs);
@@ -195,7 +172,6 @@ export class RunFaults {
 
   /** Called again when the nodes have to take other ports: the process stays, the links are made anew. */
   async #openLinks(dialled: readonly DialledLink[]): Promise<readonly LinkPlan[]> {
-    this.#dialled = dialled;
     const { root, runDirectory, tools } = this.#options;
     if (this.#toxiproxy === undefined) {
       const api = await reservePorts(1);
@@ -208,6 +184,7 @@ export class RunFaults {
         logFile: join(runDirectory, RUN_FILES.logs, 'toxiproxy.log'),
       });
     }
-    return this.#toxiproxy.api.openLinks(dialled);
+    this.#dialled = await this.#toxiproxy.api.openLinks(dialled);
+    return this.#dialled;
   }
 }

@@ -5,12 +5,13 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Prng } from '../../../kit/prng.ts';
 import type { SystemManifest } from '../../../kit/system.ts';
 import type { ProcessNode } from '../../cluster/process_node.ts';
+import { readProcessTable } from '../../cluster/process_table.ts';
 import type { AttachedCluster } from '../../cluster/standing.ts';
 import { createFaults } from '../../faults/kinds.ts';
 import { NodeFaultDesk } from '../../faults/node_faults.ts';
 import { chooseTargets } from '../../faults/target.ts';
 import { ToxiproxyApi } from '../../faults/toxiproxy.ts';
-import type { Faults, Heal } from '../../faults/types.ts';
+import type { Faults, Finding, Heal } from '../../faults/types.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { describeParameters } from '../../model/scenario.ts';
 import { suggestion } from '../../problems.ts';
@@ -89,10 +90,9 @@ export async function faultInjectCommand(
   }
   const { signal } = context.signals;
   await delay(plan.healAfterMs, undefined, { signal }).catch(() => undefined);
-  await heal();
-  print(context, `healed${signal.aborted ? ' early' : ''}`);
   // Nodes that were started for the heal stay when this command ends.
-  attached.cluster.release();
+  await heal().finally(() => attached.cluster.release());
+  print(context, `healed${signal.aborted ? ' early' : ''}`);
   signal.throwIfAborted();
   return EXIT.pass;
 }
@@ -102,8 +102,9 @@ export async function faultHealCommand(context: Context, flags: FaultFlags): Pro
   if (standing.links) await new ToxiproxyApi(standing.links.api).reset();
   // Nodes need what backs them.
   for (const node of [...cluster.backing, ...cluster.nodes]) {
-    if (node.state === 'paused') node.resume();
+    // Any of its processes may be stopped, also where its command is not.
     if (node.state === 'stopped') await node.start();
+    else node.resume();
   }
   const deadline = performance.now() + READY_MS_MAX;
   // A node must answer before it can be told; one that has just been started knows of no fault.
@@ -165,7 +166,14 @@ async function faultsOn(
     `the cluster was started without ${flag}: run \`${commandFor(context, 'down', manifest.name)}\`, then \`${commandFor(context, 'up', manifest.name, flag)}\``;
   return createFaults({
     ...{ manifest, desk, nodesObey: faultToken !== undefined },
-    links: standing.links ? { api: new ToxiproxyApi(standing.links.api), dialled: standing.links.plan } : undefined,
+    links: standing.links
+      ? {
+          api: new ToxiproxyApi(standing.links.api),
+          dialled: standing.links.plan,
+          nodes: cluster.all,
+          readProcessTable,
+        }
+      : undefined,
     remedy: { links: restart('--links'), nodes: restart('--faults') },
   });
 }
@@ -199,6 +207,11 @@ function withFlags(mistake: string): string {
   );
 }
 
+function warnOf(context: Context, kind: string, { noEffect, deviation }: Finding): void {
+  if (deviation !== undefined) note(context, `warning: ${deviation}`);
+  if (noEffect !== undefined) note(context, `warning: the ${kind} had no effect: ${noEffect}`);
+}
+
 async function inject(
   context: Context,
   { cluster, faults }: Attached,
@@ -218,6 +231,7 @@ async function inject(
     seed,
     signal,
     struck: () => {},
+    note: (finding) => warnOf(context, kind, finding),
   });
   const how = describeParameters(parameters);
   const targets = nodes.map(({ name }) => name).join(', ');

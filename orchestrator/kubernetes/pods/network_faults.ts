@@ -45,7 +45,12 @@ function specsOf(
   });
 }
 
-async function inject(kubectl: Kubectl, mark: string, specs: readonly object[], { signal }: Strike): Promise<Heal> {
+async function inject(
+  kubectl: Kubectl,
+  mark: string,
+  specs: readonly object[],
+  { signal, note }: Strike,
+): Promise<Heal> {
   if (specs.length === 0) throw new NotInForceError('no two running pods are on either side of it');
   const id = randomBytes(4).toString('hex');
   const labels = { [RUN_LABEL]: mark, 'gameday/fault': id };
@@ -64,6 +69,7 @@ async function inject(kubectl: Kubectl, mark: string, specs: readonly object[], 
     await kubectl.run(['wait', ...these, '--for=condition=AllInjected', `--timeout=${INJECTED_SECONDS_MAX}s`], {
       signal,
     });
+    note({ effect: 'Chaos Mesh reported it as injected into all its pods' });
     return heal;
   } catch (error) {
     const records = (await kubectl.list<NetworkChaos>(these).catch(() => [])).flatMap(

@@ -1,0 +1,112 @@
+/** The TCP connections within this machine: which there are, who holds them, and how much they have carried. */
+import { execFile } from 'node:child_process';
+import { readdirSync, readlinkSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { promisify } from 'node:util';
+
+/** One end of a connection. Both ends are on this machine, so the ports name it. */
+export interface Socket {
+  readonly port: number;
+  readonly peerPort: number;
+  /** False once it is being closed. Linux lists such a socket for a minute. */
+  readonly isOpen: boolean;
+  /** Its process, when that is among those that were asked for. */
+  readonly pid: number | undefined;
+}
+
+/** Bytes that a socket has carried since it was opened. */
+export interface Carried {
+  readonly port: number;
+  readonly received: number;
+  readonly sent: number;
+}
+
+const PROGRAM = { timeout: 5000, maxBuffer: 256 * 1024 * 1024 };
+/** States in `/proc/net/tcp`. */
+const ESTABLISHED = '01';
+const LISTEN = '0A';
+
+export function socketName({ port, peerPort }: Pick<Socket, 'port' | 'peerPort'>): string {
+  return `${port}-${peerPort}`;
+}
+
+/** The name of the other end. */
+export function peerName({ port, peerPort }: Socket): string {
+  return socketName({ port: peerPort, peerPort: port });
+}
+
+/** By `socketName`. @param pids the processes whose sockets are to be recognised */
+export async function readSockets(pids: readonly number[]): Promise<ReadonlyMap<string, Socket>> {
+  const sockets = await (process.platform === 'linux' ? socketsFromProc(pids) : socketsFromLsof(pids));
+  return new Map(sockets.map((socket) => [socketName(socket), socket]));
+}
+
+async function socketsFromProc(pids: readonly number[]): Promise<Socket[]> {
+  const holders = new Map(pids.flatMap((pid) => socketInodes(pid).map((inode) => [inode, pid] as const)));
+  const tables = await Promise.all(
+    ['tcp', 'tcp6'].map((name) => readFile(`/proc/net/${name}`, 'utf8').catch(() => '')),
+  );
+  // The number of the row, both addresses, the state, five other columns, the inode.
+  const rows = tables.join('').matchAll(/^ *\d+: \w+:(\w+) \w+:(\w+) (\w+)(?: +\S+){5} +(\d+)/gm);
+  return [...rows]
+    .filter(([, , , state]) => state !== LISTEN)
+    .map(([, port, peerPort, state, inode]) => ({
+      port: Number.parseInt(port!, 16),
+      peerPort: Number.parseInt(peerPort!, 16),
+      isOpen: state === ESTABLISHED,
+      pid: holders.get(inode!),
+    }));
+}
+
+function socketInodes(pid: number): string[] {
+  const inodes: string[] = [];
+  for (const descriptor of unlessGone(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
+    const inode = unlessGone(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`))?.match(/^socket:\[(\d+)\]$/)?.[1];
+    if (inode !== undefined) inodes.push(inode);
+  }
+  return inodes;
+}
+
+function unlessGone<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}
+
+/** Exported so that it is tested on Linux, too. */
+export async function socketsFromLsof(pids: readonly number[]): Promise<Socket[]> {
+  const output = await outputOf('lsof', ['-nP', '-iTCP', '-sTCP:ESTABLISHED', '-Fpn']);
+  const sockets: Socket[] = [];
+  let pid: number | undefined;
+  for (const line of output?.split('\n') ?? []) {
+    if (line.startsWith('p')) pid = pids.find((wanted) => wanted === Number(line.slice(1)));
+    const [, port, peerPort] = /^n.*:(\d+)->.*:(\d+)$/.exec(line) ?? [];
+    if (port !== undefined) sockets.push({ port: Number(port), peerPort: Number(peerPort), isOpen: true, pid });
+  }
+  return sockets;
+}
+
+/** Of the open sockets on these ports, by `socketName`. Undefined without `ss` (iproute2): `/proc` has no such counts. */
+export async function readCarried(ports: readonly number[]): Promise<ReadonlyMap<string, Carried> | undefined> {
+  const output = await outputOf('ss', ['-tinH', 'state', 'established']);
+  if (output === undefined) return undefined;
+  const wanted = new Set(ports);
+  const carried = new Map<string, Carried>();
+  // The queues and both addresses; the counts are on a second line, which leaves out those that are 0.
+  for (const [, own, peer, counts] of output.matchAll(/^\d+ +\d+ +\S+:(\d+) +\S+:(\d+).*\n\s+(.*)$/gm)) {
+    const port = Number(own);
+    if (!wanted.has(port)) continue;
+    const received = Number(/\bbytes_received:(\d+)/.exec(counts!)?.[1] ?? 0);
+    const sent = Number(/\bbytes_acked:(\d+)/.exec(counts!)?.[1] ?? 0);
+    carried.set(socketName({ port, peerPort: Number(peer) }), { port, received, sent });
+  }
+  return carried;
+}
+
+/** Undefined when the program is missing or has failed. */
+async function outputOf(program: string, words: readonly string[]): Promise<string | undefined> {
+  const ended = await promisify(execFile)(program, words, PROGRAM).catch(() => undefined);
+  return ended?.stdout;
+}
