@@ -40,7 +40,7 @@ export class NodeLife {
   /** Call the moment that the command has ended. The registry keeps a node of which anything is left. */
   commandEnded(): void {
     this.#tree.noteOrphans();
-    if (this.processes().length === 0) this.#registry.remove(this.command.pid);
+    if (this.processes().length === 0) this.#unregister();
   }
 
   /** Resolves with the number of processes when all stand still. */
@@ -93,6 +93,10 @@ export class NodeLife {
 
   async #leave(): Promise<void> {
     await this.command.exited;
-    this.#registry.remove(this.command.pid);
+    this.#unregister();
+  }
+
+  #unregister(): void {
+    this.#registry.remove(this.command.pid, this.command.root.mark);
   }
 }

@@ -11,6 +11,7 @@ import { newMark } from './mark.ts';
 import { NodeClient } from './node_client.ts';
 import { NodeLife } from './node_life.ts';
 import { untilOutOfService } from './out_of_service.ts';
+import { untilPidFilesAreStale } from './pid_files.ts';
 import type { ProcessTable } from './process_table.ts';
 import type { Ending } from './process_tree.ts';
 import type { ProcessRegistry } from './registry.ts';
@@ -102,6 +103,7 @@ export class ProcessNode implements ClusterNode {
   async start(): Promise<void> {
     if (this.state !== 'stopped') throw new Error(`${this.name} is ${this.state} and cannot be started`);
     await this.#endRemains();
+    await untilPidFilesAreStale(this.place.dataDirectory);
     const startedMeanwhile = this.#options.registry.sharedAs(this.name).find(isRunning);
     if (startedMeanwhile !== undefined) return this.adopt(new AdoptedProcess(startedMeanwhile));
     const { manifest, earlier, place, plan, registry, workingDirectory, logFile } = this.#options;

@@ -78,8 +78,10 @@ export class ProcessRegistry {
   }
 
   /** Never throws: an entry that stays on a full disk names a process that is gone, and is known to be. */
-  remove(pid: number): void {
-    this.#content = { ...this.#content, processes: this.#latest().filter((entry) => entry.pid !== pid) };
+  remove(pid: number, mark?: string): void {
+    // A node's entry may outlast its command, whose number another entry then has.
+    const others = this.#latest().filter((entry) => entry.pid !== pid || entry.mark !== mark);
+    this.#content = { ...this.#content, processes: others };
     try {
       this.#write();
     } catch {}

@@ -1,0 +1,36 @@
+/**
+ * A server that is killed together with its wrapper stays a zombie until init collects it, which takes seconds in some containers.
+ * PostgreSQL takes that zombie for a living server, by the number in `postmaster.pid`, and refuses to start.
+ */
+import { readFileSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
+import { globSync } from 'tinyglobby';
+import { identify } from './identity.ts';
+
+/** Some containers have no init that collects zombies. */
+const COLLECTED_MS_MAX = 4000;
+const POLL_MS = 50;
+
+/** Resolves when no pid file near the top of a data directory names a zombie, or the wait is over. */
+export async function untilPidFilesAreStale(dataDirectory: string): Promise<void> {
+  const pids = globSync('{*,*/*}.pid', { cwd: dataDirectory, absolute: true, deep: 2 }).map(pidIn);
+  const deadline = performance.now() + COLLECTED_MS_MAX;
+  while (pids.some(isZombie) && performance.now() < deadline) await delay(POLL_MS);
+}
+
+function pidIn(file: string): number {
+  try {
+    return Number.parseInt(readFileSync(file, 'utf8'), 10);
+  } catch {
+    return Number.NaN;
+  }
+}
+
+function isZombie(pid: number): boolean {
+  try {
+    // Signal 0 only asks whether the number is taken.
+    return pid > 0 && process.kill(pid, 0) && identify(pid) === undefined;
+  } catch {
+    return false;
+  }
+}
