@@ -2,10 +2,10 @@
  * Finds nodes that talk to each other past the proxies while a fault strikes the link between them. Many systems meet at the address
  * that they were given, and then tell each other their real ones.
  */
-import { setTimeout as delay } from 'node:timers/promises';
+import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Link } from '../links.ts';
-import { peerName, readCarried, readSockets, type Socket, socketName } from './connections.ts';
+import { peerName, readCarried, readSockets, type Socket, socketHolders, socketName } from './connections.ts';
 import type { LinkOptions } from './links.ts';
 
 /** A direct connection from one node to a port of another. */
@@ -15,12 +15,13 @@ export interface Bypass {
   readonly port: number;
 }
 
-const LOOK_MS = 250;
-/** The wait after a look is at least so many times as long as the look: the run is not to feel it. */
+/** The wait between two looks. It grows with the time that a look takes: the run is not to feel them. */
+const REST_MS = { min: 250, max: 1000 };
 const REST_FACTOR = 30;
-/** A connection for a single request lives a millisecond. Where many are closed, looks follow each other without rest for so long. */
-const HUNT_MS = 1500;
-/** So many more connections to the nodes than to the proxies must have been closed. */
+/** A connection for a single request lives a millisecond. A hunt watches the nodes without rest for so long, to catch one. */
+const HUNT_MS = 1000;
+const HUNTS_MAX = 5;
+/** A hunt begins when so many more connections were closed at the ports behind the proxies than at the proxies. */
 const HUNT_FROM = 4;
 
 export class BypassWatch {
@@ -28,6 +29,7 @@ export class BypassWatch {
   readonly #readProcessTable: LinkOptions['readProcessTable'];
   readonly #struck: ReadonlySet<string>;
   readonly #proxyPorts: ReadonlySet<number>;
+  readonly #peerPorts: ReadonlySet<number>;
   readonly #nodeByPort: ReadonlyMap<number, ClusterNode>;
   readonly #end = new AbortController();
   readonly #watching: Promise<void>;
@@ -35,11 +37,21 @@ export class BypassWatch {
   #first: ReadonlyMap<string, Socket> | undefined;
   /** Bytes that each direct connection had carried at the first look: one that is left over and idle bypasses nothing. */
   readonly #bytesAtFirst = new Map<string, number>();
-  #hasHunted = false;
+  #hunts = 0;
+  /** The sockets at the start of the last hunt. */
+  #hunted: ReadonlyMap<string, Socket> | undefined;
   #found: Bypass | undefined;
 
-  /** Begins to watch. It does not keep the program from ending. */
-  constructor({ nodes, dialled, readProcessTable }: LinkOptions, struck: readonly Link[]) {
+  /**
+   * Begins to watch. It does not keep the program from ending.
+   * @param peerPorts the ports to which the proxies lead
+   */
+  constructor(
+    { nodes, dialled, readProcessTable }: LinkOptions,
+    struck: readonly Link[],
+    peerPorts: readonly number[],
+  ) {
+    this.#peerPorts = new Set(peerPorts);
     this.#readProcessTable = readProcessTable;
     this.#nodes = nodes;
     this.#struck = new Set(struck.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
@@ -73,18 +85,23 @@ export class BypassWatch {
       const started = performance.now();
       const nodeByPid = this.#nodeByPid();
       const sockets = await this.#look(nodeByPid);
-      const restMs = Math.max(LOOK_MS, REST_FACTOR * (performance.now() - started));
-      if (!this.#hasHunted && this.#closedDirectly(sockets) >= HUNT_FROM) await this.#hunt(nodeByPid);
-      // A short fault gets its second look in time, however long the first one took.
-      const waitMs = sockets === this.#first ? LOOK_MS : restMs;
-      await delay(waitMs, undefined, { signal: this.#end.signal, ref: false }).catch(() => undefined);
+      const restMs = Math.min(REST_MS.max, Math.max(REST_MS.min, REST_FACTOR * (performance.now() - started)));
+      if (this.#hunts < HUNTS_MAX && this.#closedDirectly(sockets) >= HUNT_FROM) await this.#hunt(nodeByPid, sockets);
+      else await delay(restMs, undefined, { signal: this.#end.signal, ref: false }).catch(() => undefined);
     }
   }
 
-  async #hunt(nodeByPid: ReadonlyMap<number, ClusterNode>): Promise<void> {
-    this.#hasHunted = true;
+  /** Looks the moment that a node has a new socket. */
+  async #hunt(nodeByPid: ReadonlyMap<number, ClusterNode>, sockets: ReadonlyMap<string, Socket>): Promise<void> {
+    this.#hunts += 1;
+    this.#hunted = sockets;
+    const pids = [...nodeByPid.keys()];
     const deadline = performance.now() + HUNT_MS;
-    while (this.#goesOn && performance.now() < deadline) await this.#look(nodeByPid);
+    for (let before = socketHolders(pids); this.#goesOn && performance.now() < deadline; await nextTurn()) {
+      const now = socketHolders(pids);
+      if ([...now.keys()].some((inode) => !before.has(inode))) await this.#look(nodeByPid);
+      before = now;
+    }
   }
 
   #nodeByPid(): Map<number, ClusterNode> {
@@ -134,11 +151,12 @@ export class BypassWatch {
     return undefined;
   }
 
-  /** How many more connections to the nodes than to the proxies were closed since the first look. Whose they were is lost. */
+  /** See `HUNT_FROM`; since the last hunt. It proves nothing: who held a closed connection is not known. */
   #closedDirectly(sockets: ReadonlyMap<string, Socket>): number {
-    const closed = [...sockets.values()].filter((socket) => !socket.isOpen && !this.#first?.has(socketName(socket)));
-    const countOn = (ports: { has(port: number): boolean }) =>
+    const earlier = this.#hunted ?? this.#first;
+    const closed = [...sockets.values()].filter((socket) => !socket.isOpen && !earlier?.has(socketName(socket)));
+    const countOn = (ports: ReadonlySet<number>) =>
       closed.filter(({ port, peerPort }) => ports.has(port) || ports.has(peerPort)).length;
-    return countOn(this.#nodeByPort) - countOn(this.#proxyPorts);
+    return countOn(this.#peerPorts) - countOn(this.#proxyPorts);
   }
 }

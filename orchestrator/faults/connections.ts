@@ -1,7 +1,6 @@
 /** The TCP connections within this machine: which there are, who holds them, and how much they have carried. */
 import { execFile } from 'node:child_process';
-import { readdirSync, readlinkSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { promisify } from 'node:util';
 
 /** One end of a connection. Both ends are on this machine, so the ports name it. */
@@ -37,15 +36,18 @@ export function peerName({ port, peerPort }: Socket): string {
 
 /** By `socketName`. @param pids the processes whose sockets are to be recognised */
 export async function readSockets(pids: readonly number[]): Promise<ReadonlyMap<string, Socket>> {
-  const sockets = await (process.platform === 'linux' ? socketsFromProc(pids) : socketsFromLsof(pids));
+  const sockets = process.platform === 'linux' ? socketsFromProc(pids) : await socketsFromLsof(pids);
   return new Map(sockets.map((socket) => [socketName(socket), socket]));
 }
 
-async function socketsFromProc(pids: readonly number[]): Promise<Socket[]> {
-  const holders = new Map(pids.flatMap((pid) => socketInodes(pid).map((inode) => [inode, pid] as const)));
-  const tables = await Promise.all(
-    ['tcp', 'tcp6'].map((name) => readFile(`/proc/net/${name}`, 'utf8').catch(() => '')),
-  );
+/** Linux only: the process of each socket that these processes hold, by its inode. Far quicker than `readSockets`. */
+export function socketHolders(pids: readonly number[]): ReadonlyMap<string, number> {
+  return new Map(pids.flatMap((pid) => socketInodes(pid).map((inode) => [inode, pid] as const)));
+}
+
+function socketsFromProc(pids: readonly number[]): Socket[] {
+  const holders = socketHolders(pids);
+  const tables = ['tcp', 'tcp6'].map((name) => unlessGone(() => readFileSync(`/proc/net/${name}`, 'utf8')));
   // The number of the row, both addresses, the state, five other columns, the inode.
   const rows = tables.join('').matchAll(/^ *\d+: \w+:(\w+) \w+:(\w+) (\w+)(?: +\S+){5} +(\d+)/gm);
   return [...rows]

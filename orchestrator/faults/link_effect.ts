@@ -21,8 +21,9 @@ export async function withLinkEffect(
 ): Promise<Heal> {
   const { api, dialled } = links;
   const meter = await (treatment === 'dropped' ? meterDropped(api, streams) : meterPassed(api, streams, dialled));
+  const peerPorts = Object.values(await api.proxies()).map(({ upstream }) => Number(upstream.split(':').at(-1)));
   const heal = await apply();
-  const watch = new BypassWatch(links, struckLinks(strike, dialled));
+  const watch = new BypassWatch(links, struckLinks(strike, dialled), peerPorts);
   return async () => {
     watch.stop();
     await heal();
