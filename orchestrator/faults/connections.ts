@@ -101,7 +101,8 @@ export async function readCarried(ports: readonly number[]): Promise<ReadonlyMap
     const port = Number(own);
     if (!wanted.has(port)) continue;
     const received = Number(/\bbytes_received:(\d+)/.exec(counts!)?.[1] ?? 0);
-    const sent = Number(/\bbytes_acked:(\d+)/.exec(counts!)?.[1] ?? 0);
+    // `bytes_sent` comes first. Kernels before 4.19 have only `bytes_acked`, which lags.
+    const sent = Number(/\bbytes_(?:sent|acked):(\d+)/.exec(counts!)?.[1] ?? 0);
     carried.set(socketName({ port, peerPort: Number(peer) }), { port, received, sent });
   }
   return carried;
