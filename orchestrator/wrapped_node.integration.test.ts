@@ -153,6 +153,17 @@ onLinux('a server that puts itself into the background', () => {
     expect(registry.processes).toEqual([]);
   });
 
+  test('is refused by `up` when its command ends once it is ready', async () => {
+    const reservation = await reservePorts(1);
+    await reservation.release();
+    const clusters = new StandingClusters(directory);
+    const onReady = (ready: number) => ready === 1 && process.kill(clusters.running('stub')[0]!.pid, 'SIGUSR1');
+    const manifest = behind(`trap 'exit 0' USR1; ${WRAPPED}`);
+    const up = clusters.up({ ...common(), onReady, manifest, firstPort: reservation.ports[0]! });
+    await expect(up).rejects.toThrow('node 0 put itself into the background');
+    expect(findLeftovers(directory).leftovers).toEqual([]);
+  });
+
   test('is seen also when its command ends after it was ready', async () => {
     const node = await start(behind(`trap 'exit 0' USR1; ${WRAPPED}`));
     assertInForeground([node]);

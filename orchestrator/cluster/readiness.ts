@@ -17,6 +17,8 @@ export class ClusterStartError extends Error {
 
 const READY_SECONDS = 30;
 const POLL_MS = 50;
+/** From a server's readiness to the end of a command that has only waited for it. */
+const LAUNCHER_EXIT_MS = 500;
 const FOREGROUND_ADVICE =
   'Let `start` run the server in the foreground: `daemonize no` for Redis, `daemon off;` for nginx, `postgres` instead of `pg_ctl`, no `&` in a script';
 /** Of the end of a log, in which the cause of a failed start is looked for. */
@@ -61,6 +63,12 @@ export function assertInForeground(nodes: readonly ClusterNode[]): void {
   throw new ClusterStartError(
     `${node.name} put itself into the background: its command exited with code 0 and left a server running. ${FOREGROUND_ADVICE}`,
   );
+}
+
+/** For nodes that nobody watches from here on: a command such as `pg_ctl` exits only once its server is ready. */
+export async function staysInForeground(nodes: readonly ClusterNode[]): Promise<void> {
+  if (nodes.some((node) => (node.processIds?.().length ?? 0) > 1)) await delay(LAUNCHER_EXIT_MS);
+  assertInForeground(nodes);
 }
 
 function deadNode(node: ClusterNode): ClusterStartError {

@@ -14,7 +14,7 @@ import { causeIn, tailOf } from './log_cause.ts';
 import { isPortFree } from './ports.ts';
 import { ProcessCluster } from './process_cluster.ts';
 import { ProcessTree } from './process_tree.ts';
-import { LOG_LINES, readyTimeoutMs } from './readiness.ts';
+import { LOG_LINES, readyTimeoutMs, staysInForeground } from './readiness.ts';
 import { ProcessRegistry, type RegisteredProcess, readRegistry } from './registry.ts';
 import type { ClusterNode, ClusterOptions } from './types.ts';
 
@@ -194,6 +194,10 @@ export class StandingClusters {
           return links.plan;
         }),
     }).catch(giveUp);
+    await staysInForeground(cluster.all).catch(async (error: unknown) => {
+      await cluster.stop(0);
+      await giveUp(error);
+    });
     const standing: StandingCluster = {
       version: 1,
       system: manifest.name,
