@@ -67,7 +67,7 @@ export function assertInForeground(nodes: readonly ClusterNode[]): void {
 
 /** For nodes that nobody watches from here on: a command such as `pg_ctl` exits only once its server is ready. */
 export async function staysInForeground(nodes: readonly ClusterNode[]): Promise<void> {
-  if (nodes.some((node) => (node.processIds?.().length ?? 0) > 1)) await delay(LAUNCHER_EXIT_MS);
+  if (nodes.some((node) => node.processIds?.().some((pid) => pid !== node.pid))) await delay(LAUNCHER_EXIT_MS);
   assertInForeground(nodes);
 }
 
