@@ -1,5 +1,5 @@
 /**
- * Tags each HTTP request with the address that it goes to. k6 replaces the tag `url` by the tag `name` where a script sets one, so nothing
+ * Tags named HTTP requests with the address that they go to. k6 replaces the tag `url` by the tag `name` where a script sets one, so nothing
  * else would show whether such requests reach the nodes. `orchestrator/load/entry.ts` loads this before a user's script.
  */
 import execution from 'k6/execution';
@@ -12,23 +12,28 @@ const ADDRESS_TAG = 'gameday_address';
 const OUTSIDE_LOAD = 'setup';
 
 interface Params {
-  readonly tags?: object;
+  readonly tags?: { readonly name?: unknown };
 }
 
 type Call = (...parameters: unknown[]) => unknown;
 
 let hosts: Readonly<Record<string, string>> | undefined;
+let lacksUrls = false;
 
-function addressOf(url: unknown): string {
+/** Undefined where k6's own tags say it. They are better, since they follow redirects. */
+function addressOf(url: unknown, tags: Params['tags']): string | undefined {
   // setup() and teardown() run as the virtual user 0.
   if (__VU === 0) return OUTSIDE_LOAD;
   hosts ??= execution.test.options.hosts ?? {};
-  return originOf(url, hosts);
+  const origin = originOf(url, hosts);
+  const isNamed = typeof url !== 'string' || (tags?.name ?? execution.vu.metrics.tags.name) !== undefined;
+  return isNamed || lacksUrls || origin !== originOf(url, {}) ? origin : undefined;
 }
 
-function tagged(params: unknown, url: unknown): Params {
+function tagged(params: unknown, url: unknown): unknown {
   const given = params as Params | null | undefined;
-  return { ...given, tags: { ...given?.tags, [ADDRESS_TAG]: addressOf(url) } };
+  const address = addressOf(url, given?.tags);
+  return address === undefined ? { ...given } : { ...given, tags: { ...given?.tags, [ADDRESS_TAG]: address } };
 }
 
 function withTag(parameters: readonly unknown[], url: number, params: number): unknown[] {
@@ -60,5 +65,7 @@ calls.batch = (requests) => {
 
 /** A script that chooses its system tags keeps those that say whether a request was served. */
 export function keepOutcomeTags(options: Options | undefined): void {
-  if (options?.systemTags) options.systemTags = [...new Set([...options.systemTags, 'status', 'expected_response'])];
+  if (!options?.systemTags) return;
+  lacksUrls = !options.systemTags.includes('url');
+  options.systemTags = [...new Set([...options.systemTags, 'status', 'expected_response'])];
 }

@@ -3,10 +3,12 @@ import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { promisify } from 'node:util';
 
-/** One end of a connection. Both ends are on this machine, so the ports name it. */
+/** One end of a connection. Where both ends are on this machine, the ports name it. */
 export interface Socket {
   readonly port: number;
   readonly peerPort: number;
+  /** An IP address. */
+  readonly peerHost: string;
   /** False once it is being closed. Linux lists such a socket for a minute. */
   readonly isOpen: boolean;
   /** Its process, when that is among those that were asked for. */
@@ -49,15 +51,22 @@ function socketsFromProc(pids: readonly number[]): Socket[] {
   const holders = socketHolders(pids);
   const tables = ['tcp', 'tcp6'].map((name) => unlessGone(() => readFileSync(`/proc/net/${name}`, 'utf8')));
   // The number of the row, both addresses, the state, five other columns, the inode.
-  const rows = tables.join('').matchAll(/^ *\d+: \w+:(\w+) \w+:(\w+) (\w+)(?: +\S+){5} +(\d+)/gm);
+  const rows = tables.join('').matchAll(/^ *\d+: \w+:(\w+) (\w+):(\w+) (\w+)(?: +\S+){5} +(\d+)/gm);
   return [...rows]
-    .filter(([, , , state]) => state !== LISTEN)
-    .map(([, port, peerPort, state, inode]) => ({
+    .filter(([, , , , state]) => state !== LISTEN)
+    .map(([, port, peerHost, peerPort, state, inode]) => ({
       port: Number.parseInt(port!, 16),
       peerPort: Number.parseInt(peerPort!, 16),
+      peerHost: hostOf(peerHost!),
       isOpen: state === ESTABLISHED,
       pid: holders.get(inode!),
     }));
+}
+
+/** `/proc` writes an address in words of four bytes, the lowest byte first. */
+function hostOf(hex: string): string {
+  const bytes = Buffer.from(hex, 'hex').swap32();
+  return bytes.length === 4 ? bytes.join('.') : bytes.toString('hex').replace(/.{4}(?!$)/g, '$&:');
 }
 
 function socketInodes(pid: number): string[] {
@@ -84,8 +93,9 @@ export async function socketsFromLsof(pids: readonly number[]): Promise<Socket[]
   let pid: number | undefined;
   for (const line of output?.split('\n') ?? []) {
     if (line.startsWith('p')) pid = pids.find((wanted) => wanted === Number(line.slice(1)));
-    const [, port, peerPort] = /^n.*:(\d+)->.*:(\d+)$/.exec(line) ?? [];
-    if (port !== undefined) sockets.push({ port: Number(port), peerPort: Number(peerPort), isOpen: true, pid });
+    const [, port, peerHost = '', peerPort] = /^n.*:(\d+)->\[?(.*?)\]?:(\d+)$/.exec(line) ?? [];
+    if (port !== undefined)
+      sockets.push({ port: Number(port), peerHost, peerPort: Number(peerPort), isOpen: true, pid });
   }
   return sockets;
 }

@@ -126,6 +126,8 @@ export class FaultScheduler {
       this.#fail(name, 'it took so long to inject that the load covered less than half of it');
     await clock.until(inForceAt + plan.healAfterMs, signal);
     await this.#heal(name);
+    const { effect, noEffect, error } = this.#outcomes.get(name)!;
+    if ((effect ?? noEffect ?? error) === undefined) this.#update(name, { noEffect: 'its effect was not verified' });
     if (await blow.service) await this.#awaitAllReady(name, giveUpAt, signal);
     else this.#update(name, { healthAfter: await this.#health() });
   }

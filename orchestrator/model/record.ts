@@ -276,8 +276,8 @@ export interface LoadRecord {
   readonly to?: number;
   /** When each k6 process ended; absent in the records of older versions. */
   readonly segmentEnds?: readonly number[];
-  /** Addresses to which k6 had a connection during the load, as far as that was looked at. */
-  readonly connectedTo?: readonly string[];
+  /** Indices of the nodes to which k6 was seen connected in the first seconds of the load. */
+  readonly connectedNodes?: readonly number[];
   /** Operations that the scenario asks for; absent in the records of older versions. */
   readonly planned?: number;
   /** k6's own; 99 means that a threshold was crossed. */

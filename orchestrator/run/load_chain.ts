@@ -13,6 +13,7 @@ import { historyFile, loadFiles, type Segment } from '../model/segment.ts';
 import type { Orphan } from '../resume/orphan.ts';
 import { WARM_UP_MS } from '../resume/pause.ts';
 import { loadTimeMaxMs } from '../scenario/load_plan.ts';
+import { connectedNodes } from './connected_nodes.ts';
 import type { Journal } from './journal.ts';
 import { LoadFiles } from './load_files.ts';
 import type { ObserveOptions, Tools } from './options.ts';
@@ -34,6 +35,8 @@ export interface LoadChainParts {
 const FOLLOW_MS = 1000;
 /** k6 may take so much longer than the load: the last operations' deadline and the summary. */
 const OVERTIME_MS = 60_000;
+/** For so long k6's connections are looked at, until one to a node is seen. */
+const CONNECTED_MS = 10_000;
 /** A setup() that takes longer is mentioned. */
 const SETUP_NOTICE_MS = 3000;
 /** A script refuses a shorter load. */
@@ -129,6 +132,7 @@ export class LoadChain {
       await delay(FOLLOW_MS, undefined, { signal: woken }).catch(() => undefined);
       signal.throwIfAborted();
       onLook();
+      await this.#noteConnections();
       if (await k6.isInTeardown()) overdueAt = Date.now() + OVERTIME_MS;
       if (Date.now() > overdueAt)
         throw new LoadError(`k6 is still running ${OVERTIME_MS / 1000} s after the end of the load`, null);
@@ -149,6 +153,15 @@ export class LoadChain {
     const segmentEnds = [...(before.segmentEnds ?? []).slice(0, number), to];
     journal.update({ load: { ...before, ...loadFiles(number), to, segmentEnds, planned, exitCode } });
     foundWanting(status, k6.logTail());
+  }
+
+  async #noteConnections(): Promise<void> {
+    const { journal, registry } = this.#parts;
+    const { load, nodes } = journal.record;
+    const k6 = registry.processes.find(({ name }) => name === 'k6');
+    if (k6 === undefined || load!.connectedNodes !== undefined || Date.now() > load!.from + CONNECTED_MS) return;
+    const connected = await connectedNodes(k6.pid, nodes);
+    if (connected.length > 0) journal.update({ load: { ...journal.record.load!, connectedNodes: connected } });
   }
 
   /** Of the next process. */

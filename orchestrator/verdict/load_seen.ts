@@ -51,7 +51,7 @@ async function filesOf(folder: string, pattern: RegExp): Promise<string[]> {
     .map((name) => join(folder, name));
 }
 
-/** k6 writes an exception with the lines of its stack, which begin with a tab and "at". */
+/** k6 writes an exception with the lines of its stack, which begin with a tab and "at". One of `handleSummary` is of no iteration. */
 async function exceptionsIn(logFiles: readonly string[]): Promise<Pick<LoadSeen, 'thrown' | 'exception'>> {
   let thrown = 0;
   let exception: string | undefined;
@@ -61,6 +61,11 @@ async function exceptionsIn(logFiles: readonly string[]): Promise<Pick<LoadSeen,
       if (line.startsWith('\tat ') && !before.startsWith('\tat ')) {
         thrown += 1;
         exception ??= before.trim();
+      }
+      // It runs last, and once.
+      if (line.startsWith('\tat handleSummary')) {
+        thrown -= 1;
+        break;
       }
       before = line;
     }

@@ -68,7 +68,9 @@ export function crossedThresholds(text: string): CrossedThreshold[] {
     .filter(({ ok }) => !ok)
     .map(({ metric, expression }) => {
       const aggregate = /^(p\([\d.]+\)|\w+)/.exec(expression)?.[0] ?? '';
-      const value = metrics.find(({ name }) => name === metric)?.values[aggregate] ?? null;
+      const values = metrics.find(({ name }) => name === metric)?.values ?? {};
+      // The file calls the rate of a Rate its value.
+      const value = values[aggregate] ?? (aggregate === 'rate' ? values.value : undefined) ?? null;
       return { metric, expression, value };
     });
 }
@@ -83,8 +85,12 @@ export function unseenThresholds({ metrics, thresholds }: LoadSummary): string[]
     return type === 'trend' && (values.count ?? Math.max(...Object.values(values).map(Math.abs))) === 0;
   };
   const empty = new Set(metrics.filter(isEmpty).map(({ name }) => name));
+  // `check(…) || errors.add(1)` leaves the Rate empty exactly when all is well.
+  const hasChecked = metrics.some(({ name, values }) => name === 'checks' && values.passes! > 0);
+  const countsErrors = ({ metric, expression }: LoadThreshold) =>
+    hasChecked && /^rate\s*(<|==\s*0)/.test(expression) && !/\{|^(http_req_failed|browser_)/.test(metric);
   return thresholds
-    .filter(({ metric }) => empty.has(metric) && twinOf(metric) === undefined)
+    .filter((each) => empty.has(each.metric) && twinOf(each.metric) === undefined && !countsErrors(each))
     .map(({ metric, expression }) => `\`${expression}\` on ${metric}`);
 }
 

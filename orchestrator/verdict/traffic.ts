@@ -12,7 +12,7 @@ import { failureSelectors } from './thresholds.ts';
 export type Protocol = 'HTTP' | 'gRPC' | 'WebSocket';
 
 /** `rejected`: the server objects to the request, as with 404. `error`: it could not serve it, or did not answer. */
-export type Outcome = 'served' | 'rejected' | 'error' | 'unknown';
+export type Outcome = 'served' | 'redirect' | 'rejected' | 'error' | 'unknown';
 
 /** How many in all, and how many of them while no fault was in force. */
 export interface Count {
@@ -29,6 +29,8 @@ export interface Requests extends Count {
   readonly outcome: Outcome;
   /** A threshold of the script on failures selects them. */
   readonly hasThreshold: boolean;
+  /** How many of them ended after the last fault was recovered from; 0 where the load did not go on. */
+  readonly late: number;
 }
 
 export interface Traffic {
@@ -52,14 +54,23 @@ export const LATENCY_OBJECTIVE = /^(write|read)_p(\d{2,3})$/;
 /** k6 pushes once a second, so what happened just before or after a fault cannot be told from what happened in it. */
 const MARGIN_MS = { before: 1000, after: 2000 };
 
+/** One push, and a little. */
+const LATE_MS_MIN = 1200;
+
 /** Codes by which gRPC objects to a call: INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, PERMISSION_DENIED … UNAUTHENTICATED. */
 const GRPC_REJECTED = new Set(['3', '5', '6', '7', '9', '10', '11', '16']);
 
 function httpOutcome({ status, expected_response: expected }: Labels): Outcome {
   if (expected === undefined && status === undefined) return 'unknown';
   // Without a response callback k6 calls no status expected.
-  if (expected === undefined ? /^[23]/.test(status!) : expected === 'true' && status !== '0') return 'served';
-  return status?.startsWith('4') ? 'rejected' : 'error';
+  const isExpected = expected === undefined ? /^[23]/.test(status!) : expected === 'true' && status !== '0';
+  if (!isExpected) return failureOf(status);
+  return /^30[12378]$/.test(status ?? '') ? 'redirect' : 'served';
+}
+
+/** 408 and 429 say that the server cannot keep up. */
+function failureOf(status = ''): Outcome {
+  return /^4(?!08|29)/.test(status) ? 'rejected' : 'error';
 }
 
 function grpcOutcome({ status }: Labels): Outcome {
@@ -70,8 +81,7 @@ function grpcOutcome({ status }: Labels): Outcome {
 
 /** A connection that was refused has no status. */
 function webSocketOutcome({ status }: Labels): Outcome {
-  if (status === '101') return 'served';
-  return status?.startsWith('4') ? 'rejected' : 'error';
+  return status === '101' ? 'served' : failureOf(status);
 }
 
 export async function readTraffic(api: PromApi, record: RunRecord, summary: LoadSummary): Promise<Traffic> {
@@ -130,17 +140,28 @@ const SETUP_GROUPS = '::(setup|teardown)(::.*)?';
 /** PromQL for the last values of cumulative series in a range such as `[5000ms]`. */
 type Cumulative = (range: string) => string;
 
+interface Counted {
+  readonly labels: Labels;
+  all: number;
+  calm: number;
+  late: number;
+}
+
 /** Counts from the series of k6, which begin at 0 with each of its processes. */
 class Counter {
   readonly #api: PromApi;
   readonly #segments: readonly Span[];
   readonly #disturbed: readonly Span[];
+  /** The end of the last recovery, if the load went on for long enough to show that it was served again. */
+  readonly #recoveredAt: number;
 
   constructor(api: PromApi, record: RunRecord, disturbed: readonly Span[]) {
     const { to = record.startedAt, segmentEnds = [to] } = record.load!;
     this.#api = api;
     this.#segments = segmentEnds.map((end, number) => ({ from: segmentEnds[number - 1] ?? record.startedAt, to: end }));
     this.#disturbed = disturbed;
+    const recoveredAt = Math.max(0, ...record.faults.map((fault) => fault.recoveredAt ?? to));
+    this.#recoveredAt = disturbed.length > 0 && recoveredAt > 0 && to - recoveredAt >= LATE_MS_MIN ? recoveredAt : to;
   }
 
   async requests(protocol: Protocol, counts: Cumulative, outcomeOf: (labels: Labels) => Outcome) {
@@ -151,7 +172,7 @@ class Counter {
       const withOrigin = `label_replace(${counts(range)}, "origin", "$1", "url", "${origin}")`;
       return `sum by (${kept.join(', ')}) (label_replace(${withOrigin}, "stage", "$1", "group", "${SETUP_GROUPS}"))`;
     });
-    return rows.map(({ labels, all, calm }) => ({
+    return rows.map(({ labels, all, calm, late }) => ({
       protocol,
       address: labels[ADDRESS_TAG] || labels.origin?.replace(/\/\/[^/]*@/, '//'),
       scenario: labels.scenario ?? '',
@@ -159,6 +180,7 @@ class Counter {
       hasThreshold: labels.threshold !== undefined,
       all,
       calm,
+      late,
       // A group that a script calls "setup" in an iteration has a scenario.
       isLoad: labels[ADDRESS_TAG] !== OUTSIDE_LOAD && (labels.stage === undefined || labels.scenario !== undefined),
       isTagged: labels[ADDRESS_TAG] !== undefined,
@@ -170,23 +192,26 @@ class Counter {
   }
 
   /** One count for each set of labels. */
-  async count(counts: Cumulative): Promise<(Count & { readonly labels: Labels })[]> {
-    const found = new Map<string, { labels: Labels; all: number; calm: number }>();
+  async count(counts: Cumulative): Promise<Counted[]> {
+    const found = new Map<string, Counted>();
     for (const segment of this.#segments) {
-      const add = async (at: number, factors: Count) => {
+      const add = async (at: number, factors: Partial<Omit<Counted, 'labels'>>) => {
         if (at <= segment.from) return;
-        for (const { labels, value } of await this.#api.query(counts(`[${Math.round(at - segment.from)}ms]`), at)) {
+        for (const { labels, value } of await this.#api.query(counts(`[${Math.ceil(at - segment.from)}ms]`), at)) {
           if (Number.isNaN(value)) continue;
           const key = JSON.stringify(labels);
-          const { all = 0, calm = 0 } = found.get(key) ?? {};
-          found.set(key, { labels, all: all + factors.all * value, calm: calm + factors.calm * value });
+          const counted = found.get(key) ?? { labels, all: 0, calm: 0, late: 0 };
+          for (const field of ['all', 'calm', 'late'] as const) counted[field] += (factors[field] ?? 0) * value;
+          found.set(key, counted);
         }
       };
+      const hasLate = this.#recoveredAt < segment.to;
+      await add(segment.to, { all: 1, calm: 1, late: hasLate ? 1 : 0 });
+      if (hasLate) await add(this.#recoveredAt, { late: -1 });
       // What is calm is the total less the growth from the start of each disturbance to its end.
-      await add(segment.to, { all: 1, calm: 1 });
       for (const { from, to } of intersect([segment], this.#disturbed)) {
-        await add(to, { all: 0, calm: -1 });
-        await add(from, { all: 0, calm: 1 });
+        await add(to, { calm: -1 });
+        await add(from, { calm: 1 });
       }
     }
     return [...found.values()];

@@ -12,7 +12,7 @@ export function changeFindings({ record, results, load }: EvidenceInput): Findin
     ...(record.observed?.renamed ?? []),
     ...(record.observed?.notJudged ?? []).map((criterion) => `${criterion} was left out: no fault was injected`),
     ...stretched.map(({ alert, stretch }) => `${alert} was judged with time stretched ${stretch} times`),
-    ...(load?.traffic.isTagged ? [`the script's HTTP requests got the tag \`${ADDRESS_TAG}\``] : []),
+    ...(load?.traffic.isTagged ? [`HTTP requests of the script got the tag \`${ADDRESS_TAG}\``] : []),
   ];
   const findings = [
     ...(record.changes ?? []).map(({ text, alerts = [] }) => (alerts.some(isAsked) ? missing(text) : shown(text))),

@@ -6,13 +6,13 @@ import type { RunRecord } from '../../model/record.ts';
 import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { canFail } from '../thresholds.ts';
 import type { Requests } from '../traffic.ts';
-import { type EvidenceInput, isDrill, isWaived, type Load, missing, wasJudged } from './inputs.ts';
-import { atNodes, NOUNS, served, sum } from './requests.ts';
+import { counted, type EvidenceInput, isDrill, isWaived, type Load, missing, shown, wasJudged } from './inputs.ts';
+import { answersOf, NOUNS, served, sum } from './requests.ts';
 
 /** Without the objective `availability`, errors and failed checks may have this share. A few never count. */
 const FAILED_MAX = 0.05;
 const FAILED_FEW = 2;
-/** A script may provoke 404 or 401 on purpose, and a scenario may want an alert to fire under its load. Then half has to succeed. */
+/** A script with checks may provoke 404 or 401 on purpose, and a scenario may want an alert to fire under its load. Then half has to succeed. */
 const INTENDED_MAX = 0.5;
 /** An exception now and then is a failed operation; more than this share of them hides what failed. */
 const THROWN_MAX = 0.01;
@@ -35,7 +35,7 @@ export function exceptionFindings(load: Load): Finding[] {
   const isHiding = usesLibrary(summary)
     ? thrown > iterations * THROWN_MAX
     : isTooMany(thrown, iterations, load, THROWN_MAX);
-  if (!isHiding) return [];
+  if (!isHiding) return thrown === 0 ? [] : [shown(`${counted(thrown, 'iteration')} ended with an exception`)];
   return [missing(`the load script threw an exception in ${thrown} of ${iterations} iterations: ${exception}`)];
 }
 
@@ -50,10 +50,10 @@ export function failureFindings(input: EvidenceInput, load: Load): Finding[] {
   if (availability !== undefined) return checks;
   if (usesLibrary(load.summary))
     return [...(isRead(input, /^k6_operations_total$/) ? [] : failedOperations(load, most)), ...checks];
-  const rows = isRead(input, /^k6_http_req(s_total|_failed_rate)$/)
-    ? atNodes(record, load.traffic).filter(({ protocol }) => protocol !== 'HTTP')
-    : atNodes(record, load.traffic);
-  return [...failedRequests(rows, load.traffic.outsideLoad, most), ...checks];
+  const isHttpRead = isRead(input, /^k6_http_req(s_total|_failed_rate)$/);
+  const rows = answersOf(record, load.traffic).filter(({ protocol }) => protocol !== 'HTTP' || !isHttpRead);
+  const failed = failedRequests(rows, load, most);
+  return [...(failed.length > 0 ? failed : deadAfterFaults(rows)), ...checks];
 }
 
 function expectsTrouble({ scenario }: RunRecord): boolean {
@@ -78,10 +78,11 @@ function failedOperations(load: Load, most: number): Finding[] {
   ];
 }
 
-function failedRequests(all: readonly Requests[], outsideLoad: readonly Requests[], most: number): Finding[] {
+function failedRequests(all: readonly Requests[], { summary, traffic }: Load, most: number): Finding[] {
+  const rejectedMax = checksOfLoad(summary).length > 0 ? INTENDED_MAX : most;
   const selected = (rows: readonly Requests[]) => sum(rows.filter(({ hasThreshold }) => hasThreshold));
   // A threshold that selects mostly requests of setup() says little of the load.
-  const isDiluted = selected(outsideLoad) > selected(all);
+  const isDiluted = selected(traffic.outsideLoad) > selected(all);
   return [...groupBy(all, ({ protocol }) => protocol)].flatMap(([protocol, ofProtocol]) => {
     // That none was served is said elsewhere.
     if (served(ofProtocol).length === 0) return [];
@@ -98,8 +99,44 @@ function failedRequests(all: readonly Requests[], outsideLoad: readonly Requests
       const failed = some.filter(({ outcome }) => outcome === 'error');
       return judge(some, failed, most, scenarios.size > 1 ? ` of k6's scenario "${scenario}"` : '');
     });
-    const unserved = rows.filter(({ outcome }) => outcome !== 'served');
-    return errors.length > 0 ? errors : judge(rows, unserved, INTENDED_MAX);
+    const unserved = rows.filter(({ outcome }) => outcome === 'error' || outcome === 'rejected');
+    return errors.length > 0 ? errors : judge(rows, unserved, rejectedMax);
+  });
+}
+
+/** The seconds after a recovery are excused, and may be all that is left of the load. A node has to have served something in them. */
+function deadAfterFaults(all: readonly Requests[]): Finding[] {
+  const rows = all.filter(({ hasThreshold }) => !hasThreshold);
+  return [...groupBy(rows, ({ address }) => address)]
+    .filter(([, some]) => sum(some, 'late') > FAILED_FEW && sum(served(some), 'late') === 0)
+    .map(([address, some]) =>
+      missing(
+        `${address} served none of its ${sum(some, 'late')} requests after the last fault: if it needs more time, make the load longer`,
+      ),
+    );
+}
+
+/** Metrics of streams: what was opened, sent and received. */
+const STREAMS = [
+  ['WebSocket', 'ws_sessions', 'ws_msgs_sent', 'ws_msgs_received'],
+  ['gRPC stream', 'grpc_streams', 'grpc_streams_msgs_sent', 'grpc_streams_msgs_received'],
+] as const;
+
+/** A server may accept a stream and do nothing else. Outside faults, half of those on which something was sent need an answer. */
+export function unanswered(load: Load): Finding[] {
+  const { summary } = load;
+  return STREAMS.flatMap(([what, ...metrics]) => {
+    const [opened = 0, sent = 0, received = 0] = metrics.map((metric) => totalOf(summary, metric));
+    if (sent + received === 0) return [];
+    const counts = `${what} messages, as k6 counts them: ${sent} sent, ${received} received`;
+    const isOneWay = summary.thresholds.some(({ metric }) => metric.startsWith(metrics[1]));
+    const due = (Math.min(opened, sent) * (1 - disturbedShare(load))) / 2;
+    if (isOneWay || (received > 0 && received >= due)) return [shown(counts)];
+    return [
+      missing(
+        `${counts}; let the script wait for answers or, if none are to come, give it a threshold on \`${metrics[1]}\``,
+      ),
+    ];
   });
 }
 
@@ -119,7 +156,7 @@ function failedChecks(load: Load, most: number): Finding[] {
     .filter(({ passes, fails }) => fails - judged > FAILED_FEW && isTooMany(fails - judged, passes + fails, load, most))
     .map(({ name, passes, fails }) =>
       missing(
-        `${name === '' ? 'checks' : `the check "${name}"`} failed ${fails} of ${passes + fails} times, and nothing judges that: give the script a threshold on \`checks\``,
+        `${name === '' ? 'checks' : `the check "${name}"`} failed ${fails} of ${passes + fails} times: if it may, give the script a threshold on \`checks\` that says how often`,
       ),
     );
 }

@@ -16,7 +16,7 @@ test('a written criterion that could not be judged is missing, with `outside: fa
 
 test("one of the system's own alerts has to be judged, where it has any", () => {
   expect(reasons({ alerts: [shared, { alert: 'A', ...powerless }] })).toEqual([
-    expect.stringMatching(/^none of the system's own alerts could have fired \(A\): make the run longer/),
+    expect.stringMatching(/^none of the system's own alerts could be judged \(A\): make the run longer/),
   ]);
   expect(reasons({ alerts: [shared] })).toEqual([]);
 });

@@ -13,7 +13,11 @@ const operations = (count: number, succeeded = count, more: object = {}): Given 
 });
 
 test.each<[string, Given, string]>([
-  ['HTTP', { requests: [{ all: 117 }, { all: 3, outcome: 'error' }] }, '120 HTTP requests to node 0: 117 served'],
+  [
+    'HTTP',
+    { requests: [{ all: 117 }, { all: 3, outcome: 'error' }] },
+    '120 HTTP requests to node 0: 117 served, 3 failed',
+  ],
   [
     'gRPC',
     { requests: [{ all: 120, protocol: 'gRPC', address: 'localhost:9090' }] },
@@ -92,7 +96,10 @@ describe('what was served', () => {
   test('a WebSocket that is accepted and never answered is none, unless the script only sends', () => {
     const requests = [{ all: 120, protocol: 'WebSocket' }] as const;
     const sent = { count: 120 };
-    expect(reasons({ requests, metrics: { ws_msgs_sent: sent } })).toEqual(one(/received none/));
+    const few = { ws_sessions: sent, ws_msgs_sent: sent, ws_msgs_received: { count: 7 } };
+    expect(reasons({ requests, metrics: few })).toEqual(one(/120 sent, 7 received/));
+    expect(reasons({ metrics: { grpc_streams_msgs_sent: sent } })).toEqual(one(/^gRPC stream messages/));
+    expect(reasons({ requests, metrics: { ws_msgs_sent: sent } })).toEqual(one(/120 sent, 0 received/));
     expect(reasons({ requests, metrics: { ws_msgs_sent: sent, ws_msgs_received: sent } })).toEqual([]);
     expect(reasons({ requests, metrics: { ws_msgs_sent: { ...sent, thresholds: { 'count>99': false } } } })).toEqual(
       [],
@@ -102,7 +109,7 @@ describe('what was served', () => {
   test('bytes of another protocol count with a connection to a node and a check', () => {
     const given = { requests: [], metrics: { data_received: { count: 9000 } } };
     const checks = [{ path: '::stored', passes: 120, fails: 0 }];
-    const load = { connectedTo: ['127.0.0.1:8080'] };
+    const load = { connectedNodes: [0] };
     expect(reasons({ ...given, checks })).toEqual(one(/not seen connected to a node/));
     expect(reasons({ ...given, load })).toEqual(one(/no check passed/));
     expect(reasons({ ...given, load, checks })).toEqual([]);
@@ -145,9 +152,32 @@ describe('failures that nothing judges', () => {
     expect(reasons({ checks, metrics })).toEqual(one(/"body" failed 48 of 120/));
   });
 
-  test('half of the requests may be rejected', () => {
-    expect(reasons(failing({ outcome: 'rejected' }))).toEqual([]);
-    expect(reasons(failing({ outcome: 'rejected', all: 100 }))).toEqual(one(/^100 of 172 HTTP requests failed/));
+  test('half of the requests may be rejected, if the script checks its answers', () => {
+    const checks = [{ path: '::status', passes: 120, fails: 0 }];
+    expect(reasons(failing({ outcome: 'rejected' }))).toEqual(one(/^48 of 120 HTTP requests failed/));
+    expect(reasons({ ...failing({ outcome: 'rejected' }), checks })).toEqual([]);
+    expect(reasons({ ...failing({ outcome: 'rejected', all: 100 }), checks })).toEqual(one(/^100 of 172 HTTP/));
+  });
+
+  test('a redirect is an answer only where k6 does not follow it', () => {
+    const redirected = (...then: object[]) => reasons({ requests: [{ all: 120, outcome: 'redirect' }, ...then] });
+    expect(redirected()).toEqual([]);
+    expect(redirected({ all: 120 })).toEqual([]);
+    expect(redirected({ all: 120, outcome: 'rejected' })).toEqual(one(/succeeded \(120 redirected, 120 rejected\)/));
+    expect(redirected({ all: 120, address: OTHER })).toEqual(one(/succeeded \(120 redirected\)/));
+    expect(redirected({ all: 60 }, { all: 60, address: OTHER, outcome: 'error' })).toEqual(one(/^60 of 120 HTTP/));
+  });
+
+  test('a node has to serve again after the last fault', () => {
+    const serving = (late: number) =>
+      reasons({
+        requests: [
+          { all: 80, late },
+          { all: 40, outcome: 'error', calm: 0, late: 20 },
+        ],
+      });
+    expect(serving(0)).toEqual(one(/served none of its 20 requests after the last fault/));
+    expect(serving(5)).toEqual([]);
   });
 
   test('operations of the library', () => {
@@ -231,7 +261,15 @@ test('a threshold that was met by nothing says nothing', () => {
     complaints: { count: 0, rate: 0, thresholds: { 'count<1': false } },
   };
   expect(reasons({ metrics })).toEqual([
-    'k6 had nothing to compare with the threshold `p(95)<200` on http_req_duration{name:login}, so it says nothing',
-    'k6 had nothing to compare with the threshold `rate>0.9` on checks, so it says nothing',
+    expect.stringContaining(
+      'k6 had nothing to compare with the threshold `p(95)<200` on http_req_duration{name:login}:',
+    ),
+    expect.stringContaining('k6 had nothing to compare with the threshold `rate>0.9` on checks:'),
   ]);
+});
+
+test('a Rate that only failed checks add to may stay empty', () => {
+  const errors = { passes: 0, fails: 0, value: 0, thresholds: { 'rate<0.1': false } };
+  expect(reasons({ metrics: { errors, checks: { passes: 120, fails: 0 } } })).toEqual([]);
+  expect(reasons({ metrics: { errors } })).toEqual(one(/nothing to compare/));
 });

@@ -2,6 +2,7 @@
  * The load reached these nodes and was served. Rules are silent when a system gets no requests or serves none, and such silence proves
  * nothing.
  */
+import { listText } from '../../../kit/list_text.ts';
 import { formatDuration } from '../../duration.ts';
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -10,8 +11,7 @@ import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
 import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { intersect, lengthOf } from '../spans.ts';
 import { unseenThresholds } from '../thresholds.ts';
-import { nodeFinder } from './addresses.ts';
-import { checksOfLoad, exceptionFindings, failureFindings } from './failures.ts';
+import { checksOfLoad, exceptionFindings, failureFindings, unanswered } from './failures.ts';
 import { counted, type EvidenceInput, isDrill, type Load, missing, shown } from './inputs.ts';
 import { addressFindings, placesText, requestFindings, unpushed } from './requests.ts';
 
@@ -30,7 +30,9 @@ export function loadFindings(input: EvidenceInput): Finding[] {
     ...(usesLibrary(load.summary) ? operationFindings(record, load) : plainFindings(record, load)),
     ...failureFindings(input, load),
     ...unseenThresholds(load.summary).map((threshold) =>
-      missing(`k6 had nothing to compare with the threshold ${threshold}, so it says nothing`),
+      missing(
+        `k6 had nothing to compare with the threshold ${threshold}: correct its tags, or let the script add to the metric`,
+      ),
     ),
     ...difference(load, record).map(missing),
   ];
@@ -63,20 +65,19 @@ function plainFindings(record: RunRecord, load: Load): Finding[] {
   const passed = checks.reduce((total, { passes }) => total + passes, 0);
   const made = checks.reduce((total, { fails }) => total + fails, passed);
   const ofChecks = made === 0 ? [] : [shown(`${passed.toLocaleString('en')} of ${counted(made, 'check')} passed`)];
-  if (load.traffic.requests.length > 0) return [...requestFindings(record, load), ...ofChecks];
+  if (load.traffic.requests.length > 0) return [...requestFindings(record, load), ...unanswered(load), ...ofChecks];
   const lost = unpushed(load);
   return lost.length > 0 ? lost : [ofAnotherProtocol(record, load, passed), ...ofChecks];
 }
 
 /** k6 counts no requests of protocols such as that of Redis. Its connections and the script's checks are all there is. */
 function ofAnotherProtocol(record: RunRecord, { summary }: Load, checksPassed: number): Finding {
-  const nodeAt = nodeFinder(record);
-  const nodes = [...new Set(record.load!.connectedTo?.flatMap((address) => nodeAt(address) ?? []))].sort();
+  const nodes = (record.load!.connectedNodes ?? []).map((index) => `node ${index}`);
   const iterations = counted(totalOf(summary, 'iterations'), 'iteration');
   const none = `the ${iterations} made no HTTP request, gRPC call or WebSocket connection`;
   if (nodes.length === 0) return missing(`${none}, and k6 was not seen connected to a node, so nothing was shown`);
   if (checksPassed === 0) return missing(`${none}, and no check passed: let the script \`check()\` the answers`);
-  return shown(`${iterations} in a protocol that k6 does not count, connected to ${nodes.join(', ')}`);
+  return shown(`${iterations} in a protocol that k6 does not count, connected to ${listText(nodes)}`);
 }
 
 /** The part of the load's time in which faults were in force: they explain what is not started then. */
@@ -105,7 +106,9 @@ function difference({ summary }: Load, record: RunRecord): string[] {
       ? 'a threshold with `abortOnFail` ended it early'
       : dropped > explained
         ? `k6 did not start ${dropped}, since all its clients were waiting for answers`
-        : "take the script's options from `loadOptions`, or write its own ones into the scenario";
+        : begun === 0
+          ? 'k6 cut all of them off at the end, so let them end within the duration and `gracefulStop`'
+          : "take the script's options from `loadOptions`, or write its own ones into the scenario";
   return texts.map((text) => `${text}: ${why}`);
 }
 

@@ -10,7 +10,7 @@ import { machineCause, starvation } from '../machine.ts';
 import { LATENCY_OBJECTIVE } from '../traffic.ts';
 import { unattendedCause } from '../unattended.ts';
 import { counted, type EvidenceInput, isWaived, type Load, missing, shown, wasJudged } from './inputs.ts';
-import { atNodes, served, sum } from './requests.ts';
+import { answersOf, served, sum } from './requests.ts';
 
 /** It takes its limit from `availability`, and judges the load, not the system. */
 const OF_THE_LOAD = 'LoadIterationsDropped';
@@ -88,7 +88,7 @@ function availability(wanted: number, input: EvidenceInput, load: Load): Finding
 }
 
 function requestsOf({ record }: EvidenceInput, { summary, traffic, thrown }: Load) {
-  const rows = atNodes(record, traffic);
+  const rows = answersOf(record, traffic);
   if (rows.length === 0) return { all: 0, failed: 0 };
   const failed = sum(rows) - sum(served(rows));
   // The summary is exact. Its rate counts failures, so its passes are failed requests.

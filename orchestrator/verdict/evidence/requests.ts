@@ -4,7 +4,7 @@ import { listText } from '../../../kit/list_text.ts';
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { totalOf } from '../load_seen.ts';
-import type { Count, Protocol, Requests, Traffic } from '../traffic.ts';
+import type { Outcome, Protocol, Requests, Traffic } from '../traffic.ts';
 import { nodeFinder } from './addresses.ts';
 import { counted, type Load, missing, shown } from './inputs.ts';
 
@@ -24,17 +24,37 @@ const PLACES_SHOWN = 4;
 const USE_TARGETS =
   'let the script use the addresses in `JSON.parse(__ENV.GAMEDAY_LOAD).targets`, or list a proxy in front of the nodes in `load.via`';
 
-export function sum(rows: readonly Count[], field: keyof Count = 'all'): number {
+/** k6 follows so many redirects of one request. */
+const REDIRECTS_MAX = 10;
+
+export function sum<Field extends string = 'all'>(
+  rows: readonly Readonly<Record<NoInfer<Field>, number>>[],
+  field = 'all' as Field,
+): number {
   return rows.reduce((total, row) => total + row[field], 0);
 }
 
+/** A redirect that is left among the answers is the answer that the script wanted. */
 export function served(rows: readonly Requests[]): Requests[] {
-  return rows.filter(({ outcome }) => outcome === 'served');
+  return rows.filter(({ outcome }) => outcome === 'served' || outcome === 'redirect');
 }
 
-export function atNodes(record: RunRecord, { requests }: Traffic): Requests[] {
+function atNodes(record: RunRecord, { requests }: Traffic): Requests[] {
   const nodeAt = nodeFinder(record);
   return requests.filter(({ address }) => address !== undefined && nodeAt(address) !== undefined);
+}
+
+/**
+ * The answers for which the nodes are responsible. k6 counts a redirect that it follows as a request of its own. Then only what it leads to
+ * is an answer, and a failure there is the nodes' failure, on whatever server.
+ */
+export function answersOf(record: RunRecord, traffic: Traffic): Requests[] {
+  const own = new Set(atNodes(record, traffic));
+  const redirects = sum([...own].filter(({ outcome }) => outcome === 'redirect'));
+  const final = traffic.requests.filter(({ outcome }) => outcome !== 'redirect');
+  const http = final.filter(({ protocol }) => protocol === 'HTTP');
+  if (redirects === 0 || sum(http) * REDIRECTS_MAX < redirects) return [...own];
+  return final.filter((row) => own.has(row) || (row.protocol === 'HTTP' && row.outcome !== 'served'));
 }
 
 /** `node 0 (600) and node 1 (598)` */
@@ -76,30 +96,37 @@ export function requestFindings(record: RunRecord, load: Load): Finding[] {
   const { traffic } = load;
   const unknown = traffic.requests.filter(({ address, outcome }) => address === undefined || outcome === 'unknown');
   const untagged = `k6 did not record the address or the status of ${counted(sum(unknown), 'request')}: keep \`url\`, \`status\` and \`group\` in the script's \`systemTags\`, and run it again`;
+  const answers = answersOf(record, traffic);
   const byProtocol = groupBy(atNodes(record, traffic), ({ protocol }) => protocol);
   return [
-    ...[...byProtocol].map(([protocol, rows]) => protocolFinding(record, protocol, rows)),
+    ...[...byProtocol].map(([protocol, rows]) => protocolFinding(record, protocol, rows, answers)),
     ...(unknown.length > 0 ? [missing(untagged)] : []),
     ...addressFindings(record, traffic),
-    ...unanswered(load),
     ...unpushed(load),
   ];
 }
 
-function protocolFinding(record: RunRecord, protocol: Protocol, rows: readonly Requests[]): Finding {
+function protocolFinding(
+  record: RunRecord,
+  protocol: Protocol,
+  rows: readonly Requests[],
+  answers: readonly Requests[],
+): Finding {
   const what = `${counted(sum(rows), NOUNS[protocol])} to ${placesOf(rows, nodeFinder(record))}`;
-  const count = sum(served(rows));
-  if (count === 0) return missing(`none of the ${what} succeeded, so nothing was shown: see the nodes' logs, and k6's`);
-  return shown(`${what}: ${count === sum(rows) ? 'all' : count.toLocaleString('en')} served`);
-}
-
-/** A server may accept a WebSocket and do nothing else. */
-function unanswered({ summary }: Load): Finding[] {
-  const sent = totalOf(summary, 'ws_msgs_sent');
-  const isOneWay = summary.thresholds.some(({ metric }) => metric.startsWith('ws_msgs_sent'));
-  if (sent === 0 || isOneWay || totalOf(summary, 'ws_msgs_received') > 0) return [];
-  const next = 'let the script wait for an answer or, if there is none to come, give it a threshold on `ws_msgs_sent`';
-  return [missing(`the script sent ${counted(sent, 'WebSocket message')} and received none: ${next}`)];
+  const count = sum(served(rows.filter((row) => answers.includes(row))));
+  if (count === sum(rows)) return shown(`${what}: all served`);
+  const having = (wanted: Outcome) => sum(rows.filter(({ outcome }) => outcome === wanted));
+  const redirected = sum(served(rows)) - count;
+  const parts = Object.entries({ served: count, redirected, rejected: having('rejected'), failed: having('error') });
+  const outcomes = parts.flatMap(([word, some]) => (some > 0 ? `${some.toLocaleString('en')} ${word}` : [])).join(', ');
+  if (count > 0) return shown(`${what}: ${outcomes}`);
+  const next =
+    redirected > 0
+      ? 'if the redirect is the answer, set `maxRedirects: 0`'
+      : protocol === 'HTTP' && having('error') === 0
+        ? 'if their status is meant, say so with `http.expectedStatuses`'
+        : "see the nodes' logs, and k6's";
+  return missing(`none of the ${what} succeeded (${outcomes}): ${next}`);
 }
 
 /** k6 does not repeat a push that failed. */

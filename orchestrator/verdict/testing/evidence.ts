@@ -38,6 +38,7 @@ export function inputOf(given: Given = {}): EvidenceInput {
       hasThreshold: false,
       all,
       calm: all,
+      late: 0,
       ...row,
     })),
     outsideLoad: [],

@@ -1,0 +1,25 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { readLoadSeen } from './load_seen.ts';
+
+const directory = mkdtempSync(join(tmpdir(), 'load-seen-'));
+mkdirSync(join(directory, 'logs'));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+function seen(summary: string, log = '') {
+  writeFileSync(join(directory, 'k6-summary.json'), summary);
+  writeFileSync(join(directory, 'logs/k6.log'), log);
+  return readLoadSeen(directory);
+}
+
+test('half a summary is none', async () => expect(await seen('{"metrics": {')).toBeNull());
+
+test('the exceptions of iterations are counted, and that of handleSummary is not', async () => {
+  const ofIteration = 'TypeError: no id\n\tat operation (file:///steady.ts:9:3(4))\n\tat native\n';
+  const ofSummary =
+    'TypeError: no values\n\tat render (file:///steady.ts:20:3)\n\tat handleSummary (file:///steady.ts:30:3)\n';
+  const log = ofIteration.repeat(3) + ofSummary;
+  expect(await seen('{"metrics": {}}', log)).toMatchObject({ thrown: 3, exception: 'TypeError: no id' });
+});
