@@ -276,6 +276,8 @@ export interface LoadRecord {
   readonly to?: number;
   /** When each k6 process ended; absent in the records of older versions. */
   readonly segmentEnds?: readonly number[];
+  /** The statuses from 400 to 499 that the script names; absent in the records of older versions. */
+  readonly namedStatuses?: readonly number[];
   /** Indices of the nodes to which k6 was seen connected in the first seconds of the load. */
   readonly connectedNodes?: readonly number[];
   /** Operations that the scenario asks for; absent in the records of older versions. */

@@ -14,6 +14,7 @@ import type { Cluster, ClusterNode, ClusterOptions } from '../cluster/types.ts';
 import { systemClock } from '../faults/clock.ts';
 import { processesOf } from '../hosting.ts';
 import { ignoredOptions } from '../load/k6_environment.ts';
+import { namedStatuses } from '../load/statuses.ts';
 import { type FaultRecord, type PhaseName, RUN_FILES } from '../model/record.ts';
 import { loadFiles, segmentFiles } from '../model/segment.ts';
 import { withCredentials } from '../node_address.ts';
@@ -223,10 +224,11 @@ class Observation {
   /** Resolves when k6 runs. @returns how much of the load is left when that process has ended */
   async #beginLoad(chain: LoadChain): Promise<() => number> {
     const { script, durationMs } = this.#options.loaded.scenario.load;
+    const statuses = namedStatuses(join(this.#options.loaded.home, 'loadtests', script));
     const leftMs = await chain.next(durationMs);
     this.#loadStartedAt = Date.now();
     this.enter('loading', durationMs);
-    this.#journal.update({ load: { script, from: this.#loadStartedAt, ...loadFiles(0) } });
+    this.#journal.update({ load: { script, from: this.#loadStartedAt, namedStatuses: statuses, ...loadFiles(0) } });
     return () => leftMs;
   }
 

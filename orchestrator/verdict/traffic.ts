@@ -11,7 +11,7 @@ import { failureSelectors } from './thresholds.ts';
 
 export type Protocol = 'HTTP' | 'gRPC' | 'WebSocket';
 
-/** `rejected`: the server objects to the request, as with 404. `error`: it could not serve it, or did not answer. */
+/** `rejected`: the server objects to the request, as with a 404 that the script names. `error`: it could not serve it, or did not answer. */
 export type Outcome = 'served' | 'redirect' | 'rejected' | 'error' | 'unknown';
 
 /** How many in all, and how many of them while no fault was in force. */
@@ -60,11 +60,11 @@ const LATE_MS_MIN = 1200;
 /** Codes by which gRPC objects to a call: INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, PERMISSION_DENIED … UNAUTHENTICATED. */
 const GRPC_REJECTED = new Set(['3', '5', '6', '7', '9', '10', '11', '16']);
 
-function httpOutcome({ status, expected_response: expected }: Labels): Outcome {
+function httpOutcome({ status, expected_response: expected }: Labels, named: readonly number[] | undefined): Outcome {
   if (expected === undefined && status === undefined) return 'unknown';
   // Without a response callback k6 calls no status expected.
   const isExpected = expected === undefined ? /^[23]/.test(status!) : expected === 'true' && status !== '0';
-  if (!isExpected) return failureOf(status);
+  if (!isExpected) return named?.includes(Number(status)) === false ? 'error' : failureOf(status);
   return /^30[12378]$/.test(status ?? '') ? 'redirect' : 'served';
 }
 
@@ -94,7 +94,9 @@ export async function readTraffic(api: PromApi, record: RunRecord, summary: Load
   const grpc = (range: string) => `histogram_count(last_over_time(k6_grpc_req_duration_seconds${range}))`;
   const webSocket = (range: string) => `last_over_time(k6_ws_sessions_total${range})`;
   const rows = [
-    ...(has('http_reqs') ? await ofRequests.requests('HTTP', http, httpOutcome) : []),
+    ...(has('http_reqs')
+      ? await ofRequests.requests('HTTP', http, (labels) => httpOutcome(labels, record.load!.namedStatuses))
+      : []),
     ...(has('grpc_req_duration') ? await ofRequests.requests('gRPC', grpc, grpcOutcome) : []),
     ...(has('ws_sessions') ? await ofRequests.requests('WebSocket', webSocket, webSocketOutcome) : []),
   ];

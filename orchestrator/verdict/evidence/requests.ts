@@ -121,7 +121,7 @@ function protocolFinding(
   const outcomes = parts.flatMap(([word, some]) => (some > 0 ? `${some.toLocaleString('en')} ${word}` : [])).join(', ');
   if (count > 0) return shown(`${what}: ${outcomes}`);
   const next =
-    redirected > 0
+    redirected > 0 && having('error') + having('rejected') === 0
       ? 'if the redirect is the answer, set `maxRedirects: 0`'
       : protocol === 'HTTP' && having('error') === 0
         ? 'if their status is meant, say so with `http.expectedStatuses`'
