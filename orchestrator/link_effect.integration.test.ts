@@ -150,5 +150,11 @@ test('lsof, which is asked outside Linux, names the holder of a connection', asy
   const found = await socketsFromLsof([process.pid]);
   // Without lsof there is nothing to see.
   if (found.length > 0)
-    expect(found).toContainEqual({ port: localPort, peerPort: realPort, isOpen: true, pid: process.pid });
+    expect(found).toContainEqual({
+      port: localPort,
+      peerHost: '127.0.0.1',
+      peerPort: realPort,
+      isOpen: true,
+      pid: process.pid,
+    });
 });

@@ -11,8 +11,8 @@ export function addGateCommand(program: Command, context: Context, done: (code: 
     ['0', 'Less than 15% worse with 95% confidence, or nothing to measure'],
     ['1', 'At least 10% worse, confirmed by a repeat'],
     ['2', 'Wrong usage'],
-    ['3', 'Inconclusive, for example on a busy machine, or when both sides ran the same program'],
-    ['4', 'A version did not build, crashed, or failed its operations, checks or thresholds'],
+    ['3', 'Inconclusive: a busy machine, or missing evidence'],
+    ['4', 'A version did not build, crashed, or gave wrong answers'],
   ]);
   return program
     .command('gate')

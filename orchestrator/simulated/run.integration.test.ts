@@ -7,7 +7,7 @@ const playground = new Playground();
 afterAll(() => playground.remove());
 const simulate = (...words: string[]) => playground.start('run', ...words, '--backend', 'simulator', '--seed', '1');
 
-function scenario(criteria: string): string {
+function scenario(criteria: string, objectives = 'recovery: 30s'): string {
   const file = join(playground.directory, 'faults.yaml');
   writeFileSync(
     file,
@@ -18,7 +18,7 @@ system: avalanche
 nodes: 8
 host_nodes: 2
 load: { script: avalanche/double_spends.ts, rate: 2/s, duration: 70s, deadline: 10s }
-objectives: { recovery: 30s, refusal_p95: 500ms }
+objectives: { ${objectives} }
 faults:
   - { name: dies, at: 2s, kill: any, heal_after: 8s }
   - { name: lossy, at: 14s, message_loss: all, probability: 10%, heal_after: 5s }
@@ -41,16 +41,17 @@ test.each(['exact', 'scaled'])(
     expect([code, verdict!.reasons]).toEqual([0, []]);
     expect(checkers).toMatchObject({ durability: { durable: true }, states: { result: 'equal' } });
     expect(verdict!.notJudged!.map(({ alert }) => alert)).toContain('AvalancheCorruptRecord');
-    expect(verdict!.notJudged!.find(({ alert }) => alert === 'AvalancheRefusalSlow')?.reason).toBe(
-      'this run has no series for the objective `refusal_p95`',
-    );
     expect(readFileSync(join(playground.runDirectory, 'report.md'), 'utf8')).toContain('Simulated in virtual time');
     expect((await playground.run('recheck')).code).toBe(0);
 
-    const failed = await simulate(scenario(''), '--mode', mode).ended;
+    const failed = await simulate(scenario('', 'recovery: 30s, refusal_p95: 500ms'), '--mode', mode).ended;
     expect(failed.code).toBe(1);
     expect(failed.stdout).toContain('--backend simulator --seed 1');
-    expect(playground.record().verdict!.reasons).toEqual([expect.stringContaining('AvalancheFinalityStalled')]);
+    expect(playground.record().verdict!.reasons).toEqual([
+      expect.stringContaining('AvalancheFinalityStalled'),
+      // The model does not time refusals.
+      expect.stringContaining('the objective "refusal_p95" was not judged'),
+    ]);
     expect(playground.record().traceHash).toBe(traceHash!);
   },
 );
