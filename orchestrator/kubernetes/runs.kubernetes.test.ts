@@ -60,7 +60,7 @@ host_nodes: 5
 load: { script: avalanche/transactions.ts, rate: 10/s, duration: 45s, deadline: 20s }
 settle: 15s
 objectives: { availability: 99%, recovery: 30s }
-faults: [{ name: dies, at: 8s, kill: node:1, heal_after: 10s }]
+faults: [{ name: dies, at: 10s, kill: node:1, heal_after: 10s }]
 criteria:
   - { alert: TargetMissing, expect: firing, during: dies }
   - { alert: AvalanchePeersAway, expect: firing, during: dies }

@@ -32,15 +32,15 @@ criteria:
 
 # AvalancheFinalityStalled needs 22 s, so the shorter phases show only latency.
 ci:
-  load: { rate: 5/s, duration: 98s }
+  load: { rate: 5/s, duration: 102s }
   faults:
-    - { name: polls-10-nodes, at: 6s, heal_after: 6s }
-    - { name: checkpoints-10-nodes, at: 6s, heal_after: 6s }
-    - { name: polls-20-nodes, at: 14s, heal_after: 6s }
-    - { name: checkpoints-20-nodes, at: 14s, heal_after: 6s }
-    - { name: polls-30-nodes, at: 22s, heal_after: 6s }
-    - { name: checkpoints-30-nodes, at: 22s, heal_after: 6s }
-    - { name: polls-33-nodes, at: 30s, heal_after: 26s }
-    - { name: checkpoints-33-nodes, at: 30s, heal_after: 26s }
-    - { name: polls-34-nodes, at: 58s, heal_after: 28s }
-    - { name: checkpoints-34-nodes, at: 58s, heal_after: 28s }
+    - { name: polls-10-nodes, at: 10s, heal_after: 6s }
+    - { name: checkpoints-10-nodes, at: 10s, heal_after: 6s }
+    - { name: polls-20-nodes, at: 18s, heal_after: 6s }
+    - { name: checkpoints-20-nodes, at: 18s, heal_after: 6s }
+    - { name: polls-30-nodes, at: 26s, heal_after: 6s }
+    - { name: checkpoints-30-nodes, at: 26s, heal_after: 6s }
+    - { name: polls-33-nodes, at: 34s, heal_after: 26s }
+    - { name: checkpoints-33-nodes, at: 34s, heal_after: 26s }
+    - { name: polls-34-nodes, at: 62s, heal_after: 28s }
+    - { name: checkpoints-34-nodes, at: 62s, heal_after: 28s }

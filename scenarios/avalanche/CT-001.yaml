@@ -22,6 +22,6 @@ criteria:
   - { alert: AvalancheOverloaded, expect: silent, outside: faults }
 
 ci:
-  load: { rate: 10/s, duration: 45s }
+  load: { rate: 10/s, duration: 49s }
   faults:
-    - { name: kills, at: 6s, every: 12s, count: 3, heal_after: 4s }
+    - { name: kills, at: 10s, every: 12s, count: 3, heal_after: 4s }

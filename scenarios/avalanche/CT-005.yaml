@@ -19,7 +19,7 @@ criteria:
   - { alert: AvalancheLagging, expect: silent, outside: faults }
 
 ci:
-  load: { rate: 25/s, duration: 45s }
+  load: { rate: 25/s, duration: 47s }
   faults:
-    - { name: latency, at: 6s, heal_after: 30s }
-    - { name: loss, at: 18s, heal_after: 18s }
+    - { name: latency, at: 8s, heal_after: 30s }
+    - { name: loss, at: 20s, heal_after: 18s }
