@@ -63,11 +63,11 @@ export async function endLeftovers(leftovers: readonly Leftover[], graceMs: numb
 }
 
 /**
- * Deletes the copies of stored series that a judge works on, and the credentials of a `--remote-write`, that a killed one left in its run's directory; those of runs that are `inUse`
+ * Deletes the copies of stored series that a judge works on, and the credentials of nodes and of a `--remote-write`, that a killed one left in its run's directory; those of runs that are `inUse`
  * are let alone. Returns how many they were.
  */
 export function removeJudgeCopies(base: string, inUse: (runDirectory: string) => boolean): number {
-  const copies = globSync('{runs,bench}/*/.{judge,remote-write}-*', {
+  const copies = globSync('{runs,bench}/*/.{judge-*,remote-write-*,node-credentials}', {
     cwd: base,
     onlyDirectories: true,
     expandDirectories: false,

@@ -7,6 +7,7 @@ import { Child } from '../cluster/child.ts';
 import { reservePorts } from '../cluster/ports.ts';
 import type { ProcessCluster } from '../cluster/process_cluster.ts';
 import type { ExitStatus } from '../cluster/types.ts';
+import { specifierOf } from '../load/entry.ts';
 import { type LoadInput, loadInput } from '../load/environment.ts';
 import { foundWanting, K6 } from '../load/k6.ts';
 import type { Side } from '../model/gate.ts';
@@ -161,8 +162,8 @@ export class Loader {
       isLast,
     };
     return [
-      `import { inTurns } from ${JSON.stringify(join(this.#place.root, 'loadtests/gate.ts'))};`,
-      `import * as script from ${JSON.stringify(this.#script)};`,
+      `import { inTurns } from ${specifierOf(join(this.#place.root, 'loadtests/gate.ts'), this.#script)};`,
+      `import * as script from ${specifierOf(this.#script, this.#script)};`,
       `const load = inTurns(script, ${JSON.stringify(order)});`,
       'export const options = load.options, setup = load.setup, teardown = load.teardown;',
       'export default load.iteration;',

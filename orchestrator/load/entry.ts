@@ -15,9 +15,8 @@ export function entryFor(script: string, root: string, workingDirectory: string)
   const own = join(root, 'loadtests');
   if (script.startsWith(own + sep)) return undefined;
   if (!sourcesOf(script).some((source) => HIDES_ADDRESSES.test(source))) return undefined;
-  // k6 reads an import as a URL, so a folder with `%` in its name, as Jenkins makes them, must not be in it.
-  const tagger = JSON.stringify(`./${relative(realpathSync(dirname(script)), join(own, 'addresses.ts'))}`);
-  const itself = JSON.stringify(`./${basename(script)}`);
+  const tagger = specifierOf(join(own, 'addresses.ts'), script);
+  const itself = specifierOf(script, script);
   return `import { keepOutcomeTags } from ${tagger};
 import * as script from ${itself};
 
@@ -33,4 +32,13 @@ export async function handleSummary(data) {
   return files && Object.fromEntries(Object.entries(files).map(([path, content]) => [placed(path), content]));
 }
 `;
+}
+
+/**
+ * How the entry of a script imports a file, as a literal. k6 reads that as a URL, so it is relative: a folder with `%` in its name, as
+ * Jenkins makes them, must not be in it.
+ */
+export function specifierOf(file: string, script: string): string {
+  const real = (path: string) => join(realpathSync(dirname(path)), basename(path));
+  return JSON.stringify(`./${relative(dirname(real(script)), real(file))}`);
 }

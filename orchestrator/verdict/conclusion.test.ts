@@ -8,7 +8,7 @@ import type { CrossedThreshold } from './thresholds.ts';
 /** Of a run whose load was served. */
 function conclude(changes: Partial<RunRecord>, results: readonly CriterionResult[], crossed: CrossedThreshold[] = []) {
   const input = inputOf();
-  const alerts = results.map(({ alert }) => ({ name: alert, metrics: [], isOwn: false }));
+  const alerts = results.map(({ alert }) => ({ name: alert, selectors: [], isOwn: false }));
   const load = { ...input.load!, crossed };
   return verdictOf({ record: { ...input.record, ...changes }, results, alerts, load });
 }

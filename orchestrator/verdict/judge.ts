@@ -93,8 +93,8 @@ function alertFacts(rules: RuleSet): Promise<AlertFacts[]> {
   return Promise.all(
     [...rules.alerts].map(async ([name, named]) => {
       const read = await tolerated(() => named.flatMap((rule) => needs(rule, rules).selectors));
-      const metrics = 'value' in read ? read.value.flatMap((selector) => selector.name ?? []) : [];
-      return { name, metrics, isOwn: named.some(isOwnRule) };
+      const selectors = 'value' in read ? read.value.map(({ text }) => text) : [];
+      return { name, selectors, isOwn: named.some(isOwnRule) };
     }),
   );
 }

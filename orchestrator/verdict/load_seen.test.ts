@@ -20,6 +20,10 @@ test('the exceptions of iterations are counted, and that of handleSummary is not
   const ofIteration = 'TypeError: no id\n\tat operation (file:///steady.ts:9:3(4))\n\tat native\n';
   const ofSummary =
     'TypeError: no values\n\tat render (file:///steady.ts:20:3)\n\tat handleSummary (file:///steady.ts:30:3)\n';
-  const log = ofIteration.repeat(3) + ofSummary;
-  expect(await seen('{"metrics": {}}', log)).toMatchObject({ thrown: 3, exception: 'TypeError: no id' });
+  const log = `${ofIteration.repeat(3)}Stopped after 11 redirects and returned the redirection\n${ofSummary}`;
+  expect(await seen('{"metrics": {}}', log)).toMatchObject({
+    thrown: 3,
+    redirectLoops: 1,
+    exception: 'TypeError: no id',
+  });
 });

@@ -14,6 +14,8 @@ export interface LoadSeen {
   /** Iterations that the script ended with an exception, and the first of these. */
   readonly thrown: number;
   readonly exception?: string;
+  /** Requests that k6 gave up because they were redirected too often. It counts each step of them as a success. */
+  readonly redirectLoops: number;
 }
 
 /** Null where k6 left no summary. */
@@ -22,8 +24,8 @@ export async function readLoadSeen(runDirectory: string): Promise<LoadSeen | nul
   const texts = await Promise.all(files.map((file) => readFile(file, 'utf8')));
   const summary = mergeLoadSummaries(texts.flatMap((text) => parseLoadSummary(text) ?? []));
   if (summary === null) return null;
-  const exceptions = await exceptionsIn(await filesOf(join(runDirectory, RUN_FILES.logs), /^k6(-\d+)?\.log$/));
-  return { summary, crossed: texts.flatMap(crossedThresholds), ...exceptions };
+  const logged = await readLogs(await filesOf(join(runDirectory, RUN_FILES.logs), /^k6(-\d+)?\.log$/));
+  return { summary, crossed: texts.flatMap(crossedThresholds), ...logged };
 }
 
 /** A figure of the summary; 0 where k6 has no such metric. */
@@ -52,7 +54,8 @@ async function filesOf(folder: string, pattern: RegExp): Promise<string[]> {
 }
 
 /** k6 writes an exception with the lines of its stack, which begin with a tab and "at". One of `handleSummary` is of no iteration. */
-async function exceptionsIn(logFiles: readonly string[]): Promise<Pick<LoadSeen, 'thrown' | 'exception'>> {
+async function readLogs(logFiles: readonly string[]): Promise<Omit<LoadSeen, 'summary' | 'crossed'>> {
+  let redirectLoops = 0;
   let thrown = 0;
   let exception: string | undefined;
   for (const file of logFiles) {
@@ -62,6 +65,7 @@ async function exceptionsIn(logFiles: readonly string[]): Promise<Pick<LoadSeen,
         thrown += 1;
         exception ??= before.trim();
       }
+      if (/^Stopped after \d+ redirects/.test(line)) redirectLoops += 1;
       // It runs last, and once.
       if (line.startsWith('\tat handleSummary')) {
         thrown -= 1;
@@ -70,5 +74,5 @@ async function exceptionsIn(logFiles: readonly string[]): Promise<Pick<LoadSeen,
       before = line;
     }
   }
-  return { thrown, exception };
+  return { thrown, exception, redirectLoops };
 }

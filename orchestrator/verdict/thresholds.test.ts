@@ -81,6 +81,7 @@ test('a threshold on failures selects the requests that its tags name', () => {
   const thresholds = [
     ['http_req_failed{ name: "cart", group:::shop }', 'rate<0.01'],
     ['http_reqs{status:500}', 'count<5'],
+    ['http_reqs{status:200}', 'count>100'],
     ['http_reqs{name:cart}', 'count>100'],
     ['http_req_duration', 'p(95)<200'],
     ['http_req_failed{name:shown}', 'rate >= 0.0'],

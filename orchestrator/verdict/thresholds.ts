@@ -99,9 +99,13 @@ export function canFail({ expression }: LoadThreshold): boolean {
   return !/^(\w+|p\([\d.]+\))(>=0|>-\d+)$|^rate<=1$/.test(expression.replaceAll(/\s|\.0+$/g, ''));
 }
 
+const OF_SUCCESSES = /\bstatus:\s*[123]|\bexpected_response:\s*true/;
+
 /** PromQL selectors, such as `{"name"="cart"}`, of the HTTP requests whose failures a threshold judges. */
 export function failureSelectors({ thresholds }: LoadSummary): string[] {
-  const judging = thresholds.filter(canFail).map(({ metric }) => metric);
+  const judging = thresholds
+    .filter((each) => canFail(each) && !OF_SUCCESSES.test(each.metric))
+    .map(({ metric }) => metric);
   const ofFailures = /^http_req_failed\b|^http_reqs\{.*\b(status|error_code):|^http_reqs\{.*expected_response:\s*false/;
   return [...new Set(judging.filter((metric) => ofFailures.test(metric)))].map((metric) => {
     const tags = /\{(.*)\}$/.exec(metric)?.[1]?.split(',') ?? [];

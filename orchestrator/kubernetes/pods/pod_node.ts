@@ -74,9 +74,10 @@ export class PodNode implements ClusterNode {
   }
 
   /** A deleted pod leaves no exit code. The kubelet has killed one that was there until its grace period was over. */
-  async terminate(graceMs: number): Promise<Ending> {
+  async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
     const started = performance.now();
-    await this.#delete(Math.ceil(graceMs / 1000));
+    const interrupted = new Promise((resolve) => interruption?.addEventListener('abort', resolve, { once: true }));
+    await Promise.race([this.#delete(Math.ceil(graceMs / 1000)), interrupted]);
     return performance.now() - started >= graceMs ? 'killed' : 'in order';
   }
 
@@ -124,8 +125,12 @@ export class PodNode implements ClusterNode {
   }
 
   /** Adds the log of the present pod to the file; one that cannot be had is left out. @param words for `kubectl logs` */
-  async saveLog(...words: readonly string[]): Promise<void> {
-    const child = this.#kubectl.spawn(['logs', this.place.pod, ...words], AbortSignal.timeout(LOG_MS_MAX));
+  saveLog(...words: readonly string[]): Promise<void> {
+    return this.#saveLog(words, LOG_MS_MAX);
+  }
+
+  async #saveLog(words: readonly string[], withinMs: number): Promise<void> {
+    const child = this.#kubectl.spawn(['logs', this.place.pod, ...words], AbortSignal.timeout(withinMs));
     child.stderr.resume();
     await pipeline(child.stdout, createWriteStream(this.logFile, { flags: 'a' })).catch(() => undefined);
   }
@@ -187,7 +192,7 @@ export class PodNode implements ClusterNode {
       `--grace-period=${graceSeconds}`,
       '--wait=false',
     ]);
-    const ended = Promise.all([this.saveLog('--follow'), deletion]);
+    const ended = Promise.all([this.#saveLog(['--follow'], graceSeconds * 1000 + LOG_MS_MAX), deletion]);
     this.#replaced = ended.then(() => this.#replacement());
     // `outOfService` and `start` report it.
     this.#replaced.catch(() => undefined);

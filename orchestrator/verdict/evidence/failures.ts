@@ -6,7 +6,18 @@ import type { RunRecord } from '../../model/record.ts';
 import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { canFail } from '../thresholds.ts';
 import type { Requests } from '../traffic.ts';
-import { counted, type EvidenceInput, isDrill, isWaived, type Load, missing, shown, wasJudged } from './inputs.ts';
+import {
+  type AlertFacts,
+  counted,
+  type EvidenceInput,
+  isDrill,
+  isWaived,
+  type Load,
+  missing,
+  readersOf,
+  shown,
+  wasJudged,
+} from './inputs.ts';
 import { answersOf, NOUNS, served, sum } from './requests.ts';
 
 /** Without the objective `availability`, errors and failed checks may have this share. A few never count. */
@@ -39,20 +50,36 @@ export function exceptionFindings(load: Load): Finding[] {
   return [missing(`the load script threw an exception in ${thrown} of ${iterations} iterations: ${exception}`)];
 }
 
+export function loopFindings(load: Load): Finding[] {
+  const { summary, redirectLoops } = load;
+  if (redirectLoops <= FAILED_FEW || !isTooMany(redirectLoops, totalOf(summary, 'iterations'), load, FAILED_MAX))
+    return [];
+  return [missing(`k6 gave up ${redirectLoops} requests that were redirected again and again: see its log`)];
+}
+
 export function failureFindings(input: EvidenceInput, load: Load): Finding[] {
   const { record } = input;
   if (isDrill(record)) return [];
   const { availability } = record.scenario.objectives;
   const budget = availability === undefined ? FAILED_MAX : 1 - availability.value;
   const most = expectsTrouble(record) ? INTENDED_MAX : budget;
-  const checks = isRead(input, /^k6_checks_/) ? [] : failedChecks(load, most);
-  // The objective judges requests and operations. It does not know of an error in an answer with status 200.
-  if (availability !== undefined) return checks;
+  const checks = isRead(input, /\bk6_checks_/) ? [] : failedChecks(load, most);
+  // The objective judges requests and operations, unless an alert of the system compares something else with it.
+  const isOwnJudge = ({ isOwn, name }: AlertFacts) => isOwn && wasJudged(input, name);
+  if (availability !== undefined && !readersOf(input, 'availability').some(isOwnJudge)) return checks;
+  const next =
+    availability === undefined ? 'state the objective `availability`' : 'let the alert on `availability` see them';
   if (usesLibrary(load.summary))
-    return [...(isRead(input, /^k6_operations_total$/) ? [] : failedOperations(load, most)), ...checks];
-  const isHttpRead = isRead(input, /^k6_http_req(s_total|_failed_rate)$/);
+    return [
+      ...(isRead(input, /\bk6_operations_total\b.*\boutcome\b/) ? [] : failedOperations(load, most, next)),
+      ...checks,
+    ];
+  const isHttpRead = isRead(
+    input,
+    /\bk6_http_req_failed_rate\b|\bk6_http_reqs_total\b.*\b(status|expected_response|error_code)\b/,
+  );
   const rows = answersOf(record, load.traffic).filter(({ protocol }) => protocol !== 'HTTP' || !isHttpRead);
-  const failed = failedRequests(rows, load, most);
+  const failed = failedRequests(rows, load, most, next);
   return [...(failed.length > 0 ? failed : deadAfterFaults(rows)), ...checks];
 }
 
@@ -60,25 +87,21 @@ function expectsTrouble({ scenario }: RunRecord): boolean {
   return scenario.criteria.some(({ expect, during }) => expect === 'firing' && during === undefined);
 }
 
-/** Whether one of the system's own alerts judges such a metric, or the scenario has said that it need not. */
-function isRead(input: EvidenceInput, metric: RegExp): boolean {
-  const readers = input.alerts.filter(({ isOwn, metrics }) => isOwn && metrics.some((name) => metric.test(name)));
+/** Whether one of the system's own alerts has such a selector and was judged, or the scenario has said that it need not. */
+function isRead(input: EvidenceInput, selector: RegExp): boolean {
+  const readers = input.alerts.filter(({ isOwn, selectors }) => isOwn && selectors.some((text) => selector.test(text)));
   return readers.some(({ name }) => wasJudged(input, name) || isWaived(input, name));
 }
 
-function failedOperations(load: Load, most: number): Finding[] {
+function failedOperations(load: Load, most: number, next: string): Finding[] {
   const { summary } = load;
   const { all: operations, failed } = operationsOf(summary);
   const hasThreshold = summary.thresholds.some((each) => /^operations\{/.test(each.metric) && canFail(each));
   if (hasThreshold || failed <= FAILED_FEW || !isTooMany(failed, operations, load, most)) return [];
-  return [
-    missing(
-      `${failed} of ${operations} operations failed, and nothing judges that: state the objective \`availability\``,
-    ),
-  ];
+  return [missing(`${failed} of ${operations} operations failed, and nothing judges that: ${next}`)];
 }
 
-function failedRequests(all: readonly Requests[], { summary, traffic }: Load, most: number): Finding[] {
+function failedRequests(all: readonly Requests[], { summary, traffic }: Load, most: number, next: string): Finding[] {
   const rejectedMax = checksOfLoad(summary).length > 0 ? INTENDED_MAX : most;
   const selected = (rows: readonly Requests[]) => sum(rows.filter(({ hasThreshold }) => hasThreshold));
   // A threshold that selects mostly requests of setup() says little of the load.
@@ -87,12 +110,14 @@ function failedRequests(all: readonly Requests[], { summary, traffic }: Load, mo
     // That none was served is said elsewhere.
     if (served(ofProtocol).length === 0) return [];
     const rows = ofProtocol.filter(({ hasThreshold }) => isDiluted || !hasThreshold);
-    const next = `state the objective \`availability\`${protocol === 'HTTP' ? ', or give the script a threshold on `http_req_failed`' : ''}`;
+    const steps = protocol === 'HTTP' ? `${next}, or give the script a threshold on \`http_req_failed\`` : next;
     const judge = (some: readonly Requests[], failed: readonly Requests[], limit: number, of = '') => {
       const [count, total] = [sum(failed, 'calm'), sum(some, 'calm')];
       if (count <= FAILED_FEW || count <= total * limit) return [];
       const when = total < sum(some) ? ' outside the faults' : '';
-      return [missing(`${count} of ${total} ${NOUNS[protocol]}s${of} failed${when}, and nothing judges that: ${next}`)];
+      return [
+        missing(`${count} of ${total} ${NOUNS[protocol]}s${of} failed${when}, and nothing judges that: ${steps}`),
+      ];
     };
     const scenarios = groupBy(rows, ({ scenario }) => scenario);
     const errors = [...scenarios].flatMap(([scenario, some]) => {

@@ -1,6 +1,7 @@
 /** What the evidence is taken from, and the questions that several of its kinds ask. */
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
+import { objectiveMetricName } from '../../model/scenario.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import { OTHERS } from '../../other_alerts.ts';
 import type { LoadSeen } from '../load_seen.ts';
@@ -9,8 +10,8 @@ import type { Traffic } from '../traffic.ts';
 
 export interface AlertFacts {
   readonly name: string;
-  /** Metrics without which it cannot be decided, those behind recording rules included. */
-  readonly metrics: readonly string[];
+  /** The selectors without which it cannot be decided, those behind recording rules included: `up{job="kv"}`. */
+  readonly selectors: readonly string[];
   /** It is a rule of the system, not one of those that every run has. */
   readonly isOwn: boolean;
 }
@@ -36,6 +37,14 @@ export const missing = (text: string): Finding => ({ result: 'inconclusive', tex
 /** `1,200 requests`, `1 request` */
 export function counted(count: number, noun: string): string {
   return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+/** The alerts that compare with the objective. */
+export function readersOf({ alerts, record }: EvidenceInput, name: string): AlertFacts[] {
+  const metric = new RegExp(`\\b${objectiveMetricName(name, record.scenario.objectives[name]!)}\\b`);
+  // This one takes its limit from `availability`, and judges the load, not the system.
+  const others = alerts.filter((alert) => alert.name !== 'LoadIterationsDropped');
+  return others.filter(({ selectors }) => selectors.some((selector) => metric.test(selector)));
 }
 
 export function wasJudged({ results }: EvidenceInput, alert: string): boolean {

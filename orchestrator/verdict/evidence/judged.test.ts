@@ -31,7 +31,7 @@ describe('objectives', () => {
 
   test('one that only an alert can judge needs that alert, or the word of the scenario', () => {
     const scenario = stating('lag', 'seconds', 1);
-    const reader = { alert: 'Lag', metrics: ['gameday_objective_lag_seconds'] };
+    const reader = { alert: 'Lag', selectors: ['gameday_objective_lag_seconds'] };
     expect(last({ scenario, alerts: [reader] })).toEqual({ result: 'pass', text: 'lag, by Lag' });
     const alerts = [{ alert: 'A' }, { ...reader, ...powerless }];
     expect(reasons({ scenario, alerts })).toEqual([expect.stringMatching(/"lag" was not judged: Lag: too short/)]);
@@ -53,7 +53,7 @@ describe('objectives', () => {
     ['a few operations', { metrics: { operations: { count: 120 }, operations_succeeded: { count: 110 } } }, 'fail'],
   ])('availability with %s', (_, given, result) => {
     // This alert reads the objective, and says nothing of it.
-    const alerts = [{ alert: 'LoadIterationsDropped', metrics: ['gameday_objective_availability_ratio'] }];
+    const alerts = [{ alert: 'LoadIterationsDropped', selectors: ['gameday_objective_availability_ratio'] }];
     expect(last({ ...given, alerts, scenario: availability })?.result).toBe(result);
   });
 

@@ -125,9 +125,27 @@ describe('failures that nothing judges', () => {
     expect(reasons(failing({ calm: 20 }))).toEqual(one(/^20 of 92 HTTP requests failed outside the faults/));
     expect(reasons(failing({ hasThreshold: true }))).toEqual([]);
     expect(reasons({ ...failing({}), scenario: { objectives: { availability: { value: 0.5 } } } })).toEqual([]);
-    expect(reasons({ ...failing({}), alerts: [{ alert: 'A', metrics: ['k6_http_reqs_total'] }] })).toEqual([]);
+    expect(
+      reasons({ ...failing({}), alerts: [{ alert: 'A', selectors: ['k6_http_reqs_total{status="500"}'] }] }),
+    ).toEqual([]);
     expect(reasons({ ...failing({}), scenario: { notJudged: [{ alert: 'others' }] } })).toEqual([]);
   });
+
+  test.each(['k6_http_reqs_total', 'gameday_objective_availability_ratio'])(
+    'an alert that reads %s need not see them',
+    (selector) => {
+      const objectives = selector.startsWith('k6') ? {} : { availability: { unit: 'ratio', value: 0.99 } };
+      const alerts = [{ alert: 'A', selectors: [selector] }];
+      expect(reasons({ ...failing({}), alerts, scenario: { objectives } })).toEqual(
+        one(/^48 of 120 HTTP requests failed/),
+      );
+    },
+  );
+
+  test('a loop of redirects is no answer', () =>
+    expect(reasons({ requests: [{ all: 1320, outcome: 'redirect' }], redirectLoops: 120 })).toEqual(
+      one(/^k6 gave up 120/),
+    ));
 
   test('a threshold speaks only for what it selects', () => {
     const requests = [

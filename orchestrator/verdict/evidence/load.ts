@@ -11,7 +11,7 @@ import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
 import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { intersect, lengthOf } from '../spans.ts';
 import { unseenThresholds } from '../thresholds.ts';
-import { checksOfLoad, exceptionFindings, failureFindings, unanswered } from './failures.ts';
+import { checksOfLoad, exceptionFindings, failureFindings, loopFindings, unanswered } from './failures.ts';
 import { counted, type EvidenceInput, isDrill, type Load, missing, shown } from './inputs.ts';
 import { addressFindings, placesText, requestFindings, unpushed } from './requests.ts';
 
@@ -27,6 +27,7 @@ export function loadFindings(input: EvidenceInput): Finding[] {
   if (load === null) return [missing(whyUnknown(record))];
   return [
     ...exceptionFindings(load),
+    ...loopFindings(load),
     ...(usesLibrary(load.summary) ? operationFindings(record, load) : plainFindings(record, load)),
     ...failureFindings(input, load),
     ...unseenThresholds(load.summary).map((threshold) =>

@@ -3,24 +3,19 @@ import { listText } from '../../../kit/list_text.ts';
 import { formatDuration } from '../../duration.ts';
 import type { Finding } from '../../model/evidence.ts';
 import { injectionName } from '../../model/record.ts';
-import { type Objective, objectiveMetricName, percent } from '../../model/scenario.ts';
+import { type Objective, percent } from '../../model/scenario.ts';
 import { faultWindows } from '../facts.ts';
 import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { machineCause, starvation } from '../machine.ts';
 import { LATENCY_OBJECTIVE } from '../traffic.ts';
 import { unattendedCause } from '../unattended.ts';
-import { counted, type EvidenceInput, isWaived, type Load, missing, shown, wasJudged } from './inputs.ts';
+import { counted, type EvidenceInput, isWaived, type Load, missing, readersOf, shown, wasJudged } from './inputs.ts';
 import { answersOf, served, sum } from './requests.ts';
-
-/** It takes its limit from `availability`, and judges the load, not the system. */
-const OF_THE_LOAD = 'LoadIterationsDropped';
 
 export function objectiveFindings(input: EvidenceInput): Finding[] {
   const objectives = Object.entries(input.record.scenario.objectives);
   return objectives.flatMap(([name, objective]) => {
-    const metric = objectiveMetricName(name, objective);
-    const readers = input.alerts.filter((alert) => alert.metrics.includes(metric) && alert.name !== OF_THE_LOAD);
-    const names = readers.map((alert) => alert.name);
+    const names = readersOf(input, name).map((alert) => alert.name);
     const judges = names.filter((alert) => wasJudged(input, alert));
     if (judges.length > 0) return shown(`${name}, by ${listText(judges)}`);
     // It may have fired, and its own reason says why that is not known.

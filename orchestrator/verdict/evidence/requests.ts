@@ -95,7 +95,12 @@ export function addressFindings(record: RunRecord, traffic: Traffic): Finding[] 
 export function requestFindings(record: RunRecord, load: Load): Finding[] {
   const { traffic } = load;
   const unknown = traffic.requests.filter(({ address, outcome }) => address === undefined || outcome === 'unknown');
-  const untagged = `k6 did not record the address or the status of ${counted(sum(unknown), 'request')}: keep \`url\`, \`status\` and \`group\` in the script's \`systemTags\`, and run it again`;
+  // Older versions, whose records have no `segmentEnds`, did not tag named requests.
+  const next =
+    record.load!.segmentEnds === undefined
+      ? 'run it again with this version'
+      : "keep `url`, `status` and `group` in the script's `systemTags`";
+  const untagged = `k6 did not record the address or the status of ${counted(sum(unknown), 'request')}: ${next}`;
   const answers = answersOf(record, traffic);
   const byProtocol = groupBy(atNodes(record, traffic), ({ protocol }) => protocol);
   return [

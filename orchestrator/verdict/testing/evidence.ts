@@ -13,6 +13,7 @@ export interface Given {
   readonly requests?: readonly Partial<Requests>[];
   readonly traffic?: Partial<Traffic>;
   readonly thrown?: number;
+  readonly redirectLoops?: number;
   readonly load?: Partial<LoadRecord>;
   readonly faults?: readonly Partial<FaultRecord>[];
   readonly scenario?: object;
@@ -60,8 +61,15 @@ export function inputOf(given: Given = {}): EvidenceInput {
   return {
     record: record as unknown as RunRecord,
     results: alerts.map((alert) => ({ result: 'pass', byDefault: true, annotations: {}, ...alert }) as CriterionResult),
-    alerts: alerts.map(({ alert, metrics = [], isOwn = true }) => ({ name: alert, metrics, isOwn })),
-    load: { summary, traffic, crossed: [], thrown, exception: 'TypeError: no id' },
+    alerts: alerts.map(({ alert, selectors = [], isOwn = true }) => ({ name: alert, selectors, isOwn })),
+    load: {
+      summary,
+      traffic,
+      crossed: [],
+      thrown,
+      redirectLoops: given.redirectLoops ?? 0,
+      exception: 'TypeError: no id',
+    },
   };
 }
 
