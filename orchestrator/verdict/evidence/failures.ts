@@ -141,30 +141,6 @@ function deadAfterFaults(all: readonly Requests[]): Finding[] {
     );
 }
 
-/** Metrics of streams: what was opened, sent and received. */
-const STREAMS = [
-  ['WebSocket', 'ws_sessions', 'ws_msgs_sent', 'ws_msgs_received'],
-  ['gRPC stream', 'grpc_streams', 'grpc_streams_msgs_sent', 'grpc_streams_msgs_received'],
-] as const;
-
-/** A server may accept a stream and do nothing else. Outside faults, half of those on which something was sent need an answer. */
-export function unanswered(load: Load): Finding[] {
-  const { summary } = load;
-  return STREAMS.flatMap(([what, ...metrics]) => {
-    const [opened = 0, sent = 0, received = 0] = metrics.map((metric) => totalOf(summary, metric));
-    if (sent + received === 0) return [];
-    const counts = `${what} messages, as k6 counts them: ${sent} sent, ${received} received`;
-    const isOneWay = summary.thresholds.some(({ metric }) => metric.startsWith(metrics[1]));
-    const due = (Math.min(opened, sent) * (1 - disturbedShare(load))) / 2;
-    if (isOneWay || (received > 0 && received >= due)) return [shown(counts)];
-    return [
-      missing(
-        `${counts}; let the script wait for answers or, if none are to come, give it a threshold on \`${metrics[1]}\``,
-      ),
-    ];
-  });
-}
-
 /** Each check for itself: one that always fails must not hide among others that pass. */
 function failedChecks(load: Load, most: number): Finding[] {
   const { summary } = load;

@@ -11,9 +11,10 @@ import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
 import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { intersect, lengthOf } from '../spans.ts';
 import { unseenThresholds } from '../thresholds.ts';
-import { checksOfLoad, exceptionFindings, failureFindings, loopFindings, unanswered } from './failures.ts';
+import { checksOfLoad, exceptionFindings, failureFindings, loopFindings } from './failures.ts';
 import { counted, type EvidenceInput, isDrill, type Load, missing, shown } from './inputs.ts';
 import { addressFindings, placesText, requestFindings, unpushed } from './requests.ts';
+import { streamFindings } from './streams.ts';
 
 /** The load may differ from the plan by this share: the ends of ramps, and the last operations. */
 const DIFFERENCE_MAX = 0.2;
@@ -66,7 +67,7 @@ function plainFindings(record: RunRecord, load: Load): Finding[] {
   const passed = checks.reduce((total, { passes }) => total + passes, 0);
   const made = checks.reduce((total, { fails }) => total + fails, passed);
   const ofChecks = made === 0 ? [] : [shown(`${passed.toLocaleString('en')} of ${counted(made, 'check')} passed`)];
-  if (load.traffic.requests.length > 0) return [...requestFindings(record, load), ...unanswered(load), ...ofChecks];
+  if (load.traffic.requests.length > 0) return [...requestFindings(record, load), ...streamFindings(load), ...ofChecks];
   const lost = unpushed(load);
   return lost.length > 0 ? lost : [ofAnotherProtocol(record, load, passed), ...ofChecks];
 }
@@ -77,7 +78,7 @@ function ofAnotherProtocol(record: RunRecord, { summary }: Load, checksPassed: n
   const iterations = counted(totalOf(summary, 'iterations'), 'iteration');
   const none = `the ${iterations} made no HTTP request, gRPC call or WebSocket connection`;
   if (nodes.length === 0) return missing(`${none}, and k6 was not seen connected to a node, so nothing was shown`);
-  if (checksPassed === 0) return missing(`${none}, and no check passed: let the script \`check()\` the answers`);
+  if (checksPassed === 0) return missing(`${none}, and no check passed: only checks can show that they were served`);
   return shown(`${iterations} in a protocol that k6 does not count, connected to ${listText(nodes)}`);
 }
 
