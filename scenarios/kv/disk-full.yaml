@@ -18,3 +18,8 @@ faults:
 criteria:
   - { alert: KvDiskFull, expect: firing, during: full }
   - { alert: KvFollowerLagging, expect: firing, during: full }
+  # The node with the full disk answers 507, and clients ask another one. These alerts count that for longer than the run lasts.
+  - { alert: ErrorBudgetBurn1h, not_judged: the fault causes 507 }
+  - { alert: ErrorBudgetBurn6h, not_judged: the fault causes 507 }
+  - { alert: ErrorBudgetBurn1d, not_judged: the fault causes 507 }
+  - { alert: ErrorBudgetBurn3d, not_judged: the fault causes 507 }
