@@ -27,9 +27,9 @@ export function loadFindings(input: EvidenceInput): Finding[] {
   if (record.observed !== undefined) return [shown('no load was made: a running system was judged by its own series')];
   if (load === null) return [missing(whyUnknown(record))];
   return [
+    ...(usesLibrary(load.summary) ? operationFindings(record, load) : plainFindings(record, load)),
     ...exceptionFindings(load),
     ...loopFindings(load),
-    ...(usesLibrary(load.summary) ? operationFindings(record, load) : plainFindings(record, load)),
     ...failureFindings(input, load),
     ...unseenThresholds(load.summary).map((threshold) =>
       missing(
