@@ -39,7 +39,7 @@ test('each injection of a repeated fault has its time and its pod in the Workflo
   const { templates }: { templates: { templateType: string; deadline: string }[] } =
     parseAllDocuments(stdout)[1]!.toJS().spec;
   const of = (type: string) => templates.filter(({ templateType }) => templateType === type);
-  expect(of('Suspend').map(({ deadline }) => deadline)).toEqual(['6000ms', '18000ms', '30000ms']);
+  expect(of('Suspend').map(({ deadline }) => deadline)).toEqual(['10000ms', '22000ms', '34000ms']);
   const failure = {
     deadline: '4000ms',
     podChaos: { action: 'pod-failure', selector: { pods: { n: [expect.stringMatching(/^avalanche-\d$/)] } } },
