@@ -1,7 +1,14 @@
 import { fail } from '../../../kit/assert.ts';
-import { type Id, type Spending, type Transaction, VERTEX_HEIGHTS_MAX } from './types.ts';
+import {
+  type Height,
+  type Id,
+  type Spending,
+  type Transaction,
+  type TransactionPlace,
+  VERTEX_HEIGHTS_MAX,
+} from './types.ts';
 
-/** The thresholds of Snowflake+, in votes of a sample; see `ConsensusConfig`. */
+/** The thresholds of Snowflake+, in units of stake; see `ConsensusConfig`. */
 export interface Thresholds {
   readonly alphaPreference: number;
   readonly alphaConfidence: number;
@@ -18,8 +25,8 @@ export interface Candidate {
   isStored: boolean;
   /** Polls in a row with α_confidence votes. */
   successes: number;
-  /** For `Polls`: the last poll that asked about it. */
-  askedIn: number;
+  /** Where polls ask about it: in the first vertex of the greatest height that holds it. */
+  place: (TransactionPlace & { readonly height: Height }) | null;
   isAccepted: boolean;
   /** Preferred and reported: it stays preferred until the checkpoint is known. */
   isHeld: boolean;
@@ -80,7 +87,7 @@ export class Conflicts {
       isPreferred: false,
       isStored: true,
       successes: 0,
-      askedIn: 0,
+      place: null,
       isAccepted: false,
       isHeld: false,
       isOpen: true,
@@ -106,7 +113,7 @@ export class Conflicts {
 
   /**
    * Counts a poll: Snowflake+ (avalanchego, `snow/consensus/snowball`).
-   * @param votes of the sample for this transaction
+   * @param votes for this transaction
    * @returns whether it has become accepted by this
    */
   record(candidate: Candidate, votes: number): boolean {

@@ -5,12 +5,13 @@ import { Conflicts } from './conflicts.ts';
 import { Graph, VERTICES_OF_ISSUER_MAX } from './graph.ts';
 import { Issuer } from './issuer.ts';
 import { Outbox, Requests } from './outbox.ts';
-import { type Asked, Polls } from './polls.ts';
-import { Resolver } from './resolve.ts';
+import { Polls } from './polls.ts';
+import { Queries } from './queries.ts';
+import { isVoid, Resolver } from './resolve.ts';
 import { Round, type RoundParts } from './round.ts';
 import { consensusRules, type Rules } from './rules.ts';
 import { StakeSampler } from './sampler.ts';
-import { authorOf, heightOf, idOf } from './statements.ts';
+import { authorOf, heightOf, idOf, nodesOf } from './statements.ts';
 import type {
   Certificate,
   ChainSnapshot,
@@ -34,18 +35,31 @@ import { RECENT_HEIGHTS_MAX, VERTEX_HEIGHTS_MAX } from './types.ts';
 export const TOLD = 2;
 /** Number of requests for missing content within `repeatTicks`. */
 const ASKED_AGAIN = 8;
+/** Between the numbers of the first polls of two starts. */
+const POLL_NUMBERS = 2 ** 20;
 /** Of one node for the next height; what is left out comes again. */
 const EARLY_MAX = 8;
 
-/** One node of QR-Avalanche; see README.md. */
+/** A transaction that was stored before the last start, and is undecided. */
+export interface Resumed {
+  readonly transaction: Id;
+  readonly vertex: Id;
+  /** A node of this core has issued it. */
+  readonly isOwn: boolean;
+}
+
+/** The nodes of one process of QR-Avalanche, or a single node; see README.md. */
 export class Consensus implements ConsensusNode {
   readonly #config: ConsensusConfig;
+  readonly #nodes: readonly NodeIndex[];
   readonly #random: Prng;
   readonly #chain: Chain;
   readonly #conflicts: Conflicts;
   readonly #graph: Graph;
-  readonly #sampler: StakeSampler;
+  /** Of the nodes of other cores; null when there are none. */
+  readonly #sampler: StakeSampler | null;
   readonly #polls: Polls;
+  readonly #queries: Queries;
   readonly #issuer: Issuer;
   readonly #parts: RoundParts;
   readonly #requests: Requests;
@@ -64,8 +78,9 @@ export class Consensus implements ConsensusNode {
   #tick = 0;
   /** Two certificates contradict each other: nothing more becomes final here until people have looked. */
   #isForked = false;
+  readonly resumed: readonly Resumed[];
 
-  /** @param rules for tests only: what a planted bug replaces @param resolver shared by the nodes of a process */
+  /** @param rules for tests only: what a planted bug replaces @param resolver may be shared by cores */
   constructor(
     config: ConsensusConfig,
     digest: Digest,
@@ -76,23 +91,27 @@ export class Consensus implements ConsensusNode {
   ) {
     this.#resolver = resolver;
     this.#config = config;
+    this.#nodes = nodesOf(config);
     this.#random = random;
     const allRules = { ...consensusRules, ...rules };
     this.#chain = new Chain(restored?.chain);
     this.#conflicts = new Conflicts(config);
     this.#graph = new Graph(this.#chain, this.#conflicts);
     const electorate = new Electorate(config.stakes, allRules);
-    // As many units either way, so that a sample has its size.
-    const average = Math.ceil(electorate.total / config.stakes.length);
-    const units = allRules.sampleBy === 'stake' ? config.stakes : config.stakes.map(() => average);
-    this.#sampler = new StakeSampler(units);
-    this.#polls = new Polls(config, this.#conflicts, this.#sampler, random);
-    this.#issuer = new Issuer(config, digest, random, this.#chain, this.#conflicts, this.#graph);
+    const others = config.stakes.slice();
+    for (const node of this.#nodes) others[node] = 0;
+    this.#sampler = others.some((stake) => stake > 0) ? new StakeSampler(others) : null;
+    this.#polls = new Polls({
+      config,
+      conflicts: this.#conflicts,
+      weights: () => allRules.weightsInPoll(config.stakes, random),
+      firstNumber: random.nextUint32() * POLL_NUMBERS,
+    });
     this.#requests = new Requests(config.repeatTicks);
-    this.#parts = {
-      ...{ config, digest, rules: allRules, electorate },
-      ...{ chain: this.#chain, conflicts: this.#conflicts, graph: this.#graph },
-    };
+    this.#queries = new Queries(this.#graph, this.#requests);
+    const state = { chain: this.#chain, conflicts: this.#conflicts, graph: this.#graph };
+    this.#issuer = new Issuer({ config, digest, random, ...state });
+    this.#parts = { config, digest, rules: allRules, electorate, ...state };
     // One that took long to sign is stored after later ones.
     this.#restored = [...(restored?.statements ?? [])].sort((a, b) => heightOf(a) - heightOf(b));
     for (const certificate of restored?.certificates ?? [])
@@ -110,6 +129,7 @@ export class Consensus implements ConsensusNode {
         vertex.transactions.some(({ id }) => preferred.has(id)),
       );
     this.#round = this.#nextRound(outbox);
+    this.resumed = this.#resume(restored?.vertices ?? []);
   }
 
   /** Of the last final checkpoint. */
@@ -128,7 +148,13 @@ export class Consensus implements ConsensusNode {
   }
 
   get underWay(): { readonly transactions: number; readonly vertices: number; readonly polls: number } {
-    return { transactions: this.#conflicts.size, vertices: this.#graph.size, polls: this.#polls.size };
+    const transactions = this.#conflicts.size + this.#issuer.orphans;
+    return { transactions, vertices: this.#graph.size, polls: this.#polls.size };
+  }
+
+  /** A snapshot of a greater height must not be stored yet: a start from it would lose a stored transaction. */
+  get snapshotHeightMax(): Height {
+    return this.#issuer.snapshotHeightMax;
   }
 
   get counts(): Readonly<Record<'polls' | 'queries' | 'timeouts', number>> {
@@ -157,6 +183,10 @@ export class Consensus implements ConsensusNode {
         break;
       case 'submit':
         this.#issuer.submit(input.transaction);
+        this.#watch(input.transaction.id);
+        break;
+      case 'watch':
+        this.#watch(input.transaction);
         break;
       case 'issue':
         this.#issuer.issue(this.#tick, outbox);
@@ -176,10 +206,33 @@ export class Consensus implements ConsensusNode {
       case 'message':
         this.#onMessage(input, outbox);
     }
-    for (const asked of this.#polls.beginDue(this.#tick)) query(asked, outbox);
     for (const transaction of this.#conflicts.takeRemembered())
       outbox.note({ node: this.#config.index, height: this.#round.height, transaction });
     return outbox.toOutput();
+  }
+
+  /** Whoever has stored a transaction sees to it that it is decided, after a start too. */
+  #resume(vertices: readonly Vertex[]): Resumed[] {
+    const resumed: Resumed[] = [];
+    for (const vertex of vertices) {
+      const isOwn = this.#nodes.includes(vertex.issuer);
+      for (const transaction of vertex.transactions) {
+        const { id } = transaction;
+        const isOrphan = this.#conflicts.get(id) === undefined;
+        if (this.#chain.stateOf(transaction) !== 'open' || (isOrphan && !isVoid(vertex, this.height + 1))) continue;
+        resumed.push({ transaction: id, vertex: vertex.id, isOwn });
+        if (!this.#parts.rules.adoptsOrphans) continue;
+        if (isOwn) this.#issuer.submit(transaction);
+        if (isOrphan) this.#issuer.adopt(transaction, vertex.height + VERTEX_HEIGHTS_MAX - 1, this.#tick);
+        else if (isOwn) this.#watch(id);
+      }
+    }
+    return resumed;
+  }
+
+  #watch(transaction: Id): void {
+    const candidate = this.#conflicts.get(transaction);
+    if (candidate !== undefined) this.#polls.watch(candidate);
   }
 
   /** Begins the height after the last checkpoint. What this node has said of it before it was started again binds it. */
@@ -206,11 +259,8 @@ export class Consensus implements ConsensusNode {
   }
 
   #onTick(outbox: Outbox): void {
-    for (const { transaction } of this.#polls.expire(this.#tick))
-      outbox.tell({ type: 'accepted', transaction: transaction.id });
+    this.#polls.tick(this.#tick, outbox);
     this.#issuer.tick(this.#tick, outbox);
-    const asked = this.#polls.begin(this.#tick);
-    if (asked !== null) query(asked, outbox);
     if (!this.#isForked) this.#round.tick(this.#tick, outbox);
     if (this.#tick % this.#config.repeatTicks === 0) this.#repeat(outbox);
     if (this.#tick % Math.ceil(this.#config.repeatTicks / ASKED_AGAIN) === 0) this.#ask(outbox);
@@ -220,6 +270,7 @@ export class Consensus implements ConsensusNode {
   /** Messages get lost: what has not moved for a while is said again. */
   #repeat(outbox: Outbox): void {
     this.#requests.forget(this.#tick);
+    this.#queries.forget(this.#tick - this.#config.pollTimeoutTicks);
     outbox.send(this.#others(TOLD), { type: 'progress', height: this.height, view: this.view, last: this.last });
     if (this.#round.isSlow(this.#tick)) for (const statement of this.#round.own) outbox.state(statement);
   }
@@ -235,8 +286,8 @@ export class Consensus implements ConsensusNode {
   }
 
   #others(count: number): NodeIndex[] {
-    const drawn = this.#sampler.draw(Math.min(count, this.#sampler.total), this.#random);
-    return [...new Set(drawn)].filter((node) => node !== this.#config.index);
+    const sampler = this.#sampler;
+    return sampler === null ? [] : [...new Set(sampler.draw(Math.min(count, sampler.total), this.#random))];
   }
 
   #onStatement(statement: Statement, outbox: Outbox): void {
@@ -288,33 +339,29 @@ export class Consensus implements ConsensusNode {
 
   #attached(vertices: readonly Vertex[], outbox: Outbox): void {
     for (const vertex of vertices) {
-      for (const { transaction, isOpen } of this.#polls.add(vertex))
-        if (isOpen) outbox.tell({ type: 'processing', transaction: transaction.id, vertex: vertex.id });
+      const isOwn = this.#nodes.includes(vertex.issuer);
+      for (const { id } of vertex.transactions) {
+        if (this.#conflicts.get(id) === undefined) continue;
+        outbox.tell({ type: 'processing', transaction: id, vertex: vertex.id });
+        if (this.#issuer.found(id) && !isOwn) this.#watch(id);
+      }
+      this.#queries.attached(vertex.id, outbox);
       // What is restored before the first tick sends nothing.
-      if (vertex.issuer === this.#config.index && this.#tick > 0) this.#polls.hurry(vertex.id);
+      if (isOwn && this.#tick > 0) this.#polls.ask(vertex, this.#tick, outbox);
     }
   }
 
   #onMessage({ from, senders = [from], message }: Input & { type: 'message' }, outbox: Outbox): void {
     switch (message.type) {
-      case 'query': {
-        const preferred = message.vertices.map((id) => this.#graph.votes(id));
-        outbox.send(senders, { type: 'votes', poll: message.poll, preferred });
-        if (!preferred.includes(0)) break;
-        outbox.want(
-          message.vertices
-            .filter((id, i) => preferred[i] === 0 && this.#graph.isMissing(id))
-            .slice(0, this.#requests.roomFor(from)),
-          from,
-        );
+      case 'query':
+        if (message.isRepeat) this.#round.hurry();
+        this.#queries.take(from, message, this.#tick, outbox);
         break;
-      }
       case 'votes':
-        for (const { transaction } of this.#polls.answer(senders, message.poll, message.preferred))
-          outbox.tell({ type: 'accepted', transaction: transaction.id });
+        this.#polls.answer(senders, message.poll, message.preferred, outbox);
         break;
       case 'progress':
-        this.#compare(senders, message, outbox);
+        this.#compare(from, message, outbox);
         break;
       case 'ballots':
         for (const ballot of message.ballots)
@@ -324,20 +371,14 @@ export class Consensus implements ConsensusNode {
   }
 
   /** Helps another one on that is behind, or finds out that this one is. */
-  #compare(
-    senders: readonly NodeIndex[],
-    { height, view, last }: Message & { type: 'progress' },
-    outbox: Outbox,
-  ): void {
-    const from = senders[0]!;
+  #compare(from: NodeIndex, { height, view, last }: Message & { type: 'progress' }, outbox: Outbox): void {
     const isBehind = height < this.height || (height === this.height && view > this.view);
     if (height > this.height) outbox.fallBehind(this.height + 1, from);
     // A node with a shorter chain may have a different one.
     else if (last !== (height === this.height ? this.last : (this.#recent.get(height)?.checkpoint.id ?? last)))
       outbox.fallBehind(Math.max(1, height - RECENT_HEIGHTS_MAX + 1), from);
-    else if (isBehind)
-      outbox.send(senders, { type: 'progress', height: this.height, view: this.view, last: this.last });
-    else if (view < this.view) outbox.send(senders, { type: 'ballots', ballots: this.#round.admission(view) });
+    else if (isBehind) outbox.send([from], { type: 'progress', height: this.height, view: this.view, last: this.last });
+    else if (view < this.view) outbox.send([from], { type: 'ballots', ballots: this.#round.admission(view) });
   }
 
   #onCertificate(certificate: Certificate, outbox: Outbox): void {
@@ -388,7 +429,9 @@ export class Consensus implements ConsensusNode {
     this.#decide(resolution.final, outbox);
     // What comes now is not preferred where the checkpoint has left something contested.
     this.#conflicts.settle(this.#chain.contested);
-    this.#attached(this.#graph.settle(reports), outbox);
+    const { attached, orphans } = this.#graph.settle(reports);
+    if (this.#parts.rules.adoptsOrphans) for (const each of orphans) this.#issuer.adopt(each, this.height, this.#tick);
+    this.#attached(attached, outbox);
     this.#remember(certificate);
     outbox.certify(certificate);
     this.#round = this.#nextRound(outbox);
@@ -413,6 +456,7 @@ export class Consensus implements ConsensusNode {
       this.#issuer.forget(transaction.id);
       this.#conflicts.remove(candidate);
     }
+    this.#issuer.rejectSpent(outbox);
   }
 
   #remember(certificate: Certificate): void {
@@ -421,8 +465,4 @@ export class Consensus implements ConsensusNode {
     this.#recent.set(height, certificate);
     this.#recent.delete(height - RECENT_HEIGHTS_MAX);
   }
-}
-
-function query({ nodes, poll, vertices }: Asked, outbox: Outbox): void {
-  outbox.send(nodes, { type: 'query', poll, vertices });
 }

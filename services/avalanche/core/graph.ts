@@ -8,6 +8,7 @@ import {
   type NodeIndex,
   PARENTS_MAX,
   type Report,
+  type Transaction,
   type TransactionPlace,
   VERTEX_HEIGHTS_MAX,
   type Vertex,
@@ -188,9 +189,9 @@ export class Graph {
   /**
    * A checkpoint is known: forgets vertices that are settled or void, with transactions that are in no other vertex, and tries waiting vertices again.
    * @param reports of the checkpoint: what they show all nodes have, and vote on from now on
-   * @returns vertices that are attached by this
+   * @returns vertices that are attached by this, and the undecided transactions that it has forgotten
    */
-  settle(reports: readonly Report[]): Vertex[] {
+  settle(reports: readonly Report[]): { readonly attached: Vertex[]; readonly orphans: Transaction[] } {
     const { height } = this.#chain;
     for (const [id, since] of this.#void) if (since <= height - VERTEX_HEIGHTS_MAX) this.#void.delete(id);
     for (const { vertex } of this.#attached.values())
@@ -203,15 +204,18 @@ export class Graph {
     const welcome = this.#welcome(reports);
     const voted = [...this.#attached.values()].flatMap(({ vertex }) => (this.#guests.has(vertex.id) ? [] : [vertex]));
     const held = new Set(voted.flatMap(({ transactions }) => transactions.map(({ id }) => id)));
-    for (const candidate of this.#conflicts.values())
-      if (!held.has(candidate.transaction.id)) this.#conflicts.remove(candidate);
+    const orphans = [...this.#conflicts.values()].filter(({ transaction }) => !held.has(transaction.id));
+    for (const candidate of orphans) this.#conflicts.remove(candidate);
     const waiting = [...this.#waiting.values()].filter(({ id }) => !this.#chain.isSettled(id));
     this.#waiting.clear();
     this.#children.clear();
     this.#issued.clear();
     for (const vertex of voted) this.#count(vertex);
     this.#seen = -1;
-    return [...welcome, ...waiting.flatMap((vertex) => this.add(vertex))];
+    return {
+      attached: [...welcome, ...waiting.flatMap((vertex) => this.add(vertex))],
+      orphans: orphans.map(({ transaction }) => transaction),
+    };
   }
 
   /** Votes on what the reports show from now on. @returns those that were guests */
@@ -237,10 +241,12 @@ export class Graph {
   }
 
   /** Its transactions are asked about from now on. */
-  #nominate({ transactions }: Vertex): void {
-    for (const transaction of transactions)
-      if (this.#conflicts.get(transaction.id) === undefined && this.#chain.stateOf(transaction) === 'open')
-        this.#conflicts.add(transaction);
+  #nominate({ id, height, transactions }: Vertex): void {
+    for (const [index, transaction] of transactions.entries()) {
+      if (this.#chain.stateOf(transaction) !== 'open') continue;
+      const candidate = this.#conflicts.get(transaction.id) ?? this.#conflicts.add(transaction);
+      if (candidate.place === null || candidate.place.height < height) candidate.place = { vertex: id, index, height };
+    }
   }
 
   #count({ issuer }: Vertex): void {

@@ -3,70 +3,138 @@ import type { Chain } from './chain.ts';
 import { type Conflicts, inputsOf } from './conflicts.ts';
 import { type Graph, VERTICES_OF_ISSUER_MAX } from './graph.ts';
 import type { Outbox } from './outbox.ts';
-import { UNSIGNED } from './statements.ts';
-import { type ConsensusConfig, type Digest, type Id, TRANSACTIONS_MAX, type Transaction } from './types.ts';
+import { nodesOf, UNSIGNED } from './statements.ts';
+import {
+  type ConsensusConfig,
+  type Digest,
+  type Height,
+  type Id,
+  type NodeIndex,
+  TRANSACTIONS_MAX,
+  type Transaction,
+} from './types.ts';
+
+export interface IssuerParts {
+  readonly config: ConsensusConfig;
+  readonly digest: Digest;
+  readonly random: Prng;
+  readonly chain: Chain;
+  readonly conflicts: Conflicts;
+  readonly graph: Graph;
+}
+
+/** A transaction that goes into a vertex at a tick, unless it is in one by then. */
+interface Due {
+  readonly transaction: Transaction;
+  dueTick: number;
+}
+
+/** A stored transaction that is undecided, and whose vertices are all void. */
+interface Orphan extends Due {
+  /** The checkpoint after which the last of them was. */
+  readonly height: Height;
+}
 
 /** Makes vertices of what clients submit, and of what has lost its vertex. */
 export class Issuer {
-  readonly #config: ConsensusConfig;
-  readonly #digest: Digest;
-  readonly #random: Prng;
-  readonly #chain: Chain;
-  readonly #conflicts: Conflicts;
-  readonly #graph: Graph;
+  readonly #parts: IssuerParts;
+  readonly #nodes: readonly NodeIndex[];
   /** What clients have submitted here and no checkpoint has decided. */
-  readonly #submitted = new Map<Id, Transaction>();
+  readonly #submitted = new Map<Id, Due>();
+  readonly #orphans = new Map<Id, Orphan>();
   /** What waits for the next vertex. */
   readonly #pending = new Map<Id, Transaction>();
-  /** Preferred transactions in no virtuous vertex, by the tick at which this node issues them again: not all do it at once. */
+  /** Preferred transactions in no virtuous vertex, by the tick at which this node issues them again. */
   #loose = new Map<Id, number>();
   #nextTick = 0;
 
-  constructor(config: ConsensusConfig, digest: Digest, random: Prng, chain: Chain, conflicts: Conflicts, graph: Graph) {
-    this.#config = config;
-    this.#digest = digest;
-    this.#random = random;
-    this.#chain = chain;
-    this.#conflicts = conflicts;
-    this.#graph = graph;
+  constructor(parts: IssuerParts) {
+    this.#parts = parts;
+    this.#nodes = nodesOf(parts.config);
+  }
+
+  get orphans(): number {
+    return this.#orphans.size;
+  }
+
+  /** A start from a later snapshot would not read the only vertex that holds an orphan. */
+  get snapshotHeightMax(): Height {
+    let lowest = Number.POSITIVE_INFINITY;
+    for (const { height } of this.#orphans.values()) lowest = Math.min(lowest, height);
+    return lowest;
   }
 
   /** Sees to it that the transaction is decided, whatever becomes of the vertices that hold it. */
   submit(transaction: Transaction): void {
     const { id } = transaction;
-    if (this.#submitted.has(id) || this.#chain.stateOf(transaction) !== 'open') return;
-    this.#submitted.set(id, transaction);
-    if (this.#conflicts.get(id) === undefined) this.#pending.set(id, transaction);
+    if (this.#submitted.has(id) || this.#parts.chain.stateOf(transaction) !== 'open') return;
+    this.#submitted.set(id, { transaction, dueTick: 0 });
+    if (this.#parts.conflicts.get(id) === undefined) this.#pending.set(id, transaction);
+  }
+
+  /**
+   * Takes care of a transaction whose vertices are void. This may be the only node that has it. One that was submitted here is issued again at
+   * once; others wait, in case many nodes have them.
+   */
+  adopt(transaction: Transaction, height: Height, tick: number): void {
+    const { id } = transaction;
+    const isOwn = this.#submitted.has(id);
+    const latest = Math.max(height, this.#orphans.get(id)?.height ?? 0);
+    this.#orphans.set(id, { transaction, height: latest, dueTick: isOwn ? tick : this.#someTickAfter(tick) });
+    if (isOwn) this.#pending.set(id, transaction);
+  }
+
+  /** It is in a stored vertex that is voted on. @returns whether it was submitted here */
+  found(id: Id): boolean {
+    this.#orphans.delete(id);
+    return this.#submitted.has(id);
   }
 
   /** It is decided. */
   forget(id: Id): void {
     this.#submitted.delete(id);
+    this.#orphans.delete(id);
     this.#pending.delete(id);
   }
 
+  /** A checkpoint has decided the candidates. Rejects what is in no vertex and has lost an input. */
+  rejectSpent(outbox: Outbox): void {
+    for (const owed of [this.#submitted, this.#orphans])
+      for (const [id, { transaction }] of owed) {
+        if (this.#parts.chain.stateOf(transaction) !== 'spent') continue;
+        outbox.tell({ type: 'rejected', transaction: id, wasAccepted: false });
+        this.forget(id);
+      }
+  }
+
   tick(tick: number, outbox: Outbox): void {
-    if (tick % this.#config.repeatTicks === 0) this.#findLoose(tick);
+    if (tick % this.#parts.config.repeatTicks === 0) {
+      this.#findLost(tick);
+      this.#findLoose(tick);
+    }
     if (tick >= this.#nextTick) this.issue(tick, outbox);
   }
 
   /** Makes a vertex, if anything waits for one. */
   issue(tick: number, outbox: Outbox): void {
-    if (this.#pending.size === 0 || this.#graph.countOf(this.#config.index) >= VERTICES_OF_ISSUER_MAX) return;
-    this.#nextTick = tick + this.#config.vertexTicks;
-    const transactions = this.#take(outbox);
-    if (transactions.length === 0) return;
-    const content = {
-      issuer: this.#config.index,
-      height: this.#chain.height,
-      parents: this.#graph.parents(this.#random),
-      transactions,
-    };
-    outbox.state({ type: 'vertex', vertex: { ...content, id: this.#digest.vertex(content), signature: UNSIGNED } });
+    const { config, digest, random, chain, graph } = this.#parts;
+    const issuer = this.#pending.size === 0 ? undefined : this.#chooseIssuer();
+    if (issuer === undefined) return;
+    this.#nextTick = tick + config.vertexTicks;
+    const content = { issuer, height: chain.height, parents: graph.parents(random), transactions: this.#take(tick) };
+    outbox.state({ type: 'vertex', vertex: { ...content, id: digest.vertex(content), signature: UNSIGNED } });
+  }
+
+  /** The first node with room for a vertex. Others keep few keys at hand that way. */
+  #chooseIssuer(): NodeIndex | undefined {
+    // With a margin for vertices that are still being signed, or that others have not seen settled.
+    const hasRoom = (share: number) => (node: NodeIndex) =>
+      this.#parts.graph.countOf(node) < share * VERTICES_OF_ISSUER_MAX;
+    return this.#nodes.find(hasRoom(1 / 8)) ?? this.#nodes.find(hasRoom(1));
   }
 
   /** Up to `TRANSACTIONS_MAX` without rivals among each other; the others wait for the next vertex. */
-  #take(outbox: Outbox): Transaction[] {
+  #take(tick: number): Transaction[] {
     const taken: Transaction[] = [];
     const inputs = new Set<string>();
     for (const [id, transaction] of this.#pending) {
@@ -74,29 +142,35 @@ export class Issuer {
       const own = inputsOf(transaction);
       if (own.some((input) => inputs.has(input))) continue;
       this.#pending.delete(id);
-      if (this.#chain.stateOf(transaction) !== 'open') {
-        outbox.tell({ type: 'rejected', transaction: id, wasAccepted: false });
-        this.#submitted.delete(id);
-        continue;
-      }
+      for (const owed of [this.#submitted.get(id), this.#orphans.get(id)])
+        if (owed !== undefined) owed.dueTick = tick + this.#parts.config.repeatTicks;
       for (const input of own) inputs.add(input);
       taken.push(transaction);
     }
     return taken;
   }
 
+  #findLost(tick: number): void {
+    for (const owed of [this.#submitted, this.#orphans])
+      for (const [id, { transaction, dueTick }] of owed)
+        if (tick >= dueTick && this.#parts.conflicts.get(id) === undefined) this.#pending.set(id, transaction);
+  }
+
   #findLoose(tick: number): void {
-    for (const [id, transaction] of this.#submitted)
-      if (this.#conflicts.get(id) === undefined) this.#pending.set(id, transaction);
     const loose = new Map<Id, number>();
-    for (const { transaction } of this.#graph.loose().keys()) {
+    for (const { transaction } of this.#parts.graph.loose().keys()) {
       const { id } = transaction;
-      const due =
-        this.#loose.get(id) ??
-        tick + this.#random.integer(1, this.#config.stakes.length + 1) * this.#config.repeatTicks;
+      const due = this.#loose.get(id) ?? this.#someTickAfter(tick);
       if (tick < due) loose.set(id, due);
       else this.#pending.set(id, transaction);
     }
     this.#loose = loose;
+  }
+
+  /** So that not all processes issue the same transaction again. */
+  #someTickAfter(tick: number): number {
+    const { config, random } = this.#parts;
+    const processes = Math.ceil(config.stakes.length / this.#nodes.length);
+    return tick + random.integer(1, processes + 1) * config.repeatTicks;
   }
 }

@@ -1,8 +1,6 @@
-import type { Prng } from '../../../kit/prng.ts';
 import type { Candidate, Conflicts, Thresholds } from './conflicts.ts';
-import type { StakeSampler } from './sampler.ts';
-import { Series } from './series.ts';
-import type { ConsensusConfig, Id, NodeIndex, Vertex } from './types.ts';
+import type { Outbox } from './outbox.ts';
+import type { ConsensusConfig, Id, NodeIndex, TransactionPlace, Vertex } from './types.ts';
 
 /** Vertices in one query; where there are more, all get their turn. */
 export const VERTICES_MAX = 128;
@@ -20,185 +18,145 @@ interface Question {
 interface Poll {
   readonly endTick: number;
   readonly questions: readonly Question[];
-  /** Units of stake drawn from each node that has not answered. */
+  /** The stake of each node that has not answered. */
   readonly waitsFor: number[];
   unitsLeft: number;
-  /** Null for a regular poll. */
-  readonly series: Series<Id> | null;
 }
 
-/** A poll that has just begun. */
-export interface Asked {
-  readonly poll: number;
-  readonly vertices: readonly Id[];
-  /** Whom to ask; never this node itself. */
-  readonly nodes: readonly NodeIndex[];
+/** A transaction that a client waits for. */
+interface Watched {
+  readonly dueTick: number;
+  readonly wasAsked: boolean;
 }
 
-/** Asks samples of the stake which transactions they prefer, and hands the votes to `Conflicts`. */
+export interface PollsParts {
+  readonly config: ConsensusConfig;
+  readonly conflicts: Conflicts;
+  /** What the vote of each node counts in the next poll; the list is the caller's to change. */
+  readonly weights: () => number[];
+  /** Polls are numbered from here. It must differ from that of an earlier start, whose answers may still come. */
+  readonly firstNumber: number;
+}
+
+/** Asks all nodes whether they prefer the transactions that clients wait for, and hands the votes to `Conflicts`. */
 export class Polls {
-  readonly #config: ConsensusConfig;
-  readonly #conflicts: Conflicts;
-  readonly #sampler: StakeSampler;
-  readonly #random: Prng;
+  readonly #parts: PollsParts;
+  /** In the order in which they began. */
   readonly #open = new Map<number, Poll>();
-  /** Vertices with transactions that have not been accepted, in the order in which they came. */
-  readonly #undecided = new Map<Id, readonly Candidate[]>();
   /** Numbers of the open polls that count for `pollsMax`. */
   readonly #regular = new Set<number>();
-  /** One entry for each poll of a series that may begin. */
-  readonly #due: Series<Id>[] = [];
+  /** Those that were asked about longest ago come first. */
+  readonly #watched = new Map<Candidate, Watched>();
   #nextTick = 0;
-  #last = 0;
+  #next: number;
   readonly counts = { polls: 0, queries: 0, timeouts: 0 };
 
-  constructor(config: ConsensusConfig, conflicts: Conflicts, sampler: StakeSampler, random: Prng) {
-    this.#config = config;
-    this.#conflicts = conflicts;
-    this.#sampler = sampler;
-    this.#random = random;
+  constructor(parts: PollsParts) {
+    this.#parts = parts;
+    this.#next = parts.firstNumber;
   }
 
   get size(): number {
     return this.#open.size;
   }
 
-  /** From now on its transactions are asked about, until they are accepted or decided. @returns their candidates */
-  add({ id, transactions }: Vertex): readonly Candidate[] {
-    const candidates = transactions.map((transaction) => this.#conflicts.get(transaction.id) ?? DECIDED);
-    if (candidates.some(({ isOpen }) => isOpen)) this.#undecided.set(id, candidates);
-    return candidates;
+  /** Asks about a new vertex of this node at once. */
+  ask({ id, transactions }: Vertex, tick: number, outbox: Outbox): void {
+    const places = new Map<Candidate, TransactionPlace>();
+    for (const [index, transaction] of transactions.entries()) {
+      const candidate = this.#parts.conflicts.get(transaction.id);
+      if (candidate?.isAccepted === false) places.set(candidate, { vertex: id, index });
+    }
+    if (places.size > 0) this.#begin(places, false, tick, outbox);
   }
 
-  /** @returns the poll that begins at this tick, if one is due */
-  begin(tick: number): Asked | null {
-    const { pollsMax, pollTicks } = this.#config;
-    if (tick % pollTicks !== 0 || tick < this.#nextTick || this.#regular.size >= pollsMax || this.#undecided.size === 0)
-      return null;
-    this.#nextTick = tick + pollTicks;
-    const asked = this.#begin(tick, this.#undecided, null);
-    if (asked !== null) this.#regular.add(asked.poll);
-    return asked;
+  /** Regular polls ask about it from now on, until it is accepted or decided. */
+  watch(candidate: Candidate): void {
+    if (!this.#watched.has(candidate)) this.#watched.set(candidate, { dueTick: 0, wasAsked: false });
   }
 
-  /**
-   * Clients wait for the node that issued their vertex, so it polls about that one without waiting for ticks. No more than `pollsMax` of these
-   * are open at once, since the adversary chooses the order in which they end.
-   */
-  hurry(vertex: Id): void {
-    const series = new Series(vertex, this.#config);
-    for (let i = 0; i < this.#config.pollsMax; i++) this.#due.push(series);
+  /** Ends what has waited too long, and begins a regular poll if one is due. */
+  tick(tick: number, outbox: Outbox): void {
+    for (const [number, poll] of this.#open) {
+      if (poll.endTick > tick) break;
+      this.counts.timeouts += 1;
+      this.#end(number, poll, outbox);
+    }
+    if (tick >= this.#nextTick && this.#regular.size < this.#parts.config.pollsMax) this.#beginRegular(tick, outbox);
   }
 
-  /** @returns the polls of `hurry` that can begin now */
-  beginDue(tick: number): readonly Asked[] {
-    if (this.#due.length === 0) return NONE;
-    return this.#due.splice(0).flatMap((series) => {
-      if (!series.take()) return [];
-      return this.#begin(tick, [[series.vertex, this.#undecided.get(series.vertex) ?? []]], series) ?? [];
-    });
-  }
-
-  /**
-   * @param preferred see the message `votes`; what is not there counts as 0
-   * @returns candidates that have become accepted
-   */
-  answer(voters: readonly NodeIndex[], number: number, preferred: readonly number[]): Candidate[] {
+  /** @param preferred see the message `votes`; what is not there counts as 0 */
+  answer(voters: readonly NodeIndex[], number: number, preferred: readonly number[], outbox: Outbox): void {
     const poll = this.#open.get(number);
-    if (poll === undefined) return [];
+    if (poll === undefined) return;
     const { waitsFor } = poll;
     let units = 0;
     for (const voter of voters) {
-      units += waitsFor[voter] ?? 0;
+      // A name that is no validator's has no stake.
+      if (!(voter < waitsFor.length)) continue;
+      units += waitsFor[voter]!;
       waitsFor[voter] = 0;
     }
-    if (units === 0) return [];
+    if (units === 0) return;
     poll.unitsLeft -= units;
     for (const question of poll.questions)
       if (((preferred[question.vertex] ?? 0) >>> question.bit) & 1) question.votes += units;
-    const isOver = poll.questions.every(({ votes }) => isDecided(this.#config, votes, poll.unitsLeft));
-    return isOver ? this.#end(number, poll) : [];
+    if (poll.questions.every(({ votes }) => isDecided(this.#parts.config, votes, poll.unitsLeft)))
+      this.#end(number, poll, outbox);
   }
 
-  /** Ends what has waited too long. @returns candidates that have become accepted */
-  expire(tick: number): Candidate[] {
-    const accepted: Candidate[] = [];
-    for (const [number, poll] of this.#open) {
-      // They began in order.
-      if (poll.endTick > tick) break;
-      this.counts.timeouts += 1;
-      accepted.push(...this.#end(number, poll));
+  #beginRegular(tick: number, outbox: Outbox): void {
+    const places = new Map<Candidate, TransactionPlace>();
+    const vertices = new Set<Id>();
+    let isRepeat = false;
+    for (const [candidate, { dueTick, wasAsked }] of this.#watched) {
+      const { place, isOpen, isAccepted } = candidate;
+      if (!isOpen || isAccepted) this.#watched.delete(candidate);
+      else if (dueTick <= tick && place !== null) {
+        if (vertices.add(place.vertex).size > VERTICES_MAX) break;
+        places.set(candidate, place);
+        isRepeat ||= wasAsked;
+      }
     }
-    return accepted;
+    if (places.size === 0) return;
+    this.#nextTick = tick + this.#parts.config.pollTicks;
+    this.#regular.add(this.#begin(places, isRepeat, tick, outbox));
   }
 
-  #begin(tick: number, about: Iterable<readonly [Id, readonly Candidate[]]>, series: Series<Id> | null): Asked | null {
-    const { index, sampleSize, pollTimeoutTicks } = this.#config;
-    const { vertices, questions } = this.#ask(about);
-    if (questions.length === 0) return null;
-    const waitsFor = this.#sampler.unitsOfEach(sampleSize, this.#random);
-    const own = waitsFor[index]!;
-    waitsFor[index] = 0;
-    for (const question of questions)
-      if (question.candidate.isPreferred && question.candidate.isStored) question.votes += own;
-    // By the tick where it can be: then the nodes of a process send equal queries.
-    this.#last = Math.max(this.#last + 1, tick);
-    this.#open.set(this.#last, {
-      endTick: tick + pollTimeoutTicks,
-      questions,
-      waitsFor,
-      unitsLeft: sampleSize - own,
-      series,
-    });
-    const nodes: NodeIndex[] = [];
-    for (let node = 0; node < waitsFor.length; node++) if (waitsFor[node]! > 0) nodes.push(node);
-    this.counts.polls += 1;
-    this.counts.queries += nodes.length;
-    return { poll: this.#last, vertices, nodes };
-  }
-
-  #ask(about: Iterable<readonly [Id, readonly Candidate[]]>): {
-    readonly vertices: Id[];
-    readonly questions: Question[];
-  } {
+  /** @returns the number of the poll */
+  #begin(places: ReadonlyMap<Candidate, TransactionPlace>, isRepeat: boolean, tick: number, outbox: Outbox): number {
+    const { pollTicks, pollTimeoutTicks } = this.#parts.config;
     const vertices: Id[] = [];
     const questions: Question[] = [];
-    // A transaction that was issued again is in several vertices.
-    const number = this.counts.polls + 1;
-    for (const [id, candidates] of about) {
-      if (vertices.length === VERTICES_MAX) break;
-      const before = questions.length;
-      let isOpen = false;
-      for (let bit = 0; bit < candidates.length; bit++) {
-        const candidate = candidates[bit]!;
-        if (!candidate.isOpen || candidate.isAccepted) continue;
-        isOpen = true;
-        if (candidate.askedIn === number) continue;
-        candidate.askedIn = number;
-        questions.push({ candidate, vertex: vertices.length, bit, votes: 0 });
-      }
-      if (!isOpen) this.#undecided.delete(id);
-      if (questions.length > before) vertices.push(id);
+    for (const [candidate, { vertex, index }] of places) {
+      if (!vertices.includes(vertex)) vertices.push(vertex);
+      questions.push({ candidate, vertex: vertices.indexOf(vertex), bit: index, votes: 0 });
+      this.#watched.delete(candidate);
+      this.#watched.set(candidate, { dueTick: tick + pollTicks, wasAsked: true });
     }
-    if (vertices.length === VERTICES_MAX)
-      for (const id of vertices) {
-        const candidates = this.#undecided.get(id)!;
-        this.#undecided.delete(id);
-        this.#undecided.set(id, candidates);
-      }
-    return { vertices, questions };
+    const waitsFor = this.#parts.weights();
+    const nodes: NodeIndex[] = [];
+    let unitsLeft = 0;
+    for (let node = 0; node < waitsFor.length; node++) {
+      if (waitsFor[node]! > 0) nodes.push(node);
+      unitsLeft += waitsFor[node]!;
+    }
+    const poll = this.#next++;
+    this.#open.set(poll, { endTick: tick + pollTimeoutTicks, questions, waitsFor, unitsLeft });
+    this.counts.polls += 1;
+    this.counts.queries += nodes.length;
+    outbox.send(nodes, isRepeat ? { type: 'query', poll, vertices, isRepeat } : { type: 'query', poll, vertices });
+    return poll;
   }
 
-  #end(number: number, { questions, series }: Poll): Candidate[] {
-    if (series !== null) this.#due.push(series);
+  #end(number: number, { questions }: Poll, outbox: Outbox): void {
     this.#open.delete(number);
     this.#regular.delete(number);
-    const accepted: Candidate[] = [];
     for (const { candidate, votes } of questions) {
-      series?.record(votes);
-      if (candidate.isOpen && this.#conflicts.record(candidate, votes)) accepted.push(candidate);
+      if (!candidate.isOpen || !this.#parts.conflicts.record(candidate, votes)) continue;
+      this.#watched.delete(candidate);
+      outbox.tell({ type: 'accepted', transaction: candidate.transaction.id });
     }
-    return accepted;
   }
 }
 
@@ -207,8 +165,3 @@ export function isDecided({ alphaPreference, alphaConfidence }: Thresholds, vote
   if (votes >= alphaConfidence) return true;
   return votes + unitsLeft < alphaConfidence && (votes >= alphaPreference || votes + unitsLeft < alphaPreference);
 }
-
-const NONE: readonly Asked[] = [];
-
-/** Stands for a transaction that was decided before its vertex came. */
-const DECIDED = { isOpen: false } as Candidate;

@@ -60,7 +60,7 @@ export function resolve(
   return { final, contested, settled: settledAmong(below, chain) };
 }
 
-/** The latest result of `resolve`. The nodes of a process share it: the id of a checkpoint covers everything that the result depends on. */
+/** The latest result of `resolve`. Cores that are simulated together share it: the id of a checkpoint covers everything that the result depends on. */
 export class Resolver {
   #last: { readonly checkpoint: Id; readonly resolution: Resolution } | null = null;
 

@@ -1,11 +1,12 @@
 import { Agreement, type Electorate } from './agreement.ts';
+import { Casts, without } from './casts.ts';
 import type { Chain } from './chain.ts';
 import type { Conflicts } from './conflicts.ts';
 import type { Graph } from './graph.ts';
 import type { Outbox } from './outbox.ts';
 import type { Rules } from './rules.ts';
 import { Signed } from './signed.ts';
-import { signersOf, UNSIGNED } from './statements.ts';
+import { ballotBy, nodesOf, reportBy, signersOf, UNSIGNED } from './statements.ts';
 import type {
   Ballot,
   Certificate,
@@ -42,14 +43,6 @@ export interface RoundParts {
   readonly graph: Pick<Graph, 'tips' | 'loose' | 'isKnown' | 'isMissing' | 'missing'>;
 }
 
-/** What this node has cast in a view. */
-interface Cast {
-  notarize: boolean;
-  skip: boolean;
-  finalize: boolean;
-  propose: boolean;
-}
-
 /** One height: from the reports to the certificate; see README.md, "Tier two". */
 export class Round {
   readonly height: Height;
@@ -66,14 +59,19 @@ export class Round {
   readonly #blocking = new Map<Report, Id>();
   readonly #proposals = new Map<number, Proposal[]>();
   readonly #checkpoints = new Map<Id, Checkpoint>();
-  readonly #cast: Cast[] = [];
+  readonly #nodes: readonly NodeIndex[];
+  /** By view. */
+  readonly #casts: Casts[] = [];
   /** By view. */
   readonly #leaders = new Map<number, NodeIndex>();
   /** What this node has signed, to be repeated when nothing moves. */
   readonly #own = new Map<Id, Statement>();
-  readonly #earliestTick: number;
+  /** At which the checkpoint before became final. */
+  readonly #firstTick: number;
   #beginTick: number;
   #hasReported = false;
+  /** After a start some of its nodes may have reported, and others not. */
+  #unreported: readonly NodeIndex[];
   #view = 0;
   #viewEndTick = Number.POSITIVE_INFINITY;
   /** Since then it has been in this view with the reports of a quorum, and so long may the leader be silent. */
@@ -86,7 +84,8 @@ export class Round {
     this.height = parts.chain.height + 1;
     this.#agreement = new Agreement(parts.electorate);
     this.#reported = new Signed(parts.config.stakes);
-    this.#earliestTick = tick + CROWDED.ticks;
+    this.#nodes = this.#unreported = nodesOf(parts.config);
+    this.#firstTick = tick;
     this.#beginTick = tick + parts.config.checkpointTicks;
   }
 
@@ -111,23 +110,31 @@ export class Round {
   /** Restores what this node signed before a restart, which binds it, and proposals of others, which no other node may have. */
   restore(statements: readonly Statement[], tick: number, outbox: Outbox): void {
     for (const statement of statements) {
-      if (statement.type === 'report') this.#begin(tick);
-      else if (statement.type === 'ballot') {
-        const { view, kind } = statement.ballot;
-        if (this.#isOwn(statement.ballot)) this.#castIn(view)[kind] = true;
+      if (statement.type === 'report') {
+        this.#unreported = without(this.#unreported, signersOf(statement.report));
+        this.#begin(tick);
+      } else if (statement.type === 'ballot') {
+        const { ballot } = statement;
+        if (this.#isOwn(ballot)) this.#castsIn(ballot.view).note(ballot.kind, signersOf(ballot));
       } else if (statement.type === 'proposal') {
         const { leader, view, checkpoint } = statement.proposal;
         this.#checkpoints.set(checkpoint.id, checkpoint);
-        if (leader === this.#parts.config.index) this.#castIn(view).propose = true;
+        if (this.#nodes.includes(leader)) this.#castsIn(view).hasProposed = true;
       }
       this.receive(statement, outbox, true);
     }
   }
 
+  /** Clients wait for this checkpoint: its pause is no longer than that between two polls. */
+  hurry(): void {
+    if (!this.#hasReported) this.#beginTick = Math.min(this.#beginTick, this.#firstTick + this.#parts.config.pollTicks);
+  }
+
   tick(tick: number, outbox: Outbox): void {
     if (!this.#hasReported) {
       // It follows the others, or an issuer could crowd all but the leader and have it skipped.
-      if (tick >= this.#earliestTick && (this.#parts.conflicts.size >= CROWDED.transactions || this.#othersReport()))
+      const isCrowded = this.#parts.conflicts.size >= CROWDED.transactions;
+      if (tick >= this.#firstTick + CROWDED.ticks && (isCrowded || this.#othersReport()))
         this.#beginTick = Math.min(this.#beginTick, tick);
       if (tick >= this.#beginTick && (this.#parts.conflicts.size > 0 || this.#othersReport())) {
         this.#report(outbox);
@@ -135,10 +142,10 @@ export class Round {
       }
       return;
     }
+    if (this.#unreported.length > 0) this.#report(outbox);
     if (!this.#parts.electorate.isQuorum(this.#reported.stake)) this.#waitingTick = tick;
     if (tick < this.#viewEndTick && !this.#isLeaderAbsent(tick)) return;
-    const cast = this.#castIn(this.#view);
-    if (!cast.finalize && !cast.skip) this.#vote('skip', this.#view, '', outbox);
+    this.#vote('skip', this.#view, '', outbox);
     this.advance(tick, outbox);
   }
 
@@ -164,20 +171,18 @@ export class Round {
   /** Does whatever the statements allow by now. */
   advance(tick: number, outbox: Outbox): void {
     if (!this.#hasReported) return;
-    const { rules, config } = this.#parts;
     for (;;) {
       const view = this.#view;
-      const cast = this.#castIn(view);
+      const casts = this.#castsIn(view);
       const notarized = this.#agreement.notarized(view);
-      if (notarized !== undefined && !cast.finalize && rules.mayFinalize(cast.skip))
-        this.#vote('finalize', view, notarized, outbox);
+      if (notarized !== undefined) this.#vote('finalize', view, notarized, outbox);
       const isLate = tick >= this.#viewEndTick;
-      if (this.#agreement.isSkipped(view) || (notarized !== undefined && (isLate || cast.skip))) {
+      if (this.#agreement.isSkipped(view) || (notarized !== undefined && (isLate || casts.hasSkipped))) {
         this.#enter(view + 1, tick);
         continue;
       }
-      if (!cast.propose && this.#leaderOf(view) === config.index) this.#propose(view, outbox);
-      if (!cast.notarize) this.#notarize(view, outbox);
+      if (!casts.hasProposed && this.#nodes.includes(this.#leaderOf(view))) this.#propose(view, outbox);
+      if (casts.left('notarize').length > 0) this.#notarize(view, outbox);
       return;
     }
   }
@@ -223,7 +228,8 @@ export class Round {
   }
 
   #isOwn(signed: Report | Ballot): boolean {
-    return signersOf(signed).includes(this.#parts.config.index);
+    const [first, last] = [this.#nodes[0]!, this.#nodes.at(-1)!];
+    return signersOf(signed).some((signer) => signer >= first && signer <= last && this.#nodes.includes(signer));
   }
 
   #askFor(report: Report | undefined, from: NodeIndex, outbox: Outbox): void {
@@ -276,9 +282,9 @@ export class Round {
     return leader;
   }
 
-  #castIn(view: number): Cast {
-    this.#cast[view] ??= { notarize: false, skip: false, finalize: false, propose: false };
-    return this.#cast[view];
+  #castsIn(view: number): Casts {
+    this.#casts[view] ??= new Casts(this.#nodes, this.#parts.rules);
+    return this.#casts[view];
   }
 
   /** Whether more than the Byzantine nodes alone want a checkpoint. */
@@ -287,33 +293,31 @@ export class Round {
   }
 
   #report(outbox: Outbox): void {
-    const { graph, conflicts, config, digest } = this.#parts;
-    const content = {
-      reporter: config.index,
-      height: this.height,
-      tips: graph.tips(),
-      loose: [...graph.loose().values()],
-    };
+    const { graph, conflicts, digest } = this.#parts;
+    const content = { height: this.height, tips: graph.tips(), loose: [...graph.loose().values()] };
     conflicts.hold();
-    outbox.state({ type: 'report', report: { ...content, id: digest.report(content), signature: UNSIGNED } });
+    outbox.state(reportBy(this.#unreported, content, digest));
+    this.#unreported = [];
   }
 
+  /** Casts a ballot for all nodes that may. */
   #vote(kind: Ballot['kind'], view: number, checkpoint: Id, outbox: Outbox): void {
-    const { config, digest } = this.#parts;
-    this.#castIn(view)[kind] = true;
-    const content = { voter: config.index, kind, height: this.height, view, checkpoint };
+    const casts = this.#castsIn(view);
+    const voters = casts.left(kind);
+    if (voters.length === 0) return;
+    casts.note(kind, voters);
     // A node that has finalized cannot skip any more. Without the ballots that led to it, all nodes could be stuck in this view after a power cut.
     const basis = kind === 'finalize' ? this.#agreement.quorum('notarize', view, checkpoint) : [];
-    outbox.state({ type: 'ballot', ballot: { ...content, id: digest.ballot(content), signature: UNSIGNED } }, basis);
+    outbox.state(ballotBy(voters, { kind, height: this.height, view, checkpoint }, this.#parts.digest), basis);
   }
 
   #propose(view: number, outbox: Outbox): void {
-    const { config, digest } = this.#parts;
+    const { digest } = this.#parts;
     const repeated = this.#agreement.toRepeat(view);
     const checkpoint = repeated === null ? this.#newCheckpoint() : this.#checkpoints.get(repeated);
     if (checkpoint === null || checkpoint === undefined) return;
-    this.#castIn(view).propose = true;
-    const content = { leader: config.index, view, checkpoint };
+    this.#castsIn(view).hasProposed = true;
+    const content = { leader: this.#leaderOf(view), view, checkpoint };
     outbox.state({ type: 'proposal', proposal: { ...content, id: digest.proposal(content), signature: UNSIGNED } });
   }
 
@@ -374,13 +378,13 @@ export class Round {
   }
 
   #receiveProposal(proposal: Proposal, outbox: Outbox): void {
-    const { config, electorate, chain } = this.#parts;
+    const { electorate, chain } = this.#parts;
     const { leader, view, checkpoint } = proposal;
     if (view > this.#view + VIEWS_AHEAD_MAX || checkpoint.reports.length > electorate.stakes.length) return;
     if (leader !== this.#leaderOf(view) || checkpoint.previous !== chain.last) return;
     const variants = this.#proposals.get(view) ?? [];
     if (variants.length >= VARIANTS_MAX || variants.some(({ id }) => id === proposal.id)) return;
-    if (leader === config.index) this.#own.set(proposal.id, { type: 'proposal', proposal });
+    if (this.#nodes.includes(leader)) this.#own.set(proposal.id, { type: 'proposal', proposal });
     variants.push(proposal);
     this.#proposals.set(view, variants);
     this.#checkpoints.set(checkpoint.id, checkpoint);

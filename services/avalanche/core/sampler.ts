@@ -8,13 +8,11 @@ const STAKE_MAX = 2 ** 24;
 export class StakeSampler {
   /** The owner of each unit, in any order. */
   readonly #units: Uint32Array;
-  readonly #stakes: readonly number[];
 
   /** @param stakes of each validator, integers ≥ 0 with a sum in 1…2^24 */
   constructor(stakes: readonly number[]) {
     const total = stakes.reduce((sum, stake) => sum + stake, 0);
     assert(total >= 1 && total <= STAKE_MAX, `total stake = ${total}: requires 1…${STAKE_MAX}`);
-    this.#stakes = stakes;
     this.#units = new Uint32Array(total);
     let at = 0;
     for (const [owner, stake] of stakes.entries()) {
@@ -26,14 +24,6 @@ export class StakeSampler {
   /** All units. */
   get total(): number {
     return this.#units.length;
-  }
-
-  /** A sample as the units drawn from each validator. Of a large one it draws the units that are left out, which are fewer. */
-  unitsOfEach(count: number, random: Prng): number[] {
-    const isLarge = 2 * count > this.total;
-    const units = isLarge ? this.#stakes.slice() : this.#stakes.map(() => 0);
-    for (const owner of this.draw(isLarge ? this.total - count : count, random)) units[owner]! += isLarge ? -1 : 1;
-    return units;
   }
 
   /**

@@ -1,10 +1,35 @@
 /** What all kinds of statements have in common. */
-import type { Ballot, Height, Id, NodeIndex, Report, Statement } from './types.ts';
+import type { Ballot, ConsensusConfig, Digest, Height, Id, NodeIndex, Report, Statement } from './types.ts';
 
-/** Whether a node has to know a statement again after a start: its own ones, proposals, and the `notarize` ballots on which others rest. */
-export function concerns(index: NodeIndex, statement: Statement): boolean {
-  const isBasis = statement.type === 'ballot' && statement.ballot.kind === 'notarize';
-  return isBasis || statement.type === 'proposal' || authorsOf(statement).includes(index);
+/** The nodes for which a core speaks. */
+export function nodesOf({ index, nodes }: Pick<ConsensusConfig, 'index' | 'nodes'>): readonly NodeIndex[] {
+  return nodes ?? [index];
+}
+
+/** An unsigned report of these nodes. @param nodes ascending */
+export function reportBy(
+  nodes: readonly NodeIndex[],
+  { height, tips, loose }: Pick<Report, 'height' | 'tips' | 'loose'>,
+  digest: Digest,
+): Statement & { type: 'report' } {
+  const content = { reporter: nodes[0]!, ...(nodes.length > 1 && { signers: nodes }), height, tips, loose };
+  return { type: 'report', report: { ...content, id: digest.report(content), signature: UNSIGNED } };
+}
+
+/** An unsigned ballot of these nodes. @param nodes ascending */
+export function ballotBy(
+  nodes: readonly NodeIndex[],
+  { kind, height, view, checkpoint }: Pick<Ballot, 'kind' | 'height' | 'view' | 'checkpoint'>,
+  digest: Digest,
+): Statement & { type: 'ballot' } {
+  const content = { voter: nodes[0]!, ...(nodes.length > 1 && { signers: nodes }), kind, height, view, checkpoint };
+  return { type: 'ballot', ballot: { ...content, id: digest.ballot(content), signature: UNSIGNED } };
+}
+
+/** The same report or ballot in the name of other nodes, unsigned. Other statements have one author, and stay as they are. */
+export function inNameOf(nodes: readonly NodeIndex[], statement: Statement, digest: Digest): Statement {
+  if (statement.type === 'report') return reportBy(nodes, statement.report, digest);
+  return statement.type === 'ballot' ? ballotBy(nodes, statement.ballot, digest) : statement;
 }
 
 /** The nodes that it binds. */

@@ -123,7 +123,7 @@ export type Evidence =
   | { readonly type: 'proposals'; readonly culprit: NodeIndex; readonly pair: readonly [Proposal, Proposal] }
   | { readonly type: 'certificates'; readonly pair: readonly [Certificate, Certificate] };
 
-/** Polls have turned a node to a transaction that it had not preferred. Only the node itself hears of it: once it is durable, it votes so. */
+/** A node prefers a transaction that might not come first after a start. Only the node itself hears of it: once it is durable, it votes so. */
 export interface Preference {
   readonly node: NodeIndex;
   /** Of the checkpoint that was being agreed on. */
@@ -141,8 +141,11 @@ export type Statement =
 
 /** Messages between two nodes. They are not signed: the channel authenticates the sender. */
 export type Message =
-  /** Which transactions of these vertices do you prefer? `poll` is the asker's number for the poll. */
-  | { readonly type: 'query'; readonly poll: number; readonly vertices: readonly Id[] }
+  /**
+   * Which transactions of these vertices do you prefer? `poll` is the asker's number for the poll. `isRepeat`: an earlier poll has not accepted
+   * them, so clients wait for the next checkpoint.
+   */
+  | { readonly type: 'query'; readonly poll: number; readonly vertices: readonly Id[]; readonly isRepeat?: true }
   /** One bit for each transaction of each vertex, in the order of the query; 0 for a vertex that is not known. */
   | { readonly type: 'votes'; readonly poll: number; readonly preferred: readonly number[] }
   /** Progress of the sender, sent regularly so that nodes notice when they are behind. `last`: id of the last final checkpoint. */
@@ -154,6 +157,8 @@ export type Input =
   | { readonly type: 'tick' }
   /** A client's transaction, whose signature and id are valid. */
   | { readonly type: 'submit'; readonly transaction: Transaction }
+  /** A client waits for a transaction that another node has issued: polls ask about it from now on. */
+  | { readonly type: 'watch'; readonly transaction: Id }
   /** What was submitted goes into a vertex now, instead of waiting for `vertexTicks`. */
   | { readonly type: 'issue' }
   /**
@@ -177,7 +182,7 @@ export type Input =
 export type TransactionEvent =
   /** It is being voted on. */
   | { readonly type: 'processing'; readonly transaction: Id; readonly vertex: Id }
-  /** Tier one: a poll's promise, with the probability that `parameters.ts` states. */
+  /** Tier one: it becomes final, unless more stake is hostile than `parameters.ts` allows for. */
   | { readonly type: 'accepted'; readonly transaction: Id }
   /** Tier two: certified. */
   | { readonly type: 'final'; readonly transaction: Id }
@@ -195,7 +200,7 @@ export interface Output {
     readonly to?: readonly NodeIndex[];
     readonly basis?: readonly Ballot[];
   }[];
-  /** To be sent now. */
+  /** To be sent now, in the name of all nodes of this core; also to this core, if one of them is among `to`. */
   readonly messages: readonly { readonly to: readonly NodeIndex[]; readonly message: Message }[];
   /** Vertices and reports that are missing; `from` is who has them for certain, if honest. Asked again after a while. */
   readonly wanted: readonly { readonly ids: readonly Id[]; readonly from: NodeIndex }[];
@@ -225,22 +230,24 @@ export interface Digest {
 export interface ConsensusConfig {
   /** This node. */
   readonly index: NodeIndex;
+  /** The nodes for which this core does the work, ascending from `index`; only that one if absent. */
+  readonly nodes?: readonly NodeIndex[];
   /** Stake of each validator by its index: integers ≥ 0 (a validator with 0 is never asked and never counts). */
   readonly stakes: readonly number[];
-  /** Sample size k in units of stake, and the thresholds of Snowflake+: k/2 < α_preference ≤ α_confidence ≤ k, β ≥ 1. */
+  /** The units of stake that a poll asks, which is all of them, and the thresholds of Snowflake+; see `parameters.ts`. */
   readonly sampleSize: number;
   readonly alphaPreference: number;
   readonly alphaConfidence: number;
   readonly beta: number;
-  /** Regular polls under way at once; also of those about each new vertex of the node itself. */
+  /** Regular polls under way at once. The first poll about each new vertex of the node itself does not count. */
   readonly pollsMax: number;
   /** Then what has not been answered counts as "no". */
   readonly pollTimeoutTicks: number;
-  /** From the beginning of a poll to that of the next. */
+  /** From one poll about a transaction to the next; also the pause between checkpoints while polls are repeated. */
   readonly pollTicks: number;
   /** Between an own vertex and the next, so that transactions gather. */
   readonly vertexTicks: number;
-  /** From one final checkpoint to the report for the next, unless many transactions wait or others report. */
+  /** From one final checkpoint to the report for the next, unless polls are repeated, many transactions wait or others report. */
   readonly checkpointTicks: number;
   /** Of the first view of a height; each further one takes half as long again. */
   readonly viewTicks: number;
@@ -254,7 +261,7 @@ export interface Restored {
   readonly chain: ChainSnapshot;
   /** Not settled then, in the order in which they came. */
   readonly vertices: readonly Vertex[];
-  /** Those that `concerns` names, for heights from `chain.height - VERTEX_HEIGHTS_MAX` on, in their order. */
+  /** Its own, proposals, and the `basis` of its ballots, for heights from `chain.height - VERTEX_HEIGHTS_MAX` on, in their order. */
   readonly statements: readonly Statement[];
   /** Of the last checkpoints, `RECENT_HEIGHTS_MAX` or fewer: what others certified is compared with them. */
   readonly certificates?: readonly Certificate[];

@@ -1,5 +1,5 @@
 import { hash64 } from '../../../../kit/hash.ts';
-import { idOf, isSigned, UNSIGNED } from '../statements.ts';
+import { ballotBy, idOf, isSigned, reportBy, signersOf, UNSIGNED } from '../statements.ts';
 import type {
   Ballot,
   Checkpoint,
@@ -40,7 +40,7 @@ const LIES_MAX = 1024;
 const VIEWS_MAX = 16;
 
 /**
- * Shows half of the nodes, those with even or with odd numbers, what it means, and the others something else, signed as well. Which half is told of a
+ * Shows half of the processes, those with even or with odd numbers, what it means, and the others something else, signed as well. Which half is told of a
  * checkpoint its id says: so accomplices that know nothing of each other tell the same half the same, and beyond a third both halves are certain.
  */
 export class Equivocator implements ConsensusNode {
@@ -54,11 +54,13 @@ export class Equivocator implements ConsensusNode {
   readonly #notarized = new Map<string, Ballot>();
   #report: readonly [Report, Report] | null = null;
 
-  constructor(node: ConsensusNode, index: NodeIndex, nodes: number, digest: Digest) {
+  /** @param index of its first node @param nodes how many validators there are @param hostNodes in each process */
+  constructor(node: ConsensusNode, index: NodeIndex, nodes: number, digest: Digest, hostNodes = 1) {
     this.#node = node;
     this.#digest = digest;
-    const others = Array.from({ length: nodes }, (_, i) => i).filter((i) => i !== index);
-    this.#sides = [others.filter((i) => i % 2 === 0), others.filter((i) => i % 2 === 1)];
+    const processOf = (each: NodeIndex) => Math.floor(each / hostNodes);
+    const others = Array.from({ length: nodes }, (_, i) => i).filter((i) => processOf(i) !== processOf(index));
+    this.#sides = [others.filter((i) => processOf(i) % 2 === 0), others.filter((i) => processOf(i) % 2 === 1)];
   }
 
   step(input: Input): Output {
@@ -80,8 +82,8 @@ export class Equivocator implements ConsensusNode {
         { statement, to: half },
         { statement: lie, to: others },
       ];
-      // An accomplice needs both, whichever half it is in. An honest node votes for the first that it sees.
-      return statement.type === 'proposal' ? [...pair, { statement, to: others }, { statement: lie, to: half }] : pair;
+      // An accomplice needs both proposals and their reports, whichever half it is in. An honest node takes the first that it sees.
+      return statement.type === 'ballot' ? pair : [...pair, { statement, to: others }, { statement: lie, to: half }];
     });
     return { ...output, statements: [...statements, ...late] };
   }
@@ -101,7 +103,7 @@ export class Equivocator implements ConsensusNode {
   #late({ view, checkpoint: { id, height } }: Proposal): Output['statements'] {
     const voted = this.#notarized.get(`${height}/${view}`);
     if (voted === undefined || voted.checkpoint === id || halfOf(voted.checkpoint) === halfOf(id)) return [];
-    const statement = this.#ballot({ ...voted, checkpoint: id });
+    const statement = ballotBy(signersOf(voted), { ...voted, checkpoint: id }, this.#digest);
     this.#lies.add(idOf(statement));
     return [{ statement, to: this.#halves(statement)[0] }];
   }
@@ -112,11 +114,10 @@ export class Equivocator implements ConsensusNode {
       case 'vertex':
         return null;
       case 'report': {
-        const { reporter, height } = statement.report;
-        const content = { reporter, height, tips: [], loose: [] };
-        const report = { ...content, id: this.#digest.report(content), signature: UNSIGNED };
-        this.#report = [statement.report, report];
-        return { type: 'report', report };
+        const { report } = statement;
+        const empty = reportBy(signersOf(report), { height: report.height, tips: [], loose: [] }, this.#digest);
+        this.#report = [report, empty.report];
+        return empty.report.id === report.id ? null : empty;
       }
       case 'proposal':
         return { type: 'proposal', proposal: this.#otherProposal(statement.proposal) };
@@ -138,20 +139,13 @@ export class Equivocator implements ConsensusNode {
 
   /** For another proposal of the view when there is one; else it skips what it votes for, or finalizes what it skips. */
   #otherBallot(ballot: Ballot): Statement | null {
-    const { voter, kind, height, view, checkpoint } = ballot;
+    const { kind, height, view, checkpoint } = ballot;
     if (kind === 'notarize') this.#notarized.set(`${height}/${view}`, ballot);
     forgetOld(this.#notarized);
     const other = this.#proposed.get(`${height}/${view}`)?.find((id) => id !== checkpoint);
     if (kind === 'skip' && other === undefined) return null;
-    return this.#ballot({
-      ...{ voter, height, view, checkpoint: other ?? '' },
-      kind: other === undefined ? 'skip' : kind === 'skip' ? 'finalize' : kind,
-    });
-  }
-
-  #ballot({ voter, kind, height, view, checkpoint }: Omit<Ballot, 'id' | 'signature'>): Statement {
-    const content = { voter, kind, height, view, checkpoint };
-    return { type: 'ballot', ballot: { ...content, id: this.#digest.ballot(content), signature: UNSIGNED } };
+    const lie = other === undefined ? 'skip' : kind === 'skip' ? 'finalize' : kind;
+    return ballotBy(signersOf(ballot), { kind: lie, height, view, checkpoint: other ?? '' }, this.#digest);
   }
 
   #note({ view, checkpoint }: Proposal): void {
@@ -171,6 +165,6 @@ function forgetOld(byView: Map<string, unknown>): void {
   for (const old of byView.keys()) if (byView.size > VIEWS_MAX) byView.delete(old);
 }
 
-const NOTHING: Output = {
+export const NOTHING: Output = {
   ...{ statements: [], messages: [], wanted: [], behind: null, events: [], certificates: [], evidence: [] },
 };

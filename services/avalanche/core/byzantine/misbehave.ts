@@ -13,8 +13,8 @@ export interface Attacks {
 }
 
 /**
- * A node that misbehaves. It wraps an honest one, which follows everything, so that it can be switched at run time: the caller steps either
- * the honest one or the returned one.
+ * A node with a core of its own that misbehaves; `accomplices.ts` has those that share one.
+ * It wraps an honest one, which follows everything, so that it can be switched at run time.
  * @param nodes how many validators there are
  */
 export function misbehave(

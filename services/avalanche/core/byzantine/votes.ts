@@ -4,11 +4,10 @@ import type { ConsensusNode, Id, Input, Message, NodeIndex, Output } from '../ty
 
 /**
  * How a node lies in polls: `random` bits; `reject` and `accept` everything; `collude`: all that do so vote alike, whatever they prefer;
- * `sybil`: answers as if it were many, in polls in which it was not asked as well.
+ * `sybil`: against its preference, again and again, and under further names where it runs in a process (`accomplices.ts`).
  */
 export type VoteAttack = 'random' | 'reject' | 'accept' | 'collude' | 'sybil';
 
-type Votes = Message & { readonly type: 'votes' };
 type Letters = Output['messages'];
 
 /** Polls after the one that it was asked in to which a Sybil answers unasked, and how often. */
@@ -29,22 +28,30 @@ export class LyingVoter implements ConsensusNode {
 
   step(input: Input): Output {
     const output = this.#node.step(input);
-    if (input.type !== 'message' || input.message.type !== 'query') return output;
-    const { vertices } = input.message;
-    const messages = output.messages.flatMap((letter) =>
-      letter.message.type === 'votes' ? this.#lie(letter.to, letter.message, vertices) : [letter],
-    );
-    return { ...output, messages };
-  }
-
-  #lie(to: readonly NodeIndex[], votes: Votes, vertices: readonly Id[]): Letters {
-    const preferred = vertices.map((id, i) => lyingVotes(this.#attack, id, votes.preferred[i]!, this.#random));
+    const others = output.messages.filter(({ message }) => message.type !== 'votes');
     const count = this.#attack === 'sybil' ? STUFFED_POLLS * STUFFED_TIMES : 1;
-    return Array.from({ length: count }, (_, i) => ({
-      to,
-      message: { ...votes, poll: votes.poll + (i % STUFFED_POLLS), preferred },
+    const lie = lieTo(input, output, this.#attack, this.#random);
+    if (lie === null) return { ...output, messages: others };
+    const lies: Letters = Array.from({ length: count }, (_, i) => ({
+      to: lie.to,
+      message: { ...lie.message, poll: lie.message.poll + (i % STUFFED_POLLS) },
     }));
+    return { ...output, messages: [...others, ...lies] };
   }
+}
+
+/** A liar's answer to an input; null unless that is a query. @param honest what the core has put out for it */
+export function lieTo(
+  input: Input,
+  honest: Output,
+  attack: VoteAttack,
+  random: Prng,
+): { readonly to: readonly NodeIndex[]; readonly message: Message & { readonly type: 'votes' } } | null {
+  if (input.type !== 'message' || input.message.type !== 'query') return null;
+  const { poll, vertices } = input.message;
+  const [truth = []] = honest.messages.flatMap(({ message }) => (message.type === 'votes' ? [message.preferred] : []));
+  const preferred = vertices.map((id, i) => lyingVotes(attack, id, truth[i] ?? 0, random));
+  return { to: [input.from], message: { type: 'votes', poll, preferred } };
 }
 
 /** A liar's answer about a vertex, a bit for each transaction. @param honest what it prefers */

@@ -1,0 +1,62 @@
+import type { Graph } from './graph.ts';
+import type { Outbox, Requests } from './outbox.ts';
+import type { Id, Message, NodeIndex } from './types.ts';
+
+/** Queries of one node that may wait for their vertex. It may have made them up. */
+const HELD_MAX = 256;
+
+interface Held {
+  readonly from: NodeIndex;
+  readonly poll: number;
+  readonly tick: number;
+}
+
+/**
+ * Answers the polls of others. A query about one vertex that cannot be voted on yet waits for it: its issuer may know a checkpoint or a parent
+ * a moment earlier than this node, and a "no" would cost its clients a further poll.
+ */
+export class Queries {
+  readonly #graph: Graph;
+  readonly #requests: Requests;
+  readonly #held = new Map<Id, readonly Held[]>();
+  /** Of `#held`, by the node that asks. */
+  readonly #counts = new Map<NodeIndex, number>();
+
+  constructor(graph: Graph, requests: Requests) {
+    this.#graph = graph;
+    this.#requests = requests;
+  }
+
+  take(from: NodeIndex, { poll, vertices }: Message & { type: 'query' }, tick: number, outbox: Outbox): void {
+    const graph = this.#graph;
+    const missing = vertices.filter((id) => graph.isMissing(id));
+    outbox.want(missing.slice(0, this.#requests.roomFor(from)), from);
+    const [id] = vertices;
+    if (vertices.length === 1 && !graph.isKnown(id!) && (this.#counts.get(from) ?? 0) < HELD_MAX) {
+      this.#held.set(id!, [...(this.#held.get(id!) ?? []), { from, poll, tick }]);
+      this.#count(from, 1);
+    } else outbox.send([from], { type: 'votes', poll, preferred: vertices.map((each) => graph.votes(each)) });
+  }
+
+  /** The vertex can be voted on now. */
+  attached(id: Id, outbox: Outbox): void {
+    for (const { from, poll } of this.#release(id))
+      outbox.send([from], { type: 'votes', poll, preferred: [this.#graph.votes(id)] });
+  }
+
+  /** Drops the queries about vertices that have not come since this tick. */
+  forget(tick: number): void {
+    for (const [id, [first]] of this.#held) if (first!.tick <= tick) this.#release(id);
+  }
+
+  #release(id: Id): readonly Held[] {
+    const held = this.#held.get(id) ?? [];
+    this.#held.delete(id);
+    for (const { from } of held) this.#count(from, -1);
+    return held;
+  }
+
+  #count(from: NodeIndex, change: number): void {
+    this.#counts.set(from, (this.#counts.get(from) ?? 0) + change);
+  }
+}
