@@ -15,7 +15,7 @@ export interface TransactionBody {
 }
 
 /**
- * `processing`: it is being voted on. `accepted`: the polls' promise. `final`: certified by more than two thirds of the stake.
+ * `processing`: it is being voted on. `accepted`: it becomes final, unless more than 15 % of the stake is hostile. `final`: certified by more than two thirds of the stake.
  * `rejected`: a rival became final.
  */
 export type TransactionStatus = 'processing' | 'accepted' | 'final' | 'rejected';
@@ -82,16 +82,18 @@ export interface AvalancheStatus {
   };
   /** In all processes. */
   readonly validators: number;
-  /** The last final checkpoint that all honest nodes of this process know, and its id. */
+  /** The last final checkpoint that this process knows, and its id. */
   readonly height: Height;
   readonly last: Id;
   readonly view: number;
   /** Of the consensus: thresholds and intervals, in ticks of 10 ms. */
-  readonly parameters: Omit<ConsensusConfig, 'index' | 'stakes'>;
+  readonly parameters: Omit<ConsensusConfig, 'index' | 'nodes' | 'stakes'>;
   readonly peers: readonly PeerView[];
   readonly underWay: { readonly transactions: number; readonly vertices: number; readonly polls: number };
   /** Of clients of this process: neither final nor rejected. */
   readonly unfinalTransactions: number;
+  /** All that it calls `processing` or `accepted`, those of other processes too. */
+  readonly undecidedTransactions: number;
   readonly uptimeSeconds: number;
   readonly version: string;
 }

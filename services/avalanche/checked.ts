@@ -11,10 +11,12 @@ export const checkers: SystemCheckers = {
         yield { key: input, value: transaction };
   },
   async state(nodeUrl, signal) {
-    const { height, last, underWay, unfinalTransactions } = (await (
+    const { height, last, underWay, unfinalTransactions, undecidedTransactions } = (await (
       await ask(`${nodeUrl}/status`, signal)
     ).json()) as AvalancheStatus;
-    if (underWay.transactions + unfinalTransactions > 0) throw new Error('transactions are still undecided');
+    // What clients are told counts, too: the core may have lost a transaction. An older release has only the first two.
+    const undecided = Math.max(underWay.transactions, unfinalTransactions, undecidedTransactions ?? 0);
+    if (undecided > 0) throw new Error(`${undecided} transactions are still undecided`);
     return { appliedIndex: height, hash: last || 'none' };
   },
 };

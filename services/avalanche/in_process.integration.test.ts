@@ -1,49 +1,15 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { createLogger } from '../../kit/logger.ts';
-import { createMetrics } from '../../kit/metrics.ts';
-import { Prng } from '../../kit/prng.ts';
 import { until } from '../../kit/until.ts';
-import { createAvalancheApp } from './app.ts';
 import { Account } from './client/account.ts';
-import { type AvalancheConfig, parseAvalancheConfig } from './config.ts';
-import { AvalancheNode } from './node.ts';
+import { type Member, startMember } from './testing/in_process.ts';
 import { inProcessNetwork } from './transport/in_process.ts';
 
 const base = mkdtempSync(`${tmpdir()}/avalanche-in-process-`);
-const openTransport = inProcessNetwork();
+const network = { directory: base, processes: 2, hostNodes: 4, openTransport: inProcessNetwork() };
 const account = new Account();
-let members: Awaited<ReturnType<typeof start>>[];
-
-async function start(process: number) {
-  const flags = {
-    process,
-    port: 1,
-    peers: 'a:1,b:1',
-    'data-dir': `${base}/${process}`,
-    'shared-dir': `${base}/shared`,
-  };
-  const { config } = parseAvalancheConfig(
-    Object.entries(flags).flatMap(([name, value]) => [`--${name}`, String(value)]),
-    {},
-  ) as { config: AvalancheConfig };
-  const logger = createLogger({ level: 'silent', bindings: {} });
-  const metrics = createMetrics({
-    info: { system: 'avalanche', node: '0', version: '1' },
-    runtime: false,
-    exemplars: true,
-  });
-  const node = await AvalancheNode.open(config, {
-    logger,
-    metrics,
-    openTransport,
-    version: '1',
-    random: new Prng(process),
-    onFailure() {},
-  });
-  return { node, app: await createAvalancheApp({ config, node, logger, metrics }) };
-}
+let members: Member[];
 
 async function spend(sequence: number, wait: string, seconds = '30') {
   const payload = await account.transaction([sequence], new Uint8Array(1));
@@ -52,7 +18,7 @@ async function spend(sequence: number, wait: string, seconds = '30') {
 }
 
 beforeAll(async () => {
-  members = await Promise.all([start(0), start(1)]);
+  members = await Promise.all([startMember(0, network), startMember(1, network)]);
 });
 afterAll(async () => {
   for (const { node } of members) await node.close();

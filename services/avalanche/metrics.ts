@@ -1,10 +1,12 @@
 import type { Metrics } from '../../kit/metrics.ts';
 
 /**
- * Seconds. The edges are the targets for a fast network (100, 200, 500 ms) and those of scenarios on one machine, where 150 nodes share two
+ * Seconds. The edges are the targets for a fast network (50 to 500 ms) and those of scenarios on one machine, where 150 nodes share two
  * cores (1 to 30 s).
  */
-const DECISION_SECONDS = [0.01, 0.025, 0.05, 0.1, 0.2, 0.35, 0.5, 0.75, 1, 1.5, 2, 3, 5, 7.5, 10, 15, 20, 30, 60, 120];
+const DECISION_SECONDS = [
+  0.01, 0.025, 0.05, 0.1, 0.2, 0.25, 0.35, 0.5, 0.75, 1, 1.5, 2, 3, 5, 7.5, 10, 15, 20, 30, 60, 120,
+];
 
 /** Seconds. A disk with a cache of its own takes 1 ms, a busy one of a machine in the cloud 10 to 100 ms. */
 const FLUSH_SECONDS = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
@@ -13,7 +15,7 @@ const FLUSH_SECONDS = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.2
 export const REFUSALS = ['signature', 'size', 'spent', 'premature', 'parent', 'malformed', 'overload'] as const;
 export type Refusal = (typeof REFUSALS)[number];
 
-/** `sender`: it speaks for a node that another process hosts. `overload`: queries and votes, while too much waits. */
+/** `sender`: it speaks for a node that it does not host. `overload`: queries that have waited too long. */
 export const MESSAGE_REFUSALS = ['malformed', 'signature', 'sender', 'overload'] as const;
 export type MessageRefusal = (typeof MESSAGE_REFUSALS)[number];
 
@@ -61,11 +63,11 @@ export function createAvalancheMetrics({ counter, gauge, histogram }: Metrics) {
     unfinalAge: gauge({ name: 'avalanche_unfinal_age_seconds', help: 'Age of the oldest of these; 0 without any.' }),
     height: gauge({
       name: 'avalanche_checkpoint_height',
-      help: 'The last final checkpoint that all honest nodes of this process know.',
+      help: 'The last final checkpoint that this process knows.',
     }),
     view: gauge({
       name: 'avalanche_checkpoint_view',
-      help: 'The view of the next checkpoint in which the first honest node of this process is.',
+      help: 'The view of the next checkpoint in which this process is.',
     }),
     checkpoint: histogram({
       name: 'avalanche_checkpoint_seconds',

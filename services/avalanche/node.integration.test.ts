@@ -31,7 +31,7 @@ test('a transaction that is submitted at one process becomes final at all; the c
   expect(vertex).toMatchObject({ id: view.vertex, transactions: [id] });
   const { peers, validators, parameters } = await clients[1]!.status();
   expect(validators).toBe(6);
-  expect(parameters.sampleSize).toBeGreaterThan(1);
+  expect(parameters).toMatchObject({ sampleSize: 6, alphaConfidence: 5 });
   expect(peers.map(({ process }) => process)).toEqual([0, 2]);
   for (const peer of peers)
     expect(peer).toMatchObject({ connected: true, group: 'X25519MLKEM768', protocol: 'TLSv1.3' });
@@ -85,6 +85,16 @@ test('a process that is killed comes back with what it knew, and gets what it ha
   await finalEverywhere(await send(2, victim.client));
   const heights = async () => Promise.all(clients.map(async (client) => (await client.status()).height));
   await until(async () => new Set(await heights()).size === 1, { what: 'one height at all processes' });
+});
+
+test('a process accepts the transaction of another one when a client asks it to', async () => {
+  // With a third withholding, nothing becomes final in its place.
+  await cluster.processes[2]!.fault({ misbehaviour: ['checkpoints_withhold'] });
+  const { id } = await clients[0]!.submit(await new Account().transaction([0], text('asked for elsewhere')));
+  await clients[1]!.reached(id, ['accepted']);
+  expect(await clients[1]!.status()).toMatchObject({ unfinalTransactions: 0, undecidedTransactions: 1 });
+  await cluster.processes[2]!.fault({});
+  await finalEverywhere(id);
 });
 
 test('a node that shows two faces is found out, and the others go on', async () => {

@@ -17,7 +17,6 @@ import type {
   WaitFor,
 } from './api.ts';
 import type { AvalancheConfig } from './config.ts';
-import { isVoid } from './core/resolve.ts';
 import { consensusRules } from './core/rules.ts';
 import type { Evidence, Id } from './core/types.ts';
 import type { Culprit, NodeDecorators } from './faults/avalanche_faults.ts';
@@ -100,8 +99,9 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       });
       const parameters = parametersFor(validators);
       const recovered = await recover({
-        ...{ archive, logger: parts.logger, config: { ...parameters, stakes: validators.stakes } },
-        indices: validators.own.map((_, place) => validators.first + place),
+        archive,
+        logger: parts.logger,
+        config: { ...parameters, index: validators.first, stakes: validators.stakes },
       });
       const verifier = new Verifier({ share });
       const node = new AvalancheNode(
@@ -110,8 +110,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
         { lock, archive, validators, verifier, metrics, parameters },
         recovered,
       );
-      await node.#transactions.restore(archive.decisions());
-      if (recovered !== null) node.#resume(recovered);
+      await node.#transactions.restore(archive.decisions(), node.#host.nodes.core.resumed);
       await node.#connect();
       return node;
     } catch (error) {
@@ -131,10 +130,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       metrics.corruptRecords.inc();
       logger.error({ err }, 'a record of the archive is damaged');
     });
-    this.#transactions = new Transactions({
-      ...{ metrics, rememberedMax: config.rememberedMax },
-      observer: () => this.#host.nodes.honest[0] ?? 0,
-    });
+    this.#transactions = new Transactions({ metrics, rememberedMax: config.rememberedMax });
     const outbox = new Outbox(
       { send: (process, frame) => this.#transport?.send(process, frame) ?? false },
       config.peers.map(({ process }) => process),
@@ -150,8 +146,8 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
         this.#hasFailed = true;
         parts.onFailure(error);
       },
-      onEvents: (events, place) => {
-        if (this.#transactions.follows(place)) for (const event of events) this.#transactions.happened(event, place);
+      onEvents: (events) => {
+        for (const event of events) this.#transactions.happened(event);
       },
       onCheckpoint: (height) => observation.finalized(height),
       onReport: (height) => observation.reported(height),
@@ -162,7 +158,6 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     });
     this.#clients = new Clients({
       ...{ host: this.#host, transactions: this.#transactions, verifier, metrics },
-      processes: validators.stakes.length / validators.own.length,
       ...{ unfinishedMax: config.unfinishedMax, rememberedMax: config.rememberedMax },
     });
     parts.metrics.beforeScrape(() => observation.showDisk(config.dataDirectory));
@@ -210,29 +205,26 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     if (from < archive.kept)
       throw new ServiceError('NOT_FOUND', `heights below ${archive.kept} were deleted: see --retention-checkpoints`);
     const next = from + PAGE_HEIGHTS;
-    return { spends: await readLedger(archive, from), next: next < this.#host.nodes.slowest.height ? next : null };
+    return { spends: await readLedger(archive, from), next: next < this.#host.nodes.core.height ? next : null };
   }
 
   status(): AvalancheStatus {
     const { process, hostNodes } = this.#config;
     const { validators, parameters } = this.#opened;
     const { first, stakes } = validators;
-    const honest = this.#host.nodes.honest;
-    const places = Array.from({ length: hostNodes }, (_, place) => place);
-    const slowest = places
-      .filter((place) => honest.includes(place) || honest.length === 0)
-      .map((place) => this.#host.nodes.at(place))
-      .reduce((least, node) => (node.height < least.height ? node : least));
+    const { core, hostile } = this.#host.nodes;
     return {
       process,
-      nodes: {
-        ...{ first, count: hostNodes },
-        byzantine: places.filter((place) => !honest.includes(place)).map((place) => first + place),
-      },
+      nodes: { first, count: hostNodes, byzantine: hostile },
       validators: stakes.length,
-      ...{ height: slowest.height, last: slowest.last, view: slowest.view },
-      ...{ parameters, peers: this.peers(), underWay: slowest.underWay },
+      height: core.height,
+      last: core.last,
+      view: core.view,
+      parameters,
+      peers: this.peers(),
+      underWay: core.underWay,
       unfinalTransactions: this.#transactions.unfinal,
+      undecidedTransactions: this.#transactions.undecided,
       uptimeSeconds: Math.round((performance.now() - this.#startedMs) / 1000),
       version: this.#parts.version,
     };
@@ -275,14 +267,6 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     await this.#opened.lock.release();
   }
 
-  /** Nodes say nothing of what they know from before their start. */
-  #resume({ chain, vertices }: Recovered): void {
-    for (const vertex of vertices)
-      for (const transaction of isVoid(vertex, chain.height + 1) ? [] : vertex.transactions)
-        if (this.#host.nodes.stateOf(transaction, 0) === 'open')
-          this.#transactions.happened({ type: 'processing', transaction: transaction.id, vertex: vertex.id }, 0);
-  }
-
   async #connect(): Promise<void> {
     const { process, host, peerPort, peers, sharedDirectory } = this.#config;
     if (peerPort === null) return;
@@ -295,10 +279,10 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
         receivedBytes.inc(frame.length);
         return this.#host.incoming.receive(peer, frame);
       },
-      onPeer: (peer, isConnected) => {
-        if (isConnected) this.#host.greet(peer);
-      },
+      onPeer: (peer, isConnected) => this.#host.onPeer(peer, isConnected),
     });
+    // Only now can this process send.
+    for (const { process: peer, connected } of this.#transport.peers()) this.#host.onPeer(peer, connected);
   }
 
   #onEvidence(evidence: Evidence): void {

@@ -73,23 +73,18 @@ export class Observation {
     this.#count('frames', outbox.counts.droppedFrames, (more) => metrics.dropped.inc(more));
   }
 
-  #showNodes(hosted: Host['nodes']): void {
-    const { honest, count } = hosted;
+  #showNodes({ all, hostile, core }: Host['nodes']): void {
     const metrics = this.#metrics;
-    const nodes = Array.from({ length: count }, (_, place) => hosted.at(place));
-    const looked = honest.length === 0 ? nodes : honest.map((place) => hosted.at(place));
-    metrics.hostedNodes.set(count);
-    metrics.byzantineNodes.set(count - honest.length);
-    metrics.height.set(Math.min(...looked.map(({ height }) => height)));
-    metrics.view.set(looked[0]!.view);
-    const sum = (count: 'polls' | 'queries' | 'timeouts') => nodes.reduce((all, { counts }) => all + counts[count], 0);
-    const underWay = nodes.reduce((all, node) => all + node.underWay.polls, 0);
-    const timeouts = sum('timeouts');
+    metrics.hostedNodes.set(all.length);
+    metrics.byzantineNodes.set(hostile.length);
+    metrics.height.set(core.height);
+    metrics.view.set(core.view);
+    const { polls, timeouts, queries } = core.counts;
     this.#count('timeout', timeouts, (more) => metrics.polls.inc({ outcome: 'timeout' }, more));
-    this.#count('answered', sum('polls') - timeouts - underWay, (more) =>
+    this.#count('answered', polls - timeouts - core.underWay.polls, (more) =>
       metrics.polls.inc({ outcome: 'answered' }, more),
     );
-    this.#count('queries', sum('queries'), (more) => metrics.queries.inc(more));
+    this.#count('queries', queries, (more) => metrics.queries.inc(more));
   }
 
   #count(name: string, total: number, add: (more: number) => void): void {

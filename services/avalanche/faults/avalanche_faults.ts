@@ -13,13 +13,13 @@ export interface NodeDecorators {
   /** Of other processes. */
   readonly deliver: (envelope: Envelope, next: (envelope: Envelope) => void) => void;
   readonly garble: (frame: Uint8Array) => Uint8Array;
-  /** Comes before each input of a hosted node. */
+  /** Comes before each input of the core. */
   readonly hinder: () => void;
 }
 
 /** What the fault plane changes at once. */
 export interface Culprit {
-  misbehave(attacksOf: (index: NodeIndex) => Attacks | null): void;
+  misbehave(attacks: Attacks | null, isHostile: (index: NodeIndex) => boolean): void;
   /** Spoils a record of the archive, reads it, and puts it right. */
   corruptRecord(): Promise<void>;
 }
@@ -56,7 +56,7 @@ export class AvalancheFaults extends FaultSwitches<Misbehaviour> {
     await super.apply(set);
     const attacks = attacksIn(set.misbehaviour ?? []);
     const share = set.hosting?.misbehaving_share ?? 1;
-    this.#culprit?.misbehave((index) => (isAmong(index, share) ? attacks : null));
+    this.#culprit?.misbehave(attacks, (index) => isAmong(index, share));
     if (this.misbehaves('corrupt_record')) await this.#culprit?.corruptRecord();
   }
 }

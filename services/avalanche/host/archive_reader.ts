@@ -11,22 +11,17 @@ const HERE = -1;
 
 export interface ArchiveReaderParts {
   readonly cache: Pick<ContentCache, 'find'>;
-  /** @param to places of the nodes that asked for it */
-  readonly onFound: (content: Content, to: readonly number[]) => void;
+  readonly onFound: (content: Content) => void;
   /** It is not in the archive. @param process that should have it, or null */
   readonly onMissing: (id: Id, process: number | null) => void;
   readonly onFailure: (error: Error) => void;
 }
 
-interface Waiting {
-  readonly places: Set<number>;
-  readonly process: number | null;
-}
-
-/** Reads vertices and reports from the archive for the nodes of this process: many in one read, and one read at a time. */
+/** Reads vertices and reports from the archive for the core: many in one read, and one read at a time. */
 export class ArchiveReader {
   readonly #parts: ArchiveReaderParts;
-  readonly #waiting = new Map<Id, Waiting>();
+  /** With the process that should have each. */
+  readonly #waiting = new Map<Id, number | null>();
   readonly #quotas = new Quotas(WAITING_MAX);
   #isBusy = false;
   #isClosed = false;
@@ -35,13 +30,11 @@ export class ArchiveReader {
     this.#parts = parts;
   }
 
-  /** @param place of the node that asks @param process that should have it if this one does not */
-  read(place: number, id: Id, process: number | null): void {
-    const known = this.#waiting.get(id);
-    if (known !== undefined) return void known.places.add(place);
-    if (this.#quotas.isFull(process ?? HERE)) return;
+  /** @param process that should have it if this one does not */
+  read(id: Id, process: number | null): void {
+    if (this.#waiting.has(id) || this.#quotas.isFull(process ?? HERE)) return;
     this.#quotas.add(process ?? HERE);
-    this.#waiting.set(id, { places: new Set([place]), process });
+    this.#waiting.set(id, process);
     if (this.#isBusy) return;
     this.#isBusy = true;
     // Together with everything else that is asked for in this turn of the event loop.
@@ -57,18 +50,16 @@ export class ArchiveReader {
     const { cache, onFound, onMissing, onFailure } = this.#parts;
     while (this.#waiting.size > 0 && !this.#isClosed) {
       const batch = new Map([...this.#waiting].slice(0, IDS_MAX));
-      for (const [id, { process }] of batch) {
+      for (const [id, process] of batch) {
         this.#waiting.delete(id);
         this.#quotas.remove(process ?? HERE);
       }
       try {
         const { vertices, reports } = await cache.find([...batch.keys()]);
         if (this.#isClosed) break;
-        const placesOf = (id: Id) => [...batch.get(id)!.places];
-        for (const vertex of vertices) onFound({ vertices: [vertex], reports: [] }, placesOf(vertex.id));
-        for (const report of reports) onFound({ vertices: [], reports: [report] }, placesOf(report.id));
+        if (vertices.length + reports.length > 0) onFound({ vertices, reports });
         for (const { id } of [...vertices, ...reports]) batch.delete(id);
-        for (const [id, { process }] of batch) onMissing(id, process);
+        for (const [id, process] of batch) onMissing(id, process);
       } catch (error) {
         if (!this.#isClosed) onFailure(error as Error);
         break;

@@ -4,6 +4,8 @@ import { TRANSACTIONS_MAX } from '../core/types.ts';
 const RATE_MS = 1000;
 /** Under the highest load, batches come this many times less often than `perSecondMax`, unless they are full. */
 const SLOWDOWN_MAX = 6;
+/** Well below the time after which `crowd.ts` refuses clients. */
+const PAUSE_MS_MAX = 100;
 
 interface Clock {
   /** Milliseconds. */
@@ -43,7 +45,7 @@ export class Batches<T> {
     const load = this.#perSecond / this.#perSecondMax;
     // Below 1 a pause seldom gathers a second transaction.
     const pauseMs = (1000 / this.#perSecondMax) * Math.min(SLOWDOWN_MAX, load, load ** 3);
-    const leftMs = this.#flushedMs + pauseMs - nowMs;
+    const leftMs = this.#flushedMs + Math.min(PAUSE_MS_MAX, pauseMs) - nowMs;
     const items = this.#items;
     if (items.push(item) === TRANSACTIONS_MAX || leftMs <= 0) this.#flush();
     else if (items.length === 1) this.#clock.after(leftMs, () => items === this.#items && this.#flush());

@@ -6,26 +6,15 @@ import type { TolerantArchive } from './tolerant_archive.ts';
 /** In one read. Nodes ignore vertices that are further ahead. */
 const CERTIFICATES_MAX = VERTEX_HEIGHTS_MAX;
 const AGAIN_MS = 500;
-/** Number of heights in memory, to find conflicts and to serve nodes that are a little behind. */
+/** Number of heights in memory, to serve processes that are a little behind. */
 const REMEMBERED = 64;
 
 export interface CertificatesParts {
   readonly tolerantArchive: Pick<TolerantArchive, 'certificates'>;
   readonly checks: Pick<Checks, 'certificate'>;
   readonly outbox: Pick<Outbox, 'post'>;
-  /** @param to places of hosted nodes; all unless given */
-  readonly deliver: (certificates: readonly Certificate[], to?: readonly number[]) => void;
-  /** A checkpoint is final at the first node of this process. */
-  readonly onNew: (certificate: Certificate) => void;
-  /** Two nodes of this process have different final checkpoints at one height. */
-  readonly onConflict: (pair: readonly [Certificate, Certificate]) => void;
-}
-
-/** A hosted node. */
-interface Needy {
-  readonly place: number;
-  /** Of the last checkpoint that it knows. */
-  readonly height: Height;
+  /** To the core. */
+  readonly deliver: (certificates: readonly Certificate[]) => void;
 }
 
 interface Question {
@@ -34,12 +23,10 @@ interface Question {
   readonly process: number;
 }
 
-/** The certificates of this process, for nodes that are behind, here and in other processes. */
+/** The certificates of this process, for others that are behind; and those of others, when this one is. */
 export class Certificates {
   readonly #parts: CertificatesParts;
   readonly #recent = new Map<Height, Certificate>();
-  /** Places of nodes that are behind and for which the archive is being read. */
-  readonly #helped = new Set<number>();
   #highest: Height;
   #asked = { process: -1, sinceMs: Number.NEGATIVE_INFINITY };
   /** Process to ask once everything that this process has was passed on. */
@@ -51,39 +38,21 @@ export class Certificates {
     this.#highest = height;
   }
 
-  /** A node of this process knows this checkpoint. @returns whether it is the first one */
-  reached(certificate: Certificate): boolean {
-    const { onNew, onConflict } = this.#parts;
-    const { height, id } = certificate.checkpoint;
-    // A node that far behind got them from this process.
-    if (height <= this.#highest - REMEMBERED) return false;
-    const known = this.#recent.get(height);
-    if (known !== undefined) {
-      if (known.checkpoint.id !== id) onConflict([known, certificate]);
-      return false;
-    }
-    this.#highest = Math.max(this.#highest, height);
+  /** The core knows this checkpoint now. */
+  reached(certificate: Certificate): void {
+    const { height } = certificate.checkpoint;
+    this.#highest = height;
     this.#recent.set(height, certificate);
-    this.#recent.delete(this.#highest - REMEMBERED);
-    onNew(certificate);
+    this.#recent.delete(height - REMEMBERED);
     if (this.#next?.height === height + 1) this.#ask(this.#next);
-    return true;
   }
 
   /**
-   * A node needs certificates.
+   * The core needs certificates.
    * @param from the first that it needs
-   * @param process that has them, as a message claims; null: this one
+   * @param process that has them, as a message claims
    */
-  async wanted(from: Height, { place, height }: Needy, process: number | null): Promise<void> {
-    // A node that has them needs those of other processes: their chain differs from its own.
-    if (from > height) {
-      if (this.#helped.has(place)) return;
-      this.#helped.add(place);
-      const own = await this.from(from).finally(() => this.#helped.delete(place));
-      if (own.length > 0) return this.#parts.deliver(own, [place]);
-    }
-    if (process === null) return;
+  wanted(from: Height, process: number): void {
     // The claim may be false, so other processes are asked first the next time.
     const patienceMs = process === this.#asked.process ? 4 * AGAIN_MS : AGAIN_MS;
     if (performance.now() - this.#asked.sinceMs > patienceMs) this.#ask({ height: from, process });

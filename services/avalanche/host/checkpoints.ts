@@ -1,18 +1,20 @@
-import type { Certificate, Height, NodeIndex, TransactionEvent } from '../core/types.ts';
+import type { Consensus } from '../core/consensus.ts';
+import type { Certificate, ChainSnapshot, Height, TransactionEvent } from '../core/types.ts';
 import type { Archive } from '../storage/archive.ts';
-import type { Nodes } from './nodes.ts';
 import { SNAPSHOT_HEIGHTS } from './parameters.ts';
 
 export interface CheckpointsParts {
-  readonly archive: Pick<Archive, 'putCertificate' | 'putDecisions' | 'putPassed' | 'putSnapshot'>;
-  readonly nodes: Pick<Nodes, 'slowest'>;
+  readonly archive: Pick<Archive, 'putCertificate' | 'putDecisions' | 'putSnapshot'>;
+  readonly core: Pick<Consensus, 'height' | 'snapshot' | 'snapshotHeightMax'>;
   readonly onFailure: (error: Error) => void;
 }
 
-/** Stores final checkpoints and the progress of each node: see `recovery.ts`. */
+/** Stores final checkpoints, what they decide, and now and then a snapshot: see `recovery.ts`. */
 export class Checkpoints {
   readonly #parts: CheckpointsParts;
   #snapshotHeight: Height;
+  /** It is stored as soon as a start from it would find every undecided transaction. */
+  #snapshot: ChainSnapshot | null = null;
   #decisions = Promise.resolve();
 
   /** @param height of the last snapshot */
@@ -26,7 +28,7 @@ export class Checkpoints {
     return this.#decisions;
   }
 
-  /** The first node of this process knows these. @param events of the same step: clients may ask for their transactions after a restart */
+  /** The core knows these now. @param events of the same step: clients may ask for their transactions after a restart */
   reached(certificates: readonly Certificate[], events: readonly TransactionEvent[]): void {
     const { archive, onFailure } = this.#parts;
     for (const certificate of certificates) archive.putCertificate(certificate).catch(onFailure);
@@ -36,16 +38,15 @@ export class Checkpoints {
     const decisions = { height, atMs: Date.now(), final: idsOf('final'), rejected: idsOf('rejected') };
     this.#decisions = archive.putDecisions(decisions);
     this.#decisions.catch(onFailure);
+    this.#keepSnapshot();
   }
 
-  /** A node has passed a checkpoint, and its preferences since then are being stored. */
-  passed(index: NodeIndex, height: Height): void {
-    const { archive, nodes, onFailure } = this.#parts;
-    archive.putPassed(index, height).catch(onFailure);
-    if (height < this.#snapshotHeight + SNAPSHOT_HEIGHTS) return;
-    const { slowest } = nodes;
-    if (slowest.height < this.#snapshotHeight + SNAPSHOT_HEIGHTS) return;
-    this.#snapshotHeight = slowest.height;
-    archive.putSnapshot(slowest.snapshot()).catch(onFailure);
+  #keepSnapshot(): void {
+    const { archive, core, onFailure } = this.#parts;
+    if (core.height >= this.#snapshotHeight + SNAPSHOT_HEIGHTS) this.#snapshot ??= core.snapshot();
+    if (this.#snapshot === null || this.#snapshot.height > core.snapshotHeightMax) return;
+    archive.putSnapshot(this.#snapshot).catch(onFailure);
+    this.#snapshotHeight = this.#snapshot.height;
+    this.#snapshot = null;
   }
 }

@@ -5,7 +5,6 @@ import type { AvalancheMetrics } from '../metrics.ts';
 import type { Verifier } from '../signatures/verifier.ts';
 import { Crowd } from './crowd.ts';
 import type { Host } from './host.ts';
-import { BACKLOG_MS_MAX } from './parameters.ts';
 import { RefusedError, readTransaction } from './submission.ts';
 import { TransactionTrace } from './tracing.ts';
 import type { Transactions } from './transactions.ts';
@@ -14,12 +13,10 @@ import type { Transactions } from './transactions.ts';
 const CHECKED_MAX = 1000;
 
 export interface ClientsParts {
-  readonly host: Pick<Host, 'nodes' | 'submit' | 'backlogMs'>;
+  readonly host: Pick<Host, 'nodes' | 'submit' | 'watch' | 'backlogMs'>;
   readonly transactions: Transactions;
   readonly verifier: Pick<Verifier, 'verify'>;
   readonly metrics: AvalancheMetrics;
-  /** Of the whole network. */
-  readonly processes: number;
   /** Transactions of clients under way at once. */
   readonly unfinishedMax: number;
   readonly rememberedMax: number;
@@ -28,12 +25,12 @@ export interface ClientsParts {
 /** Takes transactions from clients, and tells them the state of each. */
 export class Clients {
   readonly #parts: ClientsParts;
-  #checked = 0;
-  readonly #crowd: Crowd;
+  /** Transactions whose signatures are being verified, oldest first. */
+  readonly #checked = new Set<{ readonly sinceMs: number }>();
+  readonly #crowd = new Crowd();
 
   constructor(parts: ClientsParts) {
     this.#parts = parts;
-    this.#crowd = new Crowd(parts.processes);
   }
 
   /** To be called before a request is parsed, because that takes most of the time of one that is refused. @throws RefusedError */
@@ -56,8 +53,8 @@ export class Clients {
 
   /** @throws NOT_FOUND */
   transaction(id: Id): TransactionView {
-    const { transactions, rememberedMax } = this.#parts;
-    const found = transactions.view(id);
+    const { rememberedMax } = this.#parts;
+    const found = this.#view(id);
     if (found !== null) return found;
     throw new ServiceError(
       'NOT_FOUND',
@@ -68,16 +65,16 @@ export class Clients {
   async #submit(transaction: Transaction): Promise<Submission> {
     const { host, transactions, metrics } = this.#parts;
     const { id } = transaction;
+    const sinceMs = performance.now();
     const before = this.#known(id);
     if (before !== null) return before;
     this.#refuseOverload();
-    if (!(await this.#isSigned(transaction)))
+    if (!(await this.#isSigned(transaction, sinceMs)))
       throw new RefusedError('signature', 'the signature does not match the transaction and the public key');
     // The same transaction may have arrived meanwhile.
     const meanwhile = this.#known(id);
     if (meanwhile !== null) return meanwhile;
-    const place = host.nodes.takerAt(performance.now());
-    const state = host.nodes.stateOf(transaction, place);
+    const state = host.nodes.core.stateOf(transaction);
     if (state === 'spent')
       throw new RefusedError(
         'spent',
@@ -88,8 +85,8 @@ export class Clients {
         'premature',
         'a sequence is too far beyond the first unspent one: wait until that is final',
       );
-    transactions.submitted(transaction, place, TransactionTrace.begin(id));
-    host.submit(transaction, place);
+    transactions.submitted(id, sinceMs, TransactionTrace.begin(id));
+    host.submit(transaction);
     metrics.submitted.inc();
     return { repeated: false, transaction: this.transaction(id) };
   }
@@ -100,41 +97,45 @@ export class Clients {
   }
 
   #known(id: Id): Submission | null {
-    const found = this.#parts.transactions.view(id);
+    const found = this.#view(id);
     return found && { repeated: true, transaction: found };
   }
 
-  async #isSigned({ publicKey, id, signature }: Transaction): Promise<boolean> {
-    this.#checked += 1;
+  /** A process polls about the transactions of others only when a client has asked for them. */
+  #view(id: Id): TransactionView | null {
+    const found = this.#parts.transactions.view(id);
+    if (found?.status === 'processing' && found.submittedAt === undefined) this.#parts.host.watch(id);
+    return found;
+  }
+
+  async #isSigned({ publicKey, id, signature }: Transaction, sinceMs: number): Promise<boolean> {
+    const check = { sinceMs };
+    this.#checked.add(check);
     try {
       return await this.#parts.verifier.verify(publicKey, id, signature, 'last');
     } finally {
-      this.#checked -= 1;
+      this.#checked.delete(check);
     }
   }
 
   #refuseCrowd(): void {
     const { host, transactions } = this.#parts;
-    const waiting = this.#checked + transactions.unaccepted;
-    if (this.#crowd.isTooLarge(waiting, host.backlogMs))
-      throw new RefusedError(
-        'overload',
-        `this process is busy (${waiting} transactions waiting, ${Math.round(host.backlogMs)} ms behind): try again later`,
-      );
+    const [oldest] = this.#checked;
+    const checkedMs = oldest === undefined ? 0 : performance.now() - oldest.sinceMs;
+    const waitedMs = Math.max(checkedMs, transactions.unstoredMs, host.backlogMs);
+    if (this.#crowd.isTooLarge(waitedMs))
+      throw new RefusedError('overload', `this process is ${Math.round(waitedMs)} ms behind: try again later`);
   }
 
   #refuseOverload(): void {
-    const { host, transactions, unfinishedMax } = this.#parts;
+    const { transactions, unfinishedMax } = this.#parts;
     const { unfinal } = transactions;
     if (unfinal >= unfinishedMax)
       throw new RefusedError(
         'overload',
         `${unfinal} transactions are under way here: requires fewer than ${unfinishedMax}`,
       );
-    if (this.#checked >= CHECKED_MAX)
-      throw new RefusedError('overload', `the signatures of ${this.#checked} transactions are being verified already`);
-    const { backlogMs } = host;
-    if (backlogMs > BACKLOG_MS_MAX)
-      throw new RefusedError('overload', `this process is ${Math.round(backlogMs)} ms behind with its work`);
+    if (this.#checked.size >= CHECKED_MAX)
+      throw new RefusedError('overload', `the signatures of ${CHECKED_MAX} transactions are being verified already`);
   }
 }

@@ -11,7 +11,7 @@ const REPORT_HEIGHTS = 2;
 /** A process that claims heights far ahead could fill the memory otherwise. */
 const ITEMS_MAX = 20_000;
 
-/** The vertices and reports that this process has, for all its nodes: recent ones in memory, all in the archive. */
+/** The vertices and reports that this process has: recent ones in memory, all in the archive. */
 export class ContentCache {
   readonly #archive: Pick<TolerantArchive, 'find'>;
   readonly #vertices = new Map<Id, Vertex>();
@@ -53,7 +53,7 @@ export class ContentCache {
     return { vertices: [...near.vertices, ...found.vertices], reports: [...near.reports, ...found.reports] };
   }
 
-  /** Removes from memory what only earlier checkpoints needed. @param height of a checkpoint that all nodes of this process know */
+  /** Removes from memory what only earlier checkpoints needed. @param height of a checkpoint that the core knows */
   forget(height: Height): void {
     for (const vertex of this.#vertices.values())
       if (vertex.height < height - VERTEX_HEIGHTS_MAX) this.#vertices.delete(vertex.id);
@@ -65,6 +65,6 @@ export class ContentCache {
 function keep<T extends { readonly id: Id }>(items: Map<Id, T>, item: T): void {
   items.set(item.id, item);
   if (items.size <= ITEMS_MAX) return;
-  const [oldest] = items.keys();
-  items.delete(oldest!);
+  // Many at once: each look for the oldest begins by passing all that were deleted.
+  for (const oldest of items.keys()) if (items.delete(oldest) && items.size <= 0.9 * ITEMS_MAX) break;
 }

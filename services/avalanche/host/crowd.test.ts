@@ -1,31 +1,30 @@
 import { expect, test } from '@jest/globals';
-import { Crowd } from './crowd.ts';
+import { Crowd, WAITING_MS_MAX } from './crowd.ts';
 
-test.each([
-  ['a busy process refuses a lasting crowd, but not the next burst', 1, 500, 0, [false, false, true, true, false]],
-  ['a backlog counts as a crowd', 1, 2, 400, [false, false, true, true, false]],
-  ['an idle one takes it', 0.1, 500, 400, [false, false, false, false, false]],
-  ['a few are always taken', 1, 95, 399, [false, false, false, false, false]],
-])('%s', (_, share, waiting, backlogMs, expected) => {
+const LONG = WAITING_MS_MAX + 1;
+
+/** @param looks when a client comes, and how long work has waited then */
+function refusedAt(looks: readonly (readonly [atMs: number, waitedMs: number])[]): number[] {
   let nowMs = 0;
-  const crowd = new Crowd(
-    50,
-    () => share * nowMs,
-    () => nowMs,
-  );
-  const refused = [0, 400, 600, 1200, 9000].map((atMs) => {
+  const crowd = new Crowd(() => nowMs);
+  return looks.flatMap(([atMs, waitedMs]) => {
     nowMs = atMs;
-    return crowd.isTooLarge(waiting, backlogMs);
+    return crowd.isTooLarge(waitedMs) ? [atMs] : [];
   });
-  expect(refused).toEqual(expected);
+}
+
+const during = (fromMs: number, toMs: number, waitedMs: number) =>
+  Array.from({ length: (toMs - fromMs) / 100 }, (_, i) => [fromMs + 100 * i, waitedMs] as const);
+
+test('nobody is refused within the limit, nor in a burst', () => {
+  expect(refusedAt([...during(0, 3000, WAITING_MS_MAX), ...during(3000, 3600, LONG), [3600, 0]])).toEqual([]);
 });
 
-test('among few processes a backlog is no crowd', () => {
-  let nowMs = 0;
-  const crowd = new Crowd(
-    3,
-    () => nowMs,
-    () => nowMs,
-  );
-  for (; nowMs < 3000; nowMs += 600) expect(crowd.isTooLarge(2, 1000)).toBe(false);
+test('a lasting overload is refused, and then whenever the limit is passed again', () => {
+  expect(refusedAt([[0, 0], ...during(100, 1000, LONG), [1000, 0], [1100, LONG]])).toEqual([800, 900, 1100]);
+});
+
+test('a burst long after an overload is taken, and so is the first client after a stall', () => {
+  const overload = during(0, 900, LONG);
+  expect(refusedAt([...overload, ...during(900, 4000, 0), [4000, LONG], [9000, 5000]])).toEqual([800]);
 });

@@ -1,43 +1,34 @@
-/** Transactions on their way to acceptance. In a busy process more would only wait longer, and take the time that the others need. */
-const WAITING_MAX = 96;
+/** The one limit: how long a client's transaction may wait in this process until it is stored. */
+export const WAITING_MS_MAX = 250;
+/** A stall or a burst that is over within this time is taken whole. */
+const LASTING_MS = 750;
+/** For so long after it has refused, a process refuses again as soon as the limit is passed. */
+const WARY_MS = 2000;
+
 /**
- * With more processes than this, `WAITING_MAX` at each can be seconds of work for all. So there a backlog counts as a crowd, too. Acceptance
- * takes about ten times the backlog, since each of its messages waits.
+ * Tells a lasting overload from a burst. It looks only at waiting within this process, whatever the size of the network: transactions that wait for
+ * the votes of others or for a checkpoint keep nobody out.
  */
-const LARGE = { processes: 8, backlogMsMax: 400 };
-/** A burst that is over within this time is taken whole. */
-const LOOK_MS = 500;
-/** A process that is less busy waits for the network or for a checkpoint, and can take more. */
-const BUSY_SHARE = 0.4;
-
-/** Tells a lasting overload from a burst, and from a network that is slow to accept. */
 export class Crowd {
-  readonly #backlogMsMax: number;
-  readonly #busyMs: () => number;
   readonly #now: () => number;
-  #last = { atMs: Number.NEGATIVE_INFINITY, busyMs: 0 };
-  #isOverloaded = false;
+  /** When it was last looked at and within the limit; and when it was last looked at. */
+  #calmMs = Number.NEGATIVE_INFINITY;
+  #lookedMs = Number.NEGATIVE_INFINITY;
+  #refusedMs = Number.NEGATIVE_INFINITY;
 
-  constructor(
-    processes: number,
-    busyMs = () => performance.eventLoopUtilization().active,
-    now = () => performance.now(),
-  ) {
-    this.#backlogMsMax = processes > LARGE.processes ? LARGE.backlogMsMax : Number.POSITIVE_INFINITY;
-    this.#busyMs = busyMs;
+  constructor(now = () => performance.now()) {
     this.#now = now;
   }
 
-  /** @param backlogMs how long the work of its nodes waits */
-  isTooLarge(waiting: number, backlogMs: number): boolean {
-    if (waiting < WAITING_MAX && backlogMs < this.#backlogMsMax) return false;
-    const atMs = this.#now();
-    const sinceMs = atMs - this.#last.atMs;
-    if (sinceMs >= LOOK_MS) {
-      const busyMs = this.#busyMs();
-      this.#isOverloaded = sinceMs < 4 * LOOK_MS && busyMs - this.#last.busyMs > BUSY_SHARE * sinceMs;
-      this.#last = { atMs, busyMs };
-    }
-    return this.#isOverloaded;
+  /** @param waitedMs how long the oldest work has waited */
+  isTooLarge(waitedMs: number): boolean {
+    const nowMs = this.#now();
+    // Nothing is known of a time in which no client came, or in which the process stood still.
+    if (waitedMs <= WAITING_MS_MAX || nowMs > this.#lookedMs + WARY_MS) this.#calmMs = nowMs;
+    this.#lookedMs = nowMs;
+    if (waitedMs <= WAITING_MS_MAX) return false;
+    if (nowMs < this.#calmMs + LASTING_MS && nowMs > this.#refusedMs + WARY_MS) return false;
+    this.#refusedMs = nowMs;
+    return true;
   }
 }

@@ -1,92 +1,107 @@
-import { heightOf } from '../core/statements.ts';
-import type { Ballot, Height, Message, NodeIndex, Statement } from '../core/types.ts';
-import type { Validators } from '../signatures/validators.ts';
-import type { InputScheduler } from './input_scheduler.ts';
-import type { Outbox } from './outbox.ts';
+import type { Sent } from '../core/byzantine/accomplices.ts';
+import { heightOf, idOf } from '../core/statements.ts';
+import type { Ballot, Height, Id, NodeIndex, Vertex } from '../core/types.ts';
+import { Groups } from '../relay/groups.ts';
+import type { RelayParts } from '../relay/parts.ts';
+import { Relay } from '../relay/relay.ts';
+import { Spreader } from '../relay/spreader.ts';
+import { Pacer } from './pacer.ts';
 import { type RepeatableStatement, RepeatFilter, type Standing } from './repeat_filter.ts';
 
-export interface DeliveryParts {
-  readonly validators: Validators;
-  readonly scheduler: InputScheduler;
-  readonly outbox: Outbox;
-  /** Progress of the node at a place. */
-  readonly standingOf: (place: number) => Standing;
+export interface DeliveryParts extends Omit<RelayParts, 'groups'> {
+  readonly processes: number;
+  /** Progress of the core. */
+  readonly standing: Standing;
 }
 
-/** Within this time only one node sends a process the ballots that it needs to enter a view. */
-const ADMISSION_MS = 1000;
+/** Within this time a process gets the ballots that it needs to enter a view only once. */
+const ADMISSION_TICKS = 100;
 
 interface Admission {
   readonly height: Height;
   readonly view: number;
-  readonly sentMs: number;
+  readonly tick: number;
 }
 
-/** Delivers messages and statements of nodes: in memory within the process, and in one envelope to each other process. */
+/** Brings what the nodes of this process say to its own core and to other processes. It has no clock and no socket of its own. */
 export class Delivery {
   readonly #parts: DeliveryParts;
-  readonly #everybody: readonly number[];
+  readonly #others: readonly number[];
   readonly #repeatFilter: RepeatFilter;
+  readonly #pacer: Pacer<RepeatableStatement>;
   readonly #admissions = new Map<number, Admission>();
-  /** Statements of the nodes of this process to all others, for checkpoints that are not final yet. */
-  readonly #public = new Map<Height, Set<RepeatableStatement>>();
+  /** Statements of this process to all others, for checkpoints that are not final yet. */
+  readonly #public = new Map<Id, RepeatableStatement>();
+  #tick = 0;
+  readonly spreader: Spreader;
+  readonly relay: Relay;
 
   constructor(parts: DeliveryParts) {
+    const { process, processes, post } = parts;
+    const relayParts = { ...parts, groups: new Groups(process, processes) };
     this.#parts = parts;
-    this.#everybody = parts.validators.own.map((_, place) => place);
-    this.#repeatFilter = new RepeatFilter(parts.standingOf);
+    this.#others = Array.from({ length: processes }, (_, each) => each).filter((each) => each !== process);
+    this.#repeatFilter = new RepeatFilter(parts.standing);
+    this.#pacer = new Pacer(process, processes, (statement, to) => post({ type: 'statement', statement }, to));
+    this.spreader = new Spreader(relayParts);
+    this.relay = new Relay(relayParts);
   }
 
-  send(from: readonly NodeIndex[], to: readonly NodeIndex[], message: Message): void {
-    const { scheduler, outbox } = this.#parts;
-    const { here, elsewhere } = this.#split(to);
-    scheduler.deliver({ type: 'message', from: from[0]!, senders: from, message }, here);
-    for (const [process, nodes] of elsewhere)
-      if (message.type !== 'ballots') outbox.post({ type: 'messages', from, to: nodes, message }, [process]);
-      else if (this.#isNews(process, message.ballots))
-        outbox.post({ type: 'messages', from, to: this.#nodesOf(process), message }, [process]);
+  tick(): void {
+    this.#tick += 1;
+    this.#pacer.tick();
+    this.spreader.tick();
+    this.relay.tick();
   }
 
-  /**
-   * Delivers a signed and durable statement of nodes of this process.
-   * @param places of the nodes, which get it, too
-   * @param to all nodes unless given
-   */
-  publish(
-    statement: Exclude<Statement, { type: 'preference' }>,
-    places: readonly number[],
-    to?: readonly NodeIndex[],
-  ): void {
-    const { outbox } = this.#parts;
-    if (to === undefined) {
-      // The nodes of this process get a vertex as soon as it is durable.
-      if (statement.type !== 'vertex') {
-        this.deliver(statement);
-        const height = heightOf(statement);
-        this.#public.set(height, (this.#public.get(height) ?? new Set()).add(statement));
+  /** @param vertex a new one of this process that the core has just had; it goes out with the query about it */
+  send(messages: readonly Sent[], vertex: Vertex | null): void {
+    const { post, deliver } = this.#parts;
+    let unsent = vertex;
+    for (const { from, to, message } of messages) {
+      if (message.type === 'votes' && message.poll < 0) {
+        this.relay.answer(message.poll, from, message.preferred[0]!);
+        continue;
       }
-      outbox.post({ type: 'statement', statement, to: null });
-      // The other processes check it while the nodes here take it in.
-      if (statement.type === 'vertex') outbox.flush();
+      const { isHere, elsewhere } = this.#split(to);
+      // Only votes count for each of their senders.
+      const senders = message.type === 'votes' ? from : from.slice(0, 1);
+      if (isHere) deliver({ type: 'message', from: from[0]!, senders, message });
+      if (message.type === 'query' && message.vertices[0] === unsent?.id) {
+        this.spreader.spread(unsent!, message);
+        unsent = null;
+      } else if (message.type !== 'ballots') post({ type: 'messages', from: senders, message }, elsewhere);
+      else
+        post(
+          { type: 'messages', from: senders, message },
+          elsewhere.filter((each) => this.#isNews(each, message.ballots)),
+        );
+    }
+    if (unsent !== null) post({ type: 'statement', statement: { type: 'vertex', vertex: unsent } }, this.#others);
+  }
+
+  /** Sends a signed and durable statement about a checkpoint. @param to all nodes unless given */
+  publish(statement: RepeatableStatement, to?: readonly NodeIndex[]): void {
+    if (to !== undefined) {
+      this.#parts.post({ type: 'statement', statement }, this.#split(to).elsewhere);
       return;
     }
-    const { here, elsewhere } = this.#split(to);
-    if (statement.type !== 'vertex') this.deliver(statement, [...new Set([...places, ...here])]);
-    for (const [process, nodes] of elsewhere) outbox.post({ type: 'statement', statement, to: nodes }, [process]);
+    const first = this.#public.get(idOf(statement)) ?? statement;
+    this.#public.set(idOf(first), first);
+    this.#pacer.add(first);
   }
 
   /** A process is connected again: sends it what it has missed, instead of waiting until nodes repeat it. */
   greet(process: number): void {
-    for (const statements of this.#public.values())
-      for (const statement of statements)
-        this.#parts.outbox.post({ type: 'statement', statement, to: null }, [process]);
+    this.spreader.greet(process);
+    for (const statement of this.#public.values()) this.#parts.post({ type: 'statement', statement }, [process]);
   }
 
-  /** Gives a statement to the nodes that lack it. @param places all unless given @returns whether any could use it */
-  deliver(statement: RepeatableStatement, places: readonly number[] = this.#everybody): boolean {
-    const lacking = this.#repeatFilter.lacking(statement, places);
-    this.#parts.scheduler.deliver({ type: 'statement', statement }, lacking);
-    return lacking.length > 0;
+  /** Gives a statement to the core. @returns whether that lacked it, and can use it */
+  deliver(statement: RepeatableStatement): boolean {
+    const isLacking = this.#repeatFilter.isLacking(statement);
+    if (isLacking) this.#parts.deliver({ type: 'statement', statement });
+    return isLacking;
   }
 
   /** The same statement with a valid signature, if it came before. */
@@ -94,58 +109,30 @@ export class Delivery {
     return this.#repeatFilter.recall(repeat);
   }
 
-  /** @param height of a checkpoint that all nodes of this process know */
+  /** @param height of the core */
   forget(height: Height): void {
     this.#repeatFilter.forget(height);
-    for (const each of this.#public.keys()) if (each <= height) this.#public.delete(each);
+    for (const [id, statement] of this.#public) if (heightOf(statement) <= height) this.#public.delete(id);
   }
 
-  /** Places of those that run in this process. */
-  placesOf(nodes: readonly NodeIndex[]): number[] {
-    const { first } = this.#parts.validators;
-    return [...new Set(nodes)].map((index) => index - first).filter((place) => this.#isPlace(place));
-  }
-
-  /**
-   * A node that is a view behind gets all ballots of that view, hundreds of kilobytes, from every node that notices it. Here they are sent once, to all
-   * nodes of its process.
-   */
+  /** A process that is a view behind gets all ballots of that view, hundreds of kilobytes, however often it says so. */
   #isNews(process: number, ballots: readonly Ballot[]): boolean {
     const last = ballots.at(-1);
     if (last === undefined) return false;
     const { height, view } = last;
     const known = this.#admissions.get(process);
-    const sentMs = performance.now();
+    const tick = this.#tick;
     const isNews =
-      known === undefined || known.height !== height || known.view < view || sentMs > known.sentMs + ADMISSION_MS;
-    if (isNews) this.#admissions.set(process, { height, view, sentMs });
+      known === undefined || known.height !== height || known.view < view || tick > known.tick + ADMISSION_TICKS;
+    if (isNews) this.#admissions.set(process, { height, view, tick });
     return isNews;
   }
 
-  #nodesOf(process: number): NodeIndex[] {
-    const count = this.#everybody.length;
-    return this.#everybody.map((place) => process * count + place);
-  }
-
-  #isPlace(place: number): boolean {
-    return place >= 0 && place < this.#everybody.length;
-  }
-
-  #split(to: readonly NodeIndex[]): { here: readonly number[]; elsewhere: ReadonlyMap<number, readonly NodeIndex[]> } {
-    const { first, processOf } = this.#parts.validators;
-    const here: number[] = [];
-    const elsewhere = new Map<number, NodeIndex[]>();
-    for (const index of to) {
-      const place = index - first;
-      if (this.#isPlace(place)) {
-        here.push(place);
-        continue;
-      }
-      const process = processOf(index);
-      const nodes = elsewhere.get(process);
-      if (nodes === undefined) elsewhere.set(process, [index]);
-      else nodes.push(index);
-    }
-    return { here, elsewhere };
+  /** @param to distinct nodes */
+  #split(to: readonly NodeIndex[]): { readonly isHere: boolean; readonly elsewhere: readonly number[] } {
+    const { process, processes, hostNodes } = this.#parts;
+    if (to.length === processes * hostNodes) return { isHere: true, elsewhere: this.#others };
+    const reached = new Set(to.map((node) => Math.floor(node / hostNodes)));
+    return { isHere: reached.delete(process), elsewhere: [...reached] };
   }
 }

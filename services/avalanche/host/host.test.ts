@@ -25,7 +25,7 @@ const failures: string[] = [];
 /** Statements that were sent to another process. */
 const shown: string[] = [];
 
-/** A process alone, with four nodes. */
+/** A process with all the stake in four nodes, and another one that only listens. */
 beforeEach(async () => {
   root = mkdtempSync(`${tmpdir()}/avalanche-host-`);
   isDiskBroken = false;
@@ -39,21 +39,20 @@ beforeEach(async () => {
   });
   const own = Array.from({ length: 4 }, () => new SigningKeys());
   const validators = {
-    ...{ own, publicKeys: own.map(({ publicKey }) => publicKey), stakes: [1, 1, 1, 1], first: 0 },
-    processOf: () => 0,
+    ...{ own, publicKeys: own.map(({ publicKey }) => publicKey), stakes: [1, 1, 1, 1, 0, 0, 0, 0], first: 0 },
+    processOf: (index: number) => Math.floor(index / 4),
   };
   const nothing = () => {};
   host = new Host({
     ...{ validators, parameters: parametersFor(validators), recovered: null, archive, random: new Prng(1) },
     ...{ tolerantArchive: new TolerantArchive(archive, nothing), verifier: new Verifier() },
     outbox: new Outbox({ send: (_, frame) => show(frame) }, [1]),
-    onEvents: (happened, place) => {
-      if (place === 0) events.push(...happened);
-    },
+    onEvents: (happened) => events.push(...happened),
     ...{ onCheckpoint: () => onCheckpoint(), onReport: nothing, onEvidence: nothing, onSigned: nothing },
     ...{ onVertexRefused: nothing, onMessageRefused: nothing },
     onFailure: ({ message }) => failures.push(message),
   });
+  host.onPeer(1, true);
 });
 afterEach(async () => {
   host.close();
@@ -77,9 +76,9 @@ test('a transaction whose input was spent while it waited for its turn is reject
   const [first, late] = [await transaction(account, 'first'), await transaction(account, 'late')];
   const told = (type: TransactionEvent['type'], id: string) =>
     until(() => events.some((event) => event.type === type && event.transaction === id), { what: type });
-  host.submit(first, 0);
+  host.submit(first);
   await told('final', first.id);
-  host.submit(late, 0);
+  host.submit(late);
   await told('rejected', late.id);
   const decided = async () => {
     const ids: string[] = [];
@@ -94,7 +93,7 @@ test('a transaction whose input was spent while it waited for its turn is reject
 test('once the disk has failed, statements that were not written are not sent', async () => {
   isDiskBroken = true;
   shown.length = 0;
-  host.submit(await transaction(new Account(), 'lost'), 0);
+  host.submit(await transaction(new Account(), 'lost'));
   await until(() => failures.length > 0);
   expect(failures[0]).toMatch(/could not be synced \(input\/output error\)/);
   for (let i = 0; i < 3; i++) await new Promise(setImmediate);
@@ -105,7 +104,7 @@ test('clients do not learn of a decision that could not be stored', async () => 
   onCheckpoint = () => {
     isDiskBroken = true;
   };
-  host.submit(await transaction(new Account(), 'decided'), 0);
+  host.submit(await transaction(new Account(), 'decided'));
   await until(() => failures.length > 0);
   for (let i = 0; i < 3; i++) await new Promise(setImmediate);
   expect(events.map(({ type }) => type)).toEqual(['processing', 'accepted']);

@@ -1,4 +1,4 @@
-import { joinMessages, joinStatements, type Sent, type Stated } from '../core/joint.ts';
+import type { Spoken } from '../core/byzantine/accomplices.ts';
 import type { SignedStatement } from '../core/statements.ts';
 import type {
   Certificate,
@@ -7,7 +7,6 @@ import type {
   Id,
   Input,
   NodeIndex,
-  Output,
   Statement,
   Transaction,
   TransactionEvent,
@@ -15,6 +14,7 @@ import type {
 } from '../core/types.ts';
 import type { NodeDecorators } from '../faults/avalanche_faults.ts';
 import type { MessageRefusal, Refusal } from '../metrics.ts';
+import { Seals } from '../relay/seals.ts';
 import type { Validators } from '../signatures/validators.ts';
 import type { Verifier } from '../signatures/verifier.ts';
 import type { Archive } from '../storage/archive.ts';
@@ -22,12 +22,12 @@ import { digest } from '../wire/digest.ts';
 import { Answers } from './answers.ts';
 import { ArchiveReader } from './archive_reader.ts';
 import { Batches } from './batches.ts';
-import { Certificates, type CertificatesParts } from './certificates.ts';
+import { Certificates } from './certificates.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { Checks } from './checks.ts';
 import { ContentCache } from './content_cache.ts';
-import { ContradictionDetector } from './contradiction_detector.ts';
 import { Delivery } from './delivery.ts';
+import { EvidenceFilter } from './evidence_filter.ts';
 import { Incoming } from './incoming.ts';
 import { InputScheduler } from './input_scheduler.ts';
 import { Nodes, type NodesParts } from './nodes.ts';
@@ -41,11 +41,6 @@ import { Vertices } from './vertices.ts';
 
 const REMIND_MS = 250;
 
-interface Submitted {
-  readonly transaction: Transaction;
-  readonly place: number;
-}
-
 export interface HostParts extends NodesParts {
   readonly validators: Validators;
   readonly recovered: Recovered | null;
@@ -55,13 +50,12 @@ export interface HostParts extends NodesParts {
   readonly outbox: Outbox;
   /** Only with `--faults`. */
   readonly deliver?: NodeDecorators['deliver'];
-  /** Only with `--faults`: before each input of a node. */
+  /** Only with `--faults`: before each input of the core. */
   readonly hinder?: NodeDecorators['hinder'];
-  /** @param place of the node that reports them */
-  readonly onEvents: (events: readonly TransactionEvent[], place: number) => void;
-  /** A checkpoint is final at the first node of this process. */
+  readonly onEvents: (events: readonly TransactionEvent[]) => void;
+  /** A checkpoint is final here. */
   readonly onCheckpoint: (height: Height) => void;
-  /** A node of this process has begun with the next checkpoint. */
+  /** This process has begun with the next checkpoint. */
   readonly onReport: (height: Height) => void;
   readonly onEvidence: (evidence: Evidence) => void;
   readonly onSigned: (type: SignedStatement['type']) => void;
@@ -72,10 +66,7 @@ export interface HostParts extends NodesParts {
   readonly onFailure: (error: Error) => void;
 }
 
-/**
- * Runs the consensus nodes of one process: lets time pass, signs and stores their statements, and delivers their messages: in memory within the process,
- * and in one envelope to each other process.
- */
+/** Runs the consensus of one process: lets time pass, signs and stores the statements of its nodes, and delivers their messages. */
 export class Host {
   readonly #parts: HostParts;
   readonly #scheduler: InputScheduler;
@@ -87,86 +78,81 @@ export class Host {
   readonly #certificates: Certificates;
   readonly #checkpoints: Checkpoints;
   readonly #statements: Statements;
-  readonly #contradictions = new ContradictionDetector();
+  readonly #evidence = new EvidenceFilter();
   readonly #timers: readonly NodeJS.Timeout[];
-  readonly #batches: Batches<Submitted>;
-  /** What the nodes have said about the current input. */
-  readonly #sent: Sent[] = [];
-  readonly #stated: Stated[] = [];
+  readonly #batches: Batches<Transaction>;
+  readonly #connected = new Set<number>();
+  /** New vertices of this process. Each is sent when the core has had it. */
+  readonly #unsent = new Set<Id>();
   readonly nodes: Nodes;
   readonly incoming: Incoming;
 
   constructor(parts: HostParts) {
     this.#parts = parts;
-    const { validators, archive, tolerantArchive, verifier, outbox, recovered, onFailure } = parts;
+    const { validators, parameters, archive, tolerantArchive, verifier, outbox, recovered, onFailure } = parts;
     const checks = new Checks(verifier, validators);
+    const seals = new Seals();
+    const scheduler = new InputScheduler((input) => this.#step(input), parameters.pollTimeoutTicks * TICK_MS);
+    scheduler.onSlice = () => outbox.flush();
+    this.#scheduler = scheduler;
     this.nodes = new Nodes(parts, digest);
-    const queryMsMax = parts.parameters.pollTimeoutTicks * TICK_MS;
-    this.#scheduler = new InputScheduler(this.nodes.count, (place, input) => this.#step(place, input), queryMsMax);
-    this.#scheduler.onTurn = () => this.#speak();
+    const { core } = this.nodes;
     this.#batches = new Batches(verticesPerSecondMax(validators), (batch) => this.#issue(batch));
     this.#delivery = new Delivery({
-      validators,
-      scheduler: this.#scheduler,
-      outbox,
-      standingOf: (place) => this.nodes.at(place),
+      process: validators.processOf(validators.first),
+      processes: validators.stakes.length / validators.own.length,
+      hostNodes: validators.own.length,
+      pollTimeoutTicks: parameters.pollTimeoutTicks,
+      standing: core,
+      seals,
+      isConnected: (process) => this.#connected.has(process),
+      post: (envelope, to) => outbox.post(envelope, to),
+      deliver: (input) => scheduler.deliver(input),
     });
-    this.#cache = new ContentCache(tolerantArchive);
-    for (const vertex of recovered?.vertices ?? []) this.#cache.keepVertex(vertex);
-    const height = recovered?.chain.height ?? 0;
-    this.#checkpoints = new Checkpoints({ archive, nodes: this.nodes, onFailure }, recovered?.snapshotHeight ?? 0);
+    const cache = new ContentCache(tolerantArchive);
+    this.#cache = cache;
+    for (const vertex of recovered?.vertices ?? []) cache.keepVertex(vertex);
+    this.#checkpoints = new Checkpoints({ archive, core, onFailure }, recovered?.snapshotHeight ?? 0);
     this.#archiveReader = new ArchiveReader({
-      ...{ cache: this.#cache, onFailure },
-      onFound: (content, to) => this.#scheduler.deliver({ type: 'found', ...content }, to),
+      cache,
+      onFailure,
+      onFound: (content) => scheduler.deliver({ type: 'found', ...content }),
       onMissing: (id, process) => {
         // It may have arrived meanwhile.
         if (process !== null && !this.#vertices.has(id)) this.#peerRequests.request([id], process);
       },
     });
-    this.#peerRequests = new PeerRequests(
+    const peerRequests = new PeerRequests(
       outbox,
       (id) => this.#vertices.isWaiting(id),
       (id) => this.#vertices.abandon(id),
     );
-    const vertices = {
-      ...{ archive, cache: this.#cache, checks, peerRequests: this.#peerRequests },
-      onDurable: (vertex: Vertex) =>
-        this.#scheduler.deliver({ type: 'statement', statement: { type: 'vertex', vertex } }),
-      onRefused: (reason: Refusal, from: number) => {
-        parts.onVertexRefused(reason);
-        if (reason === 'signature') this.incoming.ignore(from);
-      },
+    this.#peerRequests = peerRequests;
+    const onDurable = (vertex: Vertex) =>
+      scheduler.deliver({ type: 'statement', statement: { type: 'vertex', vertex } });
+    const onRefused = (reason: Refusal, from: number) => {
+      parts.onVertexRefused(reason);
+      if (reason === 'signature') this.incoming.ignore(from);
     };
-    this.#vertices = new Vertices(vertices, height);
-    const certificates: CertificatesParts = {
-      ...{ tolerantArchive, checks, outbox },
-      deliver: (certificates, to) => this.#scheduler.deliver({ type: 'certificates', certificates }, to),
-      onNew: (certificate) => this.#onCheckpoint(certificate),
-      onConflict: (pair) => this.#onEvidence({ type: 'certificates', pair }),
-    };
-    this.#certificates = new Certificates(certificates, height);
+    const vertices = new Vertices({ archive, cache, checks, peerRequests, onDurable, onRefused }, core.height);
+    this.#vertices = vertices;
+    const deliver = (certificates: readonly Certificate[]) => scheduler.deliver({ type: 'certificates', certificates });
+    const certificates = new Certificates({ tolerantArchive, checks, outbox, deliver }, core.height);
+    this.#certificates = certificates;
     this.#statements = new Statements({
-      ...{ archive, onSigned: parts.onSigned },
+      archive,
+      onSigned: parts.onSigned,
       keysOf: (signer) => validators.own[signer - validators.first]!,
-      storeVertex: (vertex) => this.#vertices.store(vertex),
+      storeVertex: (vertex) => vertices.store(vertex),
     });
     this.incoming = new Incoming({
-      ...{ validators, checks, archive, onFailure, onRefused: parts.onMessageRefused },
-      answers: new Answers({ cache: this.#cache, tolerantArchive, certificates: this.#certificates, outbox }),
-      ...{
-        cache: this.#cache,
-        peerRequests: this.#peerRequests,
-        vertices: this.#vertices,
-        certificates: this.#certificates,
-      },
-      ...{ scheduler: this.#scheduler, delivery: this.#delivery, contradictions: this.#contradictions },
-      onEvidence: (evidence) => this.#onEvidence(evidence),
+      ...{ validators, checks, archive, cache, peerRequests, vertices, certificates, scheduler, seals, onFailure },
+      answers: new Answers({ cache, tolerantArchive, certificates, outbox }),
+      delivery: this.#delivery,
       deliver: parts.deliver,
+      onRefused: parts.onMessageRefused,
     });
-    this.#timers = [
-      setInterval(() => this.#scheduler.tick(), TICK_MS),
-      setInterval(() => this.#peerRequests.retry(), REMIND_MS),
-    ];
+    this.#timers = [setInterval(() => scheduler.tick(), TICK_MS), setInterval(() => peerRequests.retry(), REMIND_MS)];
   }
 
   /** Queries that were dropped, because the answers would have been too late. */
@@ -174,22 +160,29 @@ export class Host {
     return this.#scheduler.late;
   }
 
-  /** How long the current input has waited, in milliseconds. */
+  /** How long the next input has waited, in milliseconds. */
   get backlogMs(): number {
     return this.#scheduler.backlogMs;
   }
 
-  /** @param transaction a valid one @param place of the node that issues it */
-  submit(transaction: Transaction, place: number): void {
-    this.#batches.add({ transaction, place });
+  /** @param transaction a valid one */
+  submit(transaction: Transaction): void {
+    this.#batches.add(transaction);
+  }
+
+  /** A client waits for a transaction that another process has issued. */
+  watch(transaction: Id): void {
+    this.#scheduler.deliver({ type: 'watch', transaction });
   }
 
   clientConnected(): void {
     this.#scheduler.connected();
   }
 
-  /** Another process has connected. */
-  greet(process: number): void {
+  /** Frames can be sent to another process from now on, or no longer. */
+  onPeer(process: number, isConnected: boolean): void {
+    if (!isConnected) return void this.#connected.delete(process);
+    this.#connected.add(process);
     this.#delivery.greet(process);
   }
 
@@ -203,54 +196,42 @@ export class Host {
     this.#scheduler.close();
   }
 
-  #issue(batch: readonly Submitted[]): void {
-    for (const { transaction, place } of batch) this.#scheduler.deliver({ type: 'submit', transaction }, [place]);
-    this.#scheduler.deliver({ type: 'issue' }, [...new Set(batch.map(({ place }) => place))]);
+  #issue(batch: readonly Transaction[]): void {
+    for (const transaction of batch) this.#scheduler.deliver({ type: 'submit', transaction });
+    this.#scheduler.deliver({ type: 'issue' });
   }
 
-  #step(place: number, input: Input): void {
+  #step(input: Input): void {
     this.#parts.hinder?.();
-    // A rival became final while it waited. The node does not report that.
-    if (input.type === 'submit' && this.nodes.stateOf(input.transaction, place) === 'spent')
-      this.#show([{ type: 'rejected', transaction: input.transaction.id, wasAccepted: false }], place);
-    else this.#handle(place, this.nodes.step(place, input));
-  }
-
-  #handle(place: number, output: Output): void {
-    const index = this.#parts.validators.first + place;
-    // Preferences are stored before the checkpoint, because the order of vertices after it could lead to others.
-    if (output.statements.length > 0) this.#state(place, output.statements);
-    // This comes before `#speak`, so that a crash never leaves a statement without what it refers to.
-    if (output.certificates.length > 0) {
-      const news = output.certificates.filter((certificate) => this.#certificates.reached(certificate));
-      if (news.length > 0) this.#checkpoints.reached(news, output.events);
-      this.#checkpoints.passed(index, this.nodes.at(place).height);
+    if (input.type === 'tick') this.#delivery.tick();
+    // A rival became final while it waited. The core does not report that.
+    if (input.type === 'submit' && this.nodes.core.stateOf(input.transaction) === 'spent') {
+      this.#show([{ type: 'rejected', transaction: input.transaction.id, wasAccepted: false }]);
+      return;
     }
-    for (const { to, message } of output.messages) this.#sent.push({ nodes: [index], to, message });
-    if (output.events.length > 0) this.#show(output.events, place);
-    for (const evidence of output.evidence) this.#onEvidence(evidence);
-    for (const { ids, from } of output.wanted) this.#find(place, ids, from);
-    if (output.behind !== null) this.#catchUp(place, output.behind);
+    const output = this.nodes.step(input);
+    const vertex = input.type === 'statement' && input.statement.type === 'vertex' ? input.statement.vertex : null;
+    this.#delivery.send(output.messages, vertex !== null && this.#unsent.delete(vertex.id) ? vertex : null);
+    this.#handle(output);
   }
 
-  #state(place: number, statements: Output['statements']): void {
-    const preferences: Statement[] = [];
-    for (const { statement, to, basis } of statements)
-      if (statement.type === 'preference') preferences.push(statement);
-      else this.#stated.push({ statement, to, basis, nodes: [this.#parts.validators.first + place] });
-    if (preferences.length > 0) void this.#keep(place, preferences);
-  }
-
-  /** What several nodes said alike is signed, stored and sent once. */
-  #speak(): void {
-    for (const { nodes, to, message } of joinMessages(this.#sent.splice(0))) this.#delivery.send(nodes, to, message);
-    for (const { statement, ...about } of joinStatements(this.#stated.splice(0), digest))
+  #handle({ statements, certificates, events, evidence, wanted, behind }: Spoken): void {
+    // Preferences are stored before the checkpoint, because the order of vertices after it could lead to others.
+    const preferences = statements.flatMap(({ statement }) => (statement.type === 'preference' ? [statement] : []));
+    if (preferences.length > 0) void this.#keep(preferences);
+    // This comes before the statements, so that a crash never leaves one without what it refers to.
+    if (certificates.length > 0) this.#reached(certificates, events);
+    for (const { statement, ...about } of statements)
       if (statement.type !== 'preference') void this.#publish(statement, about);
+    if (events.length > 0) this.#show(events);
+    for (const each of evidence) this.#onEvidence(each);
+    for (const { ids, from } of wanted) this.#find(ids, from);
+    if (behind !== null) this.#catchUp(behind);
   }
 
   /** Clients learn of a decision when it is stored, so that a process that is killed still knows what it has told them. */
-  #show(events: readonly TransactionEvent[], place: number): void {
-    const show = () => this.#parts.onEvents(events, place);
+  #show(events: readonly TransactionEvent[]): void {
+    const show = () => this.#parts.onEvents(events);
     // `Checkpoints` reports a failure.
     if (events.some(({ type }) => type === 'final' || type === 'rejected'))
       this.#checkpoints.decisionsStored.then(show, () => {});
@@ -258,37 +239,39 @@ export class Host {
   }
 
   /** Preferences are stored, but not sent. */
-  async #keep(place: number, preferences: readonly Statement[]): Promise<void> {
+  async #keep(preferences: readonly Statement[]): Promise<void> {
     const { archive, onFailure } = this.#parts;
     try {
       await archive.putStatements(preferences);
     } catch (error) {
       return onFailure(error as Error);
     }
-    for (const statement of preferences) this.#scheduler.deliver({ type: 'statement', statement }, [place]);
+    for (const statement of preferences) this.#scheduler.deliver({ type: 'statement', statement });
   }
 
-  async #publish(statement: SignedStatement, { nodes, to, basis }: Omit<Stated, 'statement'>): Promise<void> {
+  async #publish(statement: SignedStatement, about: Omit<Spoken['statements'][number], 'statement'>): Promise<void> {
     const { onFailure, onReport } = this.#parts;
     if (statement.type === 'report') onReport(statement.report.height);
+    if (statement.type === 'vertex') this.#unsent.add(statement.vertex.id);
     let signed: SignedStatement;
     try {
-      signed = await this.#statements.publish(statement, basis);
+      signed = await this.#statements.publish(statement, about.basis);
     } catch (error) {
       return onFailure(error as Error);
     }
+    if (signed.type === 'vertex') return;
     if (signed.type === 'report') this.#cache.keepReport(signed.report);
-    this.#delivery.publish(signed, this.#delivery.placesOf(nodes), to);
+    if (!about.isLie) this.#delivery.deliver(signed);
+    this.#delivery.publish(signed, about.to);
   }
 
-  /** Gives a node the vertices and reports that it lacks, from memory, the archive or another process. */
-  #find(place: number, ids: readonly Id[], from: NodeIndex): void {
+  /** Gives the core the vertices and reports that it lacks, from memory, the archive or another process. */
+  #find(ids: readonly Id[], from: NodeIndex): void {
     const near = this.#cache.recall(ids);
-    if (near.vertices.length + near.reports.length > 0) this.#scheduler.deliver({ type: 'found', ...near }, [place]);
-    const process = this.#processOf(from);
-    // All nodes get what is already on its way.
-    const isComing = (id: Id) => this.#vertices.has(id) || this.#peerRequests.isRequested(id);
-    for (const id of ids) if (!isComing(id) && !this.#vertices.isFar(id)) this.#archiveReader.read(place, id, process);
+    if (near.vertices.length + near.reports.length > 0) this.#scheduler.deliver({ type: 'found', ...near });
+    const vertices = this.#vertices;
+    const isComing = (id: Id) => vertices.has(id) || vertices.isWaiting(id) || this.#peerRequests.isRequested(id);
+    for (const id of ids) if (!isComing(id) && !vertices.isFar(id)) this.#archiveReader.read(id, this.#processOf(from));
   }
 
   /** Null for this process. */
@@ -298,22 +281,25 @@ export class Host {
     return process === processOf(first) ? null : process;
   }
 
-  #catchUp(place: number, { height, from }: NonNullable<Output['behind']>): void {
-    const needy = { place, height: this.nodes.at(place).height };
-    this.#certificates.wanted(height, needy, this.#processOf(from)).catch(this.#parts.onFailure);
+  #catchUp({ height, from }: NonNullable<Spoken['behind']>): void {
+    const process = this.#processOf(from);
+    if (process !== null) this.#certificates.wanted(height, process);
   }
 
-  #onCheckpoint({ checkpoint: { height } }: Certificate): void {
-    this.#parts.onCheckpoint(height);
-    const slowest = this.nodes.slowest.height;
-    this.#cache.forget(slowest);
-    this.#delivery.forget(slowest);
-    this.#contradictions.forget(slowest);
+  #reached(certificates: readonly Certificate[], events: readonly TransactionEvent[]): void {
+    const { height } = this.nodes.core;
+    for (const certificate of certificates) {
+      this.#certificates.reached(certificate);
+      this.#parts.onCheckpoint(certificate.checkpoint.height);
+    }
+    this.#checkpoints.reached(certificates, events);
+    this.#cache.forget(height);
+    this.#delivery.forget(height);
     this.#vertices.reached(height);
   }
 
   #onEvidence(evidence: Evidence): void {
-    if (!this.#contradictions.isNew(evidence)) return;
+    if (!this.#evidence.isNew(evidence)) return;
     const { archive, onEvidence, onFailure } = this.#parts;
     onEvidence(evidence);
     archive.putEvidence(evidence).catch(onFailure);

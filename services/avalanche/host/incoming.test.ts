@@ -15,7 +15,8 @@ function frameOf(envelopes: readonly Envelope[]): Uint8Array {
 }
 
 const progress = (from: number, view = 0): Envelope => ({
-  ...{ type: 'messages', from: [from], to: [0] },
+  type: 'messages',
+  from: [from],
   message: { type: 'progress', height: 1, view, last: samples.id() },
 });
 
@@ -26,9 +27,8 @@ function create(isSigned = true) {
   const stored: string[] = [];
   const incoming = new Incoming({
     validators: { stakes: [1, 1, 1], processOf: (index: number) => index },
-    scheduler: { deliver: (input: Input, _: readonly number[], done: () => void) => steps.push({ input, done }) },
-    delivery: { placesOf: () => [0], recall: () => undefined, deliver: () => true },
-    contradictions: { check: () => null },
+    scheduler: { deliver: (input: Input, done: () => void) => steps.push({ input, done }) },
+    delivery: { recall: () => undefined, deliver: () => true },
     archive: { putStatements: async (all: readonly Statement[]) => stored.push(...all.map(idOf)) },
     checks: { statement: async () => isSigned },
     onRefused: (process: number, reason: string) => refused.push(`${process} ${reason}`),
@@ -66,23 +66,29 @@ test('nobody speaks for others, and what is malformed or not signed reaches no n
   const { incoming, steps, refused } = create(false);
   const ballot: Envelope = {
     type: 'statement',
-    to: null,
     statement: { type: 'ballot', ballot: samples.ballot('skip') },
   };
   const preference = { node: 0, height: 1, transaction: samples.id() };
   const frames = [
     frameOf([progress(2), progress(77)]),
     frameOf([ballot]),
-    frameOf([{ type: 'statement', to: null, statement: { type: 'preference', preference } }]),
+    frameOf([{ type: 'statement', statement: { type: 'preference', preference } }]),
     Buffer.from('02ffff', 'hex'),
     Buffer.alloc(5000),
   ];
   for (const [process, frame] of frames.entries()) incoming.receive(10 + process, frame);
   await new Promise(setImmediate);
-  expect(refused.sort()).toEqual(['10 sender', '11 signature', '12 malformed', '13 malformed', '14 malformed']);
+  expect(refused.sort()).toEqual([
+    '10 sender',
+    '10 sender',
+    '11 signature',
+    '12 malformed',
+    '13 malformed',
+    '14 malformed',
+  ]);
   expect(steps).toEqual([]);
   const again = incoming.receive(14, Buffer.alloc(1));
-  expect(refused).toHaveLength(5);
+  expect(refused).toHaveLength(6);
   await again;
   expect(refused.at(-1)).toBe('14 malformed');
 });
@@ -90,7 +96,7 @@ test('nobody speaks for others, and what is malformed or not signed reaches no n
 test('what others propose is kept: after a start nobody else may know what was certified', async () => {
   const { incoming, stored } = create();
   const proposal = samples.proposal();
-  incoming.receive(1, frameOf([{ type: 'statement', to: null, statement: { type: 'proposal', proposal } }]));
+  incoming.receive(1, frameOf([{ type: 'statement', statement: { type: 'proposal', proposal } }]));
   await new Promise(setImmediate);
   expect(stored).toEqual([proposal.id]);
 });

@@ -1,7 +1,8 @@
 import { MalformedError } from '../../../kit/binary.ts';
-import type { Evidence, Message, NodeIndex, Report, Statement } from '../core/types.ts';
+import type { Message, NodeIndex, Report, Statement, Vertex } from '../core/types.ts';
 import type { NodeDecorators } from '../faults/avalanche_faults.ts';
 import type { MessageRefusal } from '../metrics.ts';
+import type { Seals } from '../relay/seals.ts';
 import type { Validators } from '../signatures/validators.ts';
 import type { Archive } from '../storage/archive.ts';
 import { decodeEnvelope, type Envelope } from '../wire/envelope.ts';
@@ -9,7 +10,6 @@ import type { Answers } from './answers.ts';
 import type { Certificates } from './certificates.ts';
 import type { Checks } from './checks.ts';
 import type { ContentCache } from './content_cache.ts';
-import type { ContradictionDetector } from './contradiction_detector.ts';
 import type { Delivery } from './delivery.ts';
 import type { InputScheduler } from './input_scheduler.ts';
 import { envelopesIn } from './outbox.ts';
@@ -23,9 +23,8 @@ import type { Vertices } from './vertices.ts';
  * avalanchego's throttler of inbound messages (`network/throttling`).
  */
 const UNDER_WAY_MAX = 2 * 1024 * 1024;
-/** Added for each envelope, and for each node that a message is for: they cost more than their bytes. */
-const ENVELOPE_BYTES = 1024;
-const NODE_BYTES = 1024;
+/** Added for each envelope: it costs more than its bytes. */
+const ENVELOPE_BYTES = 2048;
 /** For this long a process is ignored after it sent something invalid, which no honest process does. */
 const IGNORED_MS = 100;
 
@@ -35,20 +34,19 @@ export interface IncomingParts {
   readonly archive: Pick<Archive, 'putReports' | 'putStatements'>;
   readonly cache: ContentCache;
   readonly peerRequests: Pick<PeerRequests, 'found'>;
-  readonly vertices: Pick<Vertices, 'take' | 'arrived'>;
+  readonly vertices: Pick<Vertices, 'take' | 'arrived' | 'has' | 'isWaiting'>;
   readonly certificates: Pick<Certificates, 'take'>;
   readonly answers: Answers;
   readonly scheduler: Pick<InputScheduler, 'deliver'>;
-  readonly delivery: Pick<Delivery, 'deliver' | 'recall' | 'placesOf'>;
-  readonly contradictions: Pick<ContradictionDetector, 'check'>;
-  readonly onEvidence: (evidence: Evidence) => void;
+  readonly delivery: Pick<Delivery, 'deliver' | 'recall' | 'relay' | 'spreader'>;
+  readonly seals: Pick<Seals, 'keep'>;
   /** Only with `--faults`. */
   readonly deliver?: NodeDecorators['deliver'];
   readonly onRefused: (process: number, reason: MessageRefusal, problem?: string) => void;
   readonly onFailure: (error: Error) => void;
 }
 
-/** Checks everything that other processes send before it reaches the nodes of this process. */
+/** Checks everything that other processes send before it reaches the core. */
 export class Incoming {
   readonly #parts: IncomingParts;
   readonly #underWay = new Quotas(UNDER_WAY_MAX);
@@ -92,7 +90,7 @@ export class Incoming {
   /** @throws MalformedError */
   #open(process: number, bytes: Uint8Array): void {
     const { deliver = (it, next) => next(it) } = this.#parts;
-    deliver(decodeEnvelope(bytes), (it) => void this.#work(process, it, costOf(it, bytes.length)));
+    deliver(decodeEnvelope(bytes), (it) => void this.#work(process, it, ENVELOPE_BYTES + bytes.length));
   }
 
   #refuse(process: number, reason: MessageRefusal, problem?: string): void {
@@ -112,12 +110,24 @@ export class Incoming {
 
   /** Resolves when all work on it is done. */
   async #take(process: number, envelope: Envelope): Promise<void> {
-    const { certificates, vertices, answers } = this.#parts;
+    const { certificates, vertices, answers, delivery, seals } = this.#parts;
     switch (envelope.type) {
       case 'messages':
         return this.#takeMessage(process, envelope);
       case 'statement':
-        return this.#takeStatement(process, envelope.statement, envelope.to);
+        return this.#takeStatement(process, envelope.statement);
+      case 'key':
+        return seals.keep(process, envelope.key);
+      case 'relay':
+        return this.#passOn(process, envelope.vertex);
+      case 'relayed':
+        return this.#takeRelayed(process, envelope.vertex);
+      case 'vote':
+        if (envelope.votes.every(({ voters }) => this.#speaksFor(process, voters)))
+          delivery.relay.gather(process, envelope.vertex, envelope.votes);
+        return;
+      case 'votes':
+        return delivery.spreader.count(process, envelope.vertex, envelope.votes);
       case 'want':
         return answers.content(envelope.ids, process);
       case 'found':
@@ -133,22 +143,46 @@ export class Incoming {
     }
   }
 
-  async #takeMessage(process: number, { from, to, message }: Envelope & { type: 'messages' }): Promise<void> {
-    const { validators, scheduler, delivery, vertices } = this.#parts;
-    const stranger = from.find((sender) => validators.processOf(sender) !== process);
-    if (stranger !== undefined || from.length === 0)
-      return this.#refuse(process, 'sender', `a message of node ${stranger ?? 'none'}`);
-    // A query follows its vertex at once. Before that is durable here, every node would answer no.
+  /** Refuses what a process says in the name of other nodes than its own. */
+  #speaksFor(process: number, nodes: readonly NodeIndex[]): boolean {
+    const { validators, onRefused } = this.#parts;
+    const stranger = nodes.find((node) => validators.processOf(node) !== process);
+    if (stranger === undefined && nodes.length > 0) return true;
+    // It has cost next to nothing, so the process is not ignored for it.
+    onRefused(process, 'sender', `a message of node ${stranger ?? 'none'}`);
+    return false;
+  }
+
+  async #takeMessage(process: number, { from, message }: Envelope & { type: 'messages' }): Promise<void> {
+    const { scheduler, vertices } = this.#parts;
+    if (!this.#speaksFor(process, from)) return;
+    // A query follows its vertex at once. Before that is durable here, the core would ask for it.
     if (message.type === 'query') await vertices.arrived(message.vertices);
-    const places = delivery.placesOf(to);
     const checked = message.type === 'ballots' ? await this.#checkedBallots(process, message) : message;
     await new Promise<void>((done) =>
-      scheduler.deliver(
-        { type: 'message', from: from[0]!, senders: [...new Set(from)], message: checked },
-        places,
-        done,
-      ),
+      scheduler.deliver({ type: 'message', from: from[0]!, senders: from, message: checked }, done),
     );
+  }
+
+  /** This process is the relay of its group for the vertex. */
+  async #passOn(process: number, vertex: Vertex): Promise<void> {
+    const { validators, vertices, delivery } = this.#parts;
+    if (!this.#speaksFor(process, [vertex.issuer])) return;
+    await vertices.take(vertex, process, { onValid: () => delivery.relay.pass(vertex) });
+    await this.#vote(vertex, validators.processOf(validators.first));
+  }
+
+  async #takeRelayed(relay: number, vertex: Vertex): Promise<void> {
+    const { validators, vertices } = this.#parts;
+    await vertices.take(vertex, relay, { holder: validators.processOf(vertex.issuer) });
+    await this.#vote(vertex, relay);
+  }
+
+  /** Resolves when the core has been asked, unless the vertex was refused. */
+  async #vote(vertex: Vertex, relay: number): Promise<void> {
+    const { vertices, delivery, scheduler } = this.#parts;
+    if (!vertices.has(vertex.id) && !vertices.isWaiting(vertex.id)) return;
+    await new Promise<void>((done) => scheduler.deliver(delivery.relay.queryAbout(vertex, relay), done));
   }
 
   async #checkedBallots(process: number, { ballots }: Message & { type: 'ballots' }): Promise<Message> {
@@ -158,28 +192,25 @@ export class Incoming {
     return { type: 'ballots', ballots: ballots.filter((_, i) => answers[i]) };
   }
 
-  async #takeStatement(process: number, statement: Statement, to: readonly NodeIndex[] | null): Promise<void> {
+  async #takeStatement(process: number, statement: Statement): Promise<void> {
     const { vertices, checks, delivery } = this.#parts;
     if (statement.type === 'vertex') return vertices.take(statement.vertex, process);
     if (statement.type === 'preference')
       return this.#refuse(process, 'malformed', 'a preference, which no node may send');
     const known = delivery.recall(statement);
     if (known === undefined && !(await checks.statement(statement))) return this.#refuse(process, 'signature');
-    const isUseful = delivery.deliver(known ?? statement, to === null ? undefined : delivery.placesOf(to));
+    const isUseful = delivery.deliver(known ?? statement);
     // Statements for heights far ahead are not kept: there could be any number of them.
     if (known === undefined && isUseful) await this.#look(statement);
   }
 
   /** @param statement a new one with a valid signature */
   async #look(statement: RepeatableStatement): Promise<void> {
-    const evidence = this.#parts.contradictions.check(statement);
-    if (evidence !== null) this.#parts.onEvidence(evidence);
     if (statement.type === 'report') await this.#keep(statement.report);
     // When it is certified, this may be the only process that has it: its leader may be gone, and the others restarted.
     if (statement.type === 'proposal') await this.#parts.archive.putStatements([statement]);
   }
 
-  /** For all nodes of this process, whichever asked for it. */
   async #takeReport(process: number, report: Report): Promise<void> {
     const { checks, scheduler } = this.#parts;
     if (!(await checks.report(report))) return this.#refuse(process, 'signature');
@@ -195,11 +226,4 @@ export class Incoming {
     cache.keepReport(report);
     await archive.putReports([report]);
   }
-}
-
-function costOf(envelope: Envelope, bytes: number): number {
-  const cost = ENVELOPE_BYTES + bytes;
-  if (envelope.type !== 'messages') return cost;
-  // Queries come after all other work and are dropped when they are too old, so they must not wait outside.
-  return envelope.message.type === 'query' ? cost / 4 : cost + envelope.to.length * NODE_BYTES;
 }

@@ -3,61 +3,63 @@ import { until } from '../../../kit/until.ts';
 import type { Input } from '../core/types.ts';
 import { InputScheduler } from './input_scheduler.ts';
 
-const query = (poll: number, from = 0): Input => ({
-  ...{ type: 'message', from },
+const query = (poll: number): Input => ({
+  type: 'message',
+  from: 0,
   message: { type: 'query', poll, vertices: [] },
 });
 
 test('inputs keep their order, and sockets and timers are served between slices', async () => {
-  const steps: string[] = [];
+  const steps: Input[] = [];
   let nowMs = 0;
-  const step = (place: number, input: Input) => {
-    steps.push(`${place}${input.type === 'message' && input.message.type === 'query' ? input.message.poll : ''}`);
+  const step = (input: Input) => {
+    steps.push(input);
     nowMs += 2;
   };
-  const scheduler = new InputScheduler(2, step, 1000, () => nowMs);
+  const scheduler = new InputScheduler(step, 1000, () => nowMs);
   let served = 0;
   const serve = () => {
     served += 1;
     if (steps.length < 20) setImmediate(serve);
   };
   setImmediate(serve);
-  for (let poll = 0; poll < 10; poll++) scheduler.deliver(query(poll));
+  const inputs = Array.from({ length: 20 }, (_, poll): Input => (poll % 2 === 0 ? query(poll) : { type: 'issue' }));
+  for (const input of inputs) scheduler.deliver(input);
   await until(() => steps.length === 20);
-  expect(steps).toEqual(Array.from({ length: 10 }, (_, poll) => [`0${poll}`, `1${poll}`]).flat());
+  expect(steps).toEqual(inputs);
   // 40 ms of work.
   expect(served).toBeGreaterThanOrEqual(5);
 });
 
 test('time does not pass faster than the work is done', async () => {
   let ticks = 0;
-  const scheduler = new InputScheduler(3, (_, { type }) => {
-    if (type === 'tick') ticks += 1;
+  const scheduler = new InputScheduler(() => {
+    ticks += 1;
   });
   for (let i = 0; i < 100; i++) scheduler.tick();
-  await until(() => ticks === 3);
+  await until(() => ticks === 1);
   scheduler.tick();
-  await until(() => ticks === 6);
+  await until(() => ticks === 2);
   scheduler.close();
   scheduler.tick();
   await new Promise((resolve) => setImmediate(resolve));
-  expect(ticks).toBe(6);
+  expect(ticks).toBe(2);
 });
 
-test('one who asks much does not keep the others waiting', async () => {
-  const asked: number[] = [];
-  const scheduler = new InputScheduler(1, (_, input) => {
-    if (input.type === 'message') asked.push(input.from);
-  });
-  let left = 0;
-  for (const from of [7, 7, 7, 7, 8, 9]) {
-    left += 1;
-    scheduler.deliver(query(0, from), [0], () => {
-      left -= 1;
-    });
-  }
-  await until(() => left === 0);
-  expect(asked).toEqual([7, 8, 9, 7, 7, 7]);
+test('a query that nobody waits for any more is dropped, and other inputs are not', async () => {
+  let nowMs = 0;
+  const steps: string[] = [];
+  const scheduler = new InputScheduler(
+    ({ type }) => steps.push(type),
+    1000,
+    () => nowMs,
+  );
+  scheduler.deliver(query(0));
+  scheduler.deliver({ type: 'issue' });
+  nowMs = 1001;
+  expect(scheduler.backlogMs).toBe(1001);
+  await until(() => steps.length > 0);
+  expect([steps, scheduler.late, scheduler.backlogMs]).toEqual([['issue'], 1, 0]);
 });
 
 test('when sockets take long the nodes have as much time as they', async () => {
@@ -67,7 +69,7 @@ test('when sockets take long the nodes have as much time as they', async () => {
     steps += 1;
     nowMs += 1;
   };
-  const scheduler = new InputScheduler(1, step, 1000, () => nowMs);
+  const scheduler = new InputScheduler(step, 1000, () => nowMs);
   const inOneGo: number[] = [];
   const serve = () => {
     inOneGo.push(steps);
@@ -85,7 +87,6 @@ test('when sockets take long the nodes have as much time as they', async () => {
 test('new connections come first, for a limited time', async () => {
   let [nowMs, steppedMs] = [0, -1];
   const scheduler = new InputScheduler(
-    1,
     () => {
       steppedMs = nowMs;
     },

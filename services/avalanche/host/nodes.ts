@@ -1,18 +1,10 @@
 import type { Prng } from '../../../kit/prng.ts';
-import { type Attacks, misbehave } from '../core/byzantine/misbehave.ts';
+import { Accomplices, type Spoken } from '../core/byzantine/accomplices.ts';
+import type { Attacks } from '../core/byzantine/misbehave.ts';
 import { Consensus } from '../core/consensus.ts';
-import { Resolver } from '../core/resolve.ts';
-import { concerns } from '../core/statements.ts';
-import type { ConsensusNode, Digest, Input, NodeIndex, Output, Restored, Spending } from '../core/types.ts';
+import type { Resolver } from '../core/resolve.ts';
+import type { Digest, Input, NodeIndex, Restored } from '../core/types.ts';
 import type { Parameters, Size } from './parameters.ts';
-
-/** For this long all transactions go to one node, so that they share a vertex; then the next node takes them. */
-const TURN_MS = 2000;
-
-/** Which of so many nodes takes what is submitted at this time. */
-export function takerAt(nowMs: number, count: number): number {
-  return Math.floor(nowMs / TURN_MS) % count;
-}
 
 export interface NodesParts {
   readonly validators: Size & { readonly first: NodeIndex };
@@ -21,84 +13,49 @@ export interface NodesParts {
   readonly random: Prng;
 }
 
-interface Hosted {
-  readonly index: NodeIndex;
-  readonly honest: Consensus;
-  /** The node that gets the inputs: the honest one, or a wrapper that makes it misbehave. */
-  node: ConsensusNode;
-}
-
-/** The consensus nodes of a process. Each has a place among them, from 0. */
+/** The consensus nodes of a process: one core does the work for all, and any of them can misbehave. */
 export class Nodes {
   readonly #parts: NodesParts;
   readonly #digest: Digest;
-  readonly #hosted: readonly Hosted[];
-  readonly #resolver = new Resolver();
-  #honest: readonly number[];
+  /** Null until a node has misbehaved. */
+  #accomplices: Accomplices | null = null;
+  readonly all: readonly NodeIndex[];
+  /** Only to be read. */
+  readonly core: Consensus;
 
-  constructor(parts: NodesParts, digest: Digest) {
-    this.#digest = digest;
+  constructor(parts: NodesParts, digest: Digest, resolver?: Resolver) {
+    const { validators, parameters, recovered, random } = parts;
+    const { first, stakes, own } = validators;
     this.#parts = parts;
-    this.#hosted = Array.from({ length: parts.validators.own.length }, (_, place) => this.#create(place));
-    this.#honest = [...this.#hosted.keys()];
+    this.#digest = digest;
+    this.all = Array.from({ length: own.length }, (_, place) => first + place);
+    const config = { ...parameters, index: first, nodes: this.all, stakes };
+    this.core = new Consensus(config, digest, random.fork('core'), recovered, {}, resolver);
   }
 
-  get count(): number {
-    return this.#hosted.length;
+  /** Those that misbehave. */
+  get hostile(): readonly NodeIndex[] {
+    return this.#accomplices?.hostile ?? [];
   }
 
-  /** Places of the nodes that do not misbehave. */
-  get honest(): readonly number[] {
-    return this.#honest;
+  step(input: Input): Spoken {
+    if (this.#accomplices !== null) return this.#accomplices.step(input);
+    const output = this.core.step(input);
+    return { ...output, messages: output.messages.map(({ to, message }) => ({ from: this.all, to, message })) };
   }
 
-  /** The node that knows the fewest checkpoints. */
-  get slowest(): Consensus {
-    return this.#hosted
-      .map(({ honest }) => honest)
-      .reduce((least, node) => (node.height < least.height ? node : least));
-  }
-
-  /** The honest node at a place, also while it is made to misbehave. Only to be read. */
-  at(place: number): Consensus {
-    return this.#hosted[place]!.honest;
-  }
-
-  /** The place of the node that takes what is submitted at this time. */
-  takerAt(nowMs: number): number {
-    return this.#honest[takerAt(nowMs, this.#honest.length)] ?? 0;
-  }
-
-  stateOf(transaction: Spending, place: number): 'open' | 'spent' | 'premature' {
-    return this.at(place).stateOf(transaction);
-  }
-
-  step(place: number, input: Input): Output {
-    return this.#hosted[place]!.node.step(input);
-  }
-
-  /** @param attacksOf returns how the node with an index misbehaves from now on; null if it does not */
-  misbehave(attacksOf: (index: NodeIndex) => Attacks | null): void {
+  /** From now on these nodes misbehave so, and all others are honest. */
+  misbehave(attacks: Attacks | null, isHostile: (index: NodeIndex) => boolean): void {
     const { random, validators } = this.#parts;
-    for (const hosted of this.#hosted) {
-      const { honest, index } = hosted;
-      const attacks = attacksOf(index);
-      const own = random.fork(`misbehaviour of ${index}`);
-      const count = validators.stakes.length;
-      hosted.node = attacks === null ? honest : misbehave(honest, index, attacks, own, this.#digest, count);
-    }
-    this.#honest = this.#hosted.flatMap(({ honest, node }, place) => (honest === node ? [place] : []));
-  }
-
-  #create(place: number): Hosted {
-    const { validators, parameters, recovered, random } = this.#parts;
-    const index = validators.first + place;
-    const config = { ...parameters, index, stakes: validators.stakes };
-    const restored = recovered && {
-      ...recovered,
-      statements: recovered.statements.filter((statement) => concerns(index, statement)),
+    const hostile = attacks === null ? [] : this.all.filter(isHostile);
+    if (hostile.length === 0 && this.#accomplices === null) return;
+    const parts = {
+      core: this.core,
+      nodes: this.all,
+      validators: validators.stakes.length,
+      digest: this.#digest,
+      random: random.fork('misbehaviour'),
     };
-    const honest = new Consensus(config, this.#digest, random.fork(`node ${index}`), restored, {}, this.#resolver);
-    return { index, honest, node: honest };
+    this.#accomplices = new Accomplices(parts, hostile, attacks ?? {}, this.#accomplices);
   }
 }

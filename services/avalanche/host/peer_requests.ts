@@ -18,7 +18,7 @@ const IDS_MAX = 64;
 /** Missing at one time, for each process that should have it. */
 const REQUESTED_MAX = 5000;
 
-/** Requests missing vertices and reports from other processes, each once for all nodes of this process. */
+/** Requests missing vertices and reports from other processes, each once. */
 export class PeerRequests {
   readonly #outbox: Pick<Outbox, 'post'>;
   readonly #isHere: (id: Id) => boolean;

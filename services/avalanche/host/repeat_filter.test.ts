@@ -9,25 +9,22 @@ const ballot = (height: number, signature = 1, view = 0): RepeatableStatement =>
   },
 });
 
-test('a repeat reaches those only who could not use the statement when it came', () => {
-  const heights = [4, 3, 2, 5];
-  const repeatFilter = new RepeatFilter((place) => ({ height: heights[place]!, view: 0 }));
-  const everybody = [0, 1, 2, 3];
-  // The node at height 4 takes it, the one at 3 keeps it if it has room.
-  expect(repeatFilter.lacking(ballot(5), everybody)).toEqual([0, 1]);
-  expect(repeatFilter.lacking(ballot(5), everybody)).toEqual([1]);
-  heights[1] = 4;
-  heights[2] = 4;
-  expect(repeatFilter.lacking(ballot(5), everybody)).toEqual([1, 2]);
-  expect(repeatFilter.lacking(ballot(5), everybody)).toEqual([]);
-  // Nobody has use for what is far ahead, and nothing of it is kept.
-  expect(repeatFilter.lacking(ballot(9), everybody)).toEqual([]);
+test('a repeat reaches the core only if that could not use the statement when it came', () => {
+  const standing = { height: 3, view: 0 };
+  const repeatFilter = new RepeatFilter(standing);
+  const twice = (height: number) => [repeatFilter.isLacking(ballot(height)), repeatFilter.isLacking(ballot(height))];
+  // The core keeps it only if it has room.
+  expect(twice(5)).toEqual([true, true]);
+  standing.height = 4;
+  expect(twice(5)).toEqual([true, false]);
+  // It has no use for what is past or far ahead, and nothing of that is kept.
+  expect([...twice(4), ...twice(9)]).toEqual([false, false, false, false]);
   expect(repeatFilter.recall(ballot(9))).toBeUndefined();
 });
 
 test('what is passed on is the statement that was found valid, not the repeat', () => {
-  const repeatFilter = new RepeatFilter(() => ({ height: 4, view: 0 }));
-  repeatFilter.lacking(ballot(5), [0]);
+  const repeatFilter = new RepeatFilter({ height: 4, view: 0 });
+  repeatFilter.isLacking(ballot(5));
   expect(repeatFilter.recall(ballot(5, 2))).toEqual(ballot(5));
   repeatFilter.forget(5);
   expect(repeatFilter.recall(ballot(5))).toBeUndefined();
@@ -35,11 +32,9 @@ test('what is passed on is the statement that was found valid, not the repeat', 
 
 test('of one who signs without end no more is kept than of an honest node', () => {
   const standing = { height: 4, view: 0 };
-  const repeatFilter = new RepeatFilter(() => standing);
+  const repeatFilter = new RepeatFilter(standing);
   const taken = () =>
-    Array.from({ length: 1000 }, (_, view) => repeatFilter.lacking(ballot(5, 1, view), [0])).filter(
-      (it) => it.length > 0,
-    );
+    Array.from({ length: 1000 }, (_, view) => repeatFilter.isLacking(ballot(5, 1, view))).filter(Boolean);
   expect(taken()).toHaveLength(256);
   expect(repeatFilter.recall(ballot(5, 1, 999))).toBeUndefined();
   // Who is in a later view hears more.

@@ -4,13 +4,14 @@ import type { Height, Id, NodeIndex } from '../core/types.ts';
 /** Vertices are known by their id everywhere. */
 export type RepeatableStatement = Exclude<SignedStatement, { type: 'vertex' }>;
 
-/** A statement with a valid signature, and the places of the nodes that have received it. */
+/** A statement with a valid signature. */
 interface Known {
   readonly statement: RepeatableStatement;
-  readonly taken: Set<number>;
+  /** The core has had it when it could use it. */
+  isTaken: boolean;
 }
 
-/** Progress of a node: the last final checkpoint that it knows, and its view at the next height. */
+/** Progress of the core: the last final checkpoint that it knows, and its view at the next height. */
 export interface Standing {
   readonly height: Height;
   readonly view: number;
@@ -23,18 +24,16 @@ export interface Standing {
 const OF_VIEW_MAX = 4;
 const VIEWS_AHEAD_MAX = 64;
 
-/**
- * Nodes repeat their statements when there is no progress: thousands a second. No message is lost inside a process, so a repeat is passed only to nodes
- * that could not use the statement when it came first.
- */
+/** Nodes repeat their statements when there is no progress. A repeat is passed to the core only if that could not use the statement when it came first. */
 export class RepeatFilter {
-  readonly #standingOf: (place: number) => Standing;
+  readonly #standing: Standing;
   readonly #known = new Map<Height, Map<Id, Known>>();
   /** Statements by signer. */
   readonly #counts = new Map<Height, Map<NodeIndex, number>>();
 
-  constructor(standingOf: (place: number) => Standing) {
-    this.#standingOf = standingOf;
+  /** @param standing is read anew each time */
+  constructor(standing: Standing) {
+    this.#standing = standing;
   }
 
   /** The statement as it came first, with a valid signature. The signature of the repeat may be wrong. */
@@ -42,34 +41,32 @@ export class RepeatFilter {
     return this.#known.get(heightOf(repeat))?.get(idOf(repeat))?.statement;
   }
 
-  /** @returns the nodes that can use the statement and have not received it. They count as having received it from here on. */
-  lacking(statement: RepeatableStatement, places: readonly number[]): readonly number[] {
+  /** Whether the core can use the statement and has not had it. It counts as having had it from here on. */
+  isLacking(statement: RepeatableStatement): boolean {
     const height = heightOf(statement);
-    const isNext = (place: number) => this.#standingOf(place).height === height - 1;
-    // A node keeps only some statements for the height after its next one, so these may be passed to it again.
-    const isEarly = (place: number) => this.#standingOf(place).height === height - 2;
-    const able = places.filter((place) => isNext(place) || isEarly(place));
-    if (able.length === 0 || !this.#isPlausible(height, statement, able)) return [];
-    const { taken } = this.#entryOf(height, statement);
-    const lacking = able.filter((place) => !taken.has(place));
-    for (const place of lacking) if (isNext(place)) taken.add(place);
-    return lacking;
+    const ahead = height - this.#standing.height;
+    if (ahead < 1 || ahead > 2 || !this.#isPlausible(height, statement)) return false;
+    const known = this.#entryOf(height, statement);
+    if (known.isTaken) return false;
+    // The core keeps only some statements for the height after its next one, so these may be passed to it again.
+    known.isTaken = ahead === 1;
+    return true;
   }
 
-  /** @param slowest the lowest height of the nodes of this process: statements for it are no longer needed */
-  forget(slowest: Height): void {
+  /** @param reached the height of the core: statements for it are no longer needed */
+  forget(reached: Height): void {
     for (const kept of [this.#known, this.#counts])
-      for (const height of kept.keys()) if (height <= slowest) kept.delete(height);
+      for (const height of kept.keys()) if (height <= reached) kept.delete(height);
   }
 
   /** False if its author has signed more for this height than an honest node does. */
-  #isPlausible(height: Height, statement: RepeatableStatement, able: readonly number[]): boolean {
+  #isPlausible(height: Height, statement: RepeatableStatement): boolean {
     if (this.recall(statement) !== undefined) return true;
     const counts = this.#counts.get(height) ?? new Map<NodeIndex, number>();
     this.#counts.set(height, counts);
     const author = authorOf(statement);
     const count = (counts.get(author) ?? 0) + 1;
-    const view = Math.max(...able.map((place) => this.#standingOf(place).view));
+    const { view } = this.#standing;
     // A joint ballot counts for its first signer alone, but is remembered for each.
     if (
       statement.type === 'ballot' &&
@@ -86,7 +83,7 @@ export class RepeatFilter {
     const ofHeight = this.#known.get(height) ?? new Map<Id, Known>();
     this.#known.set(height, ofHeight);
     const id = idOf(statement);
-    const known = ofHeight.get(id) ?? { statement, taken: new Set() };
+    const known = ofHeight.get(id) ?? { statement, isTaken: false };
     ofHeight.set(id, known);
     return known;
   }

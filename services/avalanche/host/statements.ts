@@ -9,7 +9,7 @@ const BASES_MAX = 64;
 export interface StatementsParts {
   readonly archive: Pick<Archive, 'putStatements' | 'putReports'>;
   readonly keysOf: (signer: NodeIndex) => ValidatorKeys;
-  /** Makes a vertex durable and gives it to the nodes of this process. */
+  /** Makes a vertex durable and gives it to the core. */
   readonly storeVertex: (vertex: Vertex) => Promise<void>;
   readonly onSigned: (type: SignedStatement['type']) => void;
 }
@@ -28,7 +28,7 @@ export class Statements {
   }
 
   /**
-   * @param basis ballots that are made durable before it; the same for all nodes of this process
+   * @param basis ballots that are made durable before it
    * @returns the signed and durable statement @throws when the disk has failed: then the statement must not be sent
    */
   async publish(statement: SignedStatement, basis: readonly Ballot[] = []): Promise<SignedStatement> {

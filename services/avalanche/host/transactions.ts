@@ -1,6 +1,8 @@
 import { deferred } from '../../../kit/deferred.ts';
+import { Queue } from '../../../kit/queue.ts';
 import type { TransactionView, WaitFor } from '../api.ts';
-import type { Id, Transaction, TransactionEvent } from '../core/types.ts';
+import type { Resumed } from '../core/consensus.ts';
+import type { Id, TransactionEvent } from '../core/types.ts';
 import type { AvalancheMetrics } from '../metrics.ts';
 import type { Decisions } from '../storage/decisions.ts';
 import type { TransactionTrace } from './tracing.ts';
@@ -9,36 +11,36 @@ type Status = TransactionView['status'];
 
 interface Followed {
   readonly id: Id;
-  /** Place of the node whose state of the transaction is shown. */
-  readonly place: number;
   status: Status;
-  /** `performance.now()`; null when a client of another process submitted it. */
-  readonly submittedMs: number | null;
-  readonly times: { submittedAt?: string; processingAt?: string; acceptedAt?: string; decidedAt?: string };
-  vertex?: Id;
+  /** `performance.now()` when a client brought it here, or at the start if that was before; null when it came from another process. */
+  sinceMs: number | null;
+  /** `Date.now()` of each step; 0 before it. */
+  submittedAt: number;
+  processingAt: number;
+  acceptedAt: number;
+  decidedAt: number;
+  vertex: Id | undefined;
   isReversed: boolean;
-  readonly trace: TransactionTrace | null;
+  trace: TransactionTrace | null;
 }
 
 export interface TransactionsOptions {
   readonly metrics: AvalancheMetrics;
   /** Number of transactions to remember that are decided, or came from other processes. */
   readonly rememberedMax: number;
-  /** Place of the node whose state of transactions from other processes is shown. */
-  readonly observer: () => number;
 }
 
-/** The state of transactions, for clients: at the node that took them, or at one fixed node for those of other processes. */
+/** The state of transactions, for clients. */
 export class Transactions {
   readonly #options: TransactionsOptions;
   /** Submitted here and not decided, in their order. */
   readonly #own = new Map<Id, Followed>();
-  /** Those among them that are not accepted either. */
-  readonly #unaccepted = new Set<Followed>();
-  /** All others, in the order in which they came or were decided. */
+  /** Those among them that are in no stored vertex yet. */
+  readonly #unstored = new Set<Followed>();
+  /** All others, and the order in which they became so. */
   readonly #others = new Map<Id, Followed>();
-  /** By place: the number of undecided transactions whose state at that node is shown. */
-  readonly #followed = new Map<number, number>();
+  readonly #order = new Queue<Followed>();
+  #undecidedOthers = 0;
   /** Clients that wait for the next change of a transaction. */
   readonly #waiting = new Map<Id, Set<() => void>>();
 
@@ -53,36 +55,45 @@ export class Transactions {
 
   /** Age of the oldest of these, in seconds. */
   get unfinalAge(): number {
-    for (const { submittedMs } of this.#own.values()) return (performance.now() - submittedMs!) / 1000;
-    return 0;
+    return waitedMs(this.#own.values()) / 1000;
   }
 
-  get unaccepted(): number {
-    return this.#unaccepted.size;
+  /** All for which a client would be told `processing` or `accepted`. */
+  get undecided(): number {
+    return this.#own.size + this.#undecidedOthers;
+  }
+
+  /** How long the oldest has waited that is not stored yet, in milliseconds. */
+  get unstoredMs(): number {
+    return waitedMs(this.#unstored);
   }
 
   get remembered(): number {
     return this.#own.size + this.#others.size;
   }
 
-  /** Those that were decided before the last start. @param newestFirst from the archive */
-  async restore(newestFirst: AsyncIterable<Decisions>): Promise<void> {
+  /** What was there before the last start. @param newestFirst from the archive */
+  async restore(newestFirst: AsyncIterable<Decisions>, undecided: readonly Resumed[]): Promise<void> {
     const restored: Followed[] = [];
     for await (const { atMs, final, rejected } of newestFirst) {
-      const times = { decidedAt: new Date(atMs).toISOString() };
-      const add = (status: Status) => (id: Id) => restored.push({ ...foreign(id, NOWHERE), status, times });
+      const add = (status: Status) => (id: Id) => restored.push({ ...unknown(id), status, decidedAt: atMs });
       final.forEach(add('final'));
       rejected.forEach(add('rejected'));
       if (restored.length >= this.#options.rememberedMax) break;
     }
-    for (const followed of restored.reverse()) this.#keep(followed);
+    for (const followed of restored.reverse()) if (this.#find(followed.id) === undefined) this.#keep(followed);
+    for (const { transaction, vertex, isOwn } of undecided) {
+      if (isOwn && this.#find(transaction) === undefined)
+        this.#own.set(transaction, { ...unknown(transaction), sinceMs: performance.now() });
+      this.happened({ type: 'processing', transaction, vertex });
+    }
   }
 
-  submitted({ id }: Transaction, place: number, trace: TransactionTrace | null): void {
-    const times = { submittedAt: new Date().toISOString() };
-    this.#follow(place, 1);
-    this.#own.set(id, { ...foreign(id, place), trace, submittedMs: performance.now(), times });
-    this.#unaccepted.add(this.#own.get(id)!);
+  /** @param sinceMs `performance.now()` when its client came */
+  submitted(id: Id, sinceMs: number, trace: TransactionTrace | null): void {
+    const followed = { ...unknown(id), trace, sinceMs, submittedAt: Date.now() };
+    this.#own.set(id, followed);
+    this.#unstored.add(followed);
   }
 
   view(id: Id): TransactionView | null {
@@ -94,7 +105,7 @@ export class Transactions {
   async wait(id: Id, until: WaitFor, givenUp: Promise<void>): Promise<TransactionView | null> {
     const followed = this.#find(id);
     if (followed === undefined) return null;
-    const isOver = () => followed.status === until || followed.times.decidedAt !== undefined;
+    const isOver = () => followed.status === until || followed.decidedAt > 0;
     if (isOver()) return viewOf(followed);
     const waiting = this.#waiting.get(id) ?? new Set();
     const { promise, resolve } = deferred<void>();
@@ -106,87 +117,93 @@ export class Transactions {
     return viewOf(followed);
   }
 
-  /** Whether `happened` needs the events of this node. */
-  follows(place: number): boolean {
-    return place === this.#options.observer() || (this.#followed.get(place) ?? 0) > 0;
-  }
-
-  /** @param place of the node that reports it */
-  happened(event: TransactionEvent, place: number): void {
+  happened(event: TransactionEvent): void {
     const id = event.transaction;
-    const followed = this.#find(id) ?? this.#newcomer(id, place);
-    if (followed?.place !== place || followed.times.decidedAt !== undefined) return;
-    const at = new Date().toISOString();
+    const followed = this.#find(id) ?? this.#keep(unknown(id));
+    if (followed.decidedAt > 0) return;
     followed.trace?.happened(event.type);
-    if (event.type !== 'processing') this.#unaccepted.delete(followed);
-    switch (event.type) {
-      case 'processing':
-        followed.vertex ??= event.vertex;
-        followed.times.processingAt ??= at;
-        break;
-      case 'accepted':
-        followed.status = 'accepted';
-        followed.times.acceptedAt = at;
-        this.#count(followed, 'accepted');
-        break;
-      case 'final':
-      case 'rejected':
-        followed.status = event.type;
-        followed.times.decidedAt = at;
-        followed.isReversed = event.type === 'rejected' && event.wasAccepted;
-        this.#count(followed, event.type);
-        if (followed.isReversed) this.#count(followed, 'reversed');
-        this.#own.delete(id);
-        this.#follow(place, -1);
-        this.#keep(followed);
+    this.#unstored.delete(followed);
+    if (event.type === 'processing') {
+      followed.vertex ??= event.vertex;
+      followed.processingAt ||= Date.now();
+    } else if (event.type !== 'accepted') this.#decided(followed, event);
+    else if (followed.acceptedAt === 0) {
+      followed.status = 'accepted';
+      followed.acceptedAt = Date.now();
+      this.#count(followed, 'accepted');
     }
     for (const look of this.#waiting.get(id) ?? []) look();
   }
 
-  #follow(place: number, change: number): void {
-    this.#followed.set(place, (this.#followed.get(place) ?? 0) + change);
+  #decided(followed: Followed, event: TransactionEvent & { type: 'final' | 'rejected' }): void {
+    followed.status = event.type;
+    followed.decidedAt = Date.now();
+    followed.isReversed = event.type === 'rejected' && (event.wasAccepted || followed.acceptedAt > 0);
+    this.#count(followed, event.type);
+    if (followed.isReversed) this.#options.metrics.transactions.inc({ outcome: 'reversed' });
+    if (this.#own.delete(followed.id)) this.#keep(followed);
+    else this.#undecidedOthers -= 1;
   }
 
   #find(id: Id): Followed | undefined {
     return this.#own.get(id) ?? this.#others.get(id);
   }
 
-  /** A transaction that was submitted to another process. */
-  #newcomer(id: Id, place: number): Followed | undefined {
-    if (place !== this.#options.observer()) return undefined;
-    const followed = foreign(id, place);
-    this.#follow(place, 1);
-    this.#keep(followed);
-    return followed;
-  }
-
-  #count({ submittedMs, trace, times }: Followed, outcome: 'accepted' | 'final' | 'rejected' | 'reversed'): void {
-    if (submittedMs === null) return;
+  /** Only what was submitted here since the last start counts. */
+  #count({ sinceMs, submittedAt, acceptedAt, trace }: Followed, outcome: Exclude<Status, 'processing'>): void {
+    if (submittedAt === 0) return;
     const { transactions, acceptance, finality } = this.#options.metrics;
     transactions.inc({ outcome });
-    const value = (performance.now() - submittedMs) / 1000;
+    const value = (performance.now() - sinceMs!) / 1000;
     const sample = { value, ...(trace === null ? {} : { exemplarLabels: trace.exemplar }) };
     if (outcome === 'final') finality.observe(sample);
     // Otherwise the slowest would be missing: those that polls never accepted.
-    if (outcome === 'accepted' || (outcome === 'final' && times.acceptedAt === undefined)) acceptance.observe(sample);
+    if (outcome === 'accepted' || (outcome === 'final' && acceptedAt === 0)) acceptance.observe(sample);
   }
 
-  #keep(followed: Followed): void {
-    this.#others.delete(followed.id);
+  #keep(followed: Followed): Followed {
     this.#others.set(followed.id, followed);
-    if (this.#others.size <= this.#options.rememberedMax) return;
-    const [oldest] = this.#others.keys();
-    this.#others.delete(oldest!);
+    this.#order.push(followed);
+    if (followed.decidedAt === 0) this.#undecidedOthers += 1;
+    if (this.#others.size <= this.#options.rememberedMax) return followed;
+    const oldest = this.#order.shift()!;
+    this.#others.delete(oldest.id);
+    if (oldest.decidedAt === 0) this.#undecidedOthers -= 1;
+    return followed;
   }
 }
 
-function viewOf({ id, status, vertex, isReversed, times }: Followed): TransactionView {
-  return { id, status, reversed: isReversed || undefined, ...times, vertex };
+function waitedMs(oldestFirst: Iterable<Followed>): number {
+  for (const { sinceMs } of oldestFirst) return performance.now() - sinceMs!;
+  return 0;
 }
 
-/** Whether nodes report nothing more about it. */
-const NOWHERE = -1;
+function viewOf(followed: Followed): TransactionView {
+  const { id, status, vertex, isReversed } = followed;
+  const text = (atMs: number) => (atMs === 0 ? undefined : new Date(atMs).toISOString());
+  return {
+    id,
+    status,
+    reversed: isReversed || undefined,
+    submittedAt: text(followed.submittedAt),
+    processingAt: text(followed.processingAt),
+    acceptedAt: text(followed.acceptedAt),
+    decidedAt: text(followed.decidedAt),
+    vertex,
+  };
+}
 
-function foreign(id: Id, place: number): Followed {
-  return { id, place, trace: null, submittedMs: null, status: 'processing', isReversed: false, times: {} };
+function unknown(id: Id): Followed {
+  return {
+    id,
+    status: 'processing',
+    sinceMs: null,
+    submittedAt: 0,
+    processingAt: 0,
+    acceptedAt: 0,
+    decidedAt: 0,
+    vertex: undefined,
+    isReversed: false,
+    trace: null,
+  };
 }

@@ -34,6 +34,14 @@ interface Waiting {
   readonly missing: Set<Id>;
 }
 
+/** Of a vertex that comes through a relay, or to one. */
+interface Relayed {
+  /** The process that should have its parents, if that is not the sender. */
+  readonly holder?: number;
+  /** Called when its signatures are verified and its issuer is within its limits. Not called if it is here already. */
+  readonly onValid?: () => void;
+}
+
 export interface VerticesParts {
   readonly archive: Pick<Archive, 'putVertices'>;
   readonly cache: ContentCache;
@@ -46,8 +54,8 @@ export interface VerticesParts {
 }
 
 /**
- * Takes vertices into this process: verifies their signatures, obtains their parents, makes them durable, and then gives them to all nodes. So the archive
- * never has a vertex without its parents, and nodes get vertices in the same order as after a restart, which matters because they prefer the first of
+ * Takes vertices into this process: verifies their signatures, obtains their parents, makes them durable, and then gives them to the core. So the archive
+ * never has a vertex without its parents, and the core gets vertices in the same order as after a restart, which matters because it prefers the first of
  * two rivals.
  */
 export class Vertices {
@@ -94,10 +102,10 @@ export class Vertices {
 
   /**
    * Resolves when it is durable, or waits for its parents.
-   * @param from the process that sent it, and should have its parents
+   * @param from the process that sent it
    */
-  take(vertex: Vertex, from: number): Promise<void> {
-    const taken = this.#take(vertex, from);
+  take(vertex: Vertex, from: number, relayed: Relayed = {}): Promise<void> {
+    const taken = this.#take(vertex, from, relayed);
     const forget = () => void this.#arriving.delete(vertex.id);
     if (!this.#arriving.has(vertex.id)) this.#arriving.set(vertex.id, taken.then(forget, forget));
     return taken;
@@ -108,7 +116,7 @@ export class Vertices {
     for (const id of ids) if (this.#arriving.has(id)) await this.#arriving.get(id);
   }
 
-  async #take(vertex: Vertex, from: number): Promise<void> {
+  async #take(vertex: Vertex, from: number, { holder = from, onValid }: Relayed): Promise<void> {
     const { checks, cache, onRefused } = this.#parts;
     const { id, height, parents } = vertex;
     const isKnown = () => this.has(id) || this.#waiting.has(id);
@@ -123,12 +131,13 @@ export class Vertices {
     this.#checking.delete(id);
     if (!isValid) return onRefused('signature', from);
     if (!this.#isWelcome(vertex, from)) return onRefused('overload', from);
+    onValid?.();
     const far = parents.filter((parent) => !this.has(parent));
     const found = far.length === 0 ? [] : (await cache.find(far)).vertices.map((parent) => parent.id);
     if (isKnown()) return;
     const missing = far.filter((parent) => !found.includes(parent) && !this.has(parent));
     if (missing.length === 0) await this.store(vertex);
-    else if (!this.#wait({ vertex, from, missing: new Set(missing) })) onRefused('overload', from);
+    else if (!this.#wait({ vertex, from: holder, missing: new Set(missing) })) onRefused('overload', from);
   }
 
   /** Resolves when it and all that waited for it are durable. @throws when the disk has failed */
@@ -159,7 +168,7 @@ export class Vertices {
       }
   }
 
-  /** @param height of a checkpoint that a node of this process knows */
+  /** @param height of a checkpoint that the core knows */
   reached(height: Height): void {
     this.#height = Math.max(this.#height, height);
     this.#issued.clear();

@@ -6,7 +6,6 @@ import {
   type Evidence,
   type Height,
   type Id,
-  type NodeIndex,
   type Report,
   type Statement,
   VERTEX_HEIGHTS_MAX,
@@ -27,18 +26,7 @@ import { Database, type DatabaseOptions, type Row } from './database.ts';
 import { type Decisions, decodeDecisions, encodeDecisions } from './decisions.ts';
 import { ArchiveForeignError } from './errors.ts';
 import { evidenceKey } from './evidence.ts';
-import {
-  contentKey,
-  heightIn,
-  heightKey,
-  heights,
-  indexKey,
-  memoryKey,
-  readContentKey,
-  readNumber,
-  TABLES,
-  writeNumber,
-} from './keys.ts';
+import { contentKey, heightIn, heightKey, heights, indexKey, memoryKey, readContentKey, TABLES } from './keys.ts';
 import { readContent, readRecord } from './records.ts';
 import { Retention } from './retention.ts';
 import { encodeSnapshot, readSnapshot } from './snapshot.ts';
@@ -149,11 +137,6 @@ export class Archive {
     ]);
   }
 
-  /** A node of this process has passed this checkpoint, and what it prefers since was put before. */
-  putPassed(node: NodeIndex, height: Height): Promise<void> {
-    return this.#writer.apply([{ type: 'put', key: memoryKey(`passed/${node}`), value: writeNumber(height) }]);
-  }
-
   /** The same evidence is kept once, however many nodes of this process have seen it. */
   putEvidence(evidence: Evidence): Promise<void> {
     const value = encodeEvidence(evidence);
@@ -226,11 +209,6 @@ export class Archive {
       readRecord(this.database, 'a statement', value, decodeStatement),
     );
     return { chain, vertices: vertices.filter(({ id }) => !settled.has(id)), statements };
-  }
-
-  /** The last checkpoint that each of these nodes had passed; 0 when nothing is known of it. */
-  async passed(nodes: readonly NodeIndex[]): Promise<Height[]> {
-    return (await this.database.get(nodes.map((node) => memoryKey(`passed/${node}`)))).map(readNumber);
   }
 
   /** After everything that was put. */

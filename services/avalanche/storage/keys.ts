@@ -73,7 +73,7 @@ export function indexKey(id: Id): Uint8Array {
   return writer.view();
 }
 
-export function memoryKey(name: 'format' | 'arrival' | 'kept' | 'snapshot' | `passed/${number}`): Uint8Array {
+export function memoryKey(name: 'format' | 'arrival' | 'kept' | 'snapshot'): Uint8Array {
   return Buffer.concat([Buffer.of(TABLES.memory), Buffer.from(name)]);
 }
 

@@ -12,7 +12,7 @@ const id = () => randomBytes(32).toString('hex');
 /** Messages that cost the receiver more than the sender. @param from a node of the process that sends it */
 export const FLOODS: Readonly<Record<string, (from: number) => Envelope>> = {
   'forged ballots': (voter) => ({
-    ...{ type: 'statement', to: null },
+    type: 'statement',
     statement: {
       type: 'ballot',
       ballot: {
@@ -22,11 +22,13 @@ export const FLOODS: Readonly<Record<string, (from: number) => Envelope>> = {
     },
   }),
   'questions about vertices that do not exist': (from) => ({
-    ...{ type: 'messages', from: [from], to: [0, 1] },
+    type: 'messages',
+    from: [from],
     message: { type: 'query', poll: 1, vertices: Array.from({ length: 500 }, id) },
   }),
   'claims to be far ahead': (from) => ({
-    ...{ type: 'messages', from: [from], to: [0, 1] },
+    type: 'messages',
+    from: [from],
     message: { type: 'progress', height: 1e9, view: 0, last: id() },
   }),
   'requests for the same certificates': () => ({ type: 'wantCertificates', height: 1 }),

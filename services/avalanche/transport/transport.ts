@@ -2,7 +2,7 @@
 import type { Logger } from '../../../kit/logger.ts';
 
 /** Processes of another version get no connection. */
-export const PROTOCOL = 'gameday-avalanche/2';
+export const PROTOCOL = 'gameday-avalanche/3';
 /** No frame is longer. A certificate of 1,500 nodes that each sign alone has 3.3 MB. */
 export const FRAME_BYTES_MAX = 8 * 1024 * 1024;
 /** More waiting bytes than this, and frames are dropped: what they say is old when they arrive, and memory does not come back. */

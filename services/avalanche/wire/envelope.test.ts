@@ -2,12 +2,12 @@ import { expect, test } from '@jest/globals';
 import type { Message } from '../core/types.ts';
 import { decodeEnvelope, encodeEnvelope } from './envelope.ts';
 
-const encode = (message: Message) => encodeEnvelope({ type: 'messages', from: [1], to: [2], message });
+const encode = (message: Message) => encodeEnvelope({ type: 'messages', from: [1], message });
 
 test('a question and its answer are as short as they can be: most of what is sent is that', () => {
   const vertices = ['ab'.repeat(32), 'cd'.repeat(32)];
-  expect(encode({ type: 'query', poll: 5, vertices })).toHaveLength(8 + 2 * 32);
-  expect(encode({ type: 'votes', poll: 5, preferred: [3, 0] })).toHaveLength(8 + 2);
+  expect(encode({ type: 'query', poll: 5, vertices })).toHaveLength(7 + 2 * 32);
+  expect(encode({ type: 'votes', poll: 5, preferred: [3, 0] })).toHaveLength(6 + 2);
 });
 
 test('votes for more transactions than a vertex has are refused', () => {

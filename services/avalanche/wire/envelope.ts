@@ -25,20 +25,32 @@ import {
 } from './codec.ts';
 import { ID_BYTES, writeId, writeIds, writeNodes } from './contents.ts';
 
+/** Of a seal, and of its key. */
+export const SEAL_BYTES = 32;
+
+/** What nodes of one process prefer of a vertex. */
+export interface SealedVotes {
+  /** At least one. */
+  readonly voters: readonly NodeIndex[];
+  /** One bit for each transaction. */
+  readonly preferred: number;
+  readonly seal: Uint8Array;
+}
+
 /**
  * What processes send each other, on behalf of the nodes that they host. Nothing here is proven by being readable: signatures are to be
  * verified, node numbers to be compared with those that exist, and `from` with the process that sent it.
  */
 export type Envelope =
-  /** `to` null: everybody. */
-  | { readonly type: 'statement'; readonly statement: Statement; readonly to: readonly NodeIndex[] | null }
-  | {
-      readonly type: 'messages';
-      /** Each of these sends the message. */
-      readonly from: readonly NodeIndex[];
-      readonly to: readonly NodeIndex[];
-      readonly message: Message;
-    }
+  | { readonly type: 'statement'; readonly statement: Statement }
+  /** Each of `from` sends the message, to all nodes of the process. */
+  | { readonly type: 'messages'; readonly from: readonly NodeIndex[]; readonly message: Message }
+  /** See `relay/`. With this the receiver seals its votes for the sender. */
+  | { readonly type: 'key'; readonly key: Uint8Array }
+  /** From the issuer to a relay, and from there to the others of its group. Both ask for votes on the vertex. */
+  | { readonly type: 'relay' | 'relayed'; readonly vertex: Vertex }
+  /** From a member to its relay, and from there to the issuer. */
+  | { readonly type: 'vote' | 'votes'; readonly vertex: Id; readonly votes: readonly SealedVotes[] }
   /** Vertices and reports that are missing. The answer may have only some of them. */
   | { readonly type: 'want'; readonly ids: readonly Id[] }
   | { readonly type: 'found'; readonly vertices: readonly Vertex[]; readonly reports: readonly Report[] }
@@ -54,6 +66,11 @@ const TYPES: readonly Envelope['type'][] = [
   'found',
   'wantCertificates',
   'certificates',
+  'key',
+  'relay',
+  'relayed',
+  'vote',
+  'votes',
 ];
 const MESSAGE_TYPES: readonly Message['type'][] = ['query', 'votes', 'progress', 'ballots'];
 
@@ -67,13 +84,10 @@ function writeEnvelope(w: BinaryWriter, envelope: Envelope): void {
   w.u8(TYPES.indexOf(envelope.type));
   switch (envelope.type) {
     case 'statement':
-      w.flag(envelope.to !== null);
-      if (envelope.to !== null) writeNodes(w, envelope.to);
       writeStatement(w, envelope.statement);
       break;
     case 'messages':
       writeNodes(w, envelope.from);
-      writeNodes(w, envelope.to);
       writeMessage(w, envelope.message);
       break;
     case 'want':
@@ -89,18 +103,28 @@ function writeEnvelope(w: BinaryWriter, envelope: Envelope): void {
     case 'certificates':
       writeArray(w, envelope.certificates, writeCertificate);
       break;
+    case 'key':
+      w.bytes(envelope.key);
+      break;
+    case 'relay':
+    case 'relayed':
+      writeVertex(w, envelope.vertex);
+      break;
+    case 'vote':
+    case 'votes':
+      writeId(w, envelope.vertex);
+      writeArray(w, envelope.votes, writeSealedVotes);
+      break;
   }
 }
 
 function readEnvelope(r: BinaryReader): Envelope {
   const type = readType(r, TYPES, 'envelope');
   switch (type) {
-    case 'statement': {
-      const to = r.flag() ? readNodes(r) : null;
-      return { type, to, statement: readStatement(r) };
-    }
+    case 'statement':
+      return { type, statement: readStatement(r) };
     case 'messages':
-      return { type, from: readNodes(r), to: readNodes(r), message: readMessage(r) };
+      return { type, from: readNodes(r), message: readMessage(r) };
     case 'want':
       return { type, ids: readIds(r) };
     case 'found':
@@ -113,7 +137,34 @@ function readEnvelope(r: BinaryReader): Envelope {
       return { type, height: r.varint() };
     case 'certificates':
       return { type, certificates: readArray(r, CERTIFICATE_BYTES_MIN, readCertificate) };
+    case 'key':
+      return { type, key: readSeal(r) };
+    case 'relay':
+    case 'relayed':
+      return { type, vertex: readVertex(r) };
+    case 'vote':
+    case 'votes':
+      return { type, vertex: readId(r), votes: readArray(r, SEAL_BYTES, readSealedVotes) };
   }
+}
+
+function writeSealedVotes(w: BinaryWriter, { voters, preferred, seal }: SealedVotes): void {
+  writeNodes(w, voters);
+  w.varint(preferred >>> 0);
+  w.bytes(seal);
+}
+
+function readSealedVotes(r: BinaryReader): SealedVotes {
+  const voters = readNodes(r);
+  if (voters.length === 0) throw new MalformedError('votes of no node');
+  return { voters, preferred: readBits(r), seal: readSeal(r) };
+}
+
+function readSeal(r: BinaryReader): Uint8Array {
+  const seal = r.bytes();
+  if (seal.length !== SEAL_BYTES)
+    throw new MalformedError(`a seal or its key has ${seal.length} bytes, not ${SEAL_BYTES}`);
+  return seal;
 }
 
 function writeMessage(w: BinaryWriter, message: Message): void {
@@ -122,6 +173,7 @@ function writeMessage(w: BinaryWriter, message: Message): void {
     case 'query':
       w.varint(message.poll);
       writeIds(w, message.vertices);
+      w.flag(message.isRepeat === true);
       break;
     case 'votes':
       w.varint(message.poll);
@@ -144,8 +196,10 @@ function writeMessage(w: BinaryWriter, message: Message): void {
 function readMessage(r: BinaryReader): Message {
   const type = readType(r, MESSAGE_TYPES, 'message');
   switch (type) {
-    case 'query':
-      return { type, poll: r.varint(), vertices: readArray(r, ID_BYTES, readId, { max: VERTICES_ASKED_MAX }) };
+    case 'query': {
+      const query = { type, poll: r.varint(), vertices: readArray(r, ID_BYTES, readId, { max: VERTICES_ASKED_MAX }) };
+      return r.flag() ? { ...query, isRepeat: true } : query;
+    }
     case 'votes':
       return { type, poll: r.varint(), preferred: readArray(r, 1, readBits, { max: VERTICES_ASKED_MAX }) };
     case 'progress':

@@ -1,6 +1,6 @@
 import type { Evidence, Message, Statement } from '../../core/types.ts';
 import * as codec from '../codec.ts';
-import { decodeEnvelope, type Envelope, encodeEnvelope } from '../envelope.ts';
+import { decodeEnvelope, type Envelope, encodeEnvelope, SEAL_BYTES } from '../envelope.ts';
 import { Samples } from './samples.ts';
 
 /** Something that is written and read again. */
@@ -38,16 +38,23 @@ export function allCases(): Case[] {
   ];
   const messages: Message[] = [
     { type: 'query', poll: 5, vertices: [samples.id(), samples.id()] },
+    { type: 'query', poll: 2 ** 52, vertices: [samples.id()], isRepeat: true },
     // None, all of 32 transactions, the last one only, two.
     { type: 'votes', poll: 2 ** 33, preferred: [0, -1, 1 << 31, 6] },
     { type: 'progress', height: 3, view: 0, last: samples.id() },
     { type: 'progress', height: 0, view: 0, last: '' },
     { type: 'ballots', ballots: [samples.ballot('notarize'), samples.ballot('skip')] },
   ];
+  const seal = new Uint8Array(SEAL_BYTES).fill(7);
   const envelopes: Envelope[] = [
-    { type: 'statement', to: null, statement: { type: 'report', report: samples.report() } },
-    { type: 'statement', to: [1, 300], statement: { type: 'vertex', vertex: samples.vertex() } },
-    ...messages.map((message): Envelope => ({ type: 'messages', from: [149], to: [0, 1, 9999], message })),
+    { type: 'statement', statement: { type: 'report', report: samples.report() } },
+    { type: 'statement', statement: { type: 'vertex', vertex: samples.vertex() } },
+    ...messages.map((message): Envelope => ({ type: 'messages', from: [149], message })),
+    { type: 'key', key: seal },
+    { type: 'relay', vertex: samples.vertex() },
+    { type: 'relayed', vertex: samples.vertex() },
+    { type: 'vote', vertex: samples.id(), votes: [{ voters: [20, 21], preferred: -1, seal }] },
+    { type: 'votes', vertex: samples.id(), votes: [0, 1].map((voter) => ({ voters: [voter], preferred: 1, seal })) },
     { type: 'want', ids: [samples.id()] },
     { type: 'found', vertices: [samples.vertex()], reports: [samples.report(), samples.report()] },
     { type: 'wantCertificates', height: 12 },

@@ -1,0 +1,26 @@
+import { expect, test } from '@jest/globals';
+import { PACE, Pacer } from './pacer.ts';
+
+function create(processes: number) {
+  const sent: string[] = [];
+  const pacer = new Pacer<string>(2, processes, (item, to) => sent.push(...to.map((each) => `${item}${each}`)));
+  return { pacer, sent };
+}
+
+test('among few processes nothing waits', () => {
+  const { pacer, sent } = create(4);
+  pacer.add('a');
+  pacer.add('b');
+  expect(sent).toEqual(['a3', 'a0', 'a1', 'b3', 'b0', 'b1']);
+});
+
+test('among many, each other process gets each statement once and in order, a few in each tick', () => {
+  const { pacer, sent } = create(100);
+  for (const item of ['a', 'b', 'a']) pacer.add(item);
+  expect(sent).toHaveLength(PACE);
+  pacer.tick();
+  expect(sent).toHaveLength(2 * PACE);
+  for (let tick = 0; tick < 20; tick++) pacer.tick();
+  const others = Array.from({ length: 99 }, (_, i) => (3 + i) % 100);
+  expect(sent).toEqual(['a', 'b'].flatMap((item) => others.map((each) => `${item}${each}`)));
+});

@@ -1,0 +1,71 @@
+/** With no more processes than this, a vertex reaches all sooner if its issuer sends it to each. */
+export const DIRECT_MAX = 32;
+/** After so many ticks the issuer sends its vertex to all from which it has no votes. */
+export const PATIENCE_TICKS = 15;
+/** For how long a group is sent to directly after its relay has failed. It doubles with each failure in a row. */
+const DIRECT_TICKS = { first: 1000, most: 16_000 };
+
+/** How a vertex gets to the processes of a group. */
+export interface Route {
+  readonly group: number;
+  /** Null: the issuer sends it to each. */
+  readonly relay: number | null;
+  /** Those that are connected, with the relay and without the issuer. */
+  readonly members: readonly number[];
+}
+
+interface Group {
+  readonly processes: readonly number[];
+  directUntilTick: number;
+  directTicks: number;
+}
+
+/**
+ * The processes in about √P groups of √P, as one of them sees it. Each of its vertices goes to one member of each group, in turn, which passes it on.
+ * A group whose relay was hostile, or too far away, is sent to directly for a while.
+ */
+export class Groups {
+  readonly #process: number;
+  readonly #size: number;
+  readonly #groups: readonly Group[];
+  #turn: number;
+
+  constructor(process: number, processes: number) {
+    const size = processes <= DIRECT_MAX ? processes : Math.ceil(Math.sqrt(processes));
+    this.#process = process;
+    this.#size = size;
+    this.#turn = process;
+    this.#groups = Array.from({ length: Math.ceil(processes / size) }, (_, group) => ({
+      processes: Array.from({ length: Math.min(size, processes - group * size) }, (_, i) => group * size + i),
+      directUntilTick: processes <= DIRECT_MAX ? Number.POSITIVE_INFINITY : 0,
+      directTicks: DIRECT_TICKS.first,
+    }));
+  }
+
+  /** For the next vertex of this process. */
+  routes(tick: number, isConnected: (process: number) => boolean): Route[] {
+    this.#turn += 1;
+    return this.#groups.map(({ processes, directUntilTick }, group) => {
+      const members = processes.filter((each) => each !== this.#process && isConnected(each));
+      const isDirect = tick < directUntilTick || members.length < 2;
+      return { group, members, relay: isDirect ? null : members[this.#turn % members.length]! };
+    });
+  }
+
+  /** To whom this process passes on a vertex of another one. */
+  othersFor(issuer: number, isConnected: (process: number) => boolean): number[] {
+    const { processes } = this.#groups[Math.floor(this.#process / this.#size)]!;
+    return processes.filter((each) => each !== this.#process && each !== issuer && isConnected(each));
+  }
+
+  /** The patience with a relay is over, and so many of its members have not voted. */
+  judge({ group, members }: Route, missing: number, tick: number): void {
+    const judged = this.#groups[group]!;
+    if (tick < judged.directUntilTick) return;
+    if (2 * missing <= members.length) judged.directTicks = DIRECT_TICKS.first;
+    else {
+      judged.directUntilTick = tick + judged.directTicks;
+      judged.directTicks = Math.min(DIRECT_TICKS.most, 2 * judged.directTicks);
+    }
+  }
+}

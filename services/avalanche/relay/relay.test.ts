@@ -1,0 +1,151 @@
+import { expect, test } from '@jest/globals';
+import type { Input, Vertex } from '../core/types.ts';
+import { decodeEnvelope, type Envelope, encodeEnvelope } from '../wire/envelope.ts';
+import { Samples } from '../wire/testing/samples.ts';
+import { DIRECT_MAX, Groups, PATIENCE_TICKS } from './groups.ts';
+import { Relay } from './relay.ts';
+import { Seals } from './seals.ts';
+import { Spreader } from './spreader.ts';
+
+const HOST_NODES = 2;
+const samples = new Samples(3);
+
+/** What a process sends in place of an envelope; null: nothing. */
+type Tamper = (envelope: Envelope, from: number) => Envelope | null;
+
+/** Process 0 issues, and all others prefer what they are shown. */
+function network(count = 49, isConnected = (_: number) => true) {
+  const due: (() => void)[] = [];
+  const state = { tamper: ((envelope) => envelope) as Tamper, sent: [] as string[], yes: new Set<number>() };
+  const nodesOf = (process: number) => [HOST_NODES * process, HOST_NODES * process + 1];
+  const countVotes = (input: Input) => {
+    if (input.type === 'message' && input.message.type === 'votes' && input.message.preferred[0] === 1)
+      for (const sender of input.senders!) state.yes.add(sender);
+  };
+  const processes = Array.from({ length: count }, (_, process) => {
+    const post = (meant: Envelope, to: readonly number[]) => {
+      const envelope = state.tamper(meant, process);
+      if (envelope === null) return;
+      for (const each of to) {
+        state.sent.push(`${process} ${envelope.type}`);
+        due.push(() => receive(each, process, decodeEnvelope(encodeEnvelope(envelope))));
+      }
+    };
+    const [seals, groups] = [new Seals(), new Groups(process, count)];
+    const parts = { process, hostNodes: HOST_NODES, pollTimeoutTicks: 100, groups, seals, isConnected, post };
+    const wired = { ...parts, deliver: countVotes };
+    return { seals, spreader: new Spreader(wired), relay: new Relay(wired) };
+  });
+  function receive(process: number, from: number, envelope: Envelope): void {
+    const { seals, spreader, relay } = processes[process]!;
+    const vote = (vertex: Vertex, through: number) => {
+      const { message } = relay.queryAbout(vertex, through) as Input & { message: { poll: number } };
+      relay.answer(message.poll, nodesOf(process), 1);
+    };
+    if (envelope.type === 'key') seals.keep(from, envelope.key);
+    else if (envelope.type === 'messages') for (const node of nodesOf(process)) state.yes.add(node);
+    else if (envelope.type === 'relayed') vote(envelope.vertex, from);
+    else if (envelope.type === 'vote') relay.gather(from, envelope.vertex, envelope.votes);
+    else if (envelope.type === 'votes') spreader.count(from, envelope.vertex, envelope.votes);
+    else if (envelope.type === 'relay') {
+      relay.pass(envelope.vertex);
+      vote(envelope.vertex, process);
+    }
+  }
+  const run = (ticks: number) => {
+    for (let tick = 0; tick <= ticks; tick++) {
+      if (tick > 0) for (const { spreader, relay } of processes) for (const each of [spreader, relay]) each.tick();
+      while (due.length > 0) due.shift()!();
+    }
+  };
+  for (let process = 1; process < count; process++) processes[0]!.spreader.greet(process);
+  run(0);
+  const issue = () => {
+    const vertex = decodeEnvelope(encodeEnvelope({ type: 'relay', vertex: samples.vertex({ issuer: 0 }) }));
+    if (vertex.type !== 'relay') throw new Error('another envelope');
+    state.sent = [];
+    state.yes = new Set();
+    processes[0]!.spreader.spread(vertex.vertex, { type: 'query', poll: 7, vertices: [vertex.vertex.id] });
+    run(0);
+  };
+  const sentByIssuer = (type: string) => state.sent.filter((each) => each === `0 ${type}`).length;
+  return { state, run, issue, sentByIssuer };
+}
+
+/** The second group of 49 processes. */
+const isInGroup = (process: number) => process >= 7 && process < 14;
+
+test('the issuer sends and receives one message for each group, and has the votes of all', () => {
+  const { state, run, issue, sentByIssuer } = network();
+  issue();
+  expect(state.yes.size).toBe(48 * HOST_NODES);
+  run(2 * PATIENCE_TICKS);
+  expect([sentByIssuer('relay'), sentByIssuer('statement')]).toEqual([7, 0]);
+  expect(state.sent.filter((each) => each.endsWith(' votes'))).toHaveLength(7);
+});
+
+test('among few processes there are no relays', () => {
+  const { state, issue, sentByIssuer } = network(DIRECT_MAX);
+  issue();
+  expect([sentByIssuer('relay'), state.yes.size]).toEqual([0, (DIRECT_MAX - 1) * HOST_NODES]);
+});
+
+test('a process that is away is neither a relay nor waited for', () => {
+  const { state, issue } = network(49, (process) => process % 7 !== 1);
+  issue();
+  expect(state.yes.size).toBe(41 * HOST_NODES);
+});
+
+test('a silent member delays its group until the next tick', () => {
+  const { state, run, issue } = network();
+  state.tamper = (envelope, from) => (envelope.type === 'vote' && from === 13 ? null : envelope);
+  issue();
+  expect(state.yes.size).toBe(41 * HOST_NODES);
+  run(1);
+  expect(state.yes.size).toBe(47 * HOST_NODES);
+});
+
+test('the issuer goes around a relay that drops its vertex, and then does without one in that group for a while', () => {
+  const { state, run, issue, sentByIssuer } = network();
+  state.tamper = (envelope, from) => (isInGroup(from) ? null : envelope);
+  issue();
+  run(PATIENCE_TICKS - 1);
+  expect(state.yes.size).toBe(41 * HOST_NODES);
+  run(1);
+  expect([state.yes.size, sentByIssuer('statement')]).toEqual([48 * HOST_NODES, 7]);
+  issue();
+  expect([state.yes.size, sentByIssuer('relay')]).toEqual([48 * HOST_NODES, 6]);
+  run(1000);
+  issue();
+  expect(sentByIssuer('relay')).toBe(7);
+});
+
+test.each<[string, (votes: Envelope & { type: 'votes' }, earlier: Envelope & { type: 'votes' }) => Envelope]>([
+  ['changes the votes', (it) => ({ ...it, votes: it.votes.map((each) => ({ ...each, preferred: 3 })) })],
+  ['changes the voters', (it) => ({ ...it, votes: it.votes.map((each) => ({ ...each, voters: [26, 27, 26] })) })],
+  ['brings the votes on another vertex', (it, earlier) => ({ ...earlier, vertex: it.vertex })],
+])('nothing counts of a relay that %s', (_, forge) => {
+  const { state, issue } = network();
+  let earlier: Envelope & { type: 'votes' };
+  state.tamper = (envelope, from) => {
+    if (envelope.type === 'votes' && isInGroup(from)) earlier = envelope;
+    return envelope;
+  };
+  issue();
+  state.tamper = (envelope, from) =>
+    envelope.type === 'votes' && isInGroup(from) ? forge(envelope, earlier) : envelope;
+  issue();
+  expect([...state.yes].filter((node) => isInGroup(Math.floor(node / HOST_NODES)))).toEqual([]);
+  expect(state.yes.size).toBe(41 * HOST_NODES);
+});
+
+test('a seal holds only for its votes, and only with the key of its process', () => {
+  const [issuer, voter] = [new Seals(), new Seals()];
+  const [vertex, votes] = [samples.id(), { voters: [4], preferred: 0 }];
+  expect(voter.seal(0, vertex, votes)).toBeNull();
+  voter.keep(0, issuer.keyFor(2));
+  const sealed = { ...votes, seal: voter.seal(0, vertex, votes)! };
+  expect(issuer.isSealedBy(2, vertex, sealed)).toBe(true);
+  expect(issuer.isSealedBy(2, vertex, { ...sealed, preferred: 1 })).toBe(false);
+  expect(issuer.isSealedBy(3, vertex, sealed)).toBe(false);
+});

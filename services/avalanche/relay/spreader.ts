@@ -1,0 +1,100 @@
+import { groupBy } from '../../../kit/group_by.ts';
+import { Queue } from '../../../kit/queue.ts';
+import type { Id, Message, Vertex } from '../core/types.ts';
+import type { SealedVotes } from '../wire/envelope.ts';
+import { PATIENCE_TICKS, type Route } from './groups.ts';
+import type { RelayParts } from './parts.ts';
+
+type Query = Message & { readonly type: 'query' };
+
+interface Spread {
+  readonly vertex: Vertex;
+  readonly query: Query;
+  readonly tick: number;
+  /** Those with a relay. */
+  readonly routes: readonly Route[];
+  /** Processes whose votes have come. */
+  readonly heard: Set<number>;
+}
+
+/** The issuer's part: sends a new vertex and its first query to all, takes the votes that relays bring, and goes around relays that fail. */
+export class Spreader {
+  readonly #parts: RelayParts;
+  /** In the order in which they were sent. */
+  readonly #open = new Map<Id, Spread>();
+  readonly #unchecked = new Queue<Spread>();
+  #tick = 0;
+
+  constructor(parts: RelayParts) {
+    this.#parts = parts;
+  }
+
+  /** A process has connected. */
+  greet(process: number): void {
+    this.#parts.post({ type: 'key', key: this.#parts.seals.keyFor(process) }, [process]);
+  }
+
+  spread(vertex: Vertex, query: Query): void {
+    const { groups, isConnected, post } = this.#parts;
+    const all = groups.routes(this.#tick, isConnected);
+    const routes = all.filter(({ relay }) => relay !== null);
+    post(
+      { type: 'relay', vertex },
+      routes.map(({ relay }) => relay!),
+    );
+    this.#sendDirectly(
+      { vertex, query },
+      all.flatMap(({ relay, members }) => (relay === null ? members : [])),
+    );
+    if (routes.length === 0) return;
+    const spread = { vertex, query, tick: this.#tick, routes, heard: new Set<number>() };
+    this.#open.set(vertex.id, spread);
+    this.#unchecked.push(spread);
+  }
+
+  /** Counts votes that a relay has brought. Those with a wrong seal are left out: the voter or the relay may be at fault. */
+  count(relay: number, vertex: Id, votes: readonly SealedVotes[]): void {
+    const { hostNodes, seals, deliver } = this.#parts;
+    const spread = this.#open.get(vertex);
+    const members = spread?.routes.find((route) => route.relay === relay)?.members ?? [];
+    if (spread === undefined || votes.length > members.length * hostNodes) return;
+    const valid = votes.filter((each) => {
+      const process = Math.floor(each.voters[0]! / hostNodes);
+      const isOwn = each.voters.every((voter) => Math.floor(voter / hostNodes) === process);
+      return isOwn && members.includes(process) && seals.isSealedBy(process, vertex, each);
+    });
+    for (const { voters } of valid) spread.heard.add(Math.floor(voters[0]! / hostNodes));
+    for (const [bits, alike] of groupBy(valid, ({ preferred }) => preferred)) {
+      const senders = alike.flatMap(({ voters }) => voters);
+      const message = { type: 'votes', poll: spread.query.poll, preferred: [bits] } as const;
+      deliver({ type: 'message', from: senders[0]!, senders, message });
+    }
+  }
+
+  tick(): void {
+    this.#tick += 1;
+    while ((this.#unchecked.first?.tick ?? this.#tick) <= this.#tick - PATIENCE_TICKS)
+      this.#repair(this.#unchecked.shift()!);
+    for (const [id, { tick }] of this.#open) {
+      if (tick > this.#tick - this.#parts.pollTimeoutTicks) break;
+      this.#open.delete(id);
+    }
+  }
+
+  #repair(spread: Spread): void {
+    const missing = spread.routes.flatMap((route) => {
+      const silent = route.members.filter((member) => !spread.heard.has(member));
+      this.#parts.groups.judge(route, silent.length, this.#tick);
+      return silent;
+    });
+    // They may lack the key.
+    for (const process of missing) this.greet(process);
+    this.#sendDirectly(spread, missing);
+  }
+
+  /** The two share a frame. */
+  #sendDirectly({ vertex, query }: Pick<Spread, 'vertex' | 'query'>, to: readonly number[]): void {
+    this.#parts.post({ type: 'statement', statement: { type: 'vertex', vertex } }, to);
+    this.#parts.post({ type: 'messages', from: [vertex.issuer], message: query }, to);
+  }
+}
