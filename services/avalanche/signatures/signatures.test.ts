@@ -53,6 +53,15 @@ describe('verifier', () => {
     await verify(0);
     expect(verifier.counts).toEqual({ verified: 4, remembered: 1, refused: 3 });
   });
+
+  test('forgets a sixteenth when it is full', async () => {
+    const verifier = new Verifier({ rememberedMax: 32 });
+    const ids = Array.from({ length: 33 }, (_, i) => String(i).padStart(64, '0'));
+    const signatures = await Promise.all(ids.map((id) => keys.sign(id)));
+    const verify = (i: number) => verifier.verify(keys.publicKey, ids[i]!, signatures[i]!);
+    for (const i of [...ids.keys(), 3, 2]) await verify(i);
+    expect(verifier.counts).toEqual({ verified: 34, remembered: 1, refused: 0 });
+  });
 });
 
 test('a share of the threads is not exceeded; what is urgent goes first', async () => {

@@ -13,7 +13,7 @@ export interface VerifierOptions {
 }
 
 /**
- * Verifies signatures, each once a process, however many nodes it hosts. Wrong signatures are not remembered: an attacker can send a
+ * Verifies signatures, each once in a process. Wrong signatures are not remembered: an attacker can send a
  * different one each time, which would only displace valid ones.
  */
 export class Verifier {
@@ -51,7 +51,7 @@ export class Verifier {
 
   #remember(name: string, result: Promise<boolean>): void {
     this.#known.set(name, result);
-    if (this.#known.size > this.#rememberedMax) this.#known.delete(this.#known.keys().next().value!);
+    forgetOldest(this.#known, this.#rememberedMax);
     result.then(
       (isValid) => {
         this.#counts[isValid ? 'verified' : 'refused'] += 1;
@@ -65,8 +65,18 @@ export class Verifier {
     const known = this.#keys.get(name);
     if (known !== undefined) return known;
     const key = importPublicKey(publicKey);
-    if (this.#keys.set(name, key).size > KEYS_MAX) this.#keys.delete(this.#keys.keys().next().value!);
+    forgetOldest(this.#keys.set(name, key), KEYS_MAX);
     return key;
+  }
+}
+
+/** When there are more than `max`, forgets a sixteenth at once: to find the oldest entry, V8 walks over all that were deleted before it. */
+function forgetOldest(entries: Map<string, unknown>, max: number): void {
+  if (entries.size <= max) return;
+  const kept = max - Math.floor(max / 16);
+  for (const name of entries.keys()) {
+    entries.delete(name);
+    if (entries.size === kept) return;
   }
 }
 
