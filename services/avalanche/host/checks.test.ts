@@ -13,6 +13,29 @@ test('a node signs for others of its own process only', async () => {
   expect([await checks.report(report([0, 2])), await checks.report(report([0, 2, 3]))]).toEqual([true, false]);
 });
 
+test.each([
+  [1, 2],
+  [2, 3],
+  [3, 1],
+])(
+  'a forged vertex of %i transactions costs %i verifications; one wrong transaction spoils a vertex',
+  async (count, cost) => {
+    const samples = new Samples(1);
+    const transactions = Array.from({ length: count }, () => samples.transaction());
+    const vertex = samples.vertex({ issuer: 0, transactions });
+    let verified = 0;
+    const check = (wrong: string) => {
+      const verify = async (_key: Uint8Array, id: string) => {
+        verified += 1;
+        return id !== wrong;
+      };
+      return new Checks({ verify }, { publicKeys: [new Uint8Array(1)], processOf: () => 0 }).vertex(vertex);
+    };
+    expect([await check(vertex.id), verified]).toEqual([false, cost]);
+    expect([await check(transactions.at(-1)!.id), await check('')]).toEqual([false, true]);
+  },
+);
+
 test('signers are part of the id, and none can be named twice', () => {
   expect(new Set([undefined, [0, 1], [0, 2]].map((signers) => report(signers).id)).size).toBe(3);
   for (const signers of [[0], [0, 1, 1], [1, 2]])

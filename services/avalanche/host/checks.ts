@@ -3,6 +3,9 @@ import type { Ballot, Certificate, Id, NodeIndex, Proposal, Report, Vertex } fro
 import type { Validators } from '../signatures/validators.ts';
 import type { Verifier } from '../signatures/verifier.ts';
 
+/** So many transactions are verified together with their vertex. More wait for its signature, so that a forged vertex costs little. */
+const TRANSACTIONS_AT_ONCE_MAX = 2;
+
 interface Signed {
   readonly id: Id;
   readonly signers?: readonly NodeIndex[];
@@ -26,11 +29,13 @@ export class Checks {
 
   /** Its transactions as well. */
   async vertex(vertex: Vertex): Promise<boolean> {
-    // The issuer's signature first: if it is wrong, there is no need to verify 32 transactions.
-    if (!(await this.#isBy(vertex.issuer, vertex))) return false;
-    return allOf(
-      vertex.transactions.map(({ publicKey, id, signature }) => this.#verifier.verify(publicKey, id, signature)),
-    );
+    const { issuer, transactions } = vertex;
+    const isByIssuer = this.#isBy(issuer, vertex);
+    if (transactions.length > TRANSACTIONS_AT_ONCE_MAX && !(await isByIssuer)) return false;
+    return allOf([
+      isByIssuer,
+      ...transactions.map(({ publicKey, id, signature }) => this.#verifier.verify(publicKey, id, signature)),
+    ]);
   }
 
   report(report: Report): Promise<boolean> {
