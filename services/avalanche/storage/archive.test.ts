@@ -1,4 +1,13 @@
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
@@ -6,7 +15,7 @@ import { until } from '../../../kit/until.ts';
 import { type Statement, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 import { Archive, type ArchiveOptions } from './archive.ts';
 import { memoryKey } from './keys.ts';
-import type { Datasync } from './log_sync.ts';
+import { type Datasync, logsIn } from './log_sync.ts';
 import { type Era, History } from './testing/history.ts';
 
 let root: string;
@@ -60,6 +69,22 @@ test('what was put is there after a start, in the order in which it came', async
   expect(await second.vertices(5)).toEqual(eras[5]!.vertices);
 });
 
+test('what is put again is not written again, before and after a start', async () => {
+  const history = new History('5');
+  const eras = Array.from({ length: 3 }, () => history.next());
+  let commits = 0;
+  const putAll = async (archive: Archive) => {
+    for (const { vertices, reports } of eras)
+      await Promise.all([archive.putVertices(vertices), archive.putReports(reports)]);
+  };
+  const first = await open({ onCommit: () => commits++ });
+  await putAll(first);
+  await putAll(first);
+  await first.close();
+  await putAll(await open({ onCommit: () => commits++ }));
+  expect(commits).toBe(eras.length);
+});
+
 /** Knows what a disk that forgets everything else would still have. */
 function syncedBytes(): { readonly datasync: Datasync; readonly cut: (from: string, to: string) => void } {
   const sizes = new Map<string, number>();
@@ -105,6 +130,21 @@ test('a power cut loses nothing that was promised, whichever log it is in', asyn
   const { vertices, reports } = await after.find(promised);
   expect(vertices.length + reports.length).toBe(promised.length);
   expect(await after.certificates(1, 99)).toEqual(eras.map(({ certificate }) => certificate));
+});
+
+test('a write is synced in the log that has it, also when it is the first there', async () => {
+  const synced = new Map<string, number>();
+  const archive = await open({
+    datasync: async (file, path) => void synced.set(path, (await file.stat()).size),
+    writeBufferBytes: 64 * 1024,
+  });
+  const history = new History('6');
+  for (let i = 0; i < 12; i++) {
+    await put(archive, history.next());
+    const { path } = (await logsIn(archive.database.directory)).at(-1)!;
+    expect(synced.get(path)).toBe(statSync(path).size);
+  }
+  expect(synced.size).toBeGreaterThan(2);
 });
 
 test('all that waits shares one sync', async () => {

@@ -72,7 +72,7 @@ export class Database {
     }
     // RocksDB keeps a thousand of its old info logs.
     for (const name of names) if (name.startsWith('LOG.old.')) await rm(join(directory, name), { force: true });
-    const log = new LogSync(rocks, directory, options.datasync);
+    const log = new LogSync(directory, options.datasync);
     await log.sync();
     return new Database(directory, rocks, log);
   }
@@ -151,7 +151,7 @@ export class Database {
       batch.destroy();
     }
     try {
-      await this.#log.sync();
+      await this.#log.sync(operations.reduce((sum, operation) => sum + bytesOf(operation), 0));
     } catch (error) {
       throw new Error(
         `${this.directory} could not be synced (${(error as Error).message}). Acknowledged data are safe: start again once the disk works`,
@@ -167,4 +167,10 @@ export class Database {
       throw explain(this.directory, error);
     }
   }
+}
+
+/** Of its keys and its value, which RocksDB's log has uncompressed. */
+function bytesOf(operation: Operation): number {
+  if (operation.type === 'deleteRange') return operation.range.gte.length + operation.range.lt.length;
+  return operation.key.length + (operation.type === 'put' ? operation.value.length : 0);
 }

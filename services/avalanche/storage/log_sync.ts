@@ -1,6 +1,6 @@
+import { fstatSync } from 'node:fs';
 import { type FileHandle, open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type RocksDB from 'rocksdb-native';
 import { syncDirectory } from '../../../kit/durable_files.ts';
 
 /** Returns when all that was written to the file survives a power cut. */
@@ -11,28 +11,32 @@ export type Datasync = (file: FileHandle, path: string) => Promise<void>;
  * RocksDB that rocksdb-native does not pass on. But the log is a file like any other, and fdatasync(2) syncs it, whichever thread wrote to it.
  */
 export class LogSync {
-  readonly #database: RocksDB;
   readonly #directory: string;
   readonly #datasync: Datasync;
   #file: FileHandle | null = null;
   #path = '';
   /** Of the newest log that is open here. */
   #number = 0;
+  /** Size of that log after the last write. */
+  #bytes = 0;
 
-  constructor(database: RocksDB, directory: string, datasync: Datasync = (file) => file.datasync()) {
-    this.#database = database;
+  constructor(directory: string, datasync: Datasync = (file) => file.datasync()) {
     this.#directory = directory;
     this.#datasync = datasync;
   }
 
-  /** Resolves when every write that has resolved is durable. One call at a time. */
-  async sync(): Promise<void> {
-    const [{ number }] = await Promise.all([
-      this.#database.currentWalFile(),
-      this.#file === null ? null : this.#datasync(this.#file, this.#path),
-    ]);
-    // Otherwise the memory was full, and what was written is in the log after it.
-    if (number !== this.#number) await this.#syncLater();
+  /**
+   * Resolves when all that was written is durable. To be called after each write, and to be awaited before the next.
+   * @param bytesMin the write has at least so many
+   */
+  async sync(bytesMin = 0): Promise<void> {
+    if (this.#file === null) return this.#syncLater();
+    const before = this.#bytes;
+    // The kernel has the size of an open file in memory, so this is quicker than asking RocksDB on another thread.
+    this.#bytes = fstatSync(this.#file.fd).size;
+    await this.#datasync(this.#file, this.#path);
+    // A write is in one log as a whole. If this one has not grown by it, the memory was full, and it is in a later one.
+    if (this.#bytes - before < bytesMin) await this.#syncLater();
   }
 
   async close(): Promise<void> {
@@ -48,6 +52,7 @@ export class LogSync {
       if (file === null) continue;
       await this.#file?.close();
       [this.#file, this.#path, this.#number] = [file, path, number];
+      this.#bytes = fstatSync(file.fd).size;
       await this.#datasync(file, path);
     }
     await syncDirectory(this.#directory);

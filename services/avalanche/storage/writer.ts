@@ -2,6 +2,7 @@ import type { Height, Id } from '../core/types.ts';
 import type { Database, Operation } from './database.ts';
 import { GroupCommit } from './group_commit.ts';
 import { type ArrivalTable, contentKey, indexKey, memoryKey, placeOf, readNumber, writeNumber } from './keys.ts';
+import { RecentIds } from './recent_ids.ts';
 
 /** Something whose order of arrival is kept. */
 export interface Arrival {
@@ -21,20 +22,22 @@ interface Change {
 export class Writer {
   readonly #database: Database;
   readonly #onCommit: (seconds: number) => void;
+  readonly #recent: RecentIds;
   readonly #commits = new GroupCommit<Change>((changes) => this.#write(changes));
   /** Of what comes next. */
   #arrival: number;
 
-  private constructor(database: Database, onCommit: (seconds: number) => void, arrival: number) {
+  private constructor(database: Database, onCommit: (seconds: number) => void, arrival: number, recent: RecentIds) {
     this.#database = database;
     this.#onCommit = onCommit;
     this.#arrival = arrival;
+    this.#recent = recent;
   }
 
   /** @param onCommit told how long each group commit took */
   static async open(database: Database, onCommit: (seconds: number) => void): Promise<Writer> {
     const [arrival] = await database.get([memoryKey('arrival')]);
-    return new Writer(database, onCommit, readNumber(arrival));
+    return new Writer(database, onCommit, readNumber(arrival), await RecentIds.open(database));
   }
 
   /** Vertices and reports that are there already are left as they are. */
@@ -71,6 +74,7 @@ export class Writer {
       operations.push({ type: 'put', key: id === null ? place : contentKey(place, id), value: bytes });
       if (id === null) continue;
       operations.push({ type: 'put', key: indexKey(id), value: place });
+      this.#recent.add(id, height);
       // It may come twice in one group.
       isStored.add(id);
     }
@@ -80,7 +84,7 @@ export class Writer {
 
   /** @returns the ids of those that are there */
   async #lookUp(arrivals: readonly Arrival[]): Promise<Set<Id>> {
-    const ids = [...new Set(arrivals.flatMap(({ id }) => id ?? []))];
+    const ids = arrivals.flatMap(({ id, height }) => (id !== null && this.#recent.mayBeStored(id, height) ? id : []));
     const places = await this.#database.get(ids.map(indexKey));
     return new Set(ids.filter((_, i) => places[i] !== null));
   }
