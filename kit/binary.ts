@@ -28,13 +28,13 @@ export class BinaryWriter {
   }
 
   u8(value: number): void {
-    this.#reserve(1);
+    this.reserve(1);
     this.#buffer[this.#length++] = value;
   }
 
   /** Big-endian. */
   u32(value: number): void {
-    this.#reserve(4);
+    this.reserve(4);
     this.#length = this.#buffer.writeUInt32BE(value, this.#length);
   }
 
@@ -47,7 +47,7 @@ export class BinaryWriter {
   /** LEB128: seven bits a byte, lowest first; up to 2^53 − 1. */
   varint(value: number): void {
     if (!Number.isSafeInteger(value) || value < 0) fail(`varint: ${value} is not an integer in 0…2^53 − 1`);
-    this.#reserve(8);
+    this.reserve(8);
     let rest = value;
     while (rest >= 0x80) {
       this.#buffer[this.#length++] = (rest % 0x80) | 0x80;
@@ -59,7 +59,7 @@ export class BinaryWriter {
   /** A length and the bytes. */
   bytes(value: Uint8Array): void {
     this.varint(value.length);
-    this.#reserve(value.length);
+    this.reserve(value.length);
     this.#buffer.set(value, this.#length);
     this.#length += value.length;
   }
@@ -67,7 +67,7 @@ export class BinaryWriter {
   /** The bytes that an even number of hexadecimal digits stands for, without their length. */
   hex(digits: string): void {
     const length = digits.length / 2;
-    this.#reserve(length);
+    this.reserve(length);
     const written = this.#buffer.write(digits, this.#length, 'hex');
     if (written !== length) fail(`hex: ${JSON.stringify(digits)} is not an even number of hexadecimal digits`);
     this.#length += length;
@@ -76,7 +76,7 @@ export class BinaryWriter {
   text(value: string): void {
     const length = Buffer.byteLength(value, 'utf8');
     this.varint(length);
-    this.#reserve(length);
+    this.reserve(length);
     this.#length += this.#buffer.write(value, this.#length, length, 'utf8');
   }
 
@@ -95,7 +95,8 @@ export class BinaryWriter {
     return this.#buffer.subarray(from, this.#length);
   }
 
-  #reserve(more: number): void {
+  /** Makes room for so many more bytes. Before many writes, that saves growing in steps. */
+  reserve(more: number): void {
     const needed = this.#length + more;
     if (needed <= this.#buffer.length) return;
     const larger = Buffer.allocUnsafe(Math.max(needed, this.#buffer.length * 2));

@@ -41,7 +41,7 @@ import { accountOf, digest, transactionIdOf } from './digest.ts';
 
 export const encodeTransaction = encoder(writeTransaction, 6 * 1024);
 export const decodeTransaction = decoder(readTransaction);
-export const encodeVertex = encoder(writeVertex, 16 * 1024);
+export const encodeVertex = encoder(writeVertex, 0);
 export const decodeVertex = decoder(readVertex);
 export const encodeReport = encoder(writeReport, 4 * 1024);
 export const decodeReport = decoder(readReport);
@@ -104,7 +104,18 @@ function readTransaction(r: BinaryReader): Transaction {
   return { id: transactionIdOf(account, { sequences, payload }), account, sequences, payload, publicKey, signature };
 }
 
+/** More than the numbers and lengths of a transaction take, or those of a vertex. */
+const NUMBERS_BYTES_MAX = 8 * (SEQUENCES_MAX + 4);
+
+function vertexBytesMax({ parents, transactions }: Vertex): number {
+  return transactions.reduce(
+    (sum, { payload }) => sum + NUMBERS_BYTES_MAX + payload.length + PUBLIC_KEY_BYTES + SIGNATURE_BYTES,
+    NUMBERS_BYTES_MAX + parents.length * ID_BYTES + SIGNATURE_BYTES,
+  );
+}
+
 export function writeVertex(w: BinaryWriter, vertex: Vertex): void {
+  w.reserve(vertexBytesMax(vertex));
   w.varint(vertex.issuer);
   w.varint(vertex.height);
   writeIds(w, vertex.parents);

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import { BinaryWriter } from '../../../kit/binary.ts';
 import type { Digest, Id, NodeIndex, Transaction } from '../core/types.ts';
 import {
+  ID_BYTES,
   writeBallotContent,
   writeCheckpointContent,
   writeId,
@@ -17,7 +18,7 @@ import {
  */
 export const digest: Digest = {
   vertex: ({ issuer, height, parents, transactions }) =>
-    digestOf('vertex', 128 + transactions.length * 3400, (w) => {
+    digestOf('vertex', 64 + parents.length * ID_BYTES + transactions.length * 3400, (w) => {
       w.varint(issuer);
       w.varint(height);
       writeIds(w, parents);
