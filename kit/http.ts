@@ -38,6 +38,8 @@ export interface AppOptions {
   readonly nodeId?: number | string;
   /** What the server's listener for `upgrade` speaks, such as `websocket`. Offers of other protocols are ignored (RFC 9110, section 7.8). */
   readonly upgradeTo?: string;
+  /** What `format` can name in the schema of a body. */
+  readonly formats?: Readonly<Record<string, (text: string) => boolean>>;
   /** From `startTelemetry`; null when off. */
   readonly tracing?: RequestTracing | null;
 }
@@ -65,7 +67,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   if (options.tracing) app.addHook('onRequest', options.tracing);
   const shutdown = admitRequests(app, options.metrics.http, options.requestsMax ?? 2_000);
   acceptEmptyBodies(app);
-  validateStrictly(app);
+  validateStrictly(app, options.formats);
   answerErrors(app, options.logger, bodyBytesMax);
   addVitalRoutes(app, options, shutdown);
   if (nodeId !== undefined)
@@ -137,8 +139,8 @@ function acceptEmptyBodies(app: FastifyInstance): void {
 }
 
 /** Bodies are taken literally: no coercion, no silent removal. Queries, paths and headers are texts, so numbers are read from them. */
-function validateStrictly(app: FastifyInstance): void {
-  const literal = new Ajv({ verbose: true });
+function validateStrictly(app: FastifyInstance, formats: AppOptions['formats']): void {
+  const literal = new Ajv({ verbose: true, formats });
   const textual = new Ajv({ verbose: true, coerceTypes: true, useDefaults: true });
   app.setValidatorCompiler(({ schema, httpPart }) => (httpPart === 'body' ? literal : textual).compile(schema));
   app.setSchemaErrorFormatter((errors, part) => schemaError(errors, part));

@@ -82,6 +82,19 @@ test('what is no transaction at all, or larger than any batch, does not reach th
   expect(refused).toEqual([...Array<string>(5).fill('malformed'), 'size']);
 });
 
+test('base64 may lack its padding, and has no characters but its own', async () => {
+  const { post } = await createApp();
+  for (const payload of ['', 'AQ==', 'AQ', 'AR=='])
+    expect(await post({ ...body, payload })).toMatchObject({ status: 202 });
+  for (const payload of ['AQ-_', 'AQ I', 'AQ==AQ==', 'AQ===', 'AQI\u0141']) {
+    const { status, answer } = await post({ ...body, payload });
+    expect([status, answer.error.message]).toEqual([
+      400,
+      expect.stringMatching(/^body.payload = .* must match pattern/),
+    ]);
+  }
+});
+
 test('a process that has no time for more says so before it reads them', async () => {
   const { post, refused } = await createApp(() => {
     throw new RefusedError('overload', 'too much is under way');

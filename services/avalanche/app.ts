@@ -43,7 +43,8 @@ export async function createAvalancheApp({
 }: AvalancheAppOptions): Promise<FastifyInstance> {
   const { requestsMax, nodeId, adminToken } = config;
   const node = faults === null ? honest : misbehaving(honest, faults.misbehaves);
-  const app = await createApp({ logger, metrics, ready: () => node.ready(), requestsMax, nodeId, tracing });
+  const { formats } = schemas;
+  const app = await createApp({ logger, metrics, ready: () => node.ready(), requestsMax, nodeId, tracing, formats });
   const waiter = waiters(app, node);
   app.post<Waiting & { Body: SubmissionBody }>(
     '/transactions',

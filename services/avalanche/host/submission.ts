@@ -20,7 +20,11 @@ export class RefusedError extends ServiceError {
   readonly reason: Refusal;
 
   constructor(reason: Refusal, message: string, options: ServiceErrorOptions = {}) {
+    // Nobody reads its stack, and under overload every other request is refused.
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
     super(CODES[reason], message, { ...options, details: { reason } });
+    Error.stackTraceLimit = stackTraceLimit;
     this.reason = reason;
   }
 }
