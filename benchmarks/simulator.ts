@@ -3,6 +3,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import type { Findings } from './avalanche.ts';
 import type { Bench, BenchContext } from './bench.ts';
 import { MODE_METRICS, measureModes } from './simulator/modes.ts';
+import { measurePrediction, PREDICTION_METRICS } from './simulator/prediction.ts';
 import { measurePublished, PUBLISHED_METRICS } from './simulator/published.ts';
 import { measureReal, REAL_METRICS } from './simulator/real.ts';
 import { measureSpeed, SPEED_METRICS } from './simulator/speed.ts';
@@ -15,6 +16,7 @@ const PARTS: readonly (readonly [readonly string[], (context: BenchContext) => F
   ...MODE_METRICS.map(([nodes, names]) => [names, (context: BenchContext) => measureModes(context, nodes)] as const),
   [PUBLISHED_METRICS, measurePublished],
   [REAL_METRICS, measureReal],
+  [PREDICTION_METRICS, measurePrediction],
 ];
 
 export const simulator: Bench = {

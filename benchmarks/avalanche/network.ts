@@ -22,6 +22,8 @@ export interface Measured {
   readonly p95Seconds: number;
   /** Cores in use, in words. */
   readonly cores: string;
+  /** Processor time of the nodes, from the start of k6 to its end. */
+  readonly nodeSeconds: number;
 }
 
 type Summary = Readonly<Record<string, { readonly values: Readonly<Record<string, number>> } | undefined>>;
@@ -48,7 +50,8 @@ export class Network {
     const [begunMs, usageSince] = [performance.now(), watchUsage(this.#cluster.nodes.map(({ pid }) => pid!))];
     const summary = await this.#run(load);
     const seconds = (performance.now() - begunMs) / 1000;
-    const cores = Object.entries(usageSince()).map(([who, used]) => `${who} ${(used / seconds).toFixed(2)}`);
+    const usage = usageSince();
+    const cores = Object.entries(usage).map(([who, used]) => `${who} ${(used / seconds).toFixed(2)}`);
     await until(async () => (await this.sum('avalanche_transactions_total{outcome="final"}')) === this.#sent, {
       ...{ withinMs: FINAL_TIMEOUT_MS, everyMs: 200, what: `finality of ${this.#sent} transactions` },
     });
@@ -58,6 +61,7 @@ export class Network {
       p50Seconds: waited.med! / 1000,
       p95Seconds: waited['p(95)']! / 1000,
       cores: cores.join(', '),
+      nodeSeconds: usage.nodes,
     };
   }
 

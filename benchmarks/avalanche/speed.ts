@@ -30,13 +30,13 @@ const SIZES: readonly Size[] = [
     figures: [
       { name: 'final_p95_seconds_150', wait: 'final', rate: BASELINE_RATE, perSecond: BASELINE_RATE },
       { name: 'accepted_p95_seconds_150', wait: 'accepted', rate: BASELINE_RATE, perSecond: BASELINE_RATE },
-      { name: PEAK, wait: 'accepted', rate: 0, perSecond: 500 },
+      { name: PEAK, wait: 'accepted', rate: 0, perSecond: 1000 },
     ],
   },
   {
     processes: 5,
     hostNodes: 100,
-    figures: [{ name: 'accepted_per_second_500', wait: 'accepted', rate: 0, perSecond: 200 }],
+    figures: [{ name: 'accepted_per_second_500', wait: 'accepted', rate: 0, perSecond: 600 }],
   },
 ];
 
@@ -59,7 +59,7 @@ export async function measureSpeed(context: BenchContext): Promise<Findings> {
     metrics: findings.flatMap(({ metrics }) => metrics),
     notes: [
       'transport tls; payloads of 250 bytes; one request for each transaction, timed by k6; all transactions became final',
-      'the nodes of a process share its archive, the checks of signatures, the result of a checkpoint, and one signature or message where they say the same',
+      '150 nodes are in 3 processes and 500 in 5; a process does the work of its nodes once, and is what an attacker takes',
       ...findings.flatMap(({ notes }) => notes),
     ],
   };

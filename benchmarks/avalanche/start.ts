@@ -37,7 +37,7 @@ export async function onNetwork<T>(
 ): Promise<T> {
   const { root, runId, signal, settings } = context;
   const [nodes, system] = [processes * hostNodes, await manifestOf()];
-  const directory = join(context.directory, `nodes-${nodes}`);
+  const directory = join(context.directory, `nodes-${nodes}-in-${processes}`);
   const registry = new ProcessRegistry({
     file: join(context.directory, 'processes.json'),
     runId,

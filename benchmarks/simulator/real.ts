@@ -1,8 +1,10 @@
 /** Both modes beside real processes on this machine. */
 import { availableParallelism } from 'node:os';
+import { HARDWARE } from '../../simulator/cluster/hardware.ts';
 import { onNetwork, sign } from '../avalanche/start.ts';
 import type { Findings } from '../avalanche.ts';
 import { type BenchContext, beside, type Metric } from '../bench.ts';
+import { onThisMachine } from './fit.ts';
 import { simulate } from './run.ts';
 
 const SIZES = [100, 150];
@@ -44,7 +46,10 @@ export async function measureReal(context: BenchContext): Promise<Findings> {
     );
     for (const mode of MODES) {
       const setup = { mode, nodes, hostNodes: HOST_NODES, network: 'zone', perSecond: RATE, seconds, drainSeconds: 2 };
-      const { accepted, final, bytes } = await simulate(setup, context.signal);
+      const { accepted, final, bytes } = await simulate(
+        { ...setup, hardware: onThisMachine(HARDWARE) },
+        context.signal,
+      );
       const simulated = [accepted.p50, accepted.p95, final.p50, final.p95, bytes / seconds / nodes];
       for (const [i, name] of FIGURES.entries())
         metrics.push(
@@ -62,7 +67,7 @@ export async function measureReal(context: BenchContext): Promise<Findings> {
     metrics,
     notes: [
       ...notes,
-      'real processes and k6 share the cores, and k6 times them from outside; a simulated process has a machine of its own',
+      'the processes and k6 share the cores, in the simulator too; its costs are those of its last fit',
     ],
   };
 }

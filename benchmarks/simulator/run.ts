@@ -1,6 +1,8 @@
 /** One steady load in the simulator. */
 import { setImmediate as turn } from 'node:timers/promises';
+import type { CostTable } from '../../simulator/avalanche/cluster/costs.ts';
 import { createSystem } from '../../simulator/avalanche/cluster/model.ts';
+import type { Hardware } from '../../simulator/cluster/hardware.ts';
 import { Machines } from '../../simulator/cluster/machines.ts';
 import { PROFILES } from '../../simulator/cluster/profiles.ts';
 import { SteadyLoad, startAll } from '../../simulator/cluster/steady.ts';
@@ -10,20 +12,23 @@ export interface Setup extends Size {
   readonly mode: Mode;
   readonly network: string;
   readonly perSecond: number;
+  /** Beside that rate: so many clients, each of which sends a transaction when its last one is answered. */
+  readonly clients?: number;
   readonly seconds: number;
   /** After the load, for the last transactions. */
   readonly drainSeconds: number;
-  readonly parameters?: Parameters<typeof createSystem>[1];
+  readonly hardware?: Hardware;
+  readonly costs?: CostTable;
 }
 
 export async function simulate(setup: Setup, signal: AbortSignal) {
   const { mode, nodes, hostNodes, network, perSecond, seconds } = setup;
-  const machines = new Machines(nodes / hostNodes, PROFILES.get(network)!, 1);
+  const machines = new Machines(nodes / hostNodes, PROFILES.get(network)!, 1, setup.hardware);
   const system = createSystem(
     { machines, mode, hostNodes, script: 'avalanche/overload.ts', deadlineUs: 30e6, misbehaviours: [] },
-    setup.parameters,
+    setup.costs,
   );
-  const { links } = machines;
+  const { links, resources } = machines;
   const load = new SteadyLoad(machines, system);
   const pass = async (length: number, rate: number) => {
     for (let second = 0; second < length; second++) {
@@ -32,14 +37,24 @@ export async function simulate(setup: Setup, signal: AbortSignal) {
       signal.throwIfAborted();
     }
   };
+  const counts = () => ({
+    messages: links.messages,
+    bytes: links.bytes,
+    busyUs: resources.partUs.reduce((sum, us) => sum + us, resources.threadsUs),
+  });
   startAll(machines, system);
-  const [begunMs, before] = [performance.now(), { messages: links.messages, bytes: links.bytes }];
+  const [begunMs, before] = [performance.now(), counts()];
+  load.keepBusy(setup.clients ?? 0, machines.now + 1e6 * seconds);
   await pass(seconds, perSecond);
+  const after = counts();
   const during = {
     wallSeconds: (performance.now() - begunMs) / 1000,
     served: load.served,
-    messages: links.messages - before.messages,
-    bytes: links.bytes - before.bytes,
+    messages: after.messages - before.messages,
+    bytes: after.bytes - before.bytes,
+    /** In use by all processes. */
+    cores: (after.busyUs - before.busyUs) / 1e6 / seconds,
+    parts: [...resources.partUs, resources.threadsUs].map((us) => us / 1e6 / seconds / machines.count),
   };
   await pass(setup.drainSeconds, 0);
   return { ...during, ...system.figures() };

@@ -4,6 +4,7 @@
  * Variables: TARGETS base URLs, asked in turn; TRANSACTIONS a file with one body in each line, of which the first WARM_UP are not measured;
  * WAIT `accepted` or `final`; VUS; RATE a second for an open model, or 0 for a closed one; SUMMARY the file for the result.
  */
+import { sleep } from 'k6';
 import { SharedArray } from 'k6/data';
 import exec from 'k6/execution';
 import http from 'k6/http';
@@ -15,6 +16,9 @@ const [vus, rate, warmUp] = [Number(__ENV.VUS), Number(__ENV.RATE), Number(__ENV
 const bodies = new SharedArray('bodies', () => open(__ENV.TRANSACTIONS!).trimEnd().split('\n'));
 const parameters = { headers: { 'Content-Type': 'application/json', 'Request-Timeout': '30' } };
 const wanted = `"status":"${__ENV.WAIT}"`;
+
+/** A user of the closed model that is refused tries again after this time. */
+const REFUSED_SECONDS = 0.05;
 
 const failures = new Counter('failures');
 const waited = new Trend('waited_ms');
@@ -40,11 +44,10 @@ export default function iteration(): void {
   const number = exec.scenario.iterationInTest;
   if (number >= bodies.length) return;
   // In a closed model a user stays with one process, or all would end up waiting at the slowest.
-  const { status, body, timings } = http.post(
-    urls[(rate > 0 ? number : __VU) % urls.length]!,
-    bodies[number]!,
-    parameters,
-  );
+  const post = () => http.post(urls[(rate > 0 ? number : __VU) % urls.length]!, bodies[number]!, parameters);
+  let answer = post();
+  for (; rate === 0 && answer.status === 503; answer = post()) sleep(REFUSED_SECONDS);
+  const { status, body, timings } = answer;
   if (status !== 202 || !(String(body).includes(wanted) || String(body).includes('"status":"final"'))) {
     failures.add(1);
     throw new Error(`${status}: ${body}`);

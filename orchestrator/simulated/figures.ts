@@ -1,7 +1,6 @@
 /** Gathers the figures of a simulated run, second by second. */
 import { BYTES_PER_US } from '../../simulator/cluster/links.ts';
 import type { Machines } from '../../simulator/cluster/machines.ts';
-import { THREADS } from '../../simulator/cluster/resources.ts';
 import type { ModelSystem } from '../../simulator/cluster/types.ts';
 import type { Second, SimulationFigures } from '../model/simulation.ts';
 import type { SimulatedLoad } from './load.ts';
@@ -42,7 +41,7 @@ export class Figures {
       acceptedShare: rounded(this.#system.acceptedShare()),
       used: {
         'main thread': rounded((sum(now.partUs) - sum(before.partUs)) / us),
-        'signature threads': rounded((now.threadsUs - before.threadsUs) / THREADS / us),
+        'signature threads': rounded((now.threadsUs - before.threadsUs) / this.#machines.resources.threads / us),
         network: rounded((now.bytes - before.bytes) / BYTES_PER_US / us),
       },
     });

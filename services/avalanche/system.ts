@@ -10,13 +10,6 @@ import { ROCKSDB_VARIABLE } from './storage/rocksdb.ts';
 /** Twelve nodes are in four processes: less than a third of the stake dies with one. */
 const HOST_NODES = 3;
 
-/**
- * What many nodes hold until a checkpoint should die young. The processes share the cores, so further threads would collect no faster.
- * V8 takes a moderate load for idleness, and would run full collections to give memory back.
- */
-const HEAP_FLAGS = ['--min-semi-space-size=32', '--single-threaded-gc', '--no-memory-reducer'];
-const MANY_NODES = 50;
-
 /** Every process has a list of its own: it dials the others through whatever stands between them. */
 function peersFor(node: NodePlace, { nodes, links }: ClusterPlan): string {
   const addresses = nodes.map(({ index, host, ports }) => {
@@ -37,9 +30,7 @@ function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
     'data-dir': node.dataDirectory,
     'shared-dir': plan.sharedDirectory,
   };
-  const plain = nodeCommand(join(import.meta.dirname, 'main.ts'), flags, plan);
-  const command =
-    flags['host-nodes'] < MANY_NODES ? plain : { ...plain, arguments: [...HEAP_FLAGS, ...plain.arguments] };
+  const command = nodeCommand(join(import.meta.dirname, 'main.ts'), flags, plan);
   const rocksdb = plan.tools.rocksdb;
   return rocksdb === undefined
     ? command

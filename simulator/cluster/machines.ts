@@ -1,5 +1,6 @@
 import { Prng } from '../../kit/prng.ts';
 import type { Micros } from '../types.ts';
+import { HARDWARE, type Hardware } from './hardware.ts';
 import { Links, LOST } from './links.ts';
 import type { NetworkProfile } from './profiles.ts';
 import { Resources } from './resources.ts';
@@ -15,18 +16,16 @@ export interface Receiver {
 export const MACHINES_MAX = 2000;
 /** The part of `Resources` that sending and receiving count for. */
 const MESSAGES = 0;
-/** Main thread, on each side: a write or a read of a TLS socket, and the envelope. */
-const MESSAGE_US = 30;
-const BYTES_PER_WORK_US = 500;
 
 /** The code of an event: 4 bits for its kind, 12 for its machine, 12 for the life of that machine. */
 const ACTION = 15;
 const NOBODY = 4095;
 const LIVES = 4096;
 
-/** A machine for each process, numbered from 0, in virtual time. */
+/** The processes with their machines, numbered from 0, in virtual time. */
 export class Machines {
   readonly count: number;
+  readonly hardware: Hardware;
   readonly links: Links;
   readonly resources: Resources;
   readonly #wheel = new Wheel();
@@ -38,11 +37,12 @@ export class Machines {
   readonly #hashes = new Int32Array(2);
   receiver: Receiver | null = null;
 
-  constructor(count: number, profile: NetworkProfile, seed: number) {
+  constructor(count: number, profile: NetworkProfile, seed: number, hardware = HARDWARE) {
     this.count = count;
+    this.hardware = hardware;
     this.#random = new Prng(seed);
     this.links = new Links(count, profile, this.fork('links'));
-    this.resources = new Resources(count, this.#wheel, this.fork('disks'));
+    this.resources = new Resources(count, hardware, this.#wheel, this.fork('disks'));
   }
 
   get now(): Micros {
@@ -106,17 +106,23 @@ export class Machines {
 
   /** Sends a message without an event. @returns when it arrives, or `LOST` */
   depart(from: number, to: number, bytes: number): Micros {
-    if (this.#isUp[to] === 0 || this.links.isCut(from, to)) return LOST;
+    if (!this.reaches(from, to)) return LOST;
     return this.links.carry(from, to, bytes, this.received(from, bytes));
   }
 
   /** The main thread handles the bytes of a message. @returns when it is done */
   received(machine: number, bytes: number): Micros {
-    return this.resources.work(machine, MESSAGES, MESSAGE_US + bytes / BYTES_PER_WORK_US);
+    const { messageUs, bytesPerUs } = this.hardware;
+    return this.resources.work(machine, MESSAGES, messageUs + bytes / bytesPerUs);
   }
 
   isUp(machine: number): boolean {
     return this.#isUp[machine] === 1;
+  }
+
+  /** Whether there is a connection. A paused machine keeps its own. */
+  reaches(from: number, to: number): boolean {
+    return this.#isUp[to] === 1 && !this.links.isCut(from, to);
   }
 
   /** Number of other machines that answer this one. */

@@ -1,38 +1,42 @@
 import type { Prng } from '../../kit/prng.ts';
 import type { Micros } from '../types.ts';
+import { type Hardware, threadsOf } from './hardware.ts';
 
-/** Beside the main thread, for signatures. */
-export const THREADS = 3;
-/** An fsync takes 0.5 to 1.5 ms. */
-const SYNC_US = { min: 500, range: 1024 };
 const PARTS_MAX = 16;
 
 /**
- * The main thread, the further threads and the disk of each machine. Each does its work in the order in which it comes. A caller does what the work
- * does at once, and learns when it would have been done.
+ * The main thread, the further threads and the disk of each process, and the cores that they run on. Each does its work in the order in which it comes.
+ * A caller does what the work does at once, and learns when it would have been done.
  */
 export class Resources {
   readonly #clock: { readonly now: Micros };
   readonly #random: Prng;
+  readonly #hardware: Hardware;
   readonly #mainFreeUs: Float64Array;
   readonly #threadsFreeUs: Float64Array;
+  /** Of all cores of a machine; null when each thread has one to itself. */
+  readonly #coresFreeUs: Float64Array | null;
   /** Of the last sync that was planned. */
   readonly #syncBeginUs: Float64Array;
   readonly #syncEndUs: Float64Array;
-  /** Time of the main threads, by machine and by the part that a caller names. */
-  readonly busyUs: Float64Array;
+  /** Further threads of a process that can run at once. */
+  readonly threads: number;
+  /** Time of all main threads, by the part that a caller names. */
   readonly partUs = new Float64Array(PARTS_MAX);
   /** Time of all further threads. */
   threadsUs = 0;
 
-  constructor(count: number, clock: { readonly now: Micros }, random: Prng) {
+  constructor(count: number, hardware: Hardware, clock: { readonly now: Micros }, random: Prng) {
+    const { cores, isShared } = hardware;
     this.#clock = clock;
     this.#random = random;
+    this.#hardware = hardware;
+    this.threads = isShared ? Math.min(4, cores) : threadsOf(hardware);
     this.#mainFreeUs = new Float64Array(count);
     this.#threadsFreeUs = new Float64Array(count);
+    this.#coresFreeUs = isShared || cores === 1 ? new Float64Array(count) : null;
     this.#syncBeginUs = new Float64Array(count);
     this.#syncEndUs = new Float64Array(count);
-    this.busyUs = new Float64Array(count);
   }
 
   /** When the main thread has done all that it was given. */
@@ -40,35 +44,75 @@ export class Resources {
     return Math.max(this.#clock.now, this.#mainFreeUs[machine]!);
   }
 
-  work(machine: number, part: number, us: number): Micros {
-    const doneUs = this.freeAt(machine) + us;
+  /** For how long the main thread or the further ones have work. */
+  backlogOf(machine: number): Micros {
+    return Math.max(this.freeAt(machine), this.#threadsFreeUs[machine]!) - this.#clock.now;
+  }
+
+  /** @param wakeUps how often an idle main thread wakes up for it; a busy one finds each step waiting */
+  work(machine: number, part: number, us: number, wakeUps = 1): Micros {
+    const { wakeUs, costFactor } = this.#hardware;
+    const { now } = this.#clock;
+    const freeUs = this.#mainFreeUs[machine]!;
+    const spentUs = costFactor * (freeUs < now ? us + wakeUps * wakeUs : us);
+    const doneUs = this.#onCores(machine, spentUs, Math.max(freeUs, now) + spentUs);
     this.#mainFreeUs[machine] = doneUs;
-    this.busyUs[machine]! += us;
-    this.partUs[part]! += us;
+    this.partUs[part]! += spentUs;
     return doneUs;
   }
 
+  /** What it would cost to wake the main thread at a later time: nothing if it has work until then. */
+  idleWakeUs(machine: number, atUs: Micros): Micros {
+    return this.#mainFreeUs[machine]! < atUs ? this.#hardware.wakeUs : 0;
+  }
+
   /** Jobs for the further threads. @param isUrgent they go before those that wait */
-  compute(machine: number, atUs: Micros, jobs: number, eachUs: number, isUrgent = false): Micros {
-    const beginUs = Math.max(atUs, this.#threadsFreeUs[machine]!);
-    this.#threadsFreeUs[machine] = beginUs + (jobs * eachUs) / THREADS;
+  compute(machine: number, atUs: Micros, jobs: number, us: number, isUrgent = false): Micros {
+    const { wakeUs, costFactor } = this.#hardware;
+    const freeUs = this.#threadsFreeUs[machine]!;
+    const eachUs = costFactor * (freeUs < atUs ? us + wakeUs / jobs : us);
+    const beginUs = Math.max(atUs, freeUs);
+    this.#threadsFreeUs[machine] = beginUs + (jobs * eachUs) / this.threads;
     this.threadsUs += jobs * eachUs;
-    return (isUrgent ? atUs : beginUs) + Math.ceil(jobs / THREADS) * eachUs;
+    return this.#onCores(machine, jobs * eachUs, (isUrgent ? atUs : beginUs) + Math.ceil(jobs / this.threads) * eachUs);
+  }
+
+  /** When a client has sent a request. Its time for the answer is counted here as well. */
+  request(): Micros {
+    const { isShared, clientUs, costFactor } = this.#hardware;
+    const { now } = this.#clock;
+    return isShared ? this.#onCores(0, costFactor * clientUs, now + (costFactor * clientUs) / 2) : now;
+  }
+
+  /** Whether a write at this time would share a sync that has not begun. */
+  joinsSync(machine: number, atUs: Micros): boolean {
+    return atUs <= this.#syncBeginUs[machine]!;
   }
 
   /** When a write is durable. Those that come during one sync share the next. */
   sync(machine: number, atUs: Micros): Micros {
+    const { syncUs } = this.#hardware;
     const endUs = this.#syncEndUs[machine]!;
-    if (atUs <= this.#syncBeginUs[machine]!) return Math.min(endUs, atUs + 2 * (SYNC_US.min + SYNC_US.range));
+    if (this.joinsSync(machine, atUs)) return Math.min(endUs, atUs + 3 * syncUs);
     const beginUs = Math.max(atUs, endUs);
     this.#syncBeginUs[machine] = beginUs;
-    this.#syncEndUs[machine] = beginUs + SYNC_US.min + (this.#random.nextUint32() & (SYNC_US.range - 1));
+    this.#syncEndUs[machine] = beginUs + syncUs * (0.5 + (this.#random.nextUint32() & 1023) / 1024);
     return this.#syncEndUs[machine]!;
   }
 
-  /** A machine has crashed, and its work with it. */
+  /** A process has crashed, and its work with it. */
   clear(machine: number): void {
     this.#mainFreeUs[machine] = this.#threadsFreeUs[machine] = 0;
     this.#syncBeginUs[machine] = this.#syncEndUs[machine] = 0;
+  }
+
+  /** Work is done no sooner than the cores have done all that came before it. @param doneUs when its thread would have done it */
+  #onCores(machine: number, us: number, doneUs: Micros): Micros {
+    const free = this.#coresFreeUs;
+    if (free === null) return doneUs;
+    const { cores, isShared } = this.#hardware;
+    const at = isShared ? 0 : machine;
+    free[at] = Math.max(this.#clock.now, free[at]!) + us / cores;
+    return Math.max(doneUs, free[at]!);
   }
 }

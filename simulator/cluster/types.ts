@@ -4,7 +4,7 @@ import type { NodeFaultSet } from '../../kit/system.ts';
 import type { Micros } from '../types.ts';
 import type { Machines } from './machines.ts';
 
-/** `exact` steps the core of every node. `scaled` follows the nodes of a process together, and is fast enough for thousands. */
+/** `exact` steps the whole core of every process. `scaled` leaves out its graph, and is fast enough for hundreds of them. */
 export type Mode = 'exact' | 'scaled';
 
 export interface Size {
@@ -42,7 +42,7 @@ export interface ModelSystem {
   readonly metrics: Metrics;
   /** Those among them that say nothing here. They are left out, so that no rule passes on them. */
   readonly unmodelled: RegExp;
-  /** Share of the nodes that know what was submitted some seconds ago to be accepted; NaN if that is not followed. */
+  /** Share of the nodes that know what was submitted some seconds ago to be final; NaN if that is not followed. */
   acceptedShare(): number;
   figures(): ModelFigures;
 }

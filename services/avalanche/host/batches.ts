@@ -4,8 +4,7 @@ import { TRANSACTIONS_MAX } from '../core/types.ts';
 const RATE_MS = 1000;
 /** Under the highest load, batches come this many times less often than `perSecondMax`, unless they are full. */
 const SLOWDOWN_MAX = 6;
-/** Well below the time after which `crowd.ts` refuses clients. */
-const PAUSE_MS_MAX = 100;
+const PAUSE_MS_MAX = 250;
 
 interface Clock {
   /** Milliseconds. */
@@ -30,6 +29,8 @@ export class Batches<T> {
   #perSecond = 0;
   #addedMs = 0;
   #flushedMs = Number.NEGATIVE_INFINITY;
+  /** Between two batches, at the current rate. */
+  pauseMs = 0;
 
   /** @param perSecondMax of batches that are not full */
   constructor(perSecondMax: number, onBatch: (items: readonly T[]) => void, clock = REAL_TIME) {
@@ -40,12 +41,13 @@ export class Batches<T> {
 
   add(item: T): void {
     const nowMs = this.#clock.now();
-    this.#perSecond = this.#perSecond * Math.exp((this.#addedMs - nowMs) / RATE_MS) + 1000 / RATE_MS;
+    const before = this.#perSecond * Math.exp((this.#addedMs - nowMs) / RATE_MS);
+    this.#perSecond = before + 1000 / RATE_MS;
     this.#addedMs = nowMs;
-    const load = this.#perSecond / this.#perSecondMax;
+    const load = before / this.#perSecondMax;
     // Below 1 a pause seldom gathers a second transaction.
-    const pauseMs = (1000 / this.#perSecondMax) * Math.min(SLOWDOWN_MAX, load, load ** 3);
-    const leftMs = this.#flushedMs + Math.min(PAUSE_MS_MAX, pauseMs) - nowMs;
+    this.pauseMs = Math.min(PAUSE_MS_MAX, (1000 / this.#perSecondMax) * Math.min(SLOWDOWN_MAX, load, load ** 3));
+    const leftMs = this.#flushedMs + this.pauseMs - nowMs;
     const items = this.#items;
     if (items.push(item) === TRANSACTIONS_MAX || leftMs <= 0) this.#flush();
     else if (items.length === 1) this.#clock.after(leftMs, () => items === this.#items && this.#flush());

@@ -13,7 +13,7 @@ import type { Transactions } from './transactions.ts';
 const CHECKED_MAX = 1000;
 
 export interface ClientsParts {
-  readonly host: Pick<Host, 'nodes' | 'submit' | 'watch' | 'backlogMs'>;
+  readonly host: Pick<Host, 'nodes' | 'submit' | 'watch' | 'backlogMs' | 'pauseMs'>;
   readonly transactions: Transactions;
   readonly verifier: Pick<Verifier, 'verify'>;
   readonly metrics: AvalancheMetrics;
@@ -122,7 +122,7 @@ export class Clients {
     const { host, transactions } = this.#parts;
     const [oldest] = this.#checked;
     const checkedMs = oldest === undefined ? 0 : performance.now() - oldest.sinceMs;
-    const waitedMs = Math.max(checkedMs, transactions.unstoredMs, host.backlogMs);
+    const waitedMs = Math.max(checkedMs, transactions.unstoredMs - host.pauseMs, host.backlogMs);
     if (this.#crowd.isTooLarge(waitedMs))
       throw new RefusedError('overload', `this process is ${Math.round(waitedMs)} ms behind: try again later`);
   }

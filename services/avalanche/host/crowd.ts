@@ -1,4 +1,4 @@
-/** The one limit: how long a client's transaction may wait in this process until it is stored. */
+/** The one limit: how long a client's transaction may wait in this process until it is stored, beyond the pause between batches. */
 export const WAITING_MS_MAX = 250;
 /** A stall or a burst that is over within this time is taken whole. */
 const LASTING_MS = 750;

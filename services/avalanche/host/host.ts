@@ -165,6 +165,11 @@ export class Host {
     return this.#scheduler.backlogMs;
   }
 
+  /** For how long a transaction may wait for its batch. */
+  get pauseMs(): number {
+    return this.#batches.pauseMs;
+  }
+
   /** @param transaction a valid one */
   submit(transaction: Transaction): void {
     this.#batches.add(transaction);

@@ -23,9 +23,11 @@ const TICKS = {
   /** A checkpoint costs every process six messages and three signatures to verify, for each of the others. */
   checkpoint: { least: 50, each: 6, most: 500 },
   view: { least: 100, each: 1 },
+  /** Longer than `pacer.ts` takes to send the statements of a checkpoint. */
+  repeat: { least: 100, each: 0.4 },
 };
-/** The limit for all processes together, and the least for one. */
-const VERTICES_PER_SECOND = { all: 120, least: 8 };
+/** From these rates on transactions are gathered: of a few processes together, of each of more, and of hundreds together. */
+const VERTICES_PER_SECOND = { few: 120, each: 16, many: 2000 };
 
 export type Parameters = Omit<ConsensusConfig, 'index' | 'nodes' | 'stakes'>;
 
@@ -42,11 +44,13 @@ export function parametersFor({ stakes, own }: Size): Parameters {
     pollsMax: 2,
     pollTimeoutTicks: 100 + 2 * pollTicks,
     vertexTicks: 5,
-    repeatTicks: 100,
+    repeatTicks: ticksOf(TICKS.repeat),
   };
 }
 
 /** Of one process; see `batches.ts`. */
 export function verticesPerSecondMax({ stakes, own }: Size): number {
-  return Math.max(VERTICES_PER_SECOND.least, (VERTICES_PER_SECOND.all * own.length) / stakes.length);
+  const { few, each, many } = VERTICES_PER_SECOND;
+  const processes = stakes.length / own.length;
+  return Math.max(few / processes, Math.min(each, many / processes));
 }

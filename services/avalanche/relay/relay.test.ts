@@ -10,6 +10,7 @@ import { Spreader } from './spreader.ts';
 const HOST_NODES = 2;
 const samples = new Samples(3);
 
+type Votes = Extract<Envelope, { votes: unknown }>;
 /** What a process sends in place of an envelope; null: nothing. */
 type Tamper = (envelope: Envelope, from: number) => Envelope | null;
 
@@ -120,13 +121,13 @@ test('the issuer goes around a relay that drops its vertex, and then does withou
   expect(sentByIssuer('relay')).toBe(7);
 });
 
-test.each<[string, (votes: Envelope & { type: 'votes' }, earlier: Envelope & { type: 'votes' }) => Envelope]>([
+test.each<[string, (votes: Votes, earlier: Votes) => Envelope]>([
   ['changes the votes', (it) => ({ ...it, votes: it.votes.map((each) => ({ ...each, preferred: 3 })) })],
   ['changes the voters', (it) => ({ ...it, votes: it.votes.map((each) => ({ ...each, voters: [26, 27, 26] })) })],
   ['brings the votes on another vertex', (it, earlier) => ({ ...earlier, vertex: it.vertex })],
 ])('nothing counts of a relay that %s', (_, forge) => {
   const { state, issue } = network();
-  let earlier: Envelope & { type: 'votes' };
+  let earlier: Votes;
   state.tamper = (envelope, from) => {
     if (envelope.type === 'votes' && isInGroup(from)) earlier = envelope;
     return envelope;

@@ -102,10 +102,14 @@ export class Clients implements ModelClients {
       onAnswer(answer);
     };
     const client = { atUs: machines.now, hear };
-    const isTaken = machines.isUp(node) && taker.requests.admits();
-    machines.after(isTaken ? timeoutUs : 0, () => hear('broken'));
-    if (isTaken)
-      machines.at(node, new Costs(machines.resources, node).request(), () => taker.submit(transaction, client));
+    const costs = new Costs(this.#network, node);
+    machines.after(machines.isUp(node) ? timeoutUs : 0, () => hear('broken'));
+    if (!machines.isUp(node)) return;
+    machines.at(node, machines.resources.request(), () => {
+      if (taker.requests.admits(taker.pauseMs))
+        machines.at(node, costs.request(), () => taker.submit(transaction, client));
+      else machines.at(node, costs.refuse(), () => hear('broken'));
+    });
   }
 }
 

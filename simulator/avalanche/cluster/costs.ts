@@ -1,9 +1,11 @@
 /** What the work of a process costs, in both modes. `docs/guides/simulation.md` says how it was measured. */
 
+import type { Prng } from '../../../kit/prng.ts';
 import type { SignedStatement } from '../../../services/avalanche/core/statements.ts';
-import type { Certificate, Report } from '../../../services/avalanche/core/types.ts';
+import type { Certificate, Message, Report } from '../../../services/avalanche/core/types.ts';
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../../services/avalanche/signatures/algorithm.ts';
 import { ID_BYTES } from '../../../services/avalanche/wire/contents.ts';
+import { type Envelope, SEAL_BYTES } from '../../../services/avalanche/wire/envelope.ts';
 import type { Resources } from '../../cluster/resources.ts';
 import type { Micros } from '../../types.ts';
 
@@ -19,93 +21,144 @@ export const PARTS = [
 ];
 const [REQUESTS, STORING, INTAKE, POLLS, AGREEMENT, APPLYING, TICKS] = [1, 2, 3, 4, 5, 6, 7];
 
-/** Microseconds of a further thread, for ML-DSA-65. */
-const SIGN_US = 1210;
-const VERIFY_US = 210;
-/** Microseconds of the main thread, once for a process. */
-const PROCESS_US = { request: 230, vertex: 150, transaction: 60, statement: 50 };
-/** The same for each of its nodes. */
-const NODE_US = {
-  step: 1.2,
-  vertex: 4.5,
-  transaction: 4,
-  final: 3.8,
-  statement: 3.5,
-  asking: 0.4,
-  counting: 0.1,
-  answering: 0.05,
+/** In microseconds. */
+export const COSTS = {
+  /** Of a further thread: one attempt to sign with ML-DSA-65, a verification, and a commit with each transaction in it. */
+  attempt: 200,
+  verify: 215,
+  commit: 85,
+  committed: 25,
+  /** All others are of the main thread. To hand a job to a further thread, and to take its result. */
+  job: 20,
+  request: 150,
+  vertex: 50,
+  transaction: 30,
+  statement: 30,
+  /** Of the core: an input, each transaction of a vertex, and each transaction and report of a checkpoint. */
+  step: 5,
+  intake: 5,
+  final: 8,
+  report: 20,
+  seal: 4,
 };
+
+export type CostTable = typeof COSTS;
+
+/** ML-DSA-65 tries again until a signature gives nothing away: 5.1 times on average (FIPS 204, table 1). */
+const ATTEMPTS = 5.1;
+
+interface CostsParts {
+  readonly machines: { readonly resources: Resources };
+  readonly costs: CostTable;
+  readonly random: Prng;
+}
 
 /** Gives a process its work. Each method returns when that is done. */
 export class Costs {
   readonly #resources: Resources;
+  readonly #us: CostTable;
+  readonly #random: Prng;
   readonly #process: number;
 
-  constructor(resources: Resources, index: number) {
-    this.#resources = resources;
+  constructor({ machines, costs, random }: CostsParts, index: number) {
+    this.#resources = machines.resources;
+    this.#us = costs;
+    this.#random = random;
     this.#process = index;
   }
 
   /** With the client's signature. */
   request(): Micros {
-    return this.#verify(this.#work(REQUESTS, PROCESS_US.request), 1);
+    return this.#verify(this.#work(REQUESTS, this.#us.request + this.#us.job, 2), 1);
   }
 
-  /** A statement of its own, until it is signed and durable. */
+  /** A request that is not read. */
+  refuse(): Micros {
+    return this.#work(REQUESTS, this.#us.request / 4);
+  }
+
+  /** A vertex of its own, until it is signed and durable. */
+  issue(transactions: number): Micros {
+    const { vertex, transaction, job } = this.#us;
+    return this.write(this.#sign(this.#work(STORING, vertex + transactions * transaction + job)), transactions);
+  }
+
+  /** Another statement of its own, until it is signed and durable. */
   sign(): Micros {
-    const signedUs = this.#resources.compute(
-      this.#process,
-      this.#work(AGREEMENT, PROCESS_US.statement),
-      1,
-      SIGN_US,
-      true,
-    );
-    return this.#resources.sync(this.#process, signedUs);
+    return this.write(this.#sign(this.#work(AGREEMENT, this.#us.statement + this.#us.job)), 0);
   }
 
-  /** A vertex of another process, until it is verified and durable. */
-  store(transactions: number): Micros {
-    const readUs = this.#work(STORING, PROCESS_US.vertex + transactions * PROCESS_US.transaction);
-    return this.#resources.sync(this.#process, this.#verify(readUs, 1 + transactions));
+  /** A vertex of another process, until it is verified. */
+  read(transactions: number): Micros {
+    const { vertex, transaction, job } = this.#us;
+    return this.#verify(this.#work(STORING, vertex + job + transactions * (transaction + job)), 1 + transactions);
   }
 
-  /** Statements of other processes. */
-  check(statements: number): Micros {
-    return this.#verify(this.#work(AGREEMENT, statements * PROCESS_US.statement), statements);
+  /** One that is here already. */
+  readAgain(transactions: number): Micros {
+    return this.#work(STORING, transactions * this.#us.transaction);
+  }
+
+  /** Until what is written at a time is durable. */
+  write(atUs: Micros, transactions: number): Micros {
+    const resources = this.#resources;
+    const { commit, committed, job } = this.#us;
+    const isNew = !resources.joinsSync(this.#process, atUs);
+    // The main thread begins the write, and then the sync. It is asleep between them if it has nothing else to do.
+    if (isNew) resources.work(this.#process, STORING, 2 * job + 2 * resources.idleWakeUs(this.#process, atUs));
+    const us = (isNew ? commit : 0) + transactions * committed;
+    return resources.sync(this.#process, us === 0 ? atUs : resources.compute(this.#process, atUs, 1, us, true));
   }
 
   /** What is written now. */
   sync(): Micros {
-    return this.#resources.sync(this.#process, this.#resources.freeAt(this.#process));
+    return this.write(this.#resources.freeAt(this.#process), 0);
   }
 
-  tick(nodes: number): Micros {
-    return this.#work(TICKS, nodes * NODE_US.step);
+  /** Statements of other processes. */
+  check(statements: number): Micros {
+    return this.#verify(this.#work(AGREEMENT, statements * (this.#us.statement + this.#us.job)), statements);
   }
 
-  takeVertex(nodes: number, transactions: number): Micros {
-    return this.#work(INTAKE, nodes * (NODE_US.vertex + transactions * NODE_US.transaction));
+  tick(): Micros {
+    return this.#work(TICKS, this.#us.step);
   }
 
-  takeStatement(nodes: number): Micros {
-    return this.#work(AGREEMENT, nodes * NODE_US.statement);
+  takeVertex(transactions: number): Micros {
+    return this.#work(INTAKE, this.#us.step + transactions * this.#us.intake);
   }
 
-  apply(nodes: number, transactions: number): Micros {
-    return this.#work(APPLYING, nodes * transactions * NODE_US.final);
+  /** @param isStored reports and proposals are */
+  takeStatement(isStored: boolean): void {
+    const doneUs = this.#work(AGREEMENT, this.#us.step);
+    if (isStored) this.write(doneUs, 0);
   }
 
-  poll(step: 'asking' | 'answering' | 'counting', nodes: number, vertices: number): Micros {
-    const eachUs = step === 'asking' ? NODE_US.asking : step === 'counting' ? NODE_US.counting : NODE_US.answering;
-    return this.#work(POLLS, nodes * (NODE_US.step + vertices * eachUs));
+  apply(transactions: number, reports: number): Micros {
+    return this.#work(APPLYING, transactions * this.#us.final + reports * this.#us.report);
   }
 
-  #work(part: number, us: number): Micros {
-    return this.#resources.work(this.#process, part, us);
+  /** The core asks, answers, or counts an answer. */
+  step(): Micros {
+    return this.#work(POLLS, this.#us.step);
+  }
+
+  /** To make or check them. */
+  seals(count: number): Micros {
+    return this.#work(POLLS, count * this.#us.seal);
+  }
+
+  #work(part: number, us: number, wakeUps = 1): Micros {
+    return this.#resources.work(this.#process, part, us, wakeUps);
+  }
+
+  #sign(atUs: Micros): Micros {
+    const attempts = Math.max(1, Math.ceil(Math.log(1 - this.#random.float()) / Math.log(1 - 1 / ATTEMPTS)));
+    return this.#resources.compute(this.#process, atUs, 1, attempts * this.#us.attempt, true);
   }
 
   #verify(atUs: Micros, signatures: number): Micros {
-    return this.#resources.compute(this.#process, atUs, signatures, VERIFY_US);
+    return signatures === 0 ? atUs : this.#resources.compute(this.#process, atUs, signatures, this.#us.verify);
   }
 }
 
@@ -117,10 +170,11 @@ const TRANSACTION_BYTES = 250 + PUBLIC_KEY_BYTES + SIGNATURE_BYTES + HEAD_BYTES;
 /** Sizes on the wire. */
 export const BYTES = {
   vertex: (transactions: number) => HEAD_BYTES + ID_BYTES + SIGNATURE_BYTES + transactions * TRANSACTION_BYTES,
-  /** @param nodes senders and receivers */
-  query: (nodes: number, vertices: number) => HEAD_BYTES + nodes * NODE_BYTES + vertices * ID_BYTES,
+  query: (vertices: number) => HEAD_BYTES + vertices * ID_BYTES,
   votes: (nodes: number, vertices: number) => HEAD_BYTES + nodes * NODE_BYTES + vertices,
-  progress: (nodes: number) => HEAD_BYTES + nodes * NODE_BYTES + ID_BYTES,
+  /** @param nodes in each process */
+  sealed: (nodes: number, processes: number) => HEAD_BYTES + ID_BYTES + processes * (nodes * NODE_BYTES + SEAL_BYTES),
+  progress: HEAD_BYTES + ID_BYTES,
   want: (ids: number) => HEAD_BYTES + ids * ID_BYTES,
   ballots: (count: number) => HEAD_BYTES + count * (HEAD_BYTES + ID_BYTES + SIGNATURE_BYTES),
   report: ({ signers, tips, loose }: Report) =>
@@ -139,15 +193,45 @@ export const BYTES = {
         return BYTES.ballots(1) + (statement.ballot.signers?.length ?? 0) * NODE_BYTES;
     }
   },
+  message(message: Message, senders: number): number {
+    if (message.type === 'query') return BYTES.query(message.vertices.length);
+    if (message.type === 'votes') return BYTES.votes(senders, message.preferred.length);
+    return message.type === 'progress' ? BYTES.progress : BYTES.ballots(message.ballots.length);
+  },
+  envelope(envelope: Envelope): number {
+    switch (envelope.type) {
+      case 'statement':
+        return BYTES.statement(envelope.statement as SignedStatement);
+      case 'messages':
+        return BYTES.message(envelope.message, envelope.from.length);
+      case 'relay':
+      case 'relayed':
+        return BYTES.vertex(envelope.vertex.transactions.length);
+      case 'vote':
+      case 'votes':
+        return BYTES.sealed(envelope.votes[0]!.voters.length, envelope.votes.length);
+      case 'found':
+        return (
+          sum(envelope.vertices, (each) => BYTES.vertex(each.transactions.length)) + sum(envelope.reports, BYTES.report)
+        );
+      case 'certificates':
+        return sum(envelope.certificates, BYTES.certificate);
+      default:
+        return BYTES.want(envelope.type === 'want' ? envelope.ids.length : 1);
+    }
+  },
 };
 
-/** A real process with 50 nodes after its peak load: code, caches that are full, and room for the garbage collector. */
+function sum<Item>(items: readonly Item[], of: (item: Item) => number): number {
+  return items.reduce((all, item) => all + of(item), 0);
+}
+
+/** A real process after its peak load: code, caches that are full, and room for the garbage collector. */
 const PROCESS_BYTES = 600e6;
-/** What a node holds for each transaction that is not final, and for each node of the network. */
-const NODE_MEMORY_BYTES = { transaction: 800, peer: 40 };
+/** What its core holds for each transaction that is not final, and for each node of the network. */
+const CORE_BYTES = { transaction: 800, peer: 40 };
 
 /** An estimate for one process. @param open transactions of the whole network that are not final */
-export function memoryBytes(nodes: number, hostNodes: number, open: number): number {
-  const ofNode = open * NODE_MEMORY_BYTES.transaction + nodes * NODE_MEMORY_BYTES.peer;
-  return PROCESS_BYTES + open * BYTES.vertex(1) + hostNodes * ofNode;
+export function memoryBytes(nodes: number, open: number): number {
+  return PROCESS_BYTES + open * (BYTES.vertex(1) + CORE_BYTES.transaction) + nodes * CORE_BYTES.peer;
 }

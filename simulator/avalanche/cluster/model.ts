@@ -1,10 +1,10 @@
 import { createMetrics, type Metrics } from '../../../kit/metrics.ts';
 import { attacksIn, isAmong, MISBEHAVIOURS } from '../../../services/avalanche/faults/fault_set.ts';
-import { type Parameters, parametersFor } from '../../../services/avalanche/host/parameters.ts';
+import { parametersFor } from '../../../services/avalanche/host/parameters.ts';
 import { createAvalancheMetrics } from '../../../services/avalanche/metrics.ts';
 import type { ClusterModel, ModelOptions, ModelProcess, ModelSystem } from '../../cluster/types.ts';
 import { Clients, SCRIPTS } from './clients.ts';
-import { memoryBytes, PARTS } from './costs.ts';
+import { COSTS, memoryBytes, PARTS } from './costs.ts';
 import { exactProcesses } from './exact/process.ts';
 import { Latencies, quantiles } from './latencies.ts';
 import type { Network, Process } from './network.ts';
@@ -23,8 +23,7 @@ export const avalancheCluster: ClusterModel = {
   create: createSystem,
 };
 
-/** @param changes to the parameters that real nodes have */
-export function createSystem(options: ModelOptions, changes: Partial<Parameters> = {}): ModelSystem {
+export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem {
   const { machines, mode, hostNodes, script, deadlineUs } = options;
   const stakes = Array.from({ length: machines.count * hostNodes }, () => 1);
   const metrics = createMetrics({
@@ -34,7 +33,9 @@ export function createSystem(options: ModelOptions, changes: Partial<Parameters>
   });
   const network: Network = {
     ...{ machines, hostNodes, stakes, hasRivals: script === 'avalanche/double_spends.ts' },
-    parameters: { ...parametersFor({ stakes, own: { length: hostNodes } }), ...changes },
+    parameters: parametersFor({ stakes, own: { length: hostNodes } }),
+    costs,
+    random: machines.fork('costs'),
     ...{ metrics: createAvalancheMetrics(metrics), latencies: new Latencies(), issued: { vertices: 0, bytes: 0 } },
   };
   const scaled =
@@ -48,7 +49,7 @@ export function createSystem(options: ModelOptions, changes: Partial<Parameters>
     clients: new Clients(network, processes, script, deadlineUs),
     metrics,
     unmodelled:
-      /^http_|_(frames|records|signatures|message_refused|received_bytes|disk_free|flush|queries|polls)_|_checkpoint_(seconds|height)|_peers|_objective_refusal_/,
+      /^http_|_(frames|records|signatures|received_bytes|disk_free|flush|queries|polls)_|_checkpoint_(seconds|height)|_peers|_objective_refusal_/,
     acceptedShare: () => scaled?.acceptedShare() ?? Number.NaN,
     figures: () => ({
       ...{ accepted: quantiles(latencies.accepted), final: quantiles(latencies.final), terms: latencies.terms() },
@@ -68,11 +69,10 @@ function modelOf({ machines, hostNodes }: Network, host: Process, index: number,
     isReady: () => 3 * (machines.peersOf(index) + 1) > 2 * machines.count,
     obey({ misbehaviour = [], hosting }) {
       const attacks = attacksIn(misbehaviour);
-      const attacksOf = (node: number) => (isAmong(node, hosting?.misbehaving_share ?? 1) ? attacks : null);
-      hostile[index] = Array.from({ length: hostNodes }, (_, place) => attacksOf(index * hostNodes + place)).filter(
-        Boolean,
-      ).length;
-      host.misbehave(attacksOf);
+      const isHostile = (node: number) => attacks !== null && isAmong(node, hosting?.misbehaving_share ?? 1);
+      const nodes = Array.from({ length: hostNodes }, (_, place) => index * hostNodes + place);
+      hostile[index] = nodes.filter(isHostile).length;
+      host.misbehave(attacks, isHostile);
     },
     gauges: () => ({
       avalanche_checkpoint_height: host.height,
@@ -95,7 +95,7 @@ function showTotals(network: Network, processes: readonly Process[], hostile: re
     const running = processes.filter((_, index) => machines.isUp(index));
     const worst = (of: (host: Process) => number) => Math.max(0, ...running.map(of));
     const unfinal = running.reduce((sum, { requests }) => sum + requests.size, 0);
-    const bytes = memoryBytes(stakes.length, hostNodes, unfinal);
+    const bytes = memoryBytes(stakes.length, unfinal);
     if (running.length === 0) metrics.hostedNodes.remove();
     else metrics.hostedNodes.set(running.length * hostNodes);
     metrics.byzantineNodes.set(hostile.reduce((sum, count) => sum + count));

@@ -5,12 +5,12 @@ import { SteadyLoad, startAll } from '../../cluster/steady.ts';
 import type { Mode } from '../../cluster/types.ts';
 import { createSystem } from './model.ts';
 
-/** Sixty nodes in six processes. */
+/** Ten nodes in each process. */
 function start(
   mode: Mode,
-  { script = 'transactions', network = 'region', seed = 1, misbehaviours = [] as string[] } = {},
+  { script = 'transactions', network = 'region', processes = 6, seed = 1, misbehaviours = [] as string[] } = {},
 ) {
-  const machines = new Machines(6, PROFILES.get(network)!, seed);
+  const machines = new Machines(processes, PROFILES.get(network)!, seed);
   const system = createSystem({
     machines,
     mode,
@@ -34,29 +34,31 @@ function start(
   };
 }
 
-test.each(['region', 'multi-region'])(
-  'in the network %s the scaled mode is within a tenth of the exact one',
-  (network) => {
-    const [scaled, exact] = (['scaled', 'exact'] as const).map((mode) => {
-      const { run, system, load, machines } = start(mode, { network });
-      run(8, 20);
-      run(2, 0);
-      const { accepted, final } = system.figures();
-      return {
-        served: load.served,
-        accepted: accepted.p50,
-        final: final.p50,
-        messages: machines.links.messages,
-        bytes: machines.links.bytes,
-      };
-    });
-    expect(exact!.served).toBe(160);
-    const far = Object.entries(scaled!).filter(
-      ([name, value]) => !(Math.abs(value / exact![name as 'served'] - 1) < 0.1),
-    );
-    expect({ far, exact }).toEqual({ far: [], exact });
-  },
-);
+test.each([
+  ['region', 6],
+  ['multi-region', 6],
+  // With relays.
+  ['region', 36],
+])('in the network %s with %i processes the scaled mode is within a tenth of the exact one', (network, processes) => {
+  const [scaled, exact] = (['scaled', 'exact'] as const).map((mode) => {
+    const { run, system, load, machines } = start(mode, { network, processes });
+    run(8, 20);
+    run(2, 0);
+    const { accepted, final } = system.figures();
+    return {
+      served: load.served,
+      accepted: accepted.p50,
+      final: final.p50,
+      messages: machines.links.messages,
+      bytes: machines.links.bytes,
+    };
+  });
+  expect(exact!.served).toBe(160);
+  const far = Object.entries(scaled!).filter(
+    ([name, value]) => !(Math.abs(value / exact![name as 'served'] - 1) < 0.1),
+  );
+  expect({ far, exact }).toEqual({ far: [], exact });
+});
 
 test('a seed gives one trace, and another seed another', () => {
   const hashes = [1, 1, 2].map((seed) => {
@@ -109,20 +111,10 @@ test('a process that was killed catches up', () => {
 test.each(['scaled', 'exact'] as const)(
   '%s: a transaction that is final unaccepted counts as accepted then',
   async (mode) => {
-    const machines = new Machines(3, PROFILES.get('region')!, 1);
-    const setup = {
-      machines,
-      mode,
-      hostNodes: 2,
-      script: 'avalanche/transactions.ts',
-      deadlineUs: 10e6,
-      misbehaviours: [],
-    };
-    // No series of polls gets so long.
-    const system = createSystem(setup, { beta: 200 });
-    const load = new SteadyLoad(machines, system);
-    startAll(machines, system);
-    for (const perSecond of [5, 0, 0, 0]) load.second(perSecond);
+    const { run, system, misbehave } = start(mode, { misbehaviours: ['votes_reject'] });
+    misbehave(0.2);
+    run(1, 5);
+    run(3, 0);
     const { accepted, final } = system.figures();
     expect([accepted.count, accepted.p50]).toEqual([5, final.p50]);
     expect((await system.metrics.exposition()).body).toMatch(/^avalanche_acceptance_seconds_count\S* 5$/m);

@@ -1,9 +1,11 @@
+import type { Prng } from '../../../kit/prng.ts';
 import type { Attacks } from '../../../services/avalanche/core/byzantine/misbehave.ts';
 import type { Height, Id, NodeIndex, Transaction } from '../../../services/avalanche/core/types.ts';
 import type { Parameters } from '../../../services/avalanche/host/parameters.ts';
 import type { AvalancheMetrics } from '../../../services/avalanche/metrics.ts';
 import type { Machines } from '../../cluster/machines.ts';
 import type { Entry } from '../../cluster/types.ts';
+import type { CostTable } from './costs.ts';
 import type { Latencies } from './latencies.ts';
 import type { Requests } from './requests.ts';
 
@@ -13,6 +15,9 @@ export interface Network {
   readonly hostNodes: number;
   readonly stakes: readonly number[];
   readonly parameters: Parameters;
+  readonly costs: CostTable;
+  /** For costs that vary. */
+  readonly random: Prng;
   readonly metrics: AvalancheMetrics;
   readonly latencies: Latencies;
   /** Whether clients spend inputs twice. */
@@ -22,17 +27,19 @@ export interface Network {
 
 export interface Process {
   readonly requests: Requests;
-  /** The last checkpoint that all its nodes know. */
+  /** The last checkpoint that it knows. */
   readonly height: Height;
   readonly last: Id;
   readonly view: number;
   /** Whether it knows a transaction that is not decided. */
   readonly isBusy: boolean;
+  /** For how long a transaction may wait for its batch. */
+  readonly pauseMs: number;
   start(): void;
   crash(): void;
   /** Takes a transaction whose signature is verified, and that `requests` has admitted. */
   submit(transaction: Transaction, client: Client): void;
-  misbehave(attacksOf: (node: NodeIndex) => Attacks | null): void;
+  misbehave(attacks: Attacks | null, isHostile: (node: NodeIndex) => boolean): void;
   entries(): Iterable<Entry>;
 }
 

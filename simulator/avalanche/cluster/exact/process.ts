@@ -1,34 +1,39 @@
+import { Resolver } from '../../../../services/avalanche/core/resolve.ts';
 import type { Network, Process } from '../network.ts';
 import { Requests } from '../requests.ts';
 import { Disk } from './disk.ts';
 import { Host } from './host.ts';
 
-/** Each node is the product's whole core. A process keeps its disk, and has a new `Host` for each life. */
+/** Each process has the product's whole core. It keeps its disk, and has a new `Host` for each life. */
 export function exactProcesses(network: Network): Process[] {
   const hosts: Host[] = [];
+  const resolver = new Resolver();
   return Array.from({ length: network.machines.count }, (_, index) => {
     const [disk, requests] = [new Disk(network.machines, index), new Requests(network, index)];
-    const slowest = () => hosts[index]!.nodes.slowest;
+    const core = () => hosts[index]!.nodes.core;
     return {
       requests,
       get height() {
-        return slowest().height;
+        return core().height;
       },
       get last() {
-        return slowest().last;
+        return core().last;
       },
       get view() {
-        return slowest().view;
+        return core().view;
       },
       get isBusy() {
-        return slowest().underWay.transactions > 0;
+        return core().underWay.transactions > 0;
+      },
+      get pauseMs() {
+        return hosts[index]!.pauseMs;
       },
       start() {
-        hosts[index] = new Host({ ...network, hosts }, index, disk, requests);
+        hosts[index] = new Host({ ...network, hosts, resolver }, index, disk, requests);
       },
       crash: () => disk.crash(),
       submit: (transaction, client) => hosts[index]!.submit(transaction, client),
-      misbehave: (attacksOf) => hosts[index]!.nodes.misbehave(attacksOf),
+      misbehave: (attacks, isHostile) => hosts[index]!.nodes.misbehave(attacks, isHostile),
       entries: () => disk.entries(),
     };
   });

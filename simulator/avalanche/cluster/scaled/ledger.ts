@@ -14,15 +14,19 @@ import type {
 } from '../../../../services/avalanche/core/types.ts';
 import type { Entry } from '../../../cluster/types.ts';
 import type { Micros } from '../../../types.ts';
+import { BYTES } from '../costs.ts';
 
-/** What a process has of a vertex. Each successful poll of its nodes adds one to `KNOWN`. */
-export const [ON_ITS_WAY, MISSED, STORING, BLOCKED, KNOWN] = [0, 1, 2, 3, 4];
+/** What a process has of a vertex. */
+export const [ON_ITS_WAY, MISSED, STORING, KNOWN] = [0, 1, 2, 3];
 
 /** A vertex, once for all processes. It has no parents and never becomes void. */
 export class SharedVertex implements Vertex {
   readonly id: Id;
-  readonly issuer: number;
+  readonly issuer = 0;
   readonly process: number;
+  /** The last checkpoint that its issuer knew. */
+  readonly issuedAt: Height;
+  readonly bytes: number;
   readonly height = Number.POSITIVE_INFINITY;
   readonly parents: readonly Id[] = [];
   readonly transactions: readonly Transaction[];
@@ -35,9 +39,10 @@ export class SharedVertex implements Vertex {
   shown = 0;
   readonly times = { issuedUs: 0 as Micros, sentUs: 0 as Micros };
 
-  constructor(id: Id, issuer: number, origin: number, transactions: readonly Transaction[], processes: number) {
+  constructor(id: Id, origin: number, issuedAt: Height, transactions: readonly Transaction[], processes: number) {
     this.id = id;
-    this.issuer = issuer;
+    this.issuedAt = issuedAt;
+    this.bytes = BYTES.vertex(transactions.length);
     this.process = origin;
     this.transactions = transactions;
     this.states = new Uint8Array(processes);
@@ -52,8 +57,14 @@ export interface Shown {
   readonly transactions: readonly Transaction[];
 }
 
+/** What is kept of a checkpoint. */
 export interface Decision {
-  readonly certificate: Certificate;
+  readonly id: Id;
+  readonly height: Height;
+  /** Of its certificate. */
+  readonly bytes: number;
+  readonly ballots: number;
+  readonly reports: number;
   readonly final: number;
   readonly contested: readonly Spending[];
 }
@@ -121,7 +132,7 @@ export class Ledger {
         certificate,
         reports.map((report) => this.#reports.get(report)!),
       );
-    assert(this.at(height).certificate.checkpoint.id === id, `two checkpoints are certified at height ${height}`);
+    assert(this.at(height).id === id, `two checkpoints are certified at height ${height}`);
   }
 
   #decide(certificate: Certificate, reports: readonly Report[]): void {
@@ -140,7 +151,15 @@ export class Ledger {
     });
     for (const report of this.#reports.values())
       if (report.height < height) for (const kept of [this.#reports, this.#shown]) kept.delete(report.id);
-    this.#decisions.push({ certificate, final: resolution.final.length, contested: resolution.contested });
+    this.#decisions.push({
+      id,
+      height,
+      bytes: BYTES.certificate(certificate),
+      ballots: certificate.ballots.length,
+      reports: reports.length,
+      final: resolution.final.length,
+      contested: resolution.contested,
+    });
   }
 
   /** The reports with what they show. The vertices that all of them show are the parents of one tip, which is added to `byId`. */

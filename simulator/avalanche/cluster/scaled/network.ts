@@ -1,15 +1,27 @@
 import type { Prng } from '../../../../kit/prng.ts';
 import { Electorate } from '../../../../services/avalanche/core/agreement.ts';
 import { consensusRules } from '../../../../services/avalanche/core/rules.ts';
-import { StakeSampler } from '../../../../services/avalanche/core/sampler.ts';
 import type { Height, NodeIndex } from '../../../../services/avalanche/core/types.ts';
 import type { Receiver } from '../../../cluster/machines.ts';
 import type { Network } from '../network.ts';
 import type { Said } from './checkpoints.ts';
-import { CHECKED, PROGRESS, QUERY, STATEMENT, STORED, TICK, VERTEX, VOTES, WAITING_QUERY } from './events.ts';
-import { KNOWN, Ledger, type SharedVertex } from './ledger.ts';
+import {
+  BROUGHT,
+  CHECKED,
+  GATHERED,
+  PROGRESS,
+  QUERY,
+  STATEMENT,
+  STORED,
+  TICK,
+  VERIFIED,
+  VERTEX,
+  VOTES,
+} from './events.ts';
+import { Ledger, type SharedVertex } from './ledger.ts';
 import type { Poll } from './polls.ts';
 import { ScaledProcess } from './process.ts';
+import type { Brought, Visit } from './relays.ts';
 
 /** `acceptedShare` is of a vertex of this age. */
 const PROBE_US = 10_000_000;
@@ -33,52 +45,46 @@ export class ProcessElectorate extends Electorate {
 }
 
 /**
- * The scaled mode. The nodes of a process get the same inputs, so one `Conflicts` and one `Round` of the core stand for all its honest ones, and
- * what the processes have of a vertex is an array of bytes. Samples are drawn from all nodes, and each message between processes is an event.
+ * The scaled mode. Each process has the core's `Conflicts` and `Round`, but no graph: what the processes have of a vertex is an array of bytes.
+ * Each message between processes is an event.
  */
 export class ScaledNetwork implements Receiver {
   readonly shared: Network;
   readonly ledger: Ledger;
   readonly electorate: ProcessElectorate;
-  readonly sampler: StakeSampler;
   readonly random: Prng;
-  /** By node. */
-  readonly isLying: Uint8Array;
-  /** By process, for the poll that is beginning. */
-  readonly units: Int32Array;
   readonly processes: readonly ScaledProcess[];
   /** The latest vertex at each call of `acceptedShare`. */
   readonly #probes: SharedVertex[] = [];
 
   /** @param isSplit whether the nodes of a process may differ in what they sign; following that takes several times as long */
   constructor(shared: Network, isSplit: boolean) {
-    const { machines, stakes } = shared;
+    const { machines } = shared;
     this.shared = shared;
     this.electorate = new ProcessElectorate(shared, isSplit ? shared.hostNodes : 1);
     this.ledger = new Ledger(this.electorate.stakes);
-    this.sampler = new StakeSampler(stakes);
-    this.random = machines.fork('samples');
-    this.isLying = new Uint8Array(stakes.length);
-    this.units = new Int32Array(machines.count);
+    this.random = machines.fork('choices');
     this.processes = Array.from({ length: machines.count }, (_, index) => new ScaledProcess(this, index));
     machines.receiver = this;
   }
 
   receive(machine: number, kind: number, value: number, reference: unknown): void {
     const to = this.processes[machine]!;
-    if (kind === QUERY) to.polls.asked(reference as Poll, value);
-    else if (kind === VOTES) to.polls.answered(reference as Poll, value);
-    else if (kind === VERTEX) to.vertices.arrived(reference as SharedVertex);
-    else if (kind === STORED) to.vertices.stored(reference as SharedVertex);
-    else if (kind === WAITING_QUERY) to.polls.answer(reference as Poll, value);
-    else if (kind === STATEMENT) to.checkpoints.arrived(reference as Said);
-    else if (kind === CHECKED) to.checkpoints.take(reference as Said);
+    if (kind === VERTEX) to.vertices.arrived(reference as Visit);
+    else if (kind === STORED) to.vertices.stored(reference as Visit);
+    else if (kind === GATHERED) to.relays.gather(reference as Visit, value);
     else if (kind === TICK) to.onTick();
+    else if (kind === VOTES) to.polls.answered(reference as Poll, value);
+    else if (kind === VERIFIED) to.relays.pass(reference as Visit);
+    else if (kind === BROUGHT) to.relays.count(reference as Brought);
+    else if (kind === STATEMENT) to.checkpoints.arrived(reference as Said, value);
+    else if (kind === CHECKED) to.checkpoints.take(reference as Said);
+    else if (kind === QUERY) to.polls.asked(reference as Poll);
     else if (kind === PROGRESS) to.checkpoints.compare(value);
   }
 
   acceptedShare(): number {
-    const { machines, parameters } = this.shared;
+    const { machines } = this.shared;
     const probes = this.#probes;
     const latest = this.ledger.open.at(-1);
     if (latest !== undefined && latest !== probes.at(-1)) probes.push(latest);
@@ -86,10 +92,8 @@ export class ScaledNetwork implements Receiver {
       probe !== undefined && probe.times.sentUs <= machines.now - PROBE_US;
     while (isDue(probes[1])) probes.shift();
     if (!isDue(probes[0])) return Number.NaN;
-    const { states, settledAt } = probes[0]!;
-    const knowing = this.processes.filter(
-      ({ index, height }) => machines.isUp(index) && (settledAt <= height || states[index]! >= KNOWN + parameters.beta),
-    );
+    const { settledAt } = probes[0]!;
+    const knowing = this.processes.filter(({ index, height }) => machines.isUp(index) && settledAt <= height);
     return knowing.length / machines.count;
   }
 }

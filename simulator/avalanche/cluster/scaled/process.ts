@@ -2,7 +2,6 @@ import type { Attacks } from '../../../../services/avalanche/core/byzantine/misb
 import { Conflicts } from '../../../../services/avalanche/core/conflicts.ts';
 import type { Height, Id, NodeIndex, Transaction } from '../../../../services/avalanche/core/types.ts';
 import { Batches } from '../../../../services/avalanche/host/batches.ts';
-import { takerAt } from '../../../../services/avalanche/host/nodes.ts';
 import { TICK_MS, verticesPerSecondMax } from '../../../../services/avalanche/host/parameters.ts';
 import type { Machines } from '../../../cluster/machines.ts';
 import type { Entry } from '../../../cluster/types.ts';
@@ -14,10 +13,8 @@ import { TICK } from './events.ts';
 import type { Decision } from './ledger.ts';
 import type { ScaledNetwork } from './network.ts';
 import { Polls } from './polls.ts';
+import { Relays } from './relays.ts';
 import { Vertices } from './vertices.ts';
-
-/** Requests are not kept by node. */
-export const PLACE = 0;
 
 /** A process of the scaled mode. A crash costs it the work under way; what it had stored or signed stays. */
 export class ScaledProcess implements Process {
@@ -31,11 +28,12 @@ export class ScaledProcess implements Process {
   readonly conflicts: Conflicts;
   readonly vertices: Vertices;
   readonly polls: Polls;
+  readonly relays: Relays;
   readonly checkpoints: Checkpoints;
   #batches!: Batches<Transaction>;
-  honest: readonly NodeIndex[];
-  /** Of its other nodes. */
+  /** Of its hostile nodes, and how many of its nodes lie in polls. */
   attacks: Attacks = {};
+  liars = 0;
   tick = 0;
   height: Height = 0;
   last: Id = '';
@@ -45,12 +43,13 @@ export class ScaledProcess implements Process {
     this.network = network;
     this.machines = machines;
     this.index = index;
-    this.honest = this.nodes = Array.from({ length: hostNodes }, (_, place) => index * hostNodes + place);
-    this.costs = new Costs(machines.resources, index);
+    this.nodes = Array.from({ length: hostNodes }, (_, place) => index * hostNodes + place);
+    this.costs = new Costs(network.shared, index);
     this.requests = new Requests(network.shared, index);
     this.conflicts = new Conflicts(parameters);
     this.vertices = new Vertices(this);
     this.polls = new Polls(this);
+    this.relays = new Relays(this);
     this.checkpoints = new Checkpoints(this);
   }
 
@@ -60,6 +59,10 @@ export class ScaledProcess implements Process {
 
   get isBusy(): boolean {
     return this.vertices.known.length > 0;
+  }
+
+  get pauseMs(): number {
+    return this.#batches.pauseMs;
   }
 
   start(): void {
@@ -72,25 +75,27 @@ export class ScaledProcess implements Process {
         after: (delayMs, action) => machines.at(index, machines.now + 1000 * delayMs, action),
       },
     );
+    this.checkpoints.start();
     this.onTick();
   }
 
   crash(): void {
-    this.misbehave(() => null);
+    this.misbehave(null, () => false);
     this.vertices.crash();
     this.polls.crash();
+    this.relays.crash();
   }
 
   submit(transaction: Transaction, client: Client): void {
     const outcome = this.network.ledger.outcome(transaction, this.height);
     if (outcome !== null) client.hear(outcome);
-    else if (this.requests.add(transaction, PLACE, client)) this.#batches.add(transaction);
+    else if (this.requests.add(transaction, client)) this.#batches.add(transaction);
   }
 
-  misbehave(attacksOf: (node: NodeIndex) => Attacks | null): void {
-    this.honest = this.nodes.filter((node) => attacksOf(node) === null);
-    this.attacks = this.nodes.map(attacksOf).find((attacks) => attacks !== null) ?? {};
-    for (const node of this.nodes) this.network.isLying[node] = Number(attacksOf(node)?.votes !== undefined);
+  misbehave(attacks: Attacks | null, isHostile: (node: NodeIndex) => boolean): void {
+    this.attacks = attacks ?? {};
+    this.liars = attacks?.votes === undefined ? 0 : this.nodes.filter(isHostile).length;
+    this.checkpoints.misbehave(isHostile);
   }
 
   entries(): Iterable<Entry> {
@@ -101,7 +106,8 @@ export class ScaledProcess implements Process {
   onTick(): void {
     const { machines, index } = this;
     this.tick += 1;
-    this.costs.tick(this.nodes.length);
+    this.costs.tick();
+    this.relays.onTick();
     this.polls.onTick();
     this.checkpoints.onTick();
     machines.post(index, Math.max(machines.now + 1000 * TICK_MS, machines.resources.freeAt(index)), TICK, 0, null);
@@ -113,33 +119,37 @@ export class ScaledProcess implements Process {
   }
 
   /** Goes on to the next checkpoint. */
-  apply({ certificate: { checkpoint }, final, contested }: Decision): void {
+  apply({ id, height, final, reports, contested }: Decision): void {
     const { ledger } = this.network;
-    const { height } = checkpoint;
-    [this.height, this.last] = [height, checkpoint.id];
-    this.costs.apply(this.nodes.length, final);
+    [this.height, this.last] = [height, id];
+    this.costs.apply(final, reports);
     for (const candidate of this.conflicts.values())
       if (ledger.outcome(candidate.transaction, height) !== null) this.conflicts.remove(candidate);
     this.conflicts.settle(contested);
     this.keepPreferences();
-    this.vertices.forget(height);
+    this.vertices.reached(height);
     this.machines.at(this.index, this.costs.sync(), () => this.#tell(height));
   }
 
   #tell(height: Height): void {
     for (const { transaction, isAccepted } of this.requests.values()) {
       const type = this.network.ledger.outcome(transaction, height);
-      if (type !== null) this.requests.happened({ type, transaction: transaction.id, wasAccepted: isAccepted }, PLACE);
+      if (type !== null) this.requests.happened({ type, transaction: transaction.id, wasAccepted: isAccepted });
     }
   }
 
   /** What a client sends again may be in a vertex already. */
   #issue(batch: readonly Transaction[]): void {
     const { ledger } = this.network;
-    const issuer = this.honest[takerAt(this.machines.now / 1000, this.honest.length)] ?? this.nodes[0]!;
-    const isOpen = (transaction: Transaction) => ledger.outcome(transaction, this.height) === null;
-    const news = batch.filter((transaction) => isOpen(transaction) && !this.vertices.has(ledger.vertexOf(transaction)));
-    this.costs.tick(batch.length + 1);
-    if (news.length > 0) this.vertices.issue(issuer, news);
+    const news: Transaction[] = [];
+    for (const transaction of batch) {
+      const vertex = ledger.vertexOf(transaction);
+      this.costs.step();
+      if (ledger.outcome(transaction, this.height) !== null) continue;
+      if (vertex !== undefined && this.vertices.has(vertex)) this.vertices.watch(vertex, transaction);
+      else news.push(transaction);
+    }
+    this.costs.step();
+    if (news.length > 0) this.vertices.issue(news);
   }
 }

@@ -1,9 +1,10 @@
-import type { Height, NodeIndex, Transaction } from '../../../../services/avalanche/core/types.ts';
+import type { Height, Transaction } from '../../../../services/avalanche/core/types.ts';
 import type { Micros } from '../../../types.ts';
 import { BYTES } from '../costs.ts';
-import { STORED, VERTEX } from './events.ts';
-import { BLOCKED, KNOWN, MISSED, SharedVertex, STORING } from './ledger.ts';
+import { STORED, VERIFIED } from './events.ts';
+import { KNOWN, MISSED, ON_ITS_WAY, SharedVertex, STORING } from './ledger.ts';
 import type { ScaledProcess } from './process.ts';
+import type { Visit } from './relays.ts';
 
 /** As `REMIND_MS` of the real host. */
 const ASK_AGAIN_US = 250_000;
@@ -16,7 +17,9 @@ export class Vertices {
   /** Until then new vertices wait for a parent that was asked for. */
   #blockedUs: Micros = 0;
   /** When the last vertex that has arrived is durable. */
-  durableUs: Micros = 0;
+  #durableUs: Micros = 0;
+  /** Their issuers know a checkpoint that this process does not: votes wait for it. */
+  #early: Visit[] = [];
   /** Not settled, in the order in which they came. Between two checkpoints it only grows. */
   known: SharedVertex[] = [];
   /** In those. */
@@ -26,81 +29,104 @@ export class Vertices {
     this.#process = host;
   }
 
-  has(vertex: SharedVertex | undefined): boolean {
-    return vertex !== undefined && vertex.states[this.#process.index]! >= KNOWN;
+  has(vertex: SharedVertex): boolean {
+    return vertex.states[this.#process.index] === KNOWN;
   }
 
-  issue(issuer: NodeIndex, transactions: readonly Transaction[]): void {
-    const { machines, index, costs, network } = this.#process;
+  issue(transactions: readonly Transaction[]): void {
+    const { machines, index, costs, network, height, polls, relays, requests } = this.#process;
     const issuedUs = machines.now;
-    machines.at(index, costs.sign(), () => {
+    machines.at(index, costs.issue(transactions.length), () => {
       const { issued } = network.shared;
-      const vertex = new SharedVertex(`v${issued.vertices}`, issuer, index, transactions, machines.count);
-      const bytes = BYTES.vertex(transactions.length);
+      const vertex = new SharedVertex(`v${issued.vertices}`, index, height, transactions, machines.count);
       Object.assign(vertex.times, { issuedUs, sentUs: machines.now });
       issued.vertices += 1;
-      issued.bytes += bytes;
+      issued.bytes += vertex.bytes;
       network.ledger.add(vertex);
-      for (let to = 0; to < machines.count; to++)
-        if (to !== index && !machines.transmit(index, to, bytes, VERTEX, 0, vertex))
-          network.processes[to]!.vertices.#miss(vertex);
-      this.stored(vertex);
-      this.#process.polls.hurry(vertex);
+      this.#take(vertex);
+      for (const { id } of transactions) requests.happened({ type: 'processing', transaction: id, vertex: vertex.id });
+      relays.spread(vertex, polls.first(vertex));
     });
   }
 
-  arrived(vertex: SharedVertex): void {
-    const { machines, index } = this.#process;
-    machines.received(index, BYTES.vertex(vertex.transactions.length));
-    this.heardOf(vertex.process);
-    this.#store(vertex, this.#blockedUs);
+  /** A client has sent a transaction of another process's vertex here, too. */
+  watch(vertex: SharedVertex, transaction: Transaction): void {
+    const { conflicts, polls, requests } = this.#process;
+    if (conflicts.get(transaction.id) === undefined) conflicts.add(transaction);
+    requests.happened({ type: 'processing', transaction: transaction.id, vertex: vertex.id });
+    polls.watch(vertex);
   }
 
-  /** All nodes take it in. */
-  stored(vertex: SharedVertex): void {
-    const { index, costs, nodes, network, conflicts, height, polls } = this.#process;
-    vertex.states[index] = KNOWN;
-    costs.takeVertex(nodes.length, vertex.transactions.length);
-    if (vertex.settledAt <= height) return;
-    this.known.push(vertex);
-    this.transactions += vertex.transactions.length;
-    polls.add(vertex);
-    if (!network.shared.hasRivals && vertex.process !== index) return;
-    for (const transaction of vertex.transactions)
-      if (conflicts.get(transaction.id) === undefined && network.ledger.outcome(transaction, height) === null)
-        conflicts.add(transaction);
-    this.#process.keepPreferences();
+  arrived(visit: Visit): void {
+    const { machines, index, costs } = this.#process;
+    const { vertex } = visit;
+    const { length } = vertex.transactions;
+    machines.received(index, vertex.bytes);
+    this.heardOf(vertex.process);
+    const state = vertex.states[index];
+    if (state === STORING || state === KNOWN) {
+      machines.post(index, Math.max(costs.readAgain(length), state === KNOWN ? 0 : this.#durableUs), STORED, 0, visit);
+      return;
+    }
+    const verifiedUs = costs.read(length);
+    if (visit.relay === index) machines.post(index, verifiedUs, VERIFIED, 0, visit);
+    vertex.states[index] = STORING;
+    this.#durableUs = Math.max(costs.write(verifiedUs, length), this.#blockedUs);
+    machines.post(index, this.#durableUs, STORED, 0, visit);
+  }
+
+  stored(visit: Visit): void {
+    const { height, relays } = this.#process;
+    this.#take(visit.vertex);
+    if (visit.vertex.issuedAt > height) this.#early.push(visit);
+    else relays.vote(visit);
+  }
+
+  miss(vertex: SharedVertex): void {
+    const { index } = this.#process;
+    if (vertex.states[index] !== ON_ITS_WAY) return;
+    vertex.states[index] = MISSED;
+    const missed = this.#missed.get(vertex.process) ?? { vertices: [], askedUs: -ASK_AGAIN_US };
+    missed.vertices.push(vertex);
+    this.#missed.set(vertex.process, missed);
   }
 
   heardOf(peer: number): void {
     if (this.#missed.size > 0) this.#ask(peer);
   }
 
-  forget(height: Height): void {
+  /** The process knows this checkpoint now. */
+  reached(height: Height): void {
     this.known = this.known.filter(({ settledAt }) => settledAt > height);
     this.transactions = this.known.reduce((sum, { transactions }) => sum + transactions.length, 0);
+    for (const visit of this.#early.splice(0)) if (visit.vertex.settledAt > height) this.stored(visit);
   }
 
   /** What was not durable is missed. */
   crash(): void {
     const { network, index } = this.#process;
-    this.#blockedUs = this.durableUs = 0;
-    for (const vertex of network.ledger.open)
-      if (vertex.states[index] !== MISSED && !this.has(vertex)) this.#miss(vertex);
+    this.#blockedUs = this.#durableUs = 0;
+    this.#early = [];
+    for (const vertex of network.ledger.open) {
+      if (vertex.states[index] === STORING) vertex.states[index] = ON_ITS_WAY;
+      this.miss(vertex);
+    }
   }
 
-  #store(vertex: SharedVertex, notBeforeUs: Micros): void {
-    const { machines, index, costs } = this.#process;
-    this.durableUs = costs.store(vertex.transactions.length);
-    vertex.states[index] = notBeforeUs > this.durableUs ? BLOCKED : STORING;
-    machines.post(index, Math.max(this.durableUs, notBeforeUs), STORED, 0, vertex);
-  }
-
-  #miss(vertex: SharedVertex): void {
-    vertex.states[this.#process.index] = MISSED;
-    const missed = this.#missed.get(vertex.process) ?? { vertices: [], askedUs: -ASK_AGAIN_US };
-    missed.vertices.push(vertex);
-    this.#missed.set(vertex.process, missed);
+  /** The core takes in a durable vertex. */
+  #take(vertex: SharedVertex): void {
+    const { index, costs, network, conflicts, height } = this.#process;
+    if (this.has(vertex)) return;
+    vertex.states[index] = KNOWN;
+    costs.takeVertex(vertex.transactions.length);
+    if (vertex.settledAt <= height) return;
+    this.known.push(vertex);
+    this.transactions += vertex.transactions.length;
+    if (!network.shared.hasRivals && vertex.process !== index) return;
+    for (const transaction of vertex.transactions)
+      if (conflicts.get(transaction.id) === undefined && network.ledger.outcome(transaction, height) === null)
+        conflicts.add(transaction);
+    this.#process.keepPreferences();
   }
 
   #ask(peer: number): void {
@@ -109,17 +135,25 @@ export class Vertices {
     const roundTripUs = missed === undefined ? 0 : machines.links.roundTripUs(index, peer);
     if (missed === undefined || machines.now < missed.askedUs + roundTripUs + ASK_AGAIN_US) return;
     const wanted = [...missed.vertices];
-    const bytes = wanted.reduce((sum, { transactions }) => sum + BYTES.vertex(transactions.length), 0);
+    const bytes = wanted.reduce((sum, each) => sum + each.bytes, 0);
     // While the answer to the last request waits for the main thread, there is no need for another.
     missed.askedUs = Math.max(machines.resources.freeAt(index), machines.resources.freeAt(peer));
     this.#blockedUs = Math.max(this.#blockedUs, machines.now + roundTripUs);
     machines.send(index, peer, BYTES.want(wanted.length), () =>
-      machines.send(peer, index, bytes, () => {
-        for (const vertex of wanted) if (vertex.states[index] === MISSED) this.#store(vertex, 0);
-        const left = this.#missed.get(peer)?.vertices.filter(({ states }) => states[index] === MISSED) ?? [];
-        if (left.length === 0) this.#missed.delete(peer);
-        else this.#missed.set(peer, { vertices: left, askedUs: -ASK_AGAIN_US });
-      }),
+      machines.send(peer, index, bytes, () => this.#found(wanted, peer)),
     );
+  }
+
+  #found(vertices: readonly SharedVertex[], peer: number): void {
+    const { machines, index, costs } = this.#process;
+    for (const vertex of vertices.filter(({ states }) => states[index] === MISSED)) {
+      const { length } = vertex.transactions;
+      vertex.states[index] = STORING;
+      this.#durableUs = costs.write(costs.read(length), length);
+      machines.at(index, this.#durableUs, () => this.#take(vertex));
+    }
+    const left = this.#missed.get(peer)?.vertices.filter(({ states }) => states[index] === MISSED) ?? [];
+    if (left.length === 0) this.#missed.delete(peer);
+    else this.#missed.set(peer, { vertices: left, askedUs: -ASK_AGAIN_US });
   }
 }

@@ -1,0 +1,100 @@
+/** Fits the simulator to some real networks on this machine, and holds its predictions against others. */
+import { onNetwork, sign } from '../avalanche/start.ts';
+import type { Findings } from '../avalanche.ts';
+import { type BenchContext, beside } from '../bench.ts';
+import { CLIENTS, FIGURES, type Figures, fit, predict, type Setting } from './fit.ts';
+
+const SECONDS = 20;
+/** Transactions of a peak, for one second of `--seconds` and one process. */
+const PEAK_OPERATIONS = 1500;
+
+/** The rates are about a twentieth and a third of the peak on two cores. */
+const setting = (processes: number, hostNodes: number): Setting => ({
+  processes,
+  hostNodes,
+  low: Math.max(10, Math.round(168 / processes)),
+  high: Math.round(1200 / processes),
+});
+
+export const FITTED = [setting(2, 40), setting(6, 20), setting(16, 20)];
+/** 500 nodes do not fit into three processes. */
+export const PREDICTED = [
+  setting(3, 50),
+  setting(10, 15),
+  setting(25, 6),
+  setting(5, 100),
+  setting(10, 50),
+  setting(25, 20),
+];
+
+const nameOf = ({ processes, hostNodes }: Setting, figure: string) =>
+  `predicted_${figure}_${processes * hostNodes}_in_${processes}`;
+
+export const PREDICTION_METRICS = PREDICTED.flatMap((each) => FIGURES.map((figure) => nameOf(each, figure)));
+
+export async function measurePrediction(context: BenchContext): Promise<Findings> {
+  const { onProgress, signal, settings } = context;
+  const { only = PREDICTION_METRICS } = settings;
+  const predicted = PREDICTED.filter((each) => FIGURES.some((figure) => only.includes(nameOf(each, figure))));
+  const real = await measureAll(context, [...FITTED, ...predicted]);
+  onProgress('fitting');
+  const model = await fit(
+    FITTED.map((each) => [each, real.get(each)!.figures]),
+    signal,
+  );
+  const findings = [];
+  for (const each of predicted) {
+    const [{ figures, lowCores }, measured] = [await predict(each, model, signal), real.get(each)!];
+    findings.push({
+      metrics: FIGURES.map((figure) => {
+        const unit = figure === 'peak' ? 'transactions/s' : 'seconds';
+        return beside(nameOf(each, figure), figures[figure], unit, 'real', measured.figures[figure]);
+      }),
+      note: `${nameOf(each, '*')}: at ${each.low} and ${each.high} a second; at the first, ${lowCores.toFixed(2)} cores in use, real nodes ${measured.lowCores.toFixed(2)}`,
+    });
+  }
+  const fitted = Object.entries({ ...model.hardware, ...model.costs }).map(([name, value]) =>
+    typeof value === 'number' ? `${name} ${Number(value.toPrecision(3))}` : `${name} ${value}`,
+  );
+  return {
+    metrics: findings.flatMap(({ metrics }) => metrics),
+    notes: [
+      ...findings.map(({ note }) => note),
+      `fitted to ${FITTED.map(({ processes }) => processes).join(', ')} processes: ${fitted.join(', ')}`,
+    ],
+  };
+}
+
+export async function measureAll(context: BenchContext, all: readonly Setting[]) {
+  const { seconds = SECONDS } = context.settings;
+  const loadsOf = ({ processes, low, high }: Setting) => {
+    const load = (rate: number, count: number, warmUp: number) =>
+      ({ wait: 'accepted', rate, count, warmUp, clients: rate === 0 ? CLIENTS : Math.min(CLIENTS, 2 * rate) }) as const;
+    const peak = Math.ceil((PEAK_OPERATIONS * seconds) / processes);
+    // The peak comes first, and its first half lets V8 compile.
+    return [load(0, peak, peak), load(high, high * seconds, 2 * high), load(low, low * seconds, 2 * low)] as const;
+  };
+  const needed = (each: Setting) => loadsOf(each).reduce((sum, { count, warmUp }) => sum + count + warmUp, 0);
+  const bodies = await sign(context, Math.max(...all.map(needed)));
+  const measured = new Map<Setting, { readonly figures: Figures; readonly lowCores: number }>();
+  for (const each of all.toSorted((a, b) => a.processes - b.processes)) {
+    context.onProgress(`${each.processes * each.hostNodes} real nodes in ${each.processes} processes`);
+    await onNetwork(context, each, bodies, async (network) => {
+      const loads = loadsOf(each);
+      const [peak, high, low] = [
+        await network.measure(loads[0]),
+        await network.measure(loads[1]),
+        await network.measure(loads[2]),
+      ];
+      const figures = {
+        low_p50: low.p50Seconds,
+        low_p95: low.p95Seconds,
+        high_p50: high.p50Seconds,
+        high_p95: high.p95Seconds,
+        peak: peak.perSecond,
+      };
+      measured.set(each, { figures, lowCores: low.nodeSeconds / (seconds + 2) });
+    });
+  }
+  return measured;
+}

@@ -1,0 +1,37 @@
+import type { Micros } from '../types.ts';
+
+/** What the processes run on. `docs/guides/simulation.md` says how the costs were fitted. */
+export interface Hardware {
+  /** Of each machine. */
+  readonly cores: number;
+  /** All processes and their clients are on one machine; otherwise each process has its own. */
+  readonly isShared: boolean;
+  /** All work takes so many times as long. */
+  readonly costFactor: number;
+  /** Added to work that finds its thread asleep: system calls, the scheduler, and caches that are cold. */
+  readonly wakeUs: Micros;
+  /** Main thread, on each side: a write or a read of a TLS socket, and the envelope. */
+  readonly messageUs: Micros;
+  /** The same, for its length. */
+  readonly bytesPerUs: number;
+  /** Of k6, for a request. It counts only on a shared machine. */
+  readonly clientUs: Micros;
+  /** An fsync takes between a half and one and a half times this. */
+  readonly syncUs: Micros;
+}
+
+export const HARDWARE: Hardware = {
+  cores: 4,
+  isShared: false,
+  costFactor: 1,
+  wakeUs: 60,
+  messageUs: 20,
+  bytesPerUs: 700,
+  clientUs: 400,
+  syncUs: 1000,
+};
+
+/** Node's pool has four threads. One core is left to the main thread, if there are two. */
+export function threadsOf({ cores }: Hardware): number {
+  return Math.max(1, Math.min(4, cores - 1));
+}
