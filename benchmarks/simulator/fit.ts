@@ -6,7 +6,7 @@ import { simulate } from './run.ts';
 
 /** For the peak. */
 export const CLIENTS = 256;
-const SECONDS = { peak: 4, steady: 30 };
+const SECONDS = { peak: 8, steady: 20 };
 /** Each pass tries every factor larger and smaller by this much. */
 const STEPS = [1.6, 1.6, 1.3, 1.3, 1.12, 1.05];
 
@@ -49,7 +49,7 @@ export async function predict({ processes, hostNodes, low, high }: Setting, mode
     simulate({ ...setup, perSecond, seconds: SECONDS.steady, drainSeconds: 1 }, signal);
   const [slow, fast] = [await steady(low), await steady(high)];
   const busy = await simulate(
-    { ...setup, perSecond: 0, clients: CLIENTS, seconds: SECONDS.peak, drainSeconds: 0 },
+    { ...setup, perSecond: 0, clients: CLIENTS, warmUpSeconds: SECONDS.peak, seconds: SECONDS.peak, drainSeconds: 0 },
     signal,
   );
   const figures: Figures = {
@@ -57,13 +57,16 @@ export async function predict({ processes, hostNodes, low, high }: Setting, mode
     low_p95: slow.accepted.p95,
     high_p50: fast.accepted.p50,
     high_p95: fast.accepted.p95,
-    peak: (busy.served + CLIENTS / 2) / SECONDS.peak,
+    peak: busy.served / SECONDS.peak,
   };
   return { figures, lowCores: slow.cores };
 }
 
 /** Least squares of the logarithms, by one factor at a time. */
-export async function fit(measured: readonly (readonly [Setting, Figures])[], signal: AbortSignal): Promise<Model> {
+export async function fitModel(
+  measured: readonly (readonly [Setting, Figures])[],
+  signal: AbortSignal,
+): Promise<Model> {
   const errorOf = async (model: Model) => {
     let sum = 0;
     for (const [setting, real] of measured) {

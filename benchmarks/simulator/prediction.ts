@@ -2,7 +2,7 @@
 import { onNetwork, sign } from '../avalanche/start.ts';
 import type { Findings } from '../avalanche.ts';
 import { type BenchContext, beside } from '../bench.ts';
-import { CLIENTS, FIGURES, type Figures, fit, predict, type Setting } from './fit.ts';
+import { CLIENTS, FIGURES, type Figures, fitModel, predict, type Setting } from './fit.ts';
 
 const SECONDS = 20;
 /** Transactions of a peak, for one second of `--seconds` and one process. */
@@ -38,7 +38,7 @@ export async function measurePrediction(context: BenchContext): Promise<Findings
   const predicted = PREDICTED.filter((each) => FIGURES.some((figure) => only.includes(nameOf(each, figure))));
   const real = await measureAll(context, [...FITTED, ...predicted]);
   onProgress('fitting');
-  const model = await fit(
+  const model = await fitModel(
     FITTED.map((each) => [each, real.get(each)!.figures]),
     signal,
   );

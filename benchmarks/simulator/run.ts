@@ -15,6 +15,8 @@ export interface Setup extends Size {
   /** Beside that rate: so many clients, each of which sends a transaction when its last one is answered. */
   readonly clients?: number;
   readonly seconds: number;
+  /** Of the same load before these; only its latencies count. */
+  readonly warmUpSeconds?: number;
   /** After the load, for the last transactions. */
   readonly drainSeconds: number;
   readonly hardware?: Hardware;
@@ -22,7 +24,7 @@ export interface Setup extends Size {
 }
 
 export async function simulate(setup: Setup, signal: AbortSignal) {
-  const { mode, nodes, hostNodes, network, perSecond, seconds } = setup;
+  const { mode, nodes, hostNodes, network, perSecond, seconds, warmUpSeconds = 0 } = setup;
   const machines = new Machines(nodes / hostNodes, PROFILES.get(network)!, 1, setup.hardware);
   const system = createSystem(
     { machines, mode, hostNodes, script: 'avalanche/overload.ts', deadlineUs: 30e6, misbehaviours: [] },
@@ -38,18 +40,20 @@ export async function simulate(setup: Setup, signal: AbortSignal) {
     }
   };
   const counts = () => ({
+    served: load.served,
     messages: links.messages,
     bytes: links.bytes,
     busyUs: resources.partUs.reduce((sum, us) => sum + us, resources.threadsUs),
   });
   startAll(machines, system);
+  load.keepBusy(setup.clients ?? 0, machines.now + 1e6 * (warmUpSeconds + seconds));
+  await pass(warmUpSeconds, perSecond);
   const [begunMs, before] = [performance.now(), counts()];
-  load.keepBusy(setup.clients ?? 0, machines.now + 1e6 * seconds);
   await pass(seconds, perSecond);
   const after = counts();
   const during = {
     wallSeconds: (performance.now() - begunMs) / 1000,
-    served: load.served,
+    served: after.served - before.served,
     messages: after.messages - before.messages,
     bytes: after.bytes - before.bytes,
     /** In use by all processes. */

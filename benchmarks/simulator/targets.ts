@@ -1,5 +1,6 @@
 import type { Target } from '../targets.ts';
 import { MODE_METRICS } from './modes.ts';
+import { PREDICTION_METRICS } from './prediction.ts';
 
 export const TARGETS: readonly Target[] = [
   { metric: 'messages_per_second', of: 'value', is: 'at least', bound: 10e6 },
@@ -8,6 +9,10 @@ export const TARGETS: readonly Target[] = [
   ...MODE_METRICS.flatMap(([, names]) => names).flatMap((metric): Target[] => [
     { metric, of: 'ratio', is: 'at least', bound: 0.95 },
     { metric, of: 'ratio', is: 'below', bound: 1.05 },
+  ]),
+  ...PREDICTION_METRICS.flatMap((metric): Target[] => [
+    { metric, of: 'ratio', is: 'at least', bound: 0.75 },
+    { metric, of: 'ratio', is: 'below', bound: 1.25 },
   ]),
   { metric: 'polls_until_broken_3000', of: 'value', is: 'below', bound: 1000 },
 ];

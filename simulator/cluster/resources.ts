@@ -3,6 +3,8 @@ import type { Micros } from '../types.ts';
 import { type Hardware, threadsOf } from './hardware.ts';
 
 const PARTS_MAX = 16;
+/** Work that is in the thread pool already when an urgent job comes: 24 verifications, as `signatures/thread_share.ts` allows. */
+const POOLED_US = 5000;
 
 /**
  * The main thread, the further threads and the disk of each process, and the cores that they run on. Each does its work in the order in which it comes.
@@ -74,7 +76,8 @@ export class Resources {
     const beginUs = Math.max(atUs, freeUs);
     this.#threadsFreeUs[machine] = beginUs + (jobs * eachUs) / this.threads;
     this.threadsUs += jobs * eachUs;
-    return this.#onCores(machine, jobs * eachUs, (isUrgent ? atUs : beginUs) + Math.ceil(jobs / this.threads) * eachUs);
+    const startUs = isUrgent ? Math.min(beginUs, atUs + POOLED_US / this.threads) : beginUs;
+    return this.#onCores(machine, jobs * eachUs, startUs + Math.ceil(jobs / this.threads) * eachUs);
   }
 
   /** When a client has sent a request. Its time for the answer is counted here as well. */

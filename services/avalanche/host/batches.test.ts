@@ -5,24 +5,43 @@ import { Batches } from './batches.ts';
 beforeEach(() => void jest.useFakeTimers());
 afterEach(() => void jest.useRealTimers());
 
-function batchesOf(count: number, everyMs: number) {
+function create() {
   const found: (readonly number[])[] = [];
-  const batches = new Batches<number>(40, (batch) => found.push(batch));
-  for (let item = 0; item < count; item++) {
-    jest.advanceTimersByTime(everyMs);
-    batches.add(item);
-  }
-  return found;
+  const disk = { storeMs: 0 };
+  const batches: Batches<number> = new Batches((batch) => {
+    found.push(batch);
+    setTimeout(() => batches.stored(batch), disk.storeMs);
+  });
+  const add = (count: number, everyMs: number, storeMs: number) => {
+    disk.storeMs = storeMs / 2;
+    for (let item = 0; item < count; item++) {
+      jest.advanceTimersByTime(everyMs);
+      batches.add(item, storeMs / 2);
+    }
+    jest.advanceTimersByTime(250);
+    return found.splice(0);
+  };
+  return { batches, add };
 }
 
-test('at a low rate nothing waits', () => {
-  expect(batchesOf(50, 50)).toHaveLength(50);
+test('nothing waits while the process keeps up, whatever the rate', () => {
+  expect(create().add(500, 2, 4)).toHaveLength(500);
 });
 
-test.each([0, 1, 5])('with one every %d ms all arrive in order, in few batches that fit a vertex', (everyMs) => {
-  const found = batchesOf(1000, everyMs);
-  jest.advanceTimersByTime(150);
-  expect(found.flat()).toEqual([...Array(1000).keys()]);
-  expect(found.length).toBeLessThan(100);
-  expect(found.filter(({ length }) => length === 0 || length > TRANSACTIONS_MAX)).toEqual([]);
+test.each([1, 5])(
+  'in a busy process, with one every %d ms, all arrive in order, in few batches that fit a vertex',
+  (everyMs) => {
+    const found = create().add(2000, everyMs, 20);
+    expect(found.flat()).toEqual([...Array(2000).keys()]);
+    expect(found.length).toBeLessThan(150);
+    expect(found.filter(({ length }) => length === 0 || length > TRANSACTIONS_MAX)).toEqual([]);
+  },
+);
+
+test('the pause has a limit, and ends with the overload', () => {
+  const { batches, add } = create();
+  add(2000, 20, 200);
+  expect(batches.pauseMs).toBeCloseTo(250, 0);
+  add(200, 20, 3);
+  expect(batches.pauseMs).toBe(0);
 });

@@ -1,10 +1,13 @@
 import { TRANSACTIONS_MAX } from '../core/types.ts';
 
-/** The rate is an average over about this time. */
-const RATE_MS = 1000;
-/** Under the highest load, batches come this many times less often than `perSecondMax`, unless they are full. */
-const SLOWDOWN_MAX = 6;
-const PAUSE_MS_MAX = 250;
+/** Within this time an idle process verifies a transaction, and signs and stores its vertex. */
+const IDLE_MS = 6;
+/** The pause for each millisecond that it takes beyond that. */
+const PAUSE = { perMs: 8, msMax: 250 };
+/** The weight of the latest vertex in the average. */
+const LATEST = 0.2;
+/** A transaction that is not stored by then has gone into no vertex. */
+const TIMED_MS_MAX = 1000;
 
 interface Clock {
   /** Milliseconds. */
@@ -18,45 +21,53 @@ const REAL_TIME: Clock = {
 };
 
 /**
- * Gathers transactions for a vertex, which costs a signature, and a sync at every process. At a low rate none waits. The pause between two
- * batches grows with the rate, so that a busy process spends its time on transactions.
+ * Gathers transactions for a vertex, which costs a signature, and a sync at every process. While a process keeps up, none waits. Every process works on
+ * all vertices, so when its own take longer to be verified, signed and stored, all are busy: then the pause between two batches grows.
  */
 export class Batches<T> {
-  readonly #perSecondMax: number;
   readonly #onBatch: (items: readonly T[]) => void;
   readonly #clock: Clock;
   #items: T[] = [];
-  #perSecond = 0;
-  #addedMs = 0;
   #flushedMs = Number.NEGATIVE_INFINITY;
-  /** Between two batches, at the current rate. */
-  pauseMs = 0;
+  /** For how long the first of the items was verified. */
+  #checkedMs = 0;
+  /** The first item of a batch that has left; its time in the batch does not count. */
+  #timed: { readonly item: T; readonly sinceMs: number } | null = null;
+  #averageMs = 0;
 
-  /** @param perSecondMax of batches that are not full */
-  constructor(perSecondMax: number, onBatch: (items: readonly T[]) => void, clock = REAL_TIME) {
+  constructor(onBatch: (items: readonly T[]) => void, clock = REAL_TIME) {
     this.#clock = clock;
-    this.#perSecondMax = perSecondMax;
     this.#onBatch = onBatch;
   }
 
-  add(item: T): void {
-    const nowMs = this.#clock.now();
-    const before = this.#perSecond * Math.exp((this.#addedMs - nowMs) / RATE_MS);
-    this.#perSecond = before + 1000 / RATE_MS;
-    this.#addedMs = nowMs;
-    const load = before / this.#perSecondMax;
-    // Below 1 a pause seldom gathers a second transaction.
-    this.pauseMs = Math.min(PAUSE_MS_MAX, (1000 / this.#perSecondMax) * Math.min(SLOWDOWN_MAX, load, load ** 3));
-    const leftMs = this.#flushedMs + this.pauseMs - nowMs;
+  /** Between two batches that are not full. */
+  get pauseMs(): number {
+    return Math.max(0, PAUSE.perMs * (this.#averageMs - IDLE_MS));
+  }
+
+  /** @param checkedMs how long its verification took */
+  add(item: T, checkedMs: number): void {
+    const leftMs = this.#flushedMs + this.pauseMs - this.#clock.now();
     const items = this.#items;
+    if (items.length === 0) this.#checkedMs = checkedMs;
     if (items.push(item) === TRANSACTIONS_MAX || leftMs <= 0) this.#flush();
     else if (items.length === 1) this.#clock.after(leftMs, () => items === this.#items && this.#flush());
+  }
+
+  /** A vertex of this process is signed and stored. */
+  stored(items: readonly T[]): void {
+    if (this.#timed === null || !items.includes(this.#timed.item)) return;
+    const tookMs = Math.min(this.#clock.now() - this.#timed.sinceMs, IDLE_MS + PAUSE.msMax / PAUSE.perMs);
+    this.#averageMs += LATEST * (tookMs - this.#averageMs);
+    this.#timed = null;
   }
 
   #flush(): void {
     const items = this.#items;
     this.#items = [];
     this.#flushedMs = this.#clock.now();
+    if (this.#timed === null || this.#flushedMs > this.#timed.sinceMs + TIMED_MS_MAX)
+      this.#timed = { item: items[0]!, sinceMs: this.#flushedMs - this.#checkedMs };
     this.#onBatch(items);
   }
 }

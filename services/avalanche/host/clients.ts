@@ -86,7 +86,7 @@ export class Clients {
         'a sequence is too far beyond the first unspent one: wait until that is final',
       );
     transactions.submitted(id, sinceMs, TransactionTrace.begin(id));
-    host.submit(transaction);
+    host.submit(transaction, performance.now() - sinceMs);
     metrics.submitted.inc();
     return { repeated: false, transaction: this.transaction(id) };
   }

@@ -32,7 +32,7 @@ import { Incoming } from './incoming.ts';
 import { InputScheduler } from './input_scheduler.ts';
 import { Nodes, type NodesParts } from './nodes.ts';
 import type { Outbox } from './outbox.ts';
-import { TICK_MS, verticesPerSecondMax } from './parameters.ts';
+import { TICK_MS } from './parameters.ts';
 import { PeerRequests } from './peer_requests.ts';
 import type { Recovered } from './recovery.ts';
 import { Statements } from './statements.ts';
@@ -97,7 +97,7 @@ export class Host {
     this.#scheduler = scheduler;
     this.nodes = new Nodes(parts, digest);
     const { core } = this.nodes;
-    this.#batches = new Batches(verticesPerSecondMax(validators), (batch) => this.#issue(batch));
+    this.#batches = new Batches((batch) => this.#issue(batch));
     this.#delivery = new Delivery({
       process: validators.processOf(validators.first),
       processes: validators.stakes.length / validators.own.length,
@@ -170,9 +170,9 @@ export class Host {
     return this.#batches.pauseMs;
   }
 
-  /** @param transaction a valid one */
-  submit(transaction: Transaction): void {
-    this.#batches.add(transaction);
+  /** @param transaction a valid one @param checkedMs how long it took to verify it */
+  submit(transaction: Transaction, checkedMs = 0): void {
+    this.#batches.add(transaction, checkedMs);
   }
 
   /** A client waits for a transaction that another process has issued. */
@@ -216,7 +216,9 @@ export class Host {
     }
     const output = this.nodes.step(input);
     const vertex = input.type === 'statement' && input.statement.type === 'vertex' ? input.statement.vertex : null;
-    this.#delivery.send(output.messages, vertex !== null && this.#unsent.delete(vertex.id) ? vertex : null);
+    const isNew = vertex !== null && this.#unsent.delete(vertex.id);
+    if (isNew) this.#batches.stored(vertex.transactions);
+    this.#delivery.send(output.messages, isNew ? vertex : null);
     this.#handle(output);
   }
 

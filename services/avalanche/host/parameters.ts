@@ -26,8 +26,6 @@ const TICKS = {
   /** Longer than `pacer.ts` takes to send the statements of a checkpoint. */
   repeat: { least: 100, each: 0.4 },
 };
-/** From these rates on transactions are gathered: of a few processes together, of each of more, and of hundreds together. */
-const VERTICES_PER_SECOND = { few: 120, each: 16, many: 2000 };
 
 export type Parameters = Omit<ConsensusConfig, 'index' | 'nodes' | 'stakes'>;
 
@@ -46,11 +44,4 @@ export function parametersFor({ stakes, own }: Size): Parameters {
     vertexTicks: 5,
     repeatTicks: ticksOf(TICKS.repeat),
   };
-}
-
-/** Of one process; see `batches.ts`. */
-export function verticesPerSecondMax({ stakes, own }: Size): number {
-  const { few, each, many } = VERTICES_PER_SECOND;
-  const processes = stakes.length / own.length;
-  return Math.max(few / processes, Math.min(each, many / processes));
 }

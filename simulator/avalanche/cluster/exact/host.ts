@@ -15,7 +15,7 @@ import { Batches } from '../../../../services/avalanche/host/batches.ts';
 import { Delivery } from '../../../../services/avalanche/host/delivery.ts';
 import { EvidenceFilter } from '../../../../services/avalanche/host/evidence_filter.ts';
 import { Nodes } from '../../../../services/avalanche/host/nodes.ts';
-import { SNAPSHOT_HEIGHTS, TICK_MS, verticesPerSecondMax } from '../../../../services/avalanche/host/parameters.ts';
+import { SNAPSHOT_HEIGHTS, TICK_MS } from '../../../../services/avalanche/host/parameters.ts';
 import type { Envelope } from '../../../../services/avalanche/wire/envelope.ts';
 import type { Entry } from '../../archive.ts';
 import { simulatedDigest } from '../../digest.ts';
@@ -94,7 +94,7 @@ export class Host {
       delivery: this.#delivery,
       turn: (input) => this.#turn(input),
     });
-    this.#batches = new Batches(verticesPerSecondMax(validators), (batch) => this.#issue(batch), {
+    this.#batches = new Batches((batch) => this.#issue(batch), {
       now: () => machines.now / 1000,
       after: (delayMs, action) => this.#at(machines.now + 1000 * delayMs, action),
     });
@@ -107,7 +107,8 @@ export class Host {
 
   submit(transaction: Transaction, client: Client): void {
     if (this.#disk.final.has(transaction.id)) client.hear('final');
-    else if (this.#requests.add(transaction, client)) this.#batches.add(transaction);
+    else if (this.#requests.add(transaction, client))
+      this.#batches.add(transaction, (this.#network.machines.now - client.atUs) / 1000);
   }
 
   #issue(batch: readonly Transaction[]): void {
@@ -215,6 +216,7 @@ export class Host {
       }
       this.#network.issued.vertices += 1;
       this.#network.issued.bytes += BYTES.statement(signed);
+      this.#batches.stored(signed.vertex.transactions);
       this.#unsent.add(signed.vertex.id);
       this.#turn({ type: 'statement', statement: signed });
     };

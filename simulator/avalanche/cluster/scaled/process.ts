@@ -2,7 +2,7 @@ import type { Attacks } from '../../../../services/avalanche/core/byzantine/misb
 import { Conflicts } from '../../../../services/avalanche/core/conflicts.ts';
 import type { Height, Id, NodeIndex, Transaction } from '../../../../services/avalanche/core/types.ts';
 import { Batches } from '../../../../services/avalanche/host/batches.ts';
-import { TICK_MS, verticesPerSecondMax } from '../../../../services/avalanche/host/parameters.ts';
+import { TICK_MS } from '../../../../services/avalanche/host/parameters.ts';
 import type { Machines } from '../../../cluster/machines.ts';
 import type { Entry } from '../../../cluster/types.ts';
 import { Costs } from '../costs.ts';
@@ -30,7 +30,7 @@ export class ScaledProcess implements Process {
   readonly polls: Polls;
   readonly relays: Relays;
   readonly checkpoints: Checkpoints;
-  #batches!: Batches<Transaction>;
+  batches!: Batches<Transaction>;
   /** Of its hostile nodes, and how many of its nodes lie in polls. */
   attacks: Attacks = {};
   liars = 0;
@@ -62,19 +62,15 @@ export class ScaledProcess implements Process {
   }
 
   get pauseMs(): number {
-    return this.#batches.pauseMs;
+    return this.batches.pauseMs;
   }
 
   start(): void {
-    const { machines, index, network } = this;
-    this.#batches = new Batches(
-      verticesPerSecondMax({ stakes: network.shared.stakes, own: this.nodes }),
-      (batch) => this.#issue(batch),
-      {
-        now: () => machines.now / 1000,
-        after: (delayMs, action) => machines.at(index, machines.now + 1000 * delayMs, action),
-      },
-    );
+    const { machines, index } = this;
+    this.batches = new Batches((batch) => this.#issue(batch), {
+      now: () => machines.now / 1000,
+      after: (delayMs, action) => machines.at(index, machines.now + 1000 * delayMs, action),
+    });
     this.checkpoints.start();
     this.onTick();
   }
@@ -89,7 +85,8 @@ export class ScaledProcess implements Process {
   submit(transaction: Transaction, client: Client): void {
     const outcome = this.network.ledger.outcome(transaction, this.height);
     if (outcome !== null) client.hear(outcome);
-    else if (this.requests.add(transaction, client)) this.#batches.add(transaction);
+    else if (this.requests.add(transaction, client))
+      this.batches.add(transaction, (this.machines.now - client.atUs) / 1000);
   }
 
   misbehave(attacks: Attacks | null, isHostile: (node: NodeIndex) => boolean): void {

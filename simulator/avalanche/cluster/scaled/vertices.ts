@@ -34,7 +34,7 @@ export class Vertices {
   }
 
   issue(transactions: readonly Transaction[]): void {
-    const { machines, index, costs, network, height, polls, relays, requests } = this.#process;
+    const { machines, index, costs, network, height, polls, relays, requests, batches } = this.#process;
     const issuedUs = machines.now;
     machines.at(index, costs.issue(transactions.length), () => {
       const { issued } = network.shared;
@@ -43,6 +43,7 @@ export class Vertices {
       issued.vertices += 1;
       issued.bytes += vertex.bytes;
       network.ledger.add(vertex);
+      batches.stored(transactions);
       this.#take(vertex);
       for (const { id } of transactions) requests.happened({ type: 'processing', transaction: id, vertex: vertex.id });
       relays.spread(vertex, polls.first(vertex));
