@@ -1,5 +1,5 @@
 /** The pictures of the report. */
-import { safeRegion } from '../../simulator/avalanche/polling/region.ts';
+import { HOSTILE_SHARE_MAX, pollParameters, toleratedBy } from '../../services/avalanche/core/parameters.ts';
 import { describeNodes } from '../hosting.ts';
 import { injectionName } from '../model/record.ts';
 import { mean } from '../regression/statistics.ts';
@@ -126,27 +126,31 @@ export function latencyFit(fit: Fit): Picture {
 }
 
 export function safeRegionPicture(nodes: number): Picture {
-  const { parameters, columns, promise } = safeRegion(nodes);
-  const [first, last] = [columns[0]!.alpha, columns.at(-1)!.alpha];
+  const [first, top, columns] = [pollParameters(nodes, 0).alphaConfidence, 1 / 3, 100];
   const x = {
-    title: 'α, the votes that a poll needs, as a share of its sample',
-    from: first,
-    to: last,
+    title: 'α, the votes that a poll needs, as a share of all stake',
+    from: first / nodes,
+    to: 1,
     ticks: [0.7, 0.8, 0.9, 1],
     label: percent,
   };
-  const plot = new Plot(x, axisUpTo(0.3, "f, the adversary's share", percent));
-  for (const [i, { alpha, safeUpTo, fastUpTo }] of columns.slice(0, -1).entries()) {
-    const to = columns[i + 1]!.alpha;
-    plot.box([alpha, 0], [to, Math.min(safeUpTo, fastUpTo)], COLOURS.good, 0.3);
-    plot.box([alpha, Math.min(safeUpTo, fastUpTo)], [to, safeUpTo], COLOURS.fault, 0.22);
-    plot.box([alpha, safeUpTo], [to, 0.3], COLOURS.bad, 0.1);
+  const y = { title: "f, the adversary's share", from: 0, to: top, ticks: [0, 0.1, 0.2, 0.3], label: percent };
+  const plot = new Plot(x, y);
+  const alphaAt = (column: number) => first + (column * (nodes - first)) / columns;
+  for (let column = 0; column < columns; column++) {
+    const { hostile, silent } = toleratedBy(alphaAt(column + 0.5), nodes);
+    const [from, to] = [alphaAt(column) / nodes, alphaAt(column + 1) / nodes];
+    const [safe, fast] = [hostile / nodes, Math.min(hostile, silent) / nodes];
+    plot.box([from, 0], [to, fast], COLOURS.good, 0.3);
+    plot.box([from, fast], [to, safe], COLOURS.fault, 0.22);
+    plot.box([from, safe], [to, top], COLOURS.bad, 0.1);
   }
-  plot.text([0.88, 0.03], 'safe and fast', COLOURS.good);
-  plot.text([0.955, 0.13], 'safe, but slow');
-  plot.text([0.75, 0.18], 'acceptance can be reversed', COLOURS.bad);
-  plot.dot(promise, COLOURS.ink);
-  plot.text(promise, 'chosen');
-  const subtitle = `From the formulas: ${count(nodes)} nodes, k = ${parameters.sampleSize}, β = ${parameters.beta}. Safe: one reversal in a million. Fast: 100 polls.`;
+  const chosen: Point = [pollParameters(nodes).alphaConfidence / nodes, HOSTILE_SHARE_MAX];
+  plot.text([0.835, 0.05], 'safe and fast', COLOURS.good);
+  plot.text([0.945, 0.16], 'safe, but waits for final');
+  plot.text([0.76, 0.25], 'acceptance can be reversed', COLOURS.bad);
+  plot.dot(chosen, COLOURS.ink);
+  plot.text(chosen, 'chosen');
+  const subtitle = `From the formula, for ${count(nodes)} nodes: a poll asks all stake, and is safe while α > 2/3 + f.`;
   return picture('safe-region', plot, 'Where "accepted" holds', subtitle);
 }

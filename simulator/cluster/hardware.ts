@@ -30,8 +30,3 @@ export const HARDWARE: Hardware = {
   clientUs: 400,
   syncUs: 1000,
 };
-
-/** Node's pool has four threads. One core is left to the main thread, if there are two. */
-export function threadsOf({ cores }: Hardware): number {
-  return Math.max(1, Math.min(4, cores - 1));
-}

@@ -1,8 +1,10 @@
 import type { Prng } from '../../kit/prng.ts';
 import type { Micros } from '../types.ts';
-import { type Hardware, threadsOf } from './hardware.ts';
+import type { Hardware } from './hardware.ts';
 
 const PARTS_MAX = 16;
+/** Of Node's pool. */
+const THREADS = 4;
 /** Work that is in the thread pool already when an urgent job comes: 24 verifications, as `signatures/thread_share.ts` allows. */
 const POOLED_US = 5000;
 
@@ -33,10 +35,10 @@ export class Resources {
     this.#clock = clock;
     this.#random = random;
     this.#hardware = hardware;
-    this.threads = isShared ? Math.min(4, cores) : threadsOf(hardware);
+    this.threads = Math.min(THREADS, cores);
     this.#mainFreeUs = new Float64Array(count);
     this.#threadsFreeUs = new Float64Array(count);
-    this.#coresFreeUs = isShared || cores === 1 ? new Float64Array(count) : null;
+    this.#coresFreeUs = isShared || cores <= THREADS ? new Float64Array(count) : null;
     this.#syncBeginUs = new Float64Array(count);
     this.#syncEndUs = new Float64Array(count);
   }

@@ -8,7 +8,7 @@ afterEach(() => void jest.useRealTimers());
 function create() {
   const found: (readonly number[])[] = [];
   const disk = { storeMs: 0 };
-  const batches: Batches<number> = new Batches((batch) => {
+  const batches: Batches<number> = new Batches(100, (batch) => {
     found.push(batch);
     setTimeout(() => batches.stored(batch), disk.storeMs);
   });

@@ -3,7 +3,9 @@ import { TRANSACTIONS_MAX } from '../core/types.ts';
 /** Within this time an idle process verifies a transaction, and signs and stores its vertex. */
 const IDLE_MS = 6;
 /** The pause for each millisecond that it takes beyond that. */
-const PAUSE = { perMs: 8, msMax: 250 };
+const PAUSE_PER_MS = 8;
+/** The longest pause: for each process, so that all together issue a hundred vertices a second, and at all. */
+const PAUSE_MS_MAX = { each: 10, most: 250 };
 /** The weight of the latest vertex in the average. */
 const LATEST = 0.2;
 /** A transaction that is not stored by then has gone into no vertex. */
@@ -25,6 +27,7 @@ const REAL_TIME: Clock = {
  * all vertices, so when its own take longer to be verified, signed and stored, all are busy: then the pause between two batches grows.
  */
 export class Batches<T> {
+  readonly #pauseMsMax: number;
   readonly #onBatch: (items: readonly T[]) => void;
   readonly #clock: Clock;
   #items: T[] = [];
@@ -35,14 +38,15 @@ export class Batches<T> {
   #timed: { readonly item: T; readonly sinceMs: number } | null = null;
   #averageMs = 0;
 
-  constructor(onBatch: (items: readonly T[]) => void, clock = REAL_TIME) {
+  constructor(processes: number, onBatch: (items: readonly T[]) => void, clock = REAL_TIME) {
+    this.#pauseMsMax = Math.min(PAUSE_MS_MAX.most, PAUSE_MS_MAX.each * processes);
     this.#clock = clock;
     this.#onBatch = onBatch;
   }
 
   /** Between two batches that are not full. */
   get pauseMs(): number {
-    return Math.max(0, PAUSE.perMs * (this.#averageMs - IDLE_MS));
+    return Math.max(0, PAUSE_PER_MS * (this.#averageMs - IDLE_MS));
   }
 
   /** @param checkedMs how long its verification took */
@@ -57,7 +61,7 @@ export class Batches<T> {
   /** A vertex of this process is signed and stored. */
   stored(items: readonly T[]): void {
     if (this.#timed === null || !items.includes(this.#timed.item)) return;
-    const tookMs = Math.min(this.#clock.now() - this.#timed.sinceMs, IDLE_MS + PAUSE.msMax / PAUSE.perMs);
+    const tookMs = Math.min(this.#clock.now() - this.#timed.sinceMs, IDLE_MS + this.#pauseMsMax / PAUSE_PER_MS);
     this.#averageMs += LATEST * (tookMs - this.#averageMs);
     this.#timed = null;
   }

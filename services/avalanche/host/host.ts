@@ -91,16 +91,17 @@ export class Host {
     this.#parts = parts;
     const { validators, parameters, archive, tolerantArchive, verifier, outbox, recovered, onFailure } = parts;
     const checks = new Checks(verifier, validators);
+    const processes = validators.stakes.length / validators.own.length;
     const seals = new Seals();
     const scheduler = new InputScheduler((input) => this.#step(input), parameters.pollTimeoutTicks * TICK_MS);
     scheduler.onSlice = () => outbox.flush();
     this.#scheduler = scheduler;
     this.nodes = new Nodes(parts, digest);
     const { core } = this.nodes;
-    this.#batches = new Batches((batch) => this.#issue(batch));
+    this.#batches = new Batches(processes, (batch) => this.#issue(batch));
     this.#delivery = new Delivery({
       process: validators.processOf(validators.first),
-      processes: validators.stakes.length / validators.own.length,
+      processes,
       hostNodes: validators.own.length,
       pollTimeoutTicks: parameters.pollTimeoutTicks,
       standing: core,

@@ -94,7 +94,7 @@ export class Host {
       delivery: this.#delivery,
       turn: (input) => this.#turn(input),
     });
-    this.#batches = new Batches((batch) => this.#issue(batch), {
+    this.#batches = new Batches(machines.count, (batch) => this.#issue(batch), {
       now: () => machines.now / 1000,
       after: (delayMs, action) => this.#at(machines.now + 1000 * delayMs, action),
     });

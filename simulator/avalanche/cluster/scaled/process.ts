@@ -67,7 +67,7 @@ export class ScaledProcess implements Process {
 
   start(): void {
     const { machines, index } = this;
-    this.batches = new Batches((batch) => this.#issue(batch), {
+    this.batches = new Batches(machines.count, (batch) => this.#issue(batch), {
       now: () => machines.now / 1000,
       after: (delayMs, action) => machines.at(index, machines.now + 1000 * delayMs, action),
     });
