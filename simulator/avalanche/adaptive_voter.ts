@@ -16,12 +16,13 @@ export class AdaptiveVoter implements ConsensusNode {
 
   step(input: Input): Output {
     const output = this.#node.step(input);
-    if (input.type !== 'message' || input.message.type !== 'query') return output;
-    const { from, message } = input;
-    const preferred = message.vertices.map((id) => this.#votes(id, from));
-    const messages = output.messages.map((letter) =>
-      letter.message.type === 'votes' ? { ...letter, message: { ...letter.message, preferred } } : letter,
-    );
+    // The node inside answers a query that it holds in a later step.
+    const messages = output.messages.filter(({ message }) => message.type !== 'votes');
+    if (input.type === 'message' && input.message.type === 'query') {
+      const { from, message } = input;
+      const preferred = message.vertices.map((id) => this.#votes(id, from));
+      messages.push({ to: [from], message: { type: 'votes', poll: message.poll, preferred } });
+    }
     return { ...output, messages };
   }
 

@@ -18,7 +18,10 @@ interface Request {
   life: number;
 }
 
-/** Clients: each asks one node, and another one only when that has been down since. What a node took must not be lost otherwise. */
+/**
+ * Clients: each asks one process, and another one only when that has been down since without having told `processing`. What a process took must
+ * not be lost otherwise.
+ */
 export class Clients {
   readonly #world: World<Letter>;
   readonly #setup: AvalancheSetup;
@@ -26,7 +29,8 @@ export class Clients {
   /** The honest ones. */
   readonly #nodes: readonly SimulatedNode[];
   readonly #open = new Set<Request>();
-  readonly counts = { 'clients.requests': 0, 'clients.retries': 0 };
+  /** `trusting`: the process has been down, and the client relies on what it had told. */
+  readonly counts = { 'clients.requests': 0, 'clients.retries': 0, 'clients.trusting': 0 };
 
   constructor(world: World<Letter>, setup: AvalancheSetup, invariants: Invariants, nodes: readonly SimulatedNode[]) {
     this.#world = world;
@@ -40,18 +44,27 @@ export class Clients {
     return [...this.#open].map(({ transaction }) => transaction).filter((each) => !this.#invariants.isDecided(each));
   }
 
-  begin({ account, sequences, payload, nth }: AvalancheOperation): void {
+  /** @returns the process that was asked, if any is up */
+  begin({ account, sequences, payload, nth, watchers }: AvalancheOperation): SimulatedNode | null {
     const transaction = transactionOf(account, sequences, payload);
     this.#invariants.know(transaction);
     const request: Request = { transaction, nth, attempts: 0, node: null, life: 0 };
     this.counts['clients.requests'] += 1;
     this.#open.add(request);
     this.#ask(request);
+    const nodes = this.#nodes;
+    for (let next = 1; next <= Math.min(watchers, nodes.length - 1); next++)
+      nodes[(nth + next) % nodes.length]!.watch(transaction.id);
+    return request.node;
   }
 
   timer(request: Request): void {
-    if (this.#invariants.isDecided(request.transaction)) this.#open.delete(request);
-    else if (request.node?.isUp !== true || request.node.life !== request.life) {
+    const { transaction, node, life } = request;
+    if (this.#invariants.isDecided(transaction)) this.#open.delete(request);
+    else if (node !== null && this.#invariants.promises.wasMade(node, transaction.id)) {
+      if (node.isUp && node.life === life) this.#wait(request);
+      else this.counts['clients.trusting'] += 1;
+    } else if (node?.isUp !== true || node.life !== life) {
       this.counts['clients.retries'] += 1;
       this.#ask(request);
     } else this.#wait(request);

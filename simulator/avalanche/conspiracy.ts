@@ -1,9 +1,10 @@
 import type { Prng } from '../../kit/prng.ts';
 import { Electorate } from '../../services/avalanche/core/agreement.ts';
-import { misbehave } from '../../services/avalanche/core/byzantine/misbehave.ts';
+import { Accomplices } from '../../services/avalanche/core/byzantine/accomplices.ts';
+import { type Attacks, misbehave } from '../../services/avalanche/core/byzantine/misbehave.ts';
+import type { Consensus } from '../../services/avalanche/core/consensus.ts';
 import { consensusRules } from '../../services/avalanche/core/rules.ts';
 import type {
-  ConsensusNode,
   Height,
   NodeIndex,
   Statement,
@@ -17,17 +18,20 @@ import { AdaptiveVoter } from './adaptive_voter.ts';
 import { simulatedDigest } from './digest.ts';
 import { Hostile } from './hostile.ts';
 import { Insight } from './insight.ts';
-import type { Core, SimulatedNode } from './node.ts';
+import type { SimulatedNode, Stepped } from './node.ts';
 import { NEVER, Scheduler } from './schedule.ts';
+import { Steering } from './steering.ts';
 import type { Adversary, AvalancheSetup, Letter } from './types.ts';
 
 /** A message that the adversary holds back; a timer of nobody's. */
 export const LATE = 2;
 
 export interface Late {
-  readonly from: NodeNumber;
-  readonly to: NodeNumber;
+  readonly from: SimulatedNode;
+  /** The first node of a process. */
+  readonly to: NodeIndex;
   readonly letter: Letter;
+  readonly sentUs: Micros;
 }
 
 const NOBODY: Adversary = { nodes: [], polls: null, checkpoints: null, schedule: 'fair', repents: false };
@@ -44,6 +48,12 @@ export class Conspiracy {
   /** Which half of the honest nodes each belongs to; null for the adversary's own. */
   readonly #sides: readonly (0 | 1 | null)[];
   readonly #scheduler: Scheduler;
+  /** Null unless the adversary steers. */
+  readonly steering: Steering | null;
+  /** Of the processes in which honest nodes and those of the adversary share a core. */
+  readonly #accomplices = new Map<SimulatedNode, Accomplices>();
+  /** The nodes of each process, ascending. */
+  readonly processes: readonly (readonly NodeIndex[])[];
   #isHealed = false;
 
   constructor(world: World<Letter>, setup: AvalancheSetup) {
@@ -54,20 +64,29 @@ export class Conspiracy {
     this.#electorate = new Electorate(setup.core.stakes, consensusRules);
     this.#random = world.fork('adversary');
     this.#insight = new Insight();
-    let honest = 0;
-    this.#sides = setup.core.stakes.map((_, index) => (this.#owned.has(index) ? null : honest++ % 2 === 0 ? 0 : 1));
+    this.processes = processesOf(setup, this.#adversary);
+    const honest = this.processes.filter((nodes) => !this.ownsAll(nodes));
+    this.#sides = setup.core.stakes.map((_, index) => {
+      const place = honest.findIndex((nodes) => nodes.includes(index));
+      return place < 0 ? null : place % 2 === 0 ? 0 : 1;
+    });
     this.#scheduler = new Scheduler({
-      ...{ setup, schedule: this.#adversary.schedule, electorate: this.#electorate },
+      ...{ setup, schedule: this.#adversary.schedule, electorate: this.#electorate, processes: this.processes },
       ...{ insight: this.#insight, random: this.#random, sides: this.#sides },
     });
+    this.steering = this.#adversary.schedule === 'steer' ? new Steering(this.#insight, this.#adversary.nodes) : null;
   }
 
   set honest(nodes: readonly SimulatedNode[]) {
     this.#insight.honest = nodes;
   }
 
-  owns(index: NodeIndex): boolean {
-    return this.#owned.has(index);
+  ownsAll(nodes: readonly NodeIndex[]): boolean {
+    return nodes.every((node) => this.#owned.has(node));
+  }
+
+  get #isWatching(): boolean {
+    return this.#owned.size > 0 || this.steering !== null;
   }
 
   get #isTwofaced(): boolean {
@@ -85,32 +104,34 @@ export class Conspiracy {
 
   /** A client is about to ask for a transaction. */
   asked(transaction: Transaction): void {
-    if (this.#owned.size > 0) this.#insight.asks(transaction);
+    if (this.#isWatching) this.#insight.asks(transaction);
   }
 
   /** Something is about to be signed. */
   sees(node: SimulatedNode, statement: Statement): void {
-    if (this.#owned.size > 0) this.#insight.sees(node, statement);
+    if (this.#isWatching) this.#insight.sees(node, statement);
   }
 
   /** What has happened at an honest node. */
   hears(events: readonly TransactionEvent[]): void {
-    if (this.#owned.size === 0) return;
+    if (!this.#isWatching) return;
     for (const { type, transaction } of events)
       if (type === 'accepted') this.#insight.accepted(transaction);
       else if (type !== 'processing') this.#insight.decided(transaction);
   }
 
   /** @returns what is stepped in the place of a node's core */
-  corrupt(node: SimulatedNode, core: Core): ConsensusNode {
-    const { polls, checkpoints, repents } = this.#adversary;
+  corrupt(node: SimulatedNode, core: Consensus): Stepped {
+    const { polls, checkpoints, sharesCores } = this.#adversary;
     const { index } = node;
-    if (!this.owns(index) || (this.#isHealed && repents)) return core;
+    const hostile = node.nodes.filter((each) => this.#owned.has(each));
+    if (hostile.length === 0 || this.#hasRepented) return core;
     const nodes = this.#setup.core.stakes.length;
     const attacks = {
       votes: polls === null || isAdaptive(polls) ? undefined : polls,
       checkpoints: checkpoints === 'withhold' || checkpoints === 'equivocate' ? checkpoints : undefined,
     };
+    if (sharesCores === true) return this.#share(node, core, hostile, attacks, null);
     const plain = misbehave(core, index, attacks, this.#random.fork(`node ${node.number}`), simulatedDigest, nodes);
     const voter = polls !== null && isAdaptive(polls) ? new AdaptiveVoter(plain, polls, this.#insight) : plain;
     if (checkpoints !== 'hostile') return voter;
@@ -124,24 +145,49 @@ export class Conspiracy {
     );
   }
 
+  #share(
+    node: SimulatedNode,
+    core: Consensus,
+    hostile: readonly NodeIndex[],
+    attacks: Attacks,
+    before: Accomplices | null,
+  ): Accomplices {
+    const random = this.#random.fork(`node ${node.number}`);
+    const parts = { core, nodes: node.nodes, validators: this.#setup.core.stakes.length, digest: simulatedDigest, random };
+    const accomplices = new Accomplices(parts, hostile, attacks, before);
+    this.#accomplices.set(node, accomplices);
+    return accomplices;
+  }
+
+  /** Processes in which some nodes are honest and some are not. */
+  get mixedProcesses(): number {
+    return [...this.#accomplices.keys()].filter(({ nodes }) => !this.ownsAll(nodes)).length;
+  }
+
   /** Which process a node reaches under the name of another one; null when none answers. */
   route(from: SimulatedNode, to: NodeIndex): NodeNumber | null {
     const first = to + 1;
     if (!this.#isTwofaced || this.#hasRepented) return first;
     const nodes = this.#setup.core.stakes.length;
     const sideOf = (index: NodeIndex, number: NodeNumber) =>
-      this.owns(index) ? Number(number > nodes) : this.#sides[index]!;
+      this.#owned.has(index) ? Number(number > nodes) : this.#sides[index]!;
     const side = sideOf(from.index, from.number);
-    if (this.owns(to)) return side === 0 ? first : nodes + 1 + this.#adversary.nodes.indexOf(to);
-    return this.owns(from.index) && this.#sides[to] !== side ? null : first;
+    if (this.#owned.has(to)) return side === 0 ? first : nodes + 1 + this.#adversary.nodes.indexOf(to);
+    return this.#owned.has(from.index) && this.#sides[to] !== side ? null : first;
   }
 
   /** How long a message is held back; `NEVER`: for ever. */
   delay(from: SimulatedNode, to: NodeIndex, letter: Letter): Micros {
     // It does not always answer for what it has shown.
-    const isShy = this.#adversary.checkpoints === 'hostile' && this.owns(from.index) && letter.type === 'found';
+    const isShy = this.#adversary.checkpoints === 'hostile' && this.#owned.has(from.index) && letter.type === 'found';
     if (isShy && happens(this.#random, 0.5)) return NEVER;
-    return this.#isHealed ? 0 : this.#scheduler.delay(this.#world.now, from.index, to, letter);
+    if (this.#isHealed) return 0;
+    return this.#scheduler.delay(this.#world.now, from.index, to, letter) || this.delayAgain(to, letter, this.#world.now);
+  }
+
+  /** How long a message is held back before the adversary looks at it once more. */
+  delayAgain(to: NodeIndex, letter: Letter, sentUs: Micros): Micros {
+    return this.#isHealed || this.steering === null ? 0 : this.steering.delay(to, letter, this.#world.now - sentUs);
   }
 
   /** Second faces are gone after it repented. */
@@ -153,8 +199,10 @@ export class Conspiracy {
     this.#isHealed = true;
     if (!this.#adversary.repents) return;
     for (const node of nodes) {
-      if (!this.owns(node.index) || !node.isUp) continue;
-      if (this.isGone(node.number)) {
+      if (!node.isUp) continue;
+      const before = this.#accomplices.get(node);
+      if (before !== undefined) node.replace(this.#share(node, node.core, [], {}, before));
+      else if (this.isGone(node.number)) {
         this.#world.stopped(node.number);
         node.crash();
       } else node.replace(node.core);
@@ -164,6 +212,16 @@ export class Conspiracy {
   get #hasRepented(): boolean {
     return this.#isHealed && this.#adversary.repents;
   }
+}
+
+/** Unless it shares cores, each node of the adversary is a process of its own. */
+function processesOf({ core, hostNodes }: AvalancheSetup, { nodes, sharesCores }: Adversary): NodeIndex[][] {
+  const alone = sharesCores === true ? [] : nodes;
+  const others = [...core.stakes.keys()].filter((index) => !alone.includes(index));
+  const shared = Array.from({ length: Math.ceil(others.length / hostNodes) }, (_, place) =>
+    others.slice(place * hostNodes, (place + 1) * hostNodes),
+  );
+  return [...shared, ...alone.map((index) => [index])].sort((a, b) => a[0]! - b[0]!);
 }
 
 function isAdaptive(polls: string): polls is 'hold' | 'split' | 'divide' {

@@ -1,13 +1,13 @@
 import { Consensus } from '../../services/avalanche/core/consensus.ts';
-import { type NodeIndex, RECENT_HEIGHTS_MAX } from '../../services/avalanche/core/types.ts';
-import { type Driver, NO_NODE, type NodeNumber, type NodeRole } from '../types.ts';
+import { consensusRules, type Rules } from '../../services/avalanche/core/rules.ts';
+import { type NodeIndex, type Output, RECENT_HEIGHTS_MAX } from '../../services/avalanche/core/types.ts';
+import { type Driver, type Micros, NO_NODE, type NodeNumber, type NodeRole } from '../types.ts';
 import type { World } from '../world.ts';
 import { Clients, PATIENCE } from './clients.ts';
 import { Conspiracy, LATE, type Late } from './conspiracy.ts';
 import { simulatedDigest, transactionOf } from './digest.ts';
 import { Invariants } from './invariants.ts';
 import { type NodeParts, SimulatedNode } from './node.ts';
-import { SimulatedProcess, TURN } from './process.ts';
 import { recover } from './recovery.ts';
 import type { AvalancheOperation, AvalanchePlan, AvalancheVariation, Letter } from './types.ts';
 
@@ -19,10 +19,13 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
   readonly #world: World<Letter>;
   readonly #plan: AvalanchePlan;
   readonly #variation: AvalancheVariation;
-  /** By number, from 1: node i has number i + 1; second faces of the adversary's come after all. */
+  /** The number of a process is that of its first node plus 1; second faces of the adversary's come after all. */
   readonly #nodes: readonly SimulatedNode[];
+  readonly #byNumber: (SimulatedNode | undefined)[] = [];
+  /** For each node, the first one of its process. */
+  readonly #firsts: NodeIndex[] = [];
+  /** The processes that have an honest node, and so an honest core. */
   readonly #honest: readonly SimulatedNode[];
-  readonly #processes: SimulatedProcess[] = [];
   readonly #invariants: Invariants;
   readonly #clients: Clients;
   readonly #conspiracy: Conspiracy;
@@ -34,28 +37,21 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     const { setup } = plan;
     this.#invariants = new Invariants(setup, variation.overlooks);
     this.#conspiracy = new Conspiracy(world, setup);
+    const { processes, secondFaces } = this.#conspiracy;
+    for (const nodes of processes) for (const index of nodes) this.#firsts[index] = nodes[0]!;
     const parts: NodeParts = {
-      setup,
+      ...{ setup, variation, firsts: this.#firsts },
       makeCore: (node) => this.#makeCore(node),
-      send: (from, to, letter) => this.#send(from, to, letter),
-      stepped: (node, _input, output) => {
-        for (const { statement } of output.statements) {
-          if (statement.type === 'vertex')
-            for (const each of statement.vertex.transactions) this.#invariants.know(each);
-          // A process gives reports their ids.
-          if (node.process === null || statement.type !== 'report') this.#conspiracy.sees(node, statement);
-          if (statement.type === 'ballot') world.signal('voted', node.number);
-          else if (statement.type === 'report') world.signal('reported', node.number);
-        }
-        if (this.#conspiracy.owns(node.index)) return;
-        this.#conspiracy.hears(output.events);
-        this.#invariants.stepped(node, output);
-      },
+      send: (from, to, letter) =>
+        this.#send(from, to, letter, world.now, this.#conspiracy.delay(from, to, letter)),
+      stepped: (node, output) => this.#stepped(node, output),
     };
-    const faces = [...setup.core.stakes.keys(), ...this.#conspiracy.secondFaces];
-    this.#nodes = faces.map((index, place) => new SimulatedNode(index, place + 1, world, parts));
-    this.#honest = this.#nodes.filter(({ index }) => !this.#conspiracy.owns(index));
-    this.#host(setup.hostNodes ?? 1);
+    this.#nodes = [
+      ...processes.map((nodes) => new SimulatedNode(nodes, nodes[0]! + 1, world, parts)),
+      ...secondFaces.map((index, place) => new SimulatedNode([index], this.#firsts.length + place + 1, world, parts)),
+    ];
+    for (const node of this.#nodes) this.#byNumber[node.number] = node;
+    this.#honest = this.#nodes.filter(({ nodes }) => !this.#conspiracy.ownsAll(nodes));
     this.#conspiracy.honest = this.#honest;
     this.#clients = new Clients(world, setup, this.#invariants, this.#honest);
   }
@@ -66,8 +62,10 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
 
   operation(operation: AvalancheOperation): void {
     const { account, sequences, payload } = operation;
-    this.#conspiracy.asked(transactionOf(account, sequences, payload));
-    this.#clients.begin(operation);
+    const transaction = transactionOf(account, sequences, payload);
+    this.#conspiracy.asked(transaction);
+    const node = this.#clients.begin(operation);
+    if (node !== null) this.#conspiracy.steering?.submitted(node, transaction.id);
   }
 
   deliver(to: NodeNumber, letter: Letter): void {
@@ -75,12 +73,11 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
   }
 
   timer(node: NodeNumber, what: number, data: unknown): void {
-    if (node !== NO_NODE) this.#node(node).timer();
+    if (node !== NO_NODE) this.#node(node).timer(what, data);
     else if (what === PATIENCE) this.#clients.timer(data as Parameters<Clients['timer']>[0]);
-    else if (what === TURN) (data as SimulatedProcess).speak();
     else if (what === LATE) {
-      const { from, to, letter } = data as Late;
-      this.#world.send(from, to, letter);
+      const { from, to, letter, sentUs } = data as Late;
+      this.#send(from, to, letter, sentUs, this.#conspiracy.delayAgain(to, letter, sentUs));
     }
   }
 
@@ -100,7 +97,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     if (this.#conspiracy.isGone(number)) return;
     this.#world.started(number);
     this.#node(number).start();
-    this.#invariants.started(this.#node(number));
+    if (this.#honest.includes(this.#node(number))) this.#invariants.started(this.#node(number));
   }
 
   mayLose(): boolean {
@@ -119,7 +116,8 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
       (best, node) => (best === null || node.core.height > best.core.height ? node : best),
       null,
     );
-    return latest === null ? [] : [this.#conspiracy.leaderOf(latest.core.height + 1, latest.core.view) + 1];
+    if (latest === null) return [];
+    return [this.#firsts[this.#conspiracy.leaderOf(latest.core.height + 1, latest.core.view)]! + 1];
   }
 
   act(): void {}
@@ -128,7 +126,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     this.#invariants.isHealed = true;
     this.#conspiracy.healed(this.#nodes);
     for (const { number, isUp } of this.#nodes) if (!isUp) this.start(number);
-    const probe = { atUs: this.#world.now, sequences: [0], payload: 0 };
+    const probe = { atUs: this.#world.now, sequences: [0], payload: 0, watchers: 0 };
     for (const [nth] of this.#honest.entries()) this.#clients.begin({ ...probe, account: PROBE_ACCOUNT + nth, nth });
   }
 
@@ -139,6 +137,8 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
   whyNotAtRest(): { readonly invariant: string; readonly message: string } {
     if (this.#invariants.mayFork) return this.#whyNotDetected();
     const nodes = this.#honest;
+    const unkept = this.#invariants.promises.unkept();
+    if (unkept !== null) return { invariant: 'decision', message: unkept };
     const { open } = this.#clients;
     if (open.length > 0)
       return { invariant: 'finality', message: `${open.length} are not decided, ${open[0]!.id} among them` };
@@ -171,42 +171,62 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     return {
       ...this.#invariants.counts,
       ...this.#clients.counts,
-      'joint.messages': this.#processes.reduce((all, { counts }) => all + counts.messages, 0),
-      'joint.statements': this.#processes.reduce((all, { counts }) => all + counts.statements, 0),
+      'joint.messages': sum(({ counts }) => counts.jointMessages),
+      'joint.statements': sum(({ counts }) => counts.jointStatements),
+      'joint.mixedProcesses': this.#conspiracy.mixedProcesses,
+      'rare.orphaned': sum(({ counts }) => counts.orphaned),
+      'rare.orphanAtStart': sum(({ counts }) => counts.resumedOrphans),
+      'rare.snapshotHeld': sum(({ counts }) => counts.heldSnapshots),
+      'rare.steered': this.#conspiracy.steering?.steered ?? 0,
       'polls.begun': sum(({ core }) => core.counts.polls),
       'polls.timeouts': sum(({ core }) => core.counts.timeouts),
     };
   }
 
-  #host(hostNodes: number): void {
-    if (hostNodes === 1) return;
-    for (const [place, node] of this.#honest.entries()) {
-      if (place % hostNodes === 0)
-        this.#processes.push(new SimulatedProcess(this.#world, (...signed) => this.#conspiracy.sees(...signed)));
-      node.process = this.#processes.at(-1)!;
-    }
+  #node(number: NodeNumber): SimulatedNode {
+    return this.#byNumber[number]!;
   }
 
-  #node(number: NodeNumber): SimulatedNode {
-    return this.#nodes[number - 1]!;
+  #stepped(node: SimulatedNode, output: Output): void {
+    for (const { statement } of output.statements) {
+      if (statement.type === 'vertex') for (const each of statement.vertex.transactions) this.#invariants.know(each);
+      this.#conspiracy.sees(node, statement);
+      if (statement.type === 'ballot') this.#world.signal('voted', node.number);
+      else if (statement.type === 'report') this.#world.signal('reported', node.number);
+    }
+    if (this.#conspiracy.ownsAll(node.nodes)) return;
+    this.#conspiracy.steering?.sees(node, output.messages);
+    this.#conspiracy.hears(output.events);
+    this.#invariants.stepped(node, output);
   }
 
   #makeCore(node: SimulatedNode): ReturnType<NodeParts['makeCore']> {
-    const config = { ...this.#plan.setup.core, index: node.index };
+    const { rules, remembers, votesMissing = 0 } = this.#variation;
+    const planned = this.#plan.setup.core;
+    const config = {
+      ...{ ...planned, index: node.index, nodes: node.nodes },
+      alphaPreference: planned.alphaPreference - votesMissing,
+      alphaConfidence: planned.alphaConfidence - votesMissing,
+    };
     const random = this.#world.fork(`node ${node.number} life ${node.life}`);
-    const { rules, remembers } = this.#variation;
     const restored = recover(node.archive, config, rules);
     const known = restored !== null && remembers === false ? { ...restored, statements: [] } : restored;
-    const core = new Consensus(config, simulatedDigest, random, known, rules);
+    // The adversary sees every poll as it is drawn.
+    const weightsInPoll: Rules['weightsInPoll'] = (...parts) => {
+      const weights = (rules?.weightsInPoll ?? consensusRules.weightsInPoll)(...parts);
+      this.#conspiracy.steering?.drawn(weights, config.alphaConfidence);
+      return weights;
+    };
+    const core = new Consensus(config, simulatedDigest, random, known, { ...rules, weightsInPoll });
     return { core, stepped: this.#conspiracy.corrupt(node, core) };
   }
 
-  #send(from: SimulatedNode, to: NodeIndex, letter: Letter): void {
+  /** @param waitUs for which the adversary holds the letter back */
+  #send(from: SimulatedNode, to: NodeIndex, letter: Letter, sentUs: Micros, waitUs: Micros): void {
     const number = this.#conspiracy.route(from, to);
     if (number === null) return;
-    const waitUs = this.#conspiracy.delay(from, to, letter);
     if (waitUs === 0) this.#world.send(from.number, number, letter);
-    else if (waitUs > 0) this.#world.timer(NO_NODE, waitUs, LATE, { from: from.number, to: number, letter });
+    else if (waitUs > 0) this.#world.timer(NO_NODE, waitUs, LATE, { from, to, letter, sentUs } satisfies Late);
   }
 }
 

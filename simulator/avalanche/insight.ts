@@ -108,13 +108,14 @@ export class Insight {
     return this.#reports.get(height) ?? [];
   }
 
+  /** @param index the first node of a process */
   prefers(index: NodeIndex, id: Id): boolean {
     return this.honest.find((node) => node.index === index)?.core.isPreferred(id) === true;
   }
 
   /** How many honest nodes prefer a transaction. */
   support(id: Id): number {
-    return this.honest.reduce((sum, { isUp, core }) => sum + Number(isUp && core.isPreferred(id)), 0);
+    return this.honest.reduce((sum, { isUp, core, nodes }) => sum + (isUp && core.isPreferred(id) ? nodes.length : 0), 0);
   }
 
   #addVertex(vertex: Vertex): void {

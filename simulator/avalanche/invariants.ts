@@ -1,5 +1,7 @@
 import { hash64, hashToHex } from '../../kit/hash.ts';
 import { Electorate } from '../../services/avalanche/core/agreement.ts';
+import { inputsOf } from '../../services/avalanche/core/conflicts.ts';
+import { toleratedBy } from '../../services/avalanche/core/parameters.ts';
 import { consensusRules } from '../../services/avalanche/core/rules.ts';
 import type {
   Certificate,
@@ -13,6 +15,7 @@ import type {
 } from '../../services/avalanche/core/types.ts';
 import { InvariantError } from '../types.ts';
 import type { SimulatedNode } from './node.ts';
+import { Promises } from './promises.ts';
 import { isProof } from './proof.ts';
 import type { AvalancheSetup, AvalancheVariation } from './types.ts';
 
@@ -28,15 +31,23 @@ interface Final {
 
 /** Everything that must hold at each step of an honest node. */
 export class Invariants {
-  readonly #setup: AvalancheSetup;
   readonly #overlooks: AvalancheVariation['overlooks'];
   readonly #corrupt: ReadonlySet<NodeIndex>;
   readonly #electorate: Electorate;
   readonly #transactions = new Map<Id, Transaction>();
+  /** How many transactions spend each input. */
+  readonly #spenders = new Map<string, number>();
   /** By the input that it spends. */
   readonly #finals = new Map<string, Final>();
-  /** By which honest nodes: what they promised holds after a crash, too. */
-  readonly #accepted = new Map<Id, Set<NodeIndex>>();
+  /** By the first honest node that did: what it promised holds after a crash, too. */
+  readonly #accepted = new Map<Id, NodeIndex>();
+  readonly #rejected = new Map<Id, NodeIndex>();
+  /** For each input, the first transaction that was accepted. */
+  readonly #acceptedSpenders = new Map<string, Id>();
+  readonly #reversed = new Set<Id>();
+  /** The adversary has no more stake than the threshold of polls tolerates. */
+  readonly #isAcceptanceSafe: boolean;
+  readonly promises = new Promises((id) => this.#transactions.get(id)!);
   readonly #checkpoints = new Map<Height, { readonly id: Id; readonly by: NodeIndex }>();
   /** Of the chain's state after each checkpoint. */
   readonly #states = new Map<Height, string>();
@@ -48,6 +59,8 @@ export class Invariants {
   isHealed = false;
   readonly counts = {
     'checked.accepted': 0,
+    /** Among them those that must stay, although they have a rival. */
+    'checked.acceptedAmongRivals': 0,
     'checked.final': 0,
     'checked.rejected': 0,
     'checked.reversed': 0,
@@ -71,13 +84,13 @@ export class Invariants {
   };
 
   constructor(setup: AvalancheSetup, overlooks: AvalancheVariation['overlooks']) {
-    this.#setup = setup;
     this.#overlooks = overlooks;
     const { core, adversary } = setup;
     const corrupt = adversary?.nodes ?? [];
     this.#corrupt = new Set(corrupt);
     this.#electorate = new Electorate(core.stakes, consensusRules);
     const stake = corrupt.reduce((sum, index) => sum + core.stakes[index]!, 0);
+    this.#isAcceptanceSafe = stake <= toleratedBy(core.alphaConfidence, this.#electorate.total).hostile;
     const isOverThird = 3 * stake > this.#electorate.total;
     this.mayFork = isOverThird && adversary?.checkpoints === 'twins';
     this.#mustHalt = !this.mayFork && adversary?.repents === true;
@@ -85,16 +98,19 @@ export class Invariants {
 
   /** A transaction that nodes may speak of. */
   know(transaction: Transaction): void {
+    if (this.#transactions.has(transaction.id)) return;
     this.#transactions.set(transaction.id, transaction);
+    for (const input of inputsOf(transaction)) this.#spenders.set(input, (this.#spenders.get(input) ?? 0) + 1);
   }
 
   /** Whether an honest node holds it, or a rival of it, final. */
-  isDecided({ account, sequences }: Transaction): boolean {
-    return sequences.some((sequence) => this.#finals.has(`${account}/${sequence}`));
+  isDecided(transaction: Transaction): boolean {
+    return inputsOf(transaction).some((input) => this.#finals.has(input));
   }
 
   started(node: SimulatedNode): void {
     this.#heights.set(node.index, node.core.height);
+    this.promises.started(node);
   }
 
   stepped(node: SimulatedNode, { certificates, events, evidence }: Output): void {
@@ -124,25 +140,55 @@ export class Invariants {
     }
   }
 
-  #happened({ index }: SimulatedNode, event: TransactionEvent): void {
-    const { transaction: id } = event;
-    if (event.type === 'accepted') {
-      this.counts['checked.accepted'] += 1;
-      this.#accepted.set(id, (this.#accepted.get(id) ?? new Set()).add(index));
-      if (this.#mustHalt && !this.isHealed) this.counts['rare.acceptedInHalt'] += 1;
-    } else if (event.type === 'final') this.#isFinal(index, this.#transactions.get(id)!);
-    else if (event.type === 'rejected') {
+  #happened(node: SimulatedNode, event: TransactionEvent): void {
+    const { index } = node;
+    const transaction = this.#transactions.get(event.transaction)!;
+    this.promises.told(node, event);
+    if (event.type === 'processing') return;
+    if (event.type === 'accepted') this.#isAccepted(index, transaction);
+    else if (event.type === 'final') this.#isFinal(index, transaction);
+    else {
       this.counts['checked.rejected'] += 1;
-      if (this.#accepted.get(id)?.has(index) !== true) return;
-      this.counts['checked.reversed'] += 1;
-      if (this.#setup.isAcceptanceSafe) violated('acceptance', `${id} was accepted by node ${index}, and is reversed`);
+      this.#rejected.set(transaction.id, index);
+    }
+    for (const input of inputsOf(transaction)) {
+      const [accepted, final] = [this.#acceptedSpenders.get(input), this.#finals.get(input)];
+      if (accepted !== undefined && final !== undefined && final.transaction !== accepted)
+        this.#isReversed(accepted, `its rival ${final.transaction} is final at node ${final.by}`);
+    }
+    if (this.#accepted.has(transaction.id) && this.#rejected.has(transaction.id))
+      this.#isReversed(transaction.id, `is rejected by node ${this.#rejected.get(transaction.id)}`);
+  }
+
+  #isAccepted(index: NodeIndex, transaction: Transaction): void {
+    const { id } = transaction;
+    const inputs = inputsOf(transaction);
+    this.counts['checked.accepted'] += 1;
+    if (this.#isAcceptanceSafe && inputs.some((input) => this.#spenders.get(input)! > 1))
+      this.counts['checked.acceptedAmongRivals'] += 1;
+    if (this.#mustHalt && !this.isHealed) this.counts['rare.acceptedInHalt'] += 1;
+    if (!this.#accepted.has(id)) this.#accepted.set(id, index);
+    for (const input of inputs) {
+      const first = this.#acceptedSpenders.get(input) ?? id;
+      this.#acceptedSpenders.set(input, first);
+      if (first !== id) this.#promiseBroken(first, `its rival ${id} by node ${index}`);
     }
   }
 
-  #isFinal(index: NodeIndex, { id, account, sequences }: Transaction): void {
+  #isReversed(id: Id, how: string): void {
+    this.counts['checked.reversed'] = this.#reversed.add(id).size;
+    this.#promiseBroken(id, how);
+  }
+
+  #promiseBroken(id: Id, how: string): void {
+    if (this.#isAcceptanceSafe)
+      violated('acceptance', `${id} was accepted by node ${this.#accepted.get(id)}, and ${how}`);
+  }
+
+  #isFinal(index: NodeIndex, transaction: Transaction): void {
+    const { id } = transaction;
     this.counts['checked.final'] += 1;
-    for (const sequence of sequences) {
-      const input = `${account}/${sequence}`;
+    for (const input of inputsOf(transaction)) {
       const known = this.#finals.get(input);
       if (known === undefined) this.#finals.set(input, { transaction: id, by: index });
       else if (known.transaction !== id && !this.mayFork)

@@ -1,7 +1,9 @@
-import { isSigned, withSignature } from '../../services/avalanche/core/statements.ts';
+import type { Spoken } from '../../services/avalanche/core/byzantine/accomplices.ts';
+import type { Consensus } from '../../services/avalanche/core/consensus.ts';
+import { authorsOf, isSigned, withSignature } from '../../services/avalanche/core/statements.ts';
 import type {
   ChainSnapshot,
-  ConsensusNode,
+  Id,
   Input,
   NodeIndex,
   Output,
@@ -11,36 +13,33 @@ import type {
 import type { NodeNumber } from '../types.ts';
 import type { World } from '../world.ts';
 import { Archive, type Entry } from './archive.ts';
-import type { AvalancheSetup, Letter } from './types.ts';
+import type { AvalancheSetup, AvalancheVariation, Letter } from './types.ts';
 
 /** The disk's one file: everything that waits shares a sync. */
 const ARCHIVE = 0;
 /** Whatever bears it was signed by who says so: the adversary has no other way to get one than this file. */
 export const SIGNATURE = new Uint8Array([1]);
 
-/** What the simulation looks at, beside `step`. */
-export interface Core extends ConsensusNode {
-  readonly height: number;
-  readonly view: number;
-  readonly last: string;
-  readonly underWay: { readonly transactions: number; readonly vertices: number; readonly polls: number };
-  readonly counts: Readonly<Record<'polls' | 'queries' | 'timeouts', number>>;
-  snapshot(): ChainSnapshot;
-  isPreferred(transaction: string): boolean;
-}
+/** The timers of a process. */
+const TICK = 0;
+const OWN_MESSAGE = 1;
+/** A write that only waits for the earlier ones. */
+const BARRIER: Entry = { kind: 'reports', reports: [] };
 
-/** Takes what a node says, to join it with what others say. */
-export interface Process {
-  send(node: SimulatedNode, letter: Output['messages'][number]): void;
-  state(node: SimulatedNode, statement: Statement): void;
+/** What is stepped: a core, or what the adversary has made of it. */
+export interface Stepped {
+  step(input: Input): Output | Spoken;
 }
 
 export interface NodeParts {
   readonly setup: AvalancheSetup;
-  /** The core, and what is stepped in its place: the same, unless the node belongs to the adversary. */
-  makeCore(node: SimulatedNode): { readonly core: Core; readonly stepped: ConsensusNode };
+  readonly variation: AvalancheVariation;
+  /** For each node, the first one of its process. */
+  readonly firsts: readonly NodeIndex[];
+  makeCore(node: SimulatedNode): { readonly core: Consensus; readonly stepped: Stepped };
+  /** @param to the first node of a process */
   send(from: SimulatedNode, to: NodeIndex, letter: Letter): void;
-  stepped(node: SimulatedNode, input: Input, output: Output): void;
+  stepped(node: SimulatedNode, output: Output): void;
 }
 
 interface Waiting {
@@ -49,26 +48,32 @@ interface Waiting {
   readonly then: (() => void) | null;
 }
 
-/** A node: the product's core, with what its process does around it. */
+/** A process with one node or several: the product's core, with what a host does around it. */
 export class SimulatedNode {
+  readonly nodes: readonly NodeIndex[];
+  /** The first of `nodes`. */
   readonly index: NodeIndex;
   readonly number: NodeNumber;
   readonly archive = new Archive();
+  readonly counts = { jointMessages: 0, jointStatements: 0, orphaned: 0, resumedOrphans: 0, heldSnapshots: 0 };
   readonly #world: World<Letter>;
   readonly #parts: NodeParts;
-  core!: Core;
-  #stepped!: ConsensusNode;
-  /** Null when it is alone in its process. */
-  process: Process | null = null;
+  core!: Consensus;
+  #stepped!: Stepped;
   isUp = false;
   /** How often it was started. */
   life = 0;
   #waiting: Waiting[] = [];
   #writing: readonly Waiting[] = [];
   #snapshotHeight = 0;
+  /** A snapshot that is taken, and may not be stored yet. */
+  #snapshot: ChainSnapshot | null = null;
+  /** Transactions that clients wait for here, without having submitted them. */
+  readonly #watched = new Set<Id>();
 
-  constructor(index: NodeIndex, number: NodeNumber, world: World<Letter>, parts: NodeParts) {
-    this.index = index;
+  constructor(nodes: readonly NodeIndex[], number: NodeNumber, world: World<Letter>, parts: NodeParts) {
+    this.nodes = nodes;
+    this.index = nodes[0]!;
     this.number = number;
     this.#world = world;
     this.#parts = parts;
@@ -85,7 +90,8 @@ export class SimulatedNode {
     this.core = core;
     this.#stepped = stepped;
     this.#snapshotHeight = core.height;
-    this.#world.timer(this.number, this.#parts.setup.tickUs, 0);
+    if (this.#hasOrphans) this.counts.resumedOrphans += 1;
+    this.#world.timer(this.number, this.#parts.setup.tickUs, TICK);
   }
 
   crash(): void {
@@ -94,21 +100,32 @@ export class SimulatedNode {
     for (const { entry } of this.#writing.slice(0, Math.floor(share * this.#writing.length))) this.archive.put(entry);
     this.#writing = [];
     this.#waiting = [];
+    this.#snapshot = null;
   }
 
   /** From now on another one is stepped: the node has changed sides. */
-  replace(stepped: ConsensusNode): void {
+  replace(stepped: Stepped): void {
     this.#stepped = stepped;
   }
 
-  timer(): void {
+  timer(what: number, data: unknown): void {
+    if (what === OWN_MESSAGE) {
+      this.#step(data as Input);
+      return;
+    }
     this.#step({ type: 'tick' });
-    this.#world.timer(this.number, this.#parts.setup.tickUs, 0);
+    this.#world.timer(this.number, this.#parts.setup.tickUs, TICK);
   }
 
   submit(transaction: Transaction): void {
     this.#step({ type: 'submit', transaction });
-    if (this.process !== null) this.#step({ type: 'issue' });
+    if (this.nodes.length > 1) this.#step({ type: 'issue' });
+  }
+
+  /** A client waits for a transaction here, now or as soon as it comes. */
+  watch(transaction: Id): void {
+    this.#watched.add(transaction);
+    if (this.isUp) this.#step({ type: 'watch', transaction });
   }
 
   receive(letter: Letter): void {
@@ -122,7 +139,7 @@ export class SimulatedNode {
       case 'want': {
         const found = this.archive.find(letter.ids);
         if (found.vertices.length + found.reports.length > 0)
-          this.#parts.send(this, letter.from, { type: 'found', ...found });
+          this.#send(letter.from, { type: 'found', ...found });
         break;
       }
       case 'found':
@@ -131,7 +148,7 @@ export class SimulatedNode {
         break;
       case 'wantCertificates': {
         const certificates = this.archive.certificates(letter.height);
-        if (certificates.length > 0) this.#parts.send(this, letter.from, { type: 'certificates', certificates });
+        if (certificates.length > 0) this.#send(letter.from, { type: 'certificates', certificates });
         break;
       }
       case 'certificates':
@@ -146,6 +163,10 @@ export class SimulatedNode {
     }
     this.#writing = [];
     this.#sync();
+  }
+
+  get #hasOrphans(): boolean {
+    return Number.isFinite(this.core.snapshotHeightMax);
   }
 
   #receiveStatement(statement: Statement): void {
@@ -163,53 +184,83 @@ export class SimulatedNode {
 
   #step(input: Input): void {
     const output = this.#stepped.step(input);
-    this.#parts.stepped(this, input, output);
-    for (const { statement, to, basis = [] } of output.statements) {
-      for (const ballot of basis) this.#write({ kind: 'binding', statement: { type: 'ballot', ballot } }, null);
-      this.#state(statement, to);
-    }
-    for (const { to, message } of output.messages)
-      if (this.process !== null) this.process.send(this, { to, message });
-      else this.sendAll(to, { type: 'message', from: this.index, message });
-    for (const { ids, from } of output.wanted) this.#parts.send(this, from, { type: 'want', from: this.index, ids });
-    if (output.behind !== null) {
-      const { height, from } = output.behind;
-      this.#parts.send(this, from, { type: 'wantCertificates', from: this.index, height });
-    }
+    this.#parts.stepped(this, output);
+    for (const stated of output.statements) this.#state(stated);
+    for (const sent of output.messages) this.#say(sent);
+    for (const { ids, from } of output.wanted) this.#send(from, { type: 'want', from: this.index, ids });
+    if (output.behind !== null)
+      this.#send(output.behind.from, { type: 'wantCertificates', from: this.index, height: output.behind.height });
     for (const certificate of output.certificates) this.#write({ kind: 'certificate', certificate }, null);
     for (const evidence of output.evidence) this.#write({ kind: 'evidence', evidence }, null);
-    if (this.core.height >= this.#snapshotHeight + this.#parts.setup.snapshotHeights) {
-      this.#snapshotHeight = this.core.height;
-      this.#write({ kind: 'snapshot', chain: this.core.snapshot() }, null);
-    }
+    this.#keepSnapshot();
+    if (output.certificates.length > 0 && this.#hasOrphans) this.#signalOrphans();
+    for (const { type, transaction } of output.events)
+      if (type === 'processing' && this.#watched.has(transaction)) this.#step({ type: 'watch', transaction });
   }
 
-  /** Durable, then signed, then said. */
-  #state(statement: Statement, to: readonly NodeIndex[] | undefined): void {
+  #keepSnapshot(): void {
+    const { core } = this;
+    const { setup, variation } = this.#parts;
+    if (this.#snapshot === null) {
+      if (core.height < this.#snapshotHeight + setup.snapshotHeights) return;
+      this.#snapshotHeight = core.height;
+      this.#snapshot = core.snapshot();
+      if (core.height > core.snapshotHeightMax) this.counts.heldSnapshots += 1;
+    }
+    if (this.#snapshot.height > core.snapshotHeightMax && variation.storesEverySnapshot !== true) return;
+    this.#write({ kind: 'snapshot', chain: this.#snapshot }, null);
+    this.#snapshot = null;
+  }
+
+  /** The signal `overtaken`: a checkpoint is durable whose snapshot would lose a transaction. */
+  #signalOrphans(): void {
+    const { height } = this.core;
+    this.counts.orphaned += 1;
+    this.#write(BARRIER, () => {
+      if (height > this.core.snapshotHeightMax) this.#world.signal('overtaken', this.number);
+    });
+  }
+
+  /** Signed, then durable, then said. */
+  #state({ statement, to, basis = [], isLie }: Spoken['statements'][number]): void {
+    for (const ballot of basis) this.#write({ kind: 'binding', statement: { type: 'ballot', ballot } }, null);
     if (isSigned(statement)) {
-      this.sendAll(to, { type: 'statement', statement });
+      this.#sendAll(to, { type: 'statement', statement });
       return;
     }
-    if (this.process !== null && (statement.type === 'report' || statement.type === 'ballot')) {
-      // An empty write, to wait for the earlier ones.
-      this.#write({ kind: 'reports', reports: [] }, () => this.process!.state(this, statement));
-      return;
-    }
+    if (authorsOf(statement).length > 1) this.counts.jointStatements += 1;
     // Nobody else does it, so that nobody signs for another.
     const signed = statement.type === 'preference' ? statement : withSignature(statement, SIGNATURE);
-    this.#write({ kind: 'binding', statement: signed }, () => this.publish(signed, to));
+    const letter = { type: 'statement', statement: signed } as const;
+    if (isLie === true) {
+      // A lie binds nobody, but others may ask for it.
+      const reports = signed.type === 'report' ? [signed.report] : [];
+      this.#write({ kind: 'reports', reports }, () => this.#sendAll(to, letter));
+      return;
+    }
+    this.#write({ kind: 'binding', statement: signed }, () => {
+      this.#step(letter);
+      this.#sendAll(to, letter);
+      if (signed.type === 'vertex') this.#world.signal('issued', this.number);
+    });
   }
 
-  /** @param statement signed and durable */
-  publish(statement: Statement, to: readonly NodeIndex[] | undefined): void {
-    this.#step({ type: 'statement', statement });
-    this.sendAll(to, { type: 'statement', statement });
+  #say({ from = this.nodes, to, message }: Output['messages'][number] & { readonly from?: readonly NodeIndex[] }): void {
+    const letter = { type: 'message', from: from[0]!, senders: from, message } as const;
+    if (from.length > 1) this.counts.jointMessages += 1;
+    if (to.some((node) => this.nodes.includes(node))) this.#world.timer(this.number, 0, OWN_MESSAGE, letter);
+    this.#sendAll(to, letter);
   }
 
-  /** @param to all nodes unless given */
-  sendAll(to: readonly NodeIndex[] | undefined, letter: Letter): void {
-    for (const index of to ?? this.#parts.setup.core.stakes.keys())
-      if (index !== this.index) this.#parts.send(this, index, letter);
+  #send(to: NodeIndex, letter: Letter): void {
+    this.#parts.send(this, this.#parts.firsts[to]!, letter);
+  }
+
+  /** Sends one letter to each other process that has one of the receivers. @param to all nodes unless given */
+  #sendAll(to: readonly NodeIndex[] | undefined, letter: Letter): void {
+    const { firsts } = this.#parts;
+    for (const first of new Set(to?.map((node) => firsts[node]!) ?? firsts))
+      if (first !== this.index) this.#parts.send(this, first, letter);
   }
 
   #write(entry: Entry, then: (() => void) | null): void {

@@ -1,6 +1,7 @@
 import { Prng } from '../../kit/prng.ts';
-import { chooseParameters, refusal } from '../../services/avalanche/core/parameters.ts';
+import { HOSTILE_SHARE_MAX, pollParameters } from '../../services/avalanche/core/parameters.ts';
 import type { NodeIndex } from '../../services/avalanche/core/types.ts';
+import { reduce } from '../reduction.ts';
 import type { Fault, Micros, Target } from '../types.ts';
 import { generateWeather } from '../weather.ts';
 import type { Adversary, AvalancheOperation, AvalanchePlan, AvalancheSetup } from './types.ts';
@@ -11,11 +12,8 @@ const SPAN_US: Micros = 3_000 * MS;
 const RECOVER_WITHIN_US: Micros = 30_000 * MS;
 const ACCOUNTS = 6;
 const FAULTS_MAX = 8;
-/** For which `acceptance` and `sybils` choose their thresholds. */
-const ADAPTIVE_SHARE = 0.15;
-const SYBILS_SHARE = 0.06;
-/** Of an accepted transaction to be reversed: never, in all the seeds that anybody will run. */
-const FAILURE_PROBABILITY = 1e-9;
+/** From one transaction of a steady load to the next: each checkpoint has one. */
+const LOAD_US: Micros = 70 * MS;
 const HONEST_AMONG_SYBILS = 4;
 /** Stake of an honest node among them, for one unit of each of theirs. */
 const SYBIL_ODDS = 50;
@@ -28,8 +26,12 @@ type Kind =
   | 'adaptive'
   /** One of the share for which the thresholds were chosen: what is accepted stays. */
   | 'acceptance'
-  /** The same, and most of its nodes have hardly any stake. */
+  /** One of that share, or with no node at all, that steers the delivery of each double spend. */
+  | 'steered'
+  /** One that steers, too, and has most nodes but hardly any stake. */
   | 'sybils'
+  /** A process is away for many checkpoints, with a vertex that nobody else has. */
+  | 'absence'
   /** A third that is silent until everything is mended. */
   | 'silence'
   /** A third that plays twins until then. */
@@ -49,31 +51,36 @@ export function generateAvalanchePlan(seed: number, options: AvalanchePlanOption
   const nodes = options.nodes ?? random.pick(SIZES[kind]);
   const adversary = generateAdversary(random.fork('adversary'), kind, nodes);
   const healAtUs = START_US + SPAN_US;
-  return {
+  const plan = {
     seed,
     nodes,
     setup: generateSetup(random.fork('setup'), kind, nodes, adversary),
     weather: generateWeather(random.fork('weather'), nodes),
-    operations: generateOperations(random.fork('operations')),
-    faults: generateFaults(random.fork('faults'), kind),
+    operations: generateOperations(random.fork('operations'), kind),
+    faults: generateFaults(random.fork('faults'), kind).sort((a, b) => a.atUs - b.atUs),
     healAtUs,
     recoverWithinUs: RECOVER_WITHIN_US,
   };
+  // In rough weather an absence is often over before there are enough checkpoints.
+  return kind === 'absence' && random.integer(0, 4) > 0 ? reduce(plan, { calm: ['latency', 'loss', 'disk'] }) : plan;
 }
 
 const KINDS: readonly Kind[] = [
   ...(['faults', 'faults', 'faults', 'faults', 'adaptive', 'adaptive', 'adaptive', 'adaptive', 'adaptive'] as const),
-  ...(['acceptance', 'acceptance', 'sybils', 'sybils', 'silence', 'twins', 'fork'] as const),
+  ...(['acceptance', 'acceptance', 'steered', 'steered', 'sybils', 'absence', 'absence'] as const),
+  ...(['silence', 'twins', 'fork'] as const),
 ];
 
 const USUAL = [4, 4, 4, 5, 6, 7, 7, 8, 10, 13];
 const SIZES: Readonly<Record<Kind, readonly number[]>> = {
   ...{ faults: USUAL, adaptive: USUAL, acceptance: [7, 7, 7, 8, 8, 13], sybils: [8, 12] },
+  ...{ steered: [4, 5, 7, 7, 7, 8, 10, 13], absence: [4, 4, 5, 7] },
   ...{ silence: [3, 4, 5, 6, 7, 8, 9], twins: [3, 6, 6, 9], fork: [4, 7, 10] },
 };
 
 function generateAdversary(random: Prng, kind: Kind, nodes: number): Adversary | null {
-  const schedule = random.pick(['fair', 'sides', 'seasons', 'late', 'ambush', 'ambush', 'siege', 'siege'] as const);
+  const schedule = random.pick(['fair', 'sides', 'seasons', 'late', 'ambush', 'ambush', 'siege', 'steer'] as const);
+  const sharesCores = random.integer(0, 2) === 0;
   const below = Math.ceil(nodes / 3) - 1;
   const pick = (count: number): NodeIndex[] => {
     const left = Array.from({ length: nodes }, (_, index) => index);
@@ -84,7 +91,8 @@ function generateAdversary(random: Prng, kind: Kind, nodes: number): Adversary |
     case 'faults': {
       const polls = random.pick([null, 'random', 'reject', 'accept', 'collude', 'sybil'] as const);
       const checkpoints = random.pick([null, 'withhold', 'equivocate'] as const);
-      return { nodes: pick(random.integer(0, below + 1)), polls, checkpoints, schedule: 'fair', repents: false };
+      const owned = pick(random.integer(0, below + 1));
+      return { nodes: owned, polls, checkpoints, schedule: 'fair', repents: false, sharesCores };
     }
     case 'adaptive': {
       const polls = random.pick(['hold', 'split', 'divide'] as const);
@@ -93,11 +101,15 @@ function generateAdversary(random: Prng, kind: Kind, nodes: number): Adversary |
     }
     case 'acceptance': {
       const polls = random.pick(['hold', 'split', 'divide'] as const);
-      const count = Math.floor(ADAPTIVE_SHARE * nodes);
+      const count = Math.floor(HOSTILE_SHARE_MAX * nodes);
       return { nodes: pick(count), polls, checkpoints: 'hostile', schedule, repents: false };
     }
+    case 'steered':
+      return steerer(pick(random.pick([0, 1, 1]) * Math.floor(HOSTILE_SHARE_MAX * nodes)));
     case 'sybils':
-      return { nodes: pick(nodes - HONEST_AMONG_SYBILS), polls: 'hold', checkpoints: null, schedule, repents: false };
+      return { ...steerer(pick(nodes - HONEST_AMONG_SYBILS)), checkpoints: null };
+    case 'absence':
+      return null;
     case 'fork':
       return {
         nodes: pick(Math.floor(nodes / 3) + 1),
@@ -107,18 +119,28 @@ function generateAdversary(random: Prng, kind: Kind, nodes: number): Adversary |
         repents: true,
       };
     case 'silence':
-      return { nodes: pick(below + 1), polls: null, checkpoints: 'withhold', schedule: 'fair', repents: true };
+      return { nodes: pick(below + 1), polls: null, checkpoints: 'withhold', schedule: 'fair', repents: true, sharesCores };
     case 'twins':
       return { nodes: pick(nodes / 3), polls: null, checkpoints: 'twins', schedule: 'sides', repents: true };
   }
 }
 
+/** An adversary that steers, votes for the bait, and reports its rival. */
+export function steerer(nodes: readonly NodeIndex[]): Adversary {
+  return { nodes, polls: 'hold', checkpoints: 'hostile', schedule: 'steer', repents: false };
+}
+
 function generateSetup(random: Prng, kind: Kind, nodes: number, adversary: Adversary | null): AvalancheSetup {
   const stakes = generateStakes(random, kind, nodes, adversary);
+  const owned = adversary?.nodes ?? [];
+  const stake = stakes.reduce((sum, each) => sum + each, 0);
+  const share = owned.reduce((sum, index) => sum + stakes[index]!, 0) / stake;
+  // Often the threshold tolerates this adversary, and not one unit more.
+  const isTight = 3 * share < 1 && kind !== 'sybils' && random.integer(0, 2) === 0;
   return {
     core: {
       stakes,
-      ...generateThresholds(random, kind, nodes, stakes),
+      ...pollParameters(stake, isTight ? share : HOSTILE_SHARE_MAX),
       pollsMax: random.pick([1, 4]),
       pollTimeoutTicks: random.pick([5, 20]),
       pollTicks: random.pick([2, 4]),
@@ -126,47 +148,42 @@ function generateSetup(random: Prng, kind: Kind, nodes: number, adversary: Adver
       checkpointTicks: random.pick([5, 20]),
       viewTicks: random.pick([8, 25]),
       repeatTicks: random.pick([10, 20]),
+      ...(kind === 'absence' && { checkpointTicks: 5, viewTicks: 8 }),
     },
     tickUs: 10 * MS,
     snapshotHeights: random.pick([1, 3, 10]),
-    hostNodes: random.pick([1, 1, 2, 4]),
+    hostNodes: generateHostNodes(random, kind, nodes - owned.length),
     patienceUs: 300 * MS,
     adversary,
-    isAcceptanceSafe: isAcceptanceSafe(kind),
   };
 }
 
+function generateHostNodes(random: Prng, kind: Kind, honest: number): number {
+  const drawn = random.pick([1, 1, 2, 3, 4]);
+  // Twins need two equal halves.
+  if (kind === 'twins' || kind === 'fork') return (honest / 2) % drawn === 0 ? drawn : 1;
+  // There are two honest processes at least, and in an absence the others are a quorum.
+  return Math.min(drawn, Math.floor(kind === 'absence' ? (honest - 1) / 3 : honest / 2));
+}
+
 function generateStakes(random: Prng, kind: Kind, nodes: number, adversary: Adversary | null): number[] {
-  const unit = random.pick([1, 5, 10]);
+  const unit = random.pick([1, 1, 5, 10]);
   if (kind !== 'sybils') return Array.from({ length: nodes }, () => unit);
   return Array.from({ length: nodes }, (_, index) => (adversary!.nodes.includes(index) ? 1 : SYBIL_ODDS));
 }
 
-function generateThresholds(random: Prng, kind: Kind, nodes: number, stakes: readonly number[]) {
-  const stake = stakes.reduce((sum, each) => sum + each, 0);
-  const requirements = {
-    ...{ nodes, stake, failureProbability: FAILURE_PROBABILITY },
-    adaptiveShare: kind === 'acceptance' ? ADAPTIVE_SHARE : kind === 'sybils' ? SYBILS_SHARE : random.pick([0, 0.1]),
-  };
-  const live = { ...requirements, silentShare: kind === 'sybils' ? 0.2 : 0.1 };
-  const { sampleSize, alphaPreference, alphaConfidence, beta } = chooseParameters(
-    refusal(live) === null ? live : { ...requirements, silentShare: 0 },
-  );
-  return { sampleSize, alphaPreference, alphaConfidence, beta };
-}
-
-/** Whether the thresholds are made for the adversary's share. */
-function isAcceptanceSafe(kind: Kind): boolean {
-  return kind === 'acceptance' || kind === 'sybils';
-}
-
 /** Accounts that are honest, and others whose owners spend everything twice, at several nodes at once. */
-function generateOperations(random: Prng): AvalancheOperation[] {
+function generateOperations(random: Prng, kind: Kind): AvalancheOperation[] {
   const operations: AvalancheOperation[] = [];
   const moments = random.pick([3, 10]);
-  const ask = (operation: Omit<AvalancheOperation, 'nth'>) =>
-    operations.push({ ...operation, nth: random.integer(0, 60) });
-  for (let account = 0; account < ACCOUNTS; account++) {
+  const ask = (operation: Omit<AvalancheOperation, 'nth' | 'watchers'>) =>
+    operations.push({ ...operation, nth: random.integer(0, 60), watchers: random.pick([0, 0, 1, 2, 4]) });
+  if (kind === 'absence')
+    for (let sequence = 0; sequence * LOAD_US < SPAN_US; sequence++)
+      ask({ atUs: START_US + sequence * LOAD_US, account: ACCOUNTS, sequences: [sequence], payload: 0 });
+  // Steering works best where few transactions share a vertex.
+  const accounts = kind === 'absence' || kind === 'steered' || kind === 'sybils' ? random.pick([2, 4]) : ACCOUNTS;
+  for (let account = 0; account < accounts; account++) {
     const isHonest = account % 2 === 0;
     for (let sequence = 0; sequence < 6; sequence++) {
       const atUs = START_US + Math.floor((SPAN_US * random.integer(0, moments)) / moments) + random.integer(0, 20 * MS);
@@ -186,11 +203,33 @@ function generateOperations(random: Prng): AvalancheOperation[] {
 }
 
 function generateFaults(random: Prng, kind: Kind): Fault<never>[] {
-  // With a third of the stake against it, the network has trouble enough.
-  const faultsMax = kind === 'silence' || kind === 'twins' || kind === 'fork' ? 3 : FAULTS_MAX;
-  return Array.from({ length: random.integer(0, faultsMax + 1) }, () =>
+  // With a third of the stake against it, the network has trouble enough. Steering and an absence need some calm.
+  const faultsMax = ['faults', 'adaptive', 'acceptance'].includes(kind) ? FAULTS_MAX : 3;
+  const faults = Array.from({ length: random.integer(0, faultsMax + 1) }, () =>
     generateFault(random, START_US + random.integer(0, SPAN_US)),
-  ).sort((a, b) => a.atUs - b.atUs);
+  );
+  return kind === 'absence' ? [...faults, ...generateAbsence(random)] : faults;
+}
+
+/**
+ * Nobody hears a process from the moment at which its vertex is durable, for more than `VERTEX_HEIGHTS_MAX` checkpoints. It is killed then, or
+ * meanwhile, and again while it catches up.
+ */
+function generateAbsence(random: Prng): Fault<never>[] {
+  const atUs = START_US + random.integer(0, 300 * MS);
+  const forUs = random.integer(1200, 2200) * MS;
+  const at = (signal: string, delayUs: Micros) =>
+    ({ atUs, on: { signal, delayUs }, target: { role: 'signalled', nth: 0 } }) as const;
+  const briefly = () => random.integer(1, 60 * MS);
+  const faults: Fault<never>[] = [
+    { kind: 'isolate', ...at('issued', 0), direction: random.pick(['both', 'out'] as const), forUs },
+    { kind: 'crash', ...at('overtaken', random.pick([0, random.integer(0, 10 * MS)])), forUs: briefly() },
+  ];
+  if (random.integer(0, 2) === 0) faults.push({ kind: 'crash', ...at('issued', random.integer(0, 5 * MS)), forUs });
+  else
+    for (let count = random.integer(0, 4); count > 0; count--)
+      faults.push({ kind: 'crash', ...at('issued', random.integer(0, forUs)), forUs: briefly() });
+  return faults;
 }
 
 function generateFault(random: Prng, atUs: Micros): Fault<never> {
@@ -206,7 +245,7 @@ function generateFault(random: Prng, atUs: Micros): Fault<never> {
     case 1:
     case 2: {
       // What it has just signed binds it when it is back, at a checkpoint that is still being agreed on.
-      const on = { signal: random.pick(['reported', 'voted']), delayUs: random.integer(0, 30 * MS) };
+      const on = { signal: random.pick(['reported', 'voted', 'reported', 'voted', 'issued']), delayUs: random.integer(0, 30 * MS) };
       return { kind: 'crash', atUs, on, target: { role: 'signalled', nth: 0 }, forUs: random.integer(1, 60 * MS) };
     }
     case 3:

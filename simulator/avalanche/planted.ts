@@ -1,3 +1,5 @@
+import type { Prng } from '../../kit/prng.ts';
+import { StakeSampler } from '../../services/avalanche/core/sampler.ts';
 import type { PlantedBug } from '../planted.ts';
 import type { AvalancheVariation } from './types.ts';
 
@@ -9,6 +11,36 @@ export const quorumOfTwoThirds: Bug = {
   caughtBy: ['agreement', 'quorum'],
   seedsMax: 200,
   variation: { rules: { isQuorum: (stake, total) => 3 * stake >= 2 * total } },
+};
+
+/** Half as many units as there are nodes are drawn, and count for all stake. */
+function weightsOfSample(stakes: readonly number[], random: Prng): number[] {
+  const sampler = new StakeSampler(stakes);
+  const size = Math.ceil(stakes.length / 2);
+  const weights = stakes.map(() => 0);
+  for (const node of sampler.draw(size, random)) weights[node]! += Math.ceil(sampler.total / size);
+  return weights;
+}
+
+function weightsOfNames(stakes: readonly number[]): number[] {
+  const average = Math.ceil(stakes.reduce((sum, stake) => sum + stake, 0) / stakes.length);
+  return stakes.map(() => average);
+}
+
+export const askingASample: Bug = {
+  name: 'asking-a-sample',
+  mistake: 'a poll asks a sample of the stake',
+  caughtBy: ['acceptance'],
+  seedsMax: 50,
+  variation: { rules: { weightsInPoll: weightsOfSample } },
+};
+
+export const thresholdTooLow: Bug = {
+  name: 'threshold-too-low',
+  mistake: 'a poll accepts with one unit of stake less',
+  caughtBy: ['acceptance'],
+  seedsMax: 200,
+  variation: { votesMissing: 1 },
 };
 
 export const plantedAvalancheBugs: readonly Bug[] = [
@@ -39,6 +71,22 @@ export const plantedAvalancheBugs: readonly Bug[] = [
     mistake: 'polls ask names, not stake',
     caughtBy: ['acceptance'],
     seedsMax: 200,
-    variation: { rules: { sampleBy: 'identity' } },
+    variation: { rules: { weightsInPoll: weightsOfNames } },
+  },
+  askingASample,
+  thresholdTooLow,
+  {
+    name: 'orphans-forgotten',
+    mistake: 'a stored transaction is not issued again when its vertices are void',
+    caughtBy: ['decision'],
+    seedsMax: 100,
+    variation: { rules: { adoptsOrphans: false } },
+  },
+  {
+    name: 'snapshot-over-orphan',
+    mistake: 'a snapshot is stored although only an older vertex holds a transaction',
+    caughtBy: ['decision'],
+    seedsMax: 200,
+    variation: { storesEverySnapshot: true },
   },
 ];

@@ -21,6 +21,7 @@ interface SchedulerParts {
   readonly random: Prng;
   /** Of each node: which half of the honest ones it belongs to; null for one of the adversary's. */
   readonly sides: readonly (0 | 1 | null)[];
+  readonly processes: readonly (readonly NodeIndex[])[];
 }
 
 /** Says of each message how long the adversary holds it back, until everything is mended. */
@@ -29,16 +30,17 @@ export class Scheduler {
   readonly #viewUs: Micros;
   /** An honest node. */
   readonly #victim: NodeIndex;
-  /** Honest nodes that shall prefer the bait: with two thirds of all stake, or a little less. */
+  /** Honest processes, by their first nodes, that shall prefer the bait: with two thirds of all stake, or a little less. */
   readonly #deceived = new Set<NodeIndex>();
 
   constructor(parts: SchedulerParts) {
     this.#parts = parts;
-    const { setup, electorate, sides } = parts;
+    const { setup, electorate, sides, processes } = parts;
     this.#viewUs = setup.core.viewTicks * setup.tickUs;
     this.#victim = sides.indexOf(0);
     let stake = 0;
-    for (const [index, each] of electorate.stakes.entries()) {
+    for (const nodes of processes) {
+      const [index, each] = [nodes[0]!, electorate.stakeOf(nodes)];
       if (sides[index] === null || 3 * (stake + each) > 2 * electorate.total) continue;
       stake += each;
       this.#deceived.add(index);
@@ -52,6 +54,8 @@ export class Scheduler {
     if (sides[from] === null || sides[to] === null) return 0;
     const isAcross = sides[from] !== sides[to];
     switch (schedule) {
+      // `Steering` holds messages back until something has happened, not for a time.
+      case 'steer':
       case 'fair':
         return 0;
       case 'sides':
@@ -115,7 +119,7 @@ function ballotIn(letter: Letter): Ballot | null {
   return letter.type === 'statement' && letter.statement.type === 'ballot' ? letter.statement.ballot : null;
 }
 
-function verticesIn(letter: Letter): readonly Vertex[] {
+export function verticesIn(letter: Letter): readonly Vertex[] {
   if (letter.type === 'found') return letter.vertices;
   return letter.type === 'statement' && letter.statement.type === 'vertex' ? [letter.statement.vertex] : [];
 }

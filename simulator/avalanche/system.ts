@@ -75,8 +75,8 @@ export const avalancheSystem: SimulatedSystem = {
     runAvalanche(plan as AvalanchePlan, options, plantedAvalancheBugs.find(({ name }) => name === bug)?.variation),
   describer: {
     operation: (operation: Scheduled) => {
-      const { account, sequences, payload, nth } = operation as AvalancheOperation;
-      return `client: account ${account} spends ${sequences}, variant ${payload}, at honest node no. ${nth + 1}`;
+      const { account, sequences, payload, nth, watchers } = operation as AvalancheOperation;
+      return `client: account ${account} spends ${sequences}, variant ${payload}, at honest process no. ${nth + 1}, watched at ${watchers} more`;
     },
     action: () => 'nothing',
   },

@@ -30,9 +30,10 @@ export type AdaptiveCheckpoints = 'twins' | 'hostile';
 /**
  * What the adversary does to messages until everything is mended. `sides`: nothing passes between two halves of the honest nodes; `seasons`: only now
  * and then. `late`: ballots, and now and then all else, arrive when views are over. `ambush`: they come when it is too late for all but one. `siege`: each
- * honest node hears first what it shall prefer, so that a transaction may be accepted that a checkpoint can reverse.
+ * honest node hears first what it shall prefer, so that a transaction may be accepted that a checkpoint can reverse. `steer`: the same, but the
+ * adversary chooses when it has seen whom a poll asks, and needs no leader of its own; see `steering.ts`.
  */
-export type Schedule = 'fair' | 'sides' | 'seasons' | 'late' | 'ambush' | 'siege';
+export type Schedule = 'fair' | 'sides' | 'seasons' | 'late' | 'ambush' | 'siege' | 'steer';
 
 export interface Adversary {
   /** The nodes that it owns, ascending. */
@@ -42,12 +43,14 @@ export interface Adversary {
   readonly schedule: Schedule;
   /** Its nodes are honest once everything is mended: a third or more would stop the others for ever. */
   readonly repents: boolean;
+  /** Its nodes are in processes with honest ones, and misbehave there by plain patterns. Otherwise each has a core of its own. */
+  readonly sharesCores?: boolean;
 }
 
 export interface AvalancheSetup {
-  readonly core: Omit<ConsensusConfig, 'index'>;
-  /** Honest nodes in one process, which join what they say; 1 when absent. */
-  readonly hostNodes?: number;
+  readonly core: Omit<ConsensusConfig, 'index' | 'nodes'>;
+  /** Nodes in one process, which share a core, an archive and their fate. */
+  readonly hostNodes: number;
   /** By the node's own clock. */
   readonly tickUs: Micros;
   /** A node writes down the state of its chain after so many checkpoints. */
@@ -55,8 +58,6 @@ export interface AvalancheSetup {
   /** A client looks so often whether the node that it asked still knows of its transaction. */
   readonly patienceUs: Micros;
   readonly adversary: Adversary | null;
-  /** `core` was made for the adversary's share: what was accepted stays. */
-  readonly isAcceptanceSafe: boolean;
 }
 
 /** A client asks a node for a transaction. Those that share a sequence of an account are rivals. */
@@ -65,8 +66,10 @@ export interface AvalancheOperation extends Scheduled {
   readonly sequences: readonly number[];
   /** Tells rivals apart. The same transaction may be asked for again, also when it has long been final. */
   readonly payload: number;
-  /** Among the honest nodes that are up, modulo their number. */
+  /** Among the honest processes that are up, modulo their number. */
   readonly nth: number;
+  /** So many of the next honest processes have a client that waits for the transaction. */
+  readonly watchers: number;
 }
 
 export type AvalanchePlan = Plan<AvalancheSetup, AvalancheOperation, never>;
@@ -90,6 +93,10 @@ export interface AvalancheVariation {
   readonly rules?: Partial<Rules>;
   /** Whether a node that starts again is told what it had signed. */
   readonly remembers?: boolean;
+  /** Units of stake that both thresholds of polls are too low. */
+  readonly votesMissing?: number;
+  /** Whether a snapshot is stored whatever `snapshotHeightMax` says. */
+  readonly storesEverySnapshot?: boolean;
   /** An invariant that would notice the mistake before it does any harm. */
   readonly overlooks?: 'evidence' | 'quorum';
 }

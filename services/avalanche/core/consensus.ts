@@ -7,7 +7,7 @@ import { Issuer } from './issuer.ts';
 import { Outbox, Requests } from './outbox.ts';
 import { Polls } from './polls.ts';
 import { Queries } from './queries.ts';
-import { isVoid, Resolver } from './resolve.ts';
+import { Resolver } from './resolve.ts';
 import { Round, type RoundParts } from './round.ts';
 import { consensusRules, type Rules } from './rules.ts';
 import { StakeSampler } from './sampler.ts';
@@ -218,8 +218,9 @@ export class Consensus implements ConsensusNode {
       const isOwn = this.#nodes.includes(vertex.issuer);
       for (const transaction of vertex.transactions) {
         const { id } = transaction;
+        if (this.#chain.stateOf(transaction) !== 'open') continue;
+        // Its vertex is void, or waits for a parent from before the snapshot, which no other node may have.
         const isOrphan = this.#conflicts.get(id) === undefined;
-        if (this.#chain.stateOf(transaction) !== 'open' || (isOrphan && !isVoid(vertex, this.height + 1))) continue;
         resumed.push({ transaction: id, vertex: vertex.id, isOwn });
         if (!this.#parts.rules.adoptsOrphans) continue;
         if (isOwn) this.#issuer.submit(transaction);
@@ -343,7 +344,7 @@ export class Consensus implements ConsensusNode {
       for (const { id } of vertex.transactions) {
         if (this.#conflicts.get(id) === undefined) continue;
         outbox.tell({ type: 'processing', transaction: id, vertex: vertex.id });
-        if (this.#issuer.found(id) && !isOwn) this.#watch(id);
+        if (this.#issuer.found(id)) this.#watch(id);
       }
       this.#queries.attached(vertex.id, outbox);
       // What is restored before the first tick sends nothing.

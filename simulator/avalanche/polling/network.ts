@@ -7,7 +7,7 @@ import { StakeSampler } from '../../../services/avalanche/core/sampler.ts';
 export type Side = 0 | 1;
 
 /**
- * Tier one alone, in rounds: nodes with one unit of stake each, two rival transactions, and the core's own sampler and rule. The last nodes are
+ * Tier one alone, in rounds: nodes with one unit of stake each, two rival transactions, sampled polls as in Avalanche, and the core's rule. The last nodes are
  * the adversary's. There are no checkpoints.
  */
 export class PollingNetwork {
@@ -15,12 +15,11 @@ export class PollingNetwork {
   readonly nodes: number;
   /** How many are honest: those from 0 on. */
   readonly honest: number;
-  round = 0;
   readonly #sampler: StakeSampler;
   readonly #random: Prng;
   readonly #members: { readonly conflicts: Conflicts; readonly sides: readonly [Candidate, Candidate] }[];
-  /** For each honest node, the last round before which it preferred a side. */
-  readonly #preferredAt: readonly [Int32Array, Int32Array];
+  /** What each honest node preferred when the round began. */
+  #answers: readonly Side[] = [];
 
   /** @param supporters honest nodes that prefer side 0, the first ones; the others prefer side 1 */
   constructor(parameters: PollParameters, nodes: number, adversaries: number, supporters: number, random: Prng) {
@@ -36,8 +35,7 @@ export class PollingNetwork {
       const second = conflicts.add(RIVALS[node < supporters ? 1 : 0]);
       return { conflicts, sides: node < supporters ? [first, second] : [second, first] };
     });
-    this.#preferredAt = [new Int32Array(this.honest).fill(NEVER), new Int32Array(this.honest).fill(NEVER)];
-    this.#look();
+    this.endRound();
   }
 
   prefers(node: number, side: Side): boolean {
@@ -56,15 +54,12 @@ export class PollingNetwork {
   /**
    * One poll of a node.
    * @param help whose votes the adversary gives: one side, or none
-   * @param delay rounds by which he may hold a query back, so that each node answers when it suits him; for `help` only
    */
-  poll(node: number, help: Side | null, delay = 0): void {
+  poll(node: number, help: Side | null): void {
     const votes = [0, 0];
     for (const drawn of this.#sampler.draw(this.parameters.sampleSize, this.#random)) {
-      if (drawn >= this.honest) {
-        if (help !== null) votes[help]! += 1;
-      } else if (help !== null && this.#preferredAt[help][drawn]! >= this.round - delay) votes[help]! += 1;
-      else votes[this.#preferredAt[0][drawn] === this.round ? 0 : 1]! += 1;
+      const side = drawn < this.honest ? this.#answers[drawn]! : help;
+      if (side !== null) votes[side]! += 1;
     }
     const { conflicts, sides } = this.#members[node]!;
     for (const side of [0, 1] as const) conflicts.record(sides[side], votes[side]!);
@@ -72,17 +67,10 @@ export class PollingNetwork {
 
   /** From now on the answers show what nodes prefer by now. */
   endRound(): void {
-    this.round += 1;
-    this.#look();
-  }
-
-  #look(): void {
-    for (const [node, { sides }] of this.#members.entries())
-      this.#preferredAt[sides[0].isPreferred ? 0 : 1][node] = this.round;
+    this.#answers = this.#members.map(({ sides }) => (sides[0].isPreferred ? 0 : 1));
   }
 }
 
-const NEVER = -(2 ** 31);
 const NOTHING = new Uint8Array(0);
 const RIVAL = { account: 'a', sequences: [0], payload: NOTHING, publicKey: NOTHING, signature: NOTHING };
 const RIVALS = [

@@ -1,0 +1,46 @@
+import type { Id, Transaction, TransactionEvent } from '../../services/avalanche/core/types.ts';
+import type { SimulatedNode } from './node.ts';
+
+/** What one process has told of transactions, in all its lives. */
+interface Told {
+  readonly processing: Set<Id>;
+  /** Those among them of which it has not told `final` or `rejected`. */
+  readonly undecided: Set<Id>;
+}
+
+/** A process that tells `processing` promises to tell `final` or `rejected`, whatever happens to it in between. */
+export class Promises {
+  readonly #transactionOf: (id: Id) => Transaction;
+  readonly #told = new Map<SimulatedNode, Told>();
+
+  constructor(transactionOf: (id: Id) => Transaction) {
+    this.#transactionOf = transactionOf;
+  }
+
+  /** A decision is lost if its checkpoint was not durable, and has to be told again. */
+  started(node: SimulatedNode): void {
+    const told = this.#told.get(node) ?? { processing: new Set(), undecided: new Set() };
+    this.#told.set(node, told);
+    for (const { transaction } of node.core.resumed) told.processing.add(transaction);
+    for (const id of told.processing) if (node.core.stateOf(this.#transactionOf(id)) !== 'spent') told.undecided.add(id);
+  }
+
+  told(node: SimulatedNode, { type, transaction }: TransactionEvent): void {
+    const { processing, undecided } = this.#told.get(node)!;
+    if (type === 'processing') {
+      processing.add(transaction);
+      undecided.add(transaction);
+    } else if (type !== 'accepted') undecided.delete(transaction);
+  }
+
+  wasMade(node: SimulatedNode, transaction: Id): boolean {
+    return this.#told.get(node)!.processing.has(transaction);
+  }
+
+  /** One that is still open, in words; null if there is none. */
+  unkept(): string | null {
+    for (const [{ index }, { undecided }] of this.#told)
+      for (const id of undecided) return `node ${index} told that ${id} is processing, and no decision`;
+    return null;
+  }
+}
