@@ -1,6 +1,55 @@
-import { testSieges } from './testing/siege.ts';
+import { expect, test } from '@jest/globals';
+import { pollParameters } from '../../services/avalanche/core/parameters.ts';
+import { CALMS, reduce } from '../reduction.ts';
+import { generateAvalanchePlan, steerer } from './plan.ts';
+import { askingASample, thresholdTooLow } from './planted.ts';
+import { runAvalanche } from './system.ts';
+import type { AvalanchePlan, AvalancheVariation } from './types.ts';
 
-testSieges([
-  { nodes: 7, hostNodes: 1, sampleSizeMax: 5, failureProbability: 0.33, seeds: 60 },
-  { nodes: 7, hostNodes: 2, sampleSizeMax: 5, failureProbability: 0.33, seeds: 60 },
-]);
+const NODES = 40;
+const SEEDS = [1, 2, 3];
+
+/** One double spend in fair weather, with the usual threshold, against an adversary that steers. */
+function doubleSpend(seed: number, percent: number, hostNodes: number): AvalanchePlan {
+  const plan = generateAvalanchePlan(seed, { kind: 'steered', nodes: NODES });
+  const calm = reduce(plan, { faults: [], calm: CALMS, healAtUs: 500_000 });
+  const spend = { atUs: 100_000, account: 0, sequences: [0], watchers: 0 };
+  const operations = [0, 1].map((payload) => ({ ...spend, payload, nth: seed + payload }));
+  const stakes = Array<number>(NODES).fill(1);
+  const core = {
+    ...plan.setup.core,
+    stakes,
+    ...pollParameters(NODES),
+    vertexTicks: 1,
+    checkpointTicks: 20,
+    viewTicks: 25,
+  };
+  const adversary = steerer([...stakes.keys()].slice(0, (percent * NODES) / 100));
+  return { ...calm, operations, setup: { ...calm.setup, core, hostNodes, adversary } };
+}
+
+function run(seed: number, percent: number, hostNodes: number, variation: AvalancheVariation = {}) {
+  const { failure, stats } = runAvalanche(doubleSpend(seed, percent, hostNodes), {}, variation);
+  return {
+    broken: failure?.invariant ?? null,
+    kept: stats['checked.acceptedAmongRivals'],
+    reversed: stats['checked.reversed'],
+  };
+}
+
+test.each(SEEDS)('15 %% that steer have a bait accepted, and it becomes final (seed %i)', (seed) => {
+  expect(run(seed, 15, seed)).toEqual({ broken: null, kept: 1, reversed: 0 });
+});
+
+test.each(SEEDS)('30 %% that steer reverse it, while nothing final conflicts (seed %i)', (seed) => {
+  expect(run(seed, 30, seed)).toMatchObject({ broken: null, reversed: 1 });
+});
+
+test('15 % reverse it if the threshold is one unit lower', () => {
+  expect(run(1, 15, 1, thresholdTooLow.variation)).toMatchObject({ broken: 'acceptance', reversed: 1 });
+});
+
+test('if polls ask a sample, the order of messages reverses it without any hostile node', () => {
+  expect(run(1, 0, 1, askingASample.variation)).toMatchObject({ broken: 'acceptance', reversed: 1 });
+  expect(run(1, 0, 1)).toEqual({ broken: null, kept: 1, reversed: 0 });
+});

@@ -91,13 +91,15 @@ export class Archive {
     return found;
   }
 
-  restore(): Restored | null {
+  /** @param restoresParents false for a planted bug */
+  restore(restoresParents = true): Restored | null {
     if (this.#chain === null && this.#vertices.size === 0 && this.#binding.length === 0) return null;
     const chain = this.#chain ?? BEGINNING;
     const settled = new Map(chain.settled);
-    const vertices = [...this.#vertices.values()].filter(
-      ({ id, height }) => height > chain.height - VERTEX_HEIGHTS_MAX && !settled.has(id),
-    );
+    const stored = [...this.#vertices.values()];
+    const open = stored.filter(({ id, height }) => height > chain.height - VERTEX_HEIGHTS_MAX && !settled.has(id));
+    const needed = new Set(open.flatMap(({ id, parents }) => (restoresParents ? [id, ...parents] : [id])));
+    const vertices = stored.filter(({ id }) => needed.has(id));
     return { chain, vertices, statements: this.#binding };
   }
 

@@ -153,7 +153,13 @@ export class Conspiracy {
     before: Accomplices | null,
   ): Accomplices {
     const random = this.#random.fork(`node ${node.number}`);
-    const parts = { core, nodes: node.nodes, validators: this.#setup.core.stakes.length, digest: simulatedDigest, random };
+    const parts = {
+      core,
+      nodes: node.nodes,
+      validators: this.#setup.core.stakes.length,
+      digest: simulatedDigest,
+      random,
+    };
     const accomplices = new Accomplices(parts, hostile, attacks, before);
     this.#accomplices.set(node, accomplices);
     return accomplices;
@@ -182,7 +188,9 @@ export class Conspiracy {
     const isShy = this.#adversary.checkpoints === 'hostile' && this.#owned.has(from.index) && letter.type === 'found';
     if (isShy && happens(this.#random, 0.5)) return NEVER;
     if (this.#isHealed) return 0;
-    return this.#scheduler.delay(this.#world.now, from.index, to, letter) || this.delayAgain(to, letter, this.#world.now);
+    return (
+      this.#scheduler.delay(this.#world.now, from.index, to, letter) || this.delayAgain(to, letter, this.#world.now)
+    );
   }
 
   /** How long a message is held back before the adversary looks at it once more. */

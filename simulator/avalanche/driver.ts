@@ -42,8 +42,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     const parts: NodeParts = {
       ...{ setup, variation, firsts: this.#firsts },
       makeCore: (node) => this.#makeCore(node),
-      send: (from, to, letter) =>
-        this.#send(from, to, letter, world.now, this.#conspiracy.delay(from, to, letter)),
+      send: (from, to, letter) => this.#send(from, to, letter, world.now, this.#conspiracy.delay(from, to, letter)),
       stepped: (node, output) => this.#stepped(node, output),
     };
     this.#nodes = [
@@ -89,8 +88,10 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     throw new Error('no plan fills a disk');
   }
 
-  crash(node: NodeNumber): void {
-    this.#node(node).crash();
+  crash(number: NodeNumber): void {
+    const node = this.#node(number);
+    if (this.#honest.includes(node)) this.#invariants.crashes(node);
+    node.crash();
   }
 
   start(number: NodeNumber): void {
@@ -194,6 +195,9 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
       if (statement.type === 'ballot') this.#world.signal('voted', node.number);
       else if (statement.type === 'report') this.#world.signal('reported', node.number);
     }
+    // A checkpoint has come that a vertex was waiting for.
+    if (output.certificates.length > 0 && output.events.some(({ type }) => type === 'processing'))
+      this.#world.signal('attached', node.number);
     if (this.#conspiracy.ownsAll(node.nodes)) return;
     this.#conspiracy.steering?.sees(node, output.messages);
     this.#conspiracy.hears(output.events);
@@ -209,7 +213,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
       alphaConfidence: planned.alphaConfidence - votesMissing,
     };
     const random = this.#world.fork(`node ${node.number} life ${node.life}`);
-    const restored = recover(node.archive, config, rules);
+    const restored = recover(node.archive, config, this.#variation);
     const known = restored !== null && remembers === false ? { ...restored, statements: [] } : restored;
     // The adversary sees every poll as it is drawn.
     const weightsInPoll: Rules['weightsInPoll'] = (...parts) => {

@@ -115,7 +115,10 @@ export class Insight {
 
   /** How many honest nodes prefer a transaction. */
   support(id: Id): number {
-    return this.honest.reduce((sum, { isUp, core, nodes }) => sum + (isUp && core.isPreferred(id) ? nodes.length : 0), 0);
+    return this.honest.reduce(
+      (sum, { isUp, core, nodes }) => sum + (isUp && core.isPreferred(id) ? nodes.length : 0),
+      0,
+    );
   }
 
   #addVertex(vertex: Vertex): void {

@@ -23,6 +23,16 @@ function violated(invariant: string, message: string): never {
   throw new InvariantError('safety', invariant, message);
 }
 
+/** Asks a core about all that its process has stored. */
+function votedFor({ core, archive, index }: SimulatedNode): Transaction[] {
+  const stored = [...archive.vertices];
+  // A query about one vertex might wait.
+  const vertices = [...stored.map(({ id }) => id), 'none', 'none'];
+  const { messages } = core.step({ type: 'message', from: index, message: { type: 'query', poll: 0, vertices } });
+  const preferred = messages.flatMap(({ message }) => (message.type === 'votes' ? message.preferred : []));
+  return stored.flatMap(({ transactions }, place) => transactions.filter((_, bit) => (preferred[place]! >>> bit) & 1));
+}
+
 /** What one of the honest nodes was the first to hold final. */
 interface Final {
   readonly transaction: Id;
@@ -51,6 +61,8 @@ export class Invariants {
   readonly #checkpoints = new Map<Height, { readonly id: Id; readonly by: NodeIndex }>();
   /** Of the chain's state after each checkpoint. */
   readonly #states = new Map<Height, string>();
+  /** Of each process that is down: what it would have voted for in its last moment. */
+  readonly #votes = new Map<SimulatedNode, readonly Transaction[]>();
   readonly #heights = new Map<NodeIndex, Height>();
   /** With more than a third of the stake the adversary can finalize contradictions, and nobody promises that the others go on. */
   readonly mayFork: boolean;
@@ -61,6 +73,8 @@ export class Invariants {
     'checked.accepted': 0,
     /** Among them those that must stay, although they have a rival. */
     'checked.acceptedAmongRivals': 0,
+    /** Votes that were compared with the preferences after a start. */
+    'checked.votes': 0,
     'checked.final': 0,
     'checked.rejected': 0,
     'checked.reversed': 0,
@@ -108,9 +122,19 @@ export class Invariants {
     return inputsOf(transaction).some((input) => this.#finals.has(input));
   }
 
+  /** A process is about to lose its memory. */
+  crashes(node: SimulatedNode): void {
+    this.#votes.set(node, node.mayVote && this.#overlooks !== 'votes' ? votedFor(node) : []);
+  }
+
   started(node: SimulatedNode): void {
     this.#heights.set(node.index, node.core.height);
     this.promises.started(node);
+    for (const transaction of this.#votes.get(node) ?? []) {
+      this.counts['checked.votes'] += 1;
+      if (node.core.isPreferred(transaction.id)) continue;
+      violated('votes', `node ${node.index} voted for ${transaction.id}, and does not prefer it after its start`);
+    }
   }
 
   stepped(node: SimulatedNode, { certificates, events, evidence }: Output): void {

@@ -55,6 +55,7 @@ export class SimulatedNode {
   readonly index: NodeIndex;
   readonly number: NodeNumber;
   readonly archive = new Archive();
+  /** `orphaned`: steps with a checkpoint after which it had an orphan. `resumedOrphans`: starts with one. */
   readonly counts = { jointMessages: 0, jointStatements: 0, orphaned: 0, resumedOrphans: 0, heldSnapshots: 0 };
   readonly #world: World<Letter>;
   readonly #parts: NodeParts;
@@ -68,6 +69,8 @@ export class SimulatedNode {
   #snapshotHeight = 0;
   /** A snapshot that is taken, and may not be stored yet. */
   #snapshot: ChainSnapshot | null = null;
+  /** Certificates that are not durable yet. */
+  #unstored = 0;
   /** Transactions that clients wait for here, without having submitted them. */
   readonly #watched = new Set<Id>();
 
@@ -81,6 +84,11 @@ export class SimulatedNode {
 
   get isIdle(): boolean {
     return this.#waiting.length === 0 && this.#writing.length === 0;
+  }
+
+  /** Whether votes are sent at once. */
+  get mayVote(): boolean {
+    return this.#unstored === 0 || this.#parts.variation.votesEarly === true;
   }
 
   start(): void {
@@ -101,6 +109,7 @@ export class SimulatedNode {
     this.#writing = [];
     this.#waiting = [];
     this.#snapshot = null;
+    this.#unstored = 0;
   }
 
   /** From now on another one is stepped: the node has changed sides. */
@@ -138,8 +147,7 @@ export class SimulatedNode {
         break;
       case 'want': {
         const found = this.archive.find(letter.ids);
-        if (found.vertices.length + found.reports.length > 0)
-          this.#send(letter.from, { type: 'found', ...found });
+        if (found.vertices.length + found.reports.length > 0) this.#send(letter.from, { type: 'found', ...found });
         break;
       }
       case 'found':
@@ -186,11 +194,18 @@ export class SimulatedNode {
     const output = this.#stepped.step(input);
     this.#parts.stepped(this, output);
     for (const stated of output.statements) this.#state(stated);
-    for (const sent of output.messages) this.#say(sent);
+    for (const certificate of output.certificates) {
+      this.#unstored += 1;
+      this.#write({ kind: 'certificate', certificate }, () => {
+        this.#unstored -= 1;
+      });
+    }
+    for (const sent of output.messages)
+      if (sent.message.type !== 'votes' || this.mayVote) this.#say(sent);
+      else this.#write(BARRIER, () => this.#say(sent));
     for (const { ids, from } of output.wanted) this.#send(from, { type: 'want', from: this.index, ids });
     if (output.behind !== null)
       this.#send(output.behind.from, { type: 'wantCertificates', from: this.index, height: output.behind.height });
-    for (const certificate of output.certificates) this.#write({ kind: 'certificate', certificate }, null);
     for (const evidence of output.evidence) this.#write({ kind: 'evidence', evidence }, null);
     this.#keepSnapshot();
     if (output.certificates.length > 0 && this.#hasOrphans) this.#signalOrphans();
@@ -245,7 +260,11 @@ export class SimulatedNode {
     });
   }
 
-  #say({ from = this.nodes, to, message }: Output['messages'][number] & { readonly from?: readonly NodeIndex[] }): void {
+  #say({
+    from = this.nodes,
+    to,
+    message,
+  }: Output['messages'][number] & { readonly from?: readonly NodeIndex[] }): void {
     const letter = { type: 'message', from: from[0]!, senders: from, message } as const;
     if (from.length > 1) this.counts.jointMessages += 1;
     if (to.some((node) => this.nodes.includes(node))) this.#world.timer(this.number, 0, OWN_MESSAGE, letter);

@@ -119,7 +119,14 @@ function generateAdversary(random: Prng, kind: Kind, nodes: number): Adversary |
         repents: true,
       };
     case 'silence':
-      return { nodes: pick(below + 1), polls: null, checkpoints: 'withhold', schedule: 'fair', repents: true, sharesCores };
+      return {
+        nodes: pick(below + 1),
+        polls: null,
+        checkpoints: 'withhold',
+        schedule: 'fair',
+        repents: true,
+        sharesCores,
+      };
     case 'twins':
       return { nodes: pick(nodes / 3), polls: null, checkpoints: 'twins', schedule: 'sides', repents: true };
   }
@@ -240,12 +247,15 @@ function generateFault(random: Prng, atUs: Micros): Fault<never> {
     { role: 'any', nth: random.integer(0, 60) },
   ]);
   const about = { atUs, forUs, target };
-  switch (random.integer(0, 11)) {
+  switch (random.integer(0, 12)) {
     case 0:
     case 1:
     case 2: {
       // What it has just signed binds it when it is back, at a checkpoint that is still being agreed on.
-      const on = { signal: random.pick(['reported', 'voted', 'reported', 'voted', 'issued']), delayUs: random.integer(0, 30 * MS) };
+      const on = {
+        signal: random.pick(['reported', 'voted', 'reported', 'voted', 'issued']),
+        delayUs: random.integer(0, 30 * MS),
+      };
       return { kind: 'crash', atUs, on, target: { role: 'signalled', nth: 0 }, forUs: random.integer(1, 60 * MS) };
     }
     case 3:
@@ -262,6 +272,11 @@ function generateFault(random: Prng, atUs: Micros): Fault<never> {
       return { kind: 'split', ...about, share: random.pick([0.3, 0.5]), beside: 'oldest' };
     case 9:
       return { kind: 'slowDisk', ...about, sync: { kind: 'uniform', minUs: 20 * MS, maxUs: 200 * MS } };
+    case 10: {
+      // It could vote by a checkpoint that is not on its disk.
+      const on = { signal: 'attached', delayUs: 0 };
+      return { kind: 'crash', atUs, on, target: { role: 'signalled', nth: 0 }, forUs: random.integer(1, 60 * MS) };
+    }
     default:
       return { kind: 'storm', atUs, forUs, loss: random.pick([0.1, 0.5]), duplication: 0.2, reordering: 0.2 };
   }

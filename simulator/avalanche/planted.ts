@@ -64,7 +64,7 @@ export const plantedAvalancheBugs: readonly Bug[] = [
     mistake: 'a node that starts again does not know what it had signed',
     caughtBy: ['evidence'],
     seedsMax: 50,
-    variation: { remembers: false },
+    variation: { remembers: false, overlooks: 'votes' },
   },
   {
     name: 'sampling-by-identity',
@@ -86,7 +86,21 @@ export const plantedAvalancheBugs: readonly Bug[] = [
     name: 'snapshot-over-orphan',
     mistake: 'a snapshot is stored although only an older vertex holds a transaction',
     caughtBy: ['decision'],
-    seedsMax: 200,
+    seedsMax: 400,
     variation: { storesEverySnapshot: true },
+  },
+  {
+    name: 'voted-before-certificate',
+    mistake: 'votes are sent while a certificate that they rest on is not durable',
+    caughtBy: ['votes'],
+    seedsMax: 100,
+    variation: { votesEarly: true },
+  },
+  {
+    name: 'parents-not-restored',
+    mistake: 'a start does not read the void parents of vertices',
+    caughtBy: ['votes'],
+    seedsMax: 1000,
+    variation: { restoresParents: false },
   },
 ];

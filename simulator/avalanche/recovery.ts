@@ -1,17 +1,21 @@
 import { Prng } from '../../kit/prng.ts';
 import { Consensus } from '../../services/avalanche/core/consensus.ts';
 import { replay } from '../../services/avalanche/core/replay.ts';
-import type { Rules } from '../../services/avalanche/core/rules.ts';
 import { type ConsensusConfig, RECENT_HEIGHTS_MAX, type Restored } from '../../services/avalanche/core/types.ts';
 import type { Archive } from './archive.ts';
 import { simulatedDigest } from './digest.ts';
+import type { AvalancheVariation } from './types.ts';
 
 /**
  * What a node goes on from after a crash: the last checkpoint that was final for it, although the snapshot on its disk is older. The product's
  * processes do the same (`services/avalanche/host/recovery.ts`).
  */
-export function recover(archive: Archive, config: ConsensusConfig, rules: Partial<Rules> = {}): Restored | null {
-  const restored = archive.restore();
+export function recover(
+  archive: Archive,
+  config: ConsensusConfig,
+  { rules, restoresParents }: AvalancheVariation = {},
+): Restored | null {
+  const restored = archive.restore(restoresParents);
   if (restored === null) return null;
   const node = new Consensus(config, simulatedDigest, new Prng(0), { ...restored, statements: [] }, rules);
   for (;;) {

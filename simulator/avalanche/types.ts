@@ -97,6 +97,10 @@ export interface AvalancheVariation {
   readonly votesMissing?: number;
   /** Whether a snapshot is stored whatever `snapshotHeightMax` says. */
   readonly storesEverySnapshot?: boolean;
+  /** Whether votes are sent although a certificate before them is not durable. */
+  readonly votesEarly?: boolean;
+  /** Whether a start reads the void parents of vertices. */
+  readonly restoresParents?: boolean;
   /** An invariant that would notice the mistake before it does any harm. */
-  readonly overlooks?: 'evidence' | 'quorum';
+  readonly overlooks?: 'evidence' | 'quorum' | 'votes';
 }

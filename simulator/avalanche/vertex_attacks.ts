@@ -34,13 +34,15 @@ export class VertexAttacks {
   tick(): Trouble {
     const transaction = this.#insight.someTransaction(this.#random);
     if (transaction === null || this.#random.integer(0, RARITY) > 0) return NOTHING;
-    switch (this.#random.integer(0, 4)) {
+    switch (this.#random.integer(0, 5)) {
       case 0:
         return { ...NOTHING, statements: [this.#misdate(transaction)] };
       case 1:
         return { ...NOTHING, statements: this.#hideParents(transaction) };
       case 2:
         return this.#askForMissing();
+      case 3:
+        return { ...NOTHING, statements: this.#buildOnVoid(transaction) };
       default:
         return this.#replay();
     }
@@ -63,6 +65,13 @@ export class VertexAttacks {
       const statement = { type: 'vertex', vertex } as const;
       return i === chain.length - 1 ? { statement, ...this.#audience() } : { statement, to: [] };
     });
+  }
+
+  /** A vertex that is voted on, with a parent so old that no snapshot needs it. */
+  #buildOnVoid(transaction: Transaction): Stated[] {
+    const parent = this.#vertex(0, [], transaction);
+    const child = this.#vertex(this.#insight.height, [parent.id], transaction);
+    return [parent, child].map((vertex) => ({ statement: { type: 'vertex', vertex } }));
   }
 
   /** Whoever is asked about a vertex that he does not know will want it. */

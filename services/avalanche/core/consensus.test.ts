@@ -4,17 +4,12 @@ import { CROWDED } from './round.ts';
 import { consensusRules } from './rules.ts';
 import { report, transaction, vertex } from './testing/content.ts';
 import { Network } from './testing/network.ts';
-import type { Transaction, TransactionEvent } from './types.ts';
-
-/** Nodes at which this has happened, each once. */
-function nodesWith(network: Network, type: TransactionEvent['type'], id: string): number[] {
-  return network.events.filter((event) => event.type === type && event.transaction === id).map(({ node }) => node);
-}
+import type { Message, Transaction } from './types.ts';
 
 /** Has all four nodes accept a transaction, within so many ticks. */
 function accept(network: Network, accepted: Transaction, ticks: number): void {
   network.submit(1, accepted);
-  const isAccepted = () => nodesWith(network, 'accepted', accepted.id).length === 4;
+  const isAccepted = () => network.nodesWith('accepted', accepted.id).length === 4;
   network.run(ticks, isAccepted);
   expect(isAccepted()).toBe(true);
 }
@@ -26,12 +21,12 @@ test('a transaction without rivals is accepted, then final; of two rivals one is
   network.submit(2, transaction('b', 'y', 0));
   network.run(400);
   const all = network.nodes.map((_, node) => node);
-  expect(nodesWith(network, 'accepted', 'alone').sort()).toEqual(all);
-  expect(nodesWith(network, 'final', 'alone').sort()).toEqual(all);
-  const [winner, loser] = nodesWith(network, 'final', 'a').length > 0 ? ['a', 'b'] : ['b', 'a'];
-  expect(nodesWith(network, 'final', winner!).sort()).toEqual(all);
-  expect(nodesWith(network, 'rejected', loser!).sort()).toEqual(all);
-  expect(nodesWith(network, 'final', loser!)).toEqual([]);
+  expect(network.nodesWith('accepted', 'alone')).toEqual(all);
+  expect(network.nodesWith('final', 'alone')).toEqual(all);
+  const [winner, loser] = network.nodesWith('final', 'a').length > 0 ? ['a', 'b'] : ['b', 'a'];
+  expect(network.nodesWith('final', winner!)).toEqual(all);
+  expect(network.nodesWith('rejected', loser!)).toEqual(all);
+  expect(network.nodesWith('final', loser!)).toEqual([]);
 });
 
 test('a node that was cut off catches up from certificates', () => {
@@ -45,7 +40,7 @@ test('a node that was cut off catches up from certificates', () => {
   network.hears = () => true;
   network.run(100);
   expect(network.nodes[3]!.snapshot()).toEqual(network.nodes[0]!.snapshot());
-  expect(nodesWith(network, 'final', 't2')).toContain(3);
+  expect(network.nodesWith('final', 't2')).toContain(3);
 });
 
 test('after a start from an older snapshot a node signs nothing against what it signed before', () => {
@@ -68,7 +63,7 @@ test('after a start from an older snapshot a node signs nothing against what it 
   network.run(200);
   expect(network.evidence).toEqual([]);
   expect(new Set(network.nodes.map(({ last }) => last)).size).toBe(1);
-  expect(nodesWith(network, 'final', 'second').sort()).toEqual([0, 1, 2, 3]);
+  expect(network.nodesWith('final', 'second')).toEqual([0, 1, 2, 3]);
 });
 
 test('what was proposed is decided although its leader is gone and all others have been started anew', () => {
@@ -90,7 +85,7 @@ test('what was proposed is decided although its leader is gone and all others ha
   network.hears = (from, to) => from !== leader && to !== leader;
   for (const node of others) network.restart(node);
   network.run(200);
-  expect(nodesWith(network, 'final', 'only').sort()).toEqual(others);
+  expect(network.nodesWith('final', 'only')).toEqual(others);
 });
 
 test('whom a leader has made finalize, and who does not hear of it again after a power cut, stops nobody', () => {
@@ -112,7 +107,7 @@ test('whom a leader has made finalize, and who does not hear of it again after a
   network.hears = (from, to) => from !== leader && to !== leader;
   for (const node of others) network.restart(node);
   network.run(1000);
-  expect(nodesWith(network, 'final', 'only').sort()).toEqual(others);
+  expect(network.nodesWith('final', 'only')).toEqual(others);
 });
 
 // In these three, vertices reach a node in another order after its start than before. If it then preferred what comes first now, the rival of an
@@ -136,7 +131,7 @@ test('what came before its time does not come first after a power cut at all nod
     network.restart(node, network.nodes[node]!.snapshot());
   }
   network.run(200);
-  expect(nodesWith(network, 'final', 'accepted').sort()).toEqual([0, 1, 2, 3]);
+  expect(network.nodesWith('final', 'accepted')).toEqual([0, 1, 2, 3]);
 });
 
 test('what waited for its parent does not come first after a power cut at all nodes', () => {
@@ -157,7 +152,7 @@ test('what waited for its parent does not come first after a power cut at all no
   for (const node of network.nodes.keys()) network.restart(node, settled);
   network.hears = () => true;
   network.run(200);
-  expect(nodesWith(network, 'final', 'accepted').sort()).toEqual([0, 1, 2, 3]);
+  expect(network.nodesWith('final', 'accepted')).toEqual([0, 1, 2, 3]);
 });
 
 test('what was too much to be looked at does not come first after a power cut at all nodes', () => {
@@ -171,7 +166,7 @@ test('what was too much to be looked at does not come first after a power cut at
   for (const node of network.nodes.keys()) network.restart(node);
   network.hears = () => true;
   network.run(200);
-  expect(nodesWith(network, 'final', 'accepted').sort()).toEqual([0, 1, 2, 3]);
+  expect(network.nodesWith('final', 'accepted')).toEqual([0, 1, 2, 3]);
 });
 
 test('a node that shows each of the others thousands of other vertices does not keep them from checkpoints', () => {
@@ -194,7 +189,7 @@ test('a node that shows each of the others thousands of other vertices does not 
     network.run(400, () => network.nodes.every((node) => node.height > height));
     expect(network.nodes.map((node) => node.height)).toEqual(Array(4).fill(height + 1));
   }
-  expect(nodesWith(network, 'final', 'honest 0')).toHaveLength(4);
+  expect(network.nodesWith('final', 'honest 0')).toHaveLength(4);
 });
 
 test('whoever asks about vertices that nobody has makes a node look for no more than honest questions name', () => {
@@ -240,8 +235,8 @@ test('a leader that has not reported is skipped long before its view ends', () =
   const leader = new Electorate([1, 1, 1, 1], consensusRules).leaderOf(1, 0);
   network.hears = (from) => from !== leader;
   network.submit((leader + 1) % 4, transaction('t', 'x', 0));
-  network.run(700, () => nodesWith(network, 'final', 't').length >= 3);
-  expect(nodesWith(network, 'final', 't').length).toBeGreaterThanOrEqual(3);
+  network.run(700, () => network.nodesWith('final', 't').length >= 3);
+  expect(network.nodesWith('final', 't').length).toBeGreaterThanOrEqual(3);
 });
 
 test('a leader that is only late is not skipped at once', () => {
@@ -250,9 +245,9 @@ test('a leader that is only late is not skipped at once', () => {
   network.hears = (from) => from !== leader;
   network.submit((leader + 1) % 4, transaction('t', 'x', 0));
   network.run(90);
-  expect(nodesWith(network, 'final', 't')).toEqual([]);
+  expect(network.nodesWith('final', 't')).toEqual([]);
   network.run(60);
-  expect(nodesWith(network, 'final', 't').length).toBeGreaterThanOrEqual(3);
+  expect(network.nodesWith('final', 't').length).toBeGreaterThanOrEqual(3);
 });
 
 test.each([
@@ -271,4 +266,56 @@ test('a node ends its pause when more than a third have reported', () => {
   for (const reporter of [1, 2]) network.tell({ type: 'report', report: report(reporter, []) }, [0]);
   const said = Array.from({ length: 5 }, () => node!.step({ type: 'tick' }).statements).flat();
   expect(said.map(({ statement }) => statement.type)).toEqual(['report']);
+});
+
+test.each([
+  [undefined, 0],
+  [true, 1],
+] as const)('after a query with isRepeat = %s a node makes %i reports before its pause is over', (isRepeat, count) => {
+  const network = new Network(4, { checkpointTicks: 1000, pollTicks: 10 });
+  const node = network.nodes[0]!;
+  network.tell({ type: 'vertex', vertex: { ...vertex('v', [transaction('a', 'x', 0)]), issuer: 1 } }, [0]);
+  node.step({ type: 'message', from: 1, message: { type: 'query', poll: 1, vertices: ['v'], isRepeat } });
+  const reportsIn = (ticks: number) =>
+    Array.from({ length: ticks }, () => node.step({ type: 'tick' }).statements).flat().length;
+  expect([reportsIn(9), reportsIn(1)]).toEqual([0, count]);
+});
+
+test('only nodes at which a client waits poll, and so accept', () => {
+  const network = new Network(4, { checkpointTicks: 1000 });
+  network.isWatched = false;
+  network.submit(1, transaction('a', 'x', 0));
+  network.run(20);
+  expect(network.nodes.map(({ counts }) => counts.polls)).toEqual([0, 1, 0, 0]);
+  network.nodes[2]!.step({ type: 'watch', transaction: 'a' });
+  network.submit(3, transaction('a', 'x', 0));
+  network.run(20);
+  expect(network.nodesWith('accepted', 'a')).toEqual([1, 2, 3]);
+});
+
+test('what is submitted and stored before the first tick is polled, too', () => {
+  const network = new Network(4, { checkpointTicks: 1000 });
+  network.isWatched = false;
+  network.submit(1, transaction('a', 'x', 0));
+  network.tell(network.nodes[1]!.step({ type: 'issue' }).statements[0]!.statement);
+  network.run(20);
+  expect(network.nodesWith('accepted', 'a')).toEqual([1]);
+});
+
+test('answers to a poll of an earlier life count for nothing', () => {
+  const network = new Network(4, { checkpointTicks: 1000 });
+  const firstPoll = () => {
+    const node = network.nodes[0]!;
+    node.step({ type: 'watch', transaction: 'a' });
+    return (node.step({ type: 'tick' }).messages[0]!.message as Message & { type: 'query' }).poll;
+  };
+  const eventsOf = (poll: number) => {
+    const message = { type: 'votes', poll, preferred: [1] } as const;
+    return network.nodes[0]!.step({ type: 'message', from: 1, senders: [1, 2, 3], message }).events;
+  };
+  network.tell({ type: 'vertex', vertex: { ...vertex('v', [transaction('a', 'x', 0)]), issuer: 1 } }, [0]);
+  const earlier = firstPoll();
+  network.restart(0);
+  const later = firstPoll();
+  expect([eventsOf(earlier), eventsOf(later)]).toEqual([[], [{ type: 'accepted', transaction: 'a' }]]);
 });

@@ -48,7 +48,7 @@ describe('Graph', () => {
     conflicts.remove(conflicts.get('a')!);
     for (let height = 1; height <= 8; height++) {
       chain.advance(`${height}`, { contested: [], settled: height === 1 ? ['1'] : [] });
-      graph.settle([]);
+      expect(graph.settle([]).orphans.map(({ id }) => id)).toEqual(height === 7 ? ['b'] : []);
       expect(graph.size).toBe(height < 7 ? 1 : 0);
     }
     expect(conflicts.size).toBe(0);
@@ -63,8 +63,8 @@ describe('Graph', () => {
     expect([graph.isKnown('guest'), graph.votes('guest')]).toEqual([true, 0]);
     expect([graph.tips().length, graph.loose().size]).toEqual([2048, 1]);
     chain.advance('1', { contested: [], settled: [] });
-    expect(ids(graph.settle([]))).toEqual([]);
-    expect(ids(graph.settle([report(0, ['child'])]))).toEqual(['guest']);
+    expect(ids(graph.settle([]).attached)).toEqual([]);
+    expect(ids(graph.settle([report(0, ['child'])]).attached)).toEqual(['guest']);
     for (const id of conflicts.takeRemembered()) conflicts.stored(id);
     expect([graph.votes('guest'), graph.tips().length, graph.loose().size]).toEqual([1, 2049, 0]);
   });
@@ -74,6 +74,6 @@ describe('Graph', () => {
     expect(graph.isAttached('1')).toBe(false);
     chain.spend(transaction('b', 'x', 0));
     chain.advance('1', { contested: [], settled: [] });
-    expect(ids(graph.settle([]))).toEqual(['1']);
+    expect(ids(graph.settle([]).attached)).toEqual(['1']);
   });
 });

@@ -29,9 +29,9 @@ interface Due {
   dueTick: number;
 }
 
-/** A stored transaction that is undecided, and whose vertices are all void. */
+/** A stored transaction that is undecided, and in no vertex that is voted on: they are void, or wait for a parent after a start. */
 interface Orphan extends Due {
-  /** The checkpoint after which the last of them was. */
+  /** The checkpoint after which the last of them is void. */
   readonly height: Height;
 }
 

@@ -1,85 +1,97 @@
-import { beforeEach, describe, expect, test } from '@jest/globals';
-import { Prng } from '../../../kit/prng.ts';
+import { beforeEach, expect, test } from '@jest/globals';
 import { Conflicts } from './conflicts.ts';
-import { type Asked, Polls } from './polls.ts';
-import { StakeSampler } from './sampler.ts';
+import { Outbox, Requests } from './outbox.ts';
+import { Polls, VERTICES_MAX } from './polls.ts';
 import { transaction, vertex } from './testing/content.ts';
-import type { ConsensusConfig } from './types.ts';
+import type { ConsensusConfig, Output, Vertex } from './types.ts';
 
 const config: ConsensusConfig = {
-  ...{ index: 0, stakes: [1, 1, 1, 1, 1], sampleSize: 5, alphaPreference: 3, alphaConfidence: 4, beta: 1 },
-  ...{
-    pollsMax: 2,
-    pollTimeoutTicks: 10,
-    pollTicks: 1,
-    vertexTicks: 1,
-    checkpointTicks: 1,
-    viewTicks: 1,
-    repeatTicks: 1,
-  },
+  ...{ index: 0, stakes: [1, 1, 1, 0, 2], sampleSize: 5, alphaPreference: 4, alphaConfidence: 4, beta: 1 },
+  ...{ pollsMax: 2, pollTimeoutTicks: 10, pollTicks: 3 },
+  ...{ vertexTicks: 1, checkpointTicks: 1, viewTicks: 1, repeatTicks: 1 },
 };
+const FIRST = 700;
+const own = vertex('v', [transaction('a', 'x', 0), transaction('b', 'y', 0)]);
 let conflicts: Conflicts;
 let polls: Polls;
 
+function add({ id, transactions }: Vertex): void {
+  for (const [index, each] of transactions.entries()) conflicts.add(each).place = { vertex: id, index, height: 0 };
+}
+
+function outputOf(act: (outbox: Outbox) => void): Output {
+  const outbox = new Outbox(new Requests(1), 0);
+  act(outbox);
+  return outbox.toOutput();
+}
+
+const acceptedIn = ({ events }: Output) => events.map(({ transaction }) => transaction);
+const ask = () => outputOf((outbox) => polls.ask(own, 1, outbox));
+const tick = (at: number) => outputOf((outbox) => polls.tick(at, outbox));
+const queriesAt = (at: number) => tick(at).messages.map(({ message }) => message);
+const answer = (voters: number[], votes: number, poll = FIRST) =>
+  acceptedIn(outputOf((outbox) => polls.answer(voters, poll, [votes], outbox)));
+
 beforeEach(() => {
   conflicts = new Conflicts(config);
-  polls = new Polls(config, conflicts, new StakeSampler(config.stakes), new Prng(1));
-  const one = vertex('v', [transaction('a', 'x', 0), transaction('b', 'y', 0)]);
-  for (const each of one.transactions) conflicts.add(each);
-  polls.add(one);
+  polls = new Polls({ config, conflicts, weights: () => [...config.stakes], firstNumber: FIRST });
+  add(own);
 });
-const accepted = (candidates: ReturnType<Polls['expire']>) => candidates.map(({ transaction: { id } }) => id);
 
-describe('Polls', () => {
-  test('asks everybody but itself, and ends as soon as the missing answers cannot change anything', () => {
-    const { poll, nodes, vertices } = polls.begin(1)!;
-    expect([[...nodes].sort(), vertices]).toEqual([[1, 2, 3, 4], ['v']]);
-    expect(accepted(polls.answer([1], poll, [0b11]))).toEqual([]);
-    expect(accepted(polls.answer([2], poll, [0b01]))).toEqual([]);
-    // The same node again, and one that was not asked.
-    expect(accepted([...polls.answer([2], poll, [0b11]), ...polls.answer([7], poll, [0b11])])).toEqual([]);
-    // a has 4 of 5 votes; b has 2 and can still get 3.
-    expect([accepted(polls.answer([3], poll, [0b01])), polls.size]).toEqual([[], 1]);
-    expect([accepted(polls.answer([4], poll, [0b01])), polls.size]).toEqual([['a'], 0]);
-  });
+test('a poll asks all that have stake, the asker too', () => {
+  expect(ask().messages).toEqual([{ to: [0, 1, 2, 4], message: { type: 'query', poll: FIRST, vertices: ['v'] } }]);
+});
 
-  test('about an own vertex, the next of β polls begins when one ends', () => {
-    polls = new Polls({ ...config, beta: 3 }, conflicts, new StakeSampler(config.stakes), new Prng(1));
-    polls.add(vertex('v', [transaction('a', 'x', 0)]));
-    const refuse = ({ poll, nodes }: Asked) => polls.answer(nodes, poll, [0]);
-    polls.hurry('v');
-    const first = polls.beginDue(1);
-    expect([first.length, polls.beginDue(1).length]).toEqual([2, 0]);
-    first.forEach(refuse);
-    const second = polls.beginDue(1);
-    second.forEach(refuse);
-    expect([second.length, polls.beginDue(1).length]).toEqual([1, 0]);
-  });
+test('votes count by stake, and a poll ends as soon as the missing ones cannot change anything', () => {
+  ask();
+  expect(answer([4], 0b11)).toEqual([]);
+  expect(answer([0], 0b01)).toEqual([]);
+  // Then a has 4 of 5 units, and b can get no more than 3.
+  expect([answer([1], 0b01), polls.size]).toEqual([['a'], 0]);
+});
 
-  test('after a near miss it polls on, up to three times β', () => {
-    polls = new Polls({ ...config, beta: 3 }, conflicts, new StakeSampler(config.stakes), new Prng(1));
-    polls.add(vertex('v', [transaction('a', 'x', 0)]));
-    conflicts.stored('a');
-    polls.hurry('v');
-    for (let due = polls.beginDue(1); due.length > 0; due = polls.beginDue(1))
-      for (const { poll, nodes } of due) for (const node of nodes) polls.answer([node], poll, [node <= 2 ? 1 : 0]);
-    expect(polls.counts.polls).toBe(9);
-  });
+test('a node counts once, and one without stake, a made-up name or an answer to another poll not at all', () => {
+  ask();
+  for (const voters of [[4, 4], [4, 0], [0], [3], [5, 99]]) expect(answer(voters, 0b11)).toEqual([]);
+  expect(answer([1], 0b11, FIRST + 1)).toEqual([]);
+  expect(answer([1], 0b11)).toEqual(['a', 'b']);
+});
 
-  test('whoever does not answer in time has said no', () => {
-    const { poll } = polls.begin(1)!;
-    for (const [node, votes] of [0b11, 0b10, 0b10].entries()) polls.answer([node + 1], poll, [votes]);
-    expect(accepted(polls.expire(10))).toEqual([]);
-    expect(accepted(polls.expire(11))).toEqual(['b']);
-    expect(polls.counts).toEqual({ polls: 1, queries: 4, timeouts: 1 });
-  });
+test('whoever does not answer in time has said no', () => {
+  ask();
+  answer([0, 4], 0b11);
+  answer([1], 0b10);
+  expect([acceptedIn(tick(10)), acceptedIn(tick(11))]).toEqual([[], ['b']]);
+  expect(polls.counts.timeouts).toBe(1);
+});
 
-  test('asks no longer about what is accepted or decided', () => {
-    polls.begin(1);
-    expect([polls.begin(1), polls.begin(2) === null, polls.begin(3)]).toEqual([null, false, null]);
-    conflicts.get('a')!.isAccepted = true;
-    conflicts.remove(conflicts.get('b')!);
-    polls.expire(20);
-    expect(polls.begin(21)).toBeNull();
-  });
+test('what is not accepted is asked about again after a pause, as a repeat, in at most `pollsMax` regular polls', () => {
+  ask();
+  expect([2, 3, 4, 5, 6, 7, 10].map(queriesAt)).toEqual([
+    ...[[], [], [{ type: 'query', poll: FIRST + 1, vertices: ['v'], isRepeat: true }]],
+    ...[[], [], [{ type: 'query', poll: FIRST + 2, vertices: ['v'], isRepeat: true }], []],
+  ]);
+});
+
+test('a transaction of another node is asked about once it is watched, and that is no repeat', () => {
+  expect(queriesAt(1)).toEqual([]);
+  polls.watch(conflicts.get('b')!);
+  expect(queriesAt(2)).toEqual([{ type: 'query', poll: FIRST, vertices: ['v'] }]);
+  expect(answer([0, 1, 4], 0b11)).toEqual(['b']);
+});
+
+test('what is accepted or decided is asked about no longer, and what is decided is not accepted', () => {
+  ask();
+  conflicts.remove(conflicts.get('b')!);
+  expect(answer([0, 1, 4], 0b11)).toEqual(['a']);
+  expect([queriesAt(20), ask().messages]).toEqual([[], []]);
+});
+
+test('where there are more vertices than a query holds, all get their turn', () => {
+  for (let i = 0; i <= VERTICES_MAX; i++) {
+    add(vertex(`${i}`, [transaction(`of ${i}`, `${i}`, 0)]));
+    polls.watch(conflicts.get(`of ${i}`)!);
+  }
+  const [first, second] = [1, 4].flatMap(queriesAt).map((query) => (query.type === 'query' ? query.vertices : []));
+  expect([first!.length, second![0]]).toEqual([VERTICES_MAX, `${VERTICES_MAX}`]);
 });

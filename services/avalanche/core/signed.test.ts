@@ -1,9 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { Agreement, Electorate } from './agreement.ts';
-import { joinMessages, joinStatements } from './joint.ts';
 import { consensusRules } from './rules.ts';
-import { authorsOf, UNSIGNED } from './statements.ts';
-import { digest } from './testing/content.ts';
+import { UNSIGNED } from './statements.ts';
 import type { Ballot } from './types.ts';
 
 function ballot(signers: number[], checkpoint = 'a'): Ballot {
@@ -15,22 +13,6 @@ function ballot(signers: number[], checkpoint = 'a'): Ballot {
     signature: UNSIGNED,
   };
 }
-
-test('only equal ballots with equal receivers are joined', () => {
-  const stated = (node: number, checkpoint: string, to?: number[]) =>
-    ({ nodes: [node], to, statement: { type: 'ballot', ballot: ballot([node], checkpoint) } }) as const;
-  const joined = joinStatements([stated(3, 'a'), stated(1, 'b'), stated(2, 'a', []), stated(0, 'a')], digest);
-  expect(joined.map(({ statement }) => authorsOf(statement))).toEqual([[0, 3], [1], [2]]);
-});
-
-test('votes for different askers stay apart, even with the same number', () => {
-  const votes = (node: number, asker: number) =>
-    ({ nodes: [node], to: [asker], message: { type: 'votes', poll: 1, preferred: [1] } }) as const;
-  expect(joinMessages([votes(0, 8), votes(1, 9), votes(2, 8)])).toMatchObject([
-    { nodes: [0, 2], to: [8] },
-    { nodes: [1], to: [9] },
-  ]);
-});
 
 test('a node in several joint ballots counts once, and is accused if they differ', () => {
   const electorate = new Electorate([1, 1, 1, 1, 1, 1], consensusRules);

@@ -200,7 +200,10 @@ export interface Output {
     readonly to?: readonly NodeIndex[];
     readonly basis?: readonly Ballot[];
   }[];
-  /** To be sent now, in the name of all nodes of this core; also to this core, if one of them is among `to`. */
+  /**
+   * To be sent in the name of all nodes of this core; also to this core, if one of them is among `to`. `votes` wait until the certificates of
+   * this step and of earlier ones are durable: a start from the checkpoint before could prefer a rival. All others are sent now.
+   */
   readonly messages: readonly { readonly to: readonly NodeIndex[]; readonly message: Message }[];
   /** Vertices and reports that are missing; `from` is who has them for certain, if honest. Asked again after a while. */
   readonly wanted: readonly { readonly ids: readonly Id[]; readonly from: NodeIndex }[];
@@ -259,7 +262,10 @@ export interface ConsensusConfig {
 export interface Restored {
   /** The state after the last final checkpoint, see `chain.ts`. */
   readonly chain: ChainSnapshot;
-  /** Not settled then, in the order in which they came. */
+  /**
+   * Those that were neither settled nor void at the stored snapshot, and all their stored parents, however old: a vertex that waits for its
+   * parent after a start would let a rival come first. All in the order in which they came.
+   */
   readonly vertices: readonly Vertex[];
   /** Its own, proposals, and the `basis` of its ballots, for heights from `chain.height - VERTEX_HEIGHTS_MAX` on, in their order. */
   readonly statements: readonly Statement[];

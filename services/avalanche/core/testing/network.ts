@@ -1,5 +1,6 @@
 import { Prng } from '../../../../kit/prng.ts';
 import { Consensus } from '../consensus.ts';
+import { pollParameters } from '../parameters.ts';
 import type {
   Certificate,
   ChainSnapshot,
@@ -8,6 +9,7 @@ import type {
   Id,
   Input,
   NodeIndex,
+  Output,
   Report,
   Statement,
   Transaction,
@@ -26,20 +28,32 @@ export interface Stored {
 
 const BEGINNING: ChainSnapshot = { height: 0, last: '', accounts: [], settled: [], contested: [] };
 
-/** Nodes that hear of each other at the next tick, for tests that need a certain order of events; chance is the simulator's. */
+/**
+ * Cores that hear of each other at the next tick, for tests that need a certain order of events; chance is the simulator's. `node` is the place
+ * of a core, which is the index of its node unless cores have several.
+ */
 export class Network {
   readonly nodes: Consensus[];
   readonly events: (TransactionEvent & { readonly node: NodeIndex })[] = [];
   readonly evidence: Evidence[] = [];
   readonly #stored: Stored[];
-  #due: { readonly to: NodeIndex; readonly input: Input }[] = [];
+  #due: { readonly to: NodeIndex; readonly input: Input; ticks: number }[] = [];
   /** Whether what one says reaches the other. */
   hears: (from: NodeIndex, to: NodeIndex, input: Input) => boolean = () => true;
+  /** Ticks that the next message takes. */
+  latency: () => number = () => 1;
+  /** Whether clients wait for every transaction at every core. */
+  isWatched = true;
+  /** Sees each step, and may change its output. */
+  onStep: (node: NodeIndex, input: Input, output: Output) => Output = (_, __, output) => output;
 
   readonly #changes: Partial<ConsensusConfig>;
+  readonly #hostNodes: number;
 
-  constructor(size: number, changes: Partial<ConsensusConfig> = {}) {
+  /** @param size how many cores there are @param hostNodes of each */
+  constructor(size: number, changes: Partial<ConsensusConfig> = {}, hostNodes = 1) {
     this.#changes = changes;
+    this.#hostNodes = hostNodes;
     this.#stored = Array.from({ length: size }, () => ({
       vertices: new Map(),
       reports: new Map(),
@@ -51,6 +65,12 @@ export class Network {
 
   submit(node: NodeIndex, transaction: Transaction): void {
     this.#step(node, { type: 'submit', transaction });
+  }
+
+  /** Cores at which this has happened to a transaction, ascending. */
+  nodesWith(type: TransactionEvent['type'], transaction: Id): NodeIndex[] {
+    const found = this.events.filter((event) => event.type === type && event.transaction === transaction);
+    return found.map(({ node }) => node).sort((a, b) => a - b);
   }
 
   stored(node: NodeIndex): Stored {
@@ -66,8 +86,9 @@ export class Network {
   run(ticks: number, isOver: () => boolean = () => false): void {
     for (let tick = 0; tick < ticks && !isOver(); tick++) {
       for (const node of this.nodes.keys()) this.#step(node, { type: 'tick' });
-      const due = this.#due;
-      this.#due = [];
+      for (const letter of this.#due) letter.ticks -= 1;
+      const due = this.#due.filter(({ ticks }) => ticks === 0);
+      this.#due = this.#due.filter(({ ticks }) => ticks > 0);
       for (const { to, input } of due) this.#step(to, input);
     }
   }
@@ -75,7 +96,7 @@ export class Network {
   /**
    * The process ends, and starts with what was durable.
    * @param chain the beginning unless given
-   * @param statements those that `concerns` names
+   * @param statements all that it has stored unless given
    */
   restart(
     node: NodeIndex,
@@ -90,22 +111,27 @@ export class Network {
     this.#step(node, { type: 'certificates', certificates: [...certificates] });
   }
 
-  config(index: NodeIndex): ConsensusConfig {
-    const size = this.#stored.length;
+  config(node: NodeIndex): ConsensusConfig {
+    const index = node * this.#hostNodes;
+    const nodes = Array.from({ length: this.#hostNodes }, (_, place) => index + place);
+    const stakes = Array<number>(this.#stored.length * this.#hostNodes).fill(1);
     return {
-      ...{ index, stakes: this.#stored.map(() => 1), sampleSize: size, beta: 3 },
-      ...{ alphaPreference: Math.floor(size / 2) + 1, alphaConfidence: Math.ceil(size * 0.8) },
-      ...{ pollsMax: 2, pollTicks: 1, pollTimeoutTicks: 10, vertexTicks: 1 },
+      ...{ index, stakes, ...(nodes.length > 1 && { nodes }), ...pollParameters(stakes.length) },
+      ...{ pollsMax: 2, pollTicks: 5, pollTimeoutTicks: 10, vertexTicks: 1 },
       ...{ checkpointTicks: 30, viewTicks: 30, repeatTicks: 20 },
       ...this.#changes,
     };
   }
 
   #say(from: NodeIndex, to: NodeIndex, input: Input): void {
-    if (from === to || this.hears(from, to, input)) this.#due.push({ to, input });
+    if (from === to || this.hears(from, to, input)) this.#due.push({ to, input, ticks: this.latency() });
   }
 
-  #step(node: NodeIndex, input: Input): void {
+  #coreOf(index: NodeIndex): NodeIndex {
+    return Math.floor(index / this.#hostNodes);
+  }
+
+  #store(node: NodeIndex, input: Input): void {
     const stored = this.#stored[node]!;
     if (input.type === 'found') {
       for (const vertex of input.vertices) stored.vertices.set(vertex.id, vertex);
@@ -114,31 +140,43 @@ export class Network {
       const { statement } = input;
       if (statement.type === 'vertex') stored.vertices.set(statement.vertex.id, statement.vertex);
       if (statement.type === 'report') stored.reports.set(statement.report.id, statement.report);
-      if (statement.type === 'proposal' && statement.proposal.leader !== node) stored.statements.push(statement);
+      if (statement.type === 'proposal' && this.#coreOf(statement.proposal.leader) !== node)
+        stored.statements.push(statement);
     }
-    const output = this.nodes[node]!.step(input);
-    for (const { statement, to = [...this.nodes.keys()], basis = [] } of output.statements) {
+  }
+
+  #step(node: NodeIndex, input: Input): void {
+    const stored = this.#stored[node]!;
+    const { index, nodes: senders } = this.config(node);
+    this.#store(node, input);
+    const output = this.onStep(node, input, this.nodes[node]!.step(input));
+    for (const { statement, to, basis = [] } of output.statements) {
       stored.statements.push(...basis.map((ballot): Statement => ({ type: 'ballot', ballot })));
       if (statement.type !== 'vertex') stored.statements.push(statement);
-      for (const other of new Set([node, ...to])) this.#say(node, other, { type: 'statement', statement });
+      const others = to?.map((each) => this.#coreOf(each)) ?? this.nodes.keys();
+      for (const other of new Set([node, ...others])) this.#say(node, other, { type: 'statement', statement });
     }
     for (const { to, message } of output.messages)
-      for (const other of to) this.#say(node, other, { type: 'message', from: node, message });
+      for (const other of new Set(to.map((each) => this.#coreOf(each))))
+        this.#say(node, other, { type: 'message', from: index, senders, message });
     for (const { ids, from } of output.wanted) {
       // What has been here before the last start need not travel.
-      for (const owner of [node, from]) {
+      for (const owner of [node, this.#coreOf(from)]) {
         const vertices = ids.flatMap((id) => this.#stored[owner]!.vertices.get(id) ?? []);
         const reports = ids.flatMap((id) => this.#stored[owner]!.reports.get(id) ?? []);
         if (vertices.length + reports.length > 0) this.#say(owner, node, { type: 'found', vertices, reports });
       }
     }
     if (output.behind !== null) {
-      const { from, height } = output.behind;
+      const { height } = output.behind;
+      const from = this.#coreOf(output.behind.from);
       const certificates = this.#stored[from]!.certificates.filter(({ checkpoint }) => checkpoint.height >= height);
       this.#say(from, node, { type: 'certificates', certificates });
     }
     stored.certificates.push(...output.certificates);
     this.events.push(...output.events.map((event) => ({ ...event, node })));
     this.evidence.push(...output.evidence);
+    for (const { type, transaction } of output.events)
+      if (type === 'processing' && this.isWatched) this.#step(node, { type: 'watch', transaction });
   }
 }

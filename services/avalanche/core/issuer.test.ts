@@ -1,0 +1,85 @@
+import { expect, test } from '@jest/globals';
+import { transaction, vertex } from './testing/content.ts';
+import { Network } from './testing/network.ts';
+import { VERTEX_HEIGHTS_MAX } from './types.ts';
+
+const ALL = [0, 1, 2, 3];
+const alone = transaction('alone', 'x', 0);
+
+/** Nobody hears node 3, which hears the others. @param height that they go on to */
+function goOnWithout(network: Network, height: number): void {
+  network.hears = (from) => from !== 3;
+  for (let next = network.nodes[0]!.height; next < height; next++) {
+    network.submit(0, transaction(`other ${next}`, 'y', next));
+    network.run(500, () => network.nodes.every((node) => node.height > next));
+  }
+  expect(network.nodes[3]!.height).toBe(height);
+}
+
+function mend(network: Network): void {
+  network.hears = () => true;
+  network.run(300);
+}
+
+/** Node 3 alone has stored a transaction, and has lost all its memory since. */
+function storedAlone(issuer: number): Network {
+  const network = new Network(4);
+  network.tell({ type: 'vertex', vertex: { ...vertex('v', [alone]), issuer } }, [3]);
+  network.restart(3);
+  return network;
+}
+
+test.each([3, 2])('a transaction that one node has stored, in a vertex of node %i, is final after that is void', (issuer) => {
+  const network = storedAlone(issuer);
+  goOnWithout(network, VERTEX_HEIGHTS_MAX + 1);
+  mend(network);
+  expect(network.nodesWith('final', 'alone')).toEqual(ALL);
+  expect(network.nodes[3]!.snapshotHeightMax).toBe(Number.POSITIVE_INFINITY);
+});
+
+test('an orphan holds snapshots back, and is taken up again after a start', () => {
+  const network = new Network(4);
+  goOnWithout(network, VERTEX_HEIGHTS_MAX - 1);
+  network.stored(3).vertices.set('v', { ...vertex('v', [alone]), issuer: 2 });
+  network.restart(3, network.nodes[3]!.snapshot());
+  expect(network.nodes[3]!.resumed).toEqual([{ transaction: 'alone', vertex: 'v', isOwn: false }]);
+  // A snapshot of this height is the last one from which a start reads the vertex.
+  expect(network.nodes[3]!.snapshotHeightMax).toBe(VERTEX_HEIGHTS_MAX - 1);
+  expect(network.nodes[3]!.underWay.transactions).toBe(1);
+  mend(network);
+  expect(network.nodesWith('final', 'alone')).toEqual(ALL);
+});
+
+test('an orphan is rejected when its rival is final', () => {
+  // It would be issued again only much later.
+  const network = new Network(4, { repeatTicks: 10_000 });
+  network.tell({ type: 'vertex', vertex: { ...vertex('v', [alone]), issuer: 2 } }, [3]);
+  goOnWithout(network, VERTEX_HEIGHTS_MAX);
+  network.submit(0, transaction('rival', 'x', 0));
+  mend(network);
+  expect(network.nodesWith('rejected', 'alone')).toEqual([3]);
+  expect(network.nodes[3]!.underWay.transactions).toBe(0);
+});
+
+test('a transaction is final although its vertex waits after a start for a parent that nobody has any more', () => {
+  const network = new Network(4);
+  network.tell({ type: 'vertex', vertex: { ...vertex('parent', [transaction('old', 'z', 0)]), issuer: 3 } }, [3]);
+  network.tell({ type: 'vertex', vertex: { ...vertex('child', [alone], ['parent']), issuer: 3 } }, [3]);
+  expect(network.nodesWith('processing', 'alone')).toEqual([3]);
+  network.stored(3).vertices.delete('parent');
+  network.restart(3);
+  mend(network);
+  expect(network.nodesWith('final', 'alone')).toEqual(ALL);
+});
+
+test('rivals that are submitted together go into different vertices', () => {
+  const node = new Network(4).nodes[0]!;
+  for (const each of [alone, transaction('rival', 'x', 0), transaction('other', 'y', 0)])
+    node.step({ type: 'submit', transaction: each });
+  const issue = () =>
+    node
+      .step({ type: 'issue' })
+      .statements.flatMap(({ statement }) => (statement.type === 'vertex' ? statement.vertex.transactions : []))
+      .map(({ id }) => id);
+  expect([issue(), issue(), issue()]).toEqual([['alone', 'other'], ['rival'], []]);
+});
