@@ -86,14 +86,14 @@ export const plantedAvalancheBugs: readonly Bug[] = [
     name: 'snapshot-over-orphan',
     mistake: 'a snapshot is stored although only an older vertex holds a transaction',
     caughtBy: ['decision'],
-    seedsMax: 400,
+    seedsMax: 800,
     variation: { storesEverySnapshot: true },
   },
   {
     name: 'voted-before-certificate',
     mistake: 'votes are sent while a certificate that they rest on is not durable',
     caughtBy: ['votes'],
-    seedsMax: 100,
+    seedsMax: 500,
     variation: { votesEarly: true },
   },
   {

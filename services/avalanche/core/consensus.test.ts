@@ -319,3 +319,14 @@ test('answers to a poll of an earlier life count for nothing', () => {
   const later = firstPoll();
   expect([eventsOf(earlier), eventsOf(later)]).toEqual([[], [{ type: 'accepted', transaction: 'a' }]]);
 });
+
+test('what is built on a void vertex comes first after a start, too, as that vertex is restored with it', () => {
+  const network = new Network(4);
+  const chain = { height: 20, last: 'twenty', accounts: [], settled: [], contested: [] };
+  network.restart(0, chain);
+  network.tell({ type: 'vertex', vertex: vertex('void', [transaction('old', 'y', 0)]) }, [0]);
+  network.tell({ type: 'vertex', vertex: vertex('child', [transaction('first', 'x', 0)], ['void'], 20) }, [0]);
+  network.restart(0, chain);
+  network.tell({ type: 'vertex', vertex: vertex('later', [transaction('rival', 'x', 0)], [], 20) }, [0]);
+  expect(['first', 'rival'].map((id) => network.nodes[0]!.isPreferred(id))).toEqual([true, false]);
+});

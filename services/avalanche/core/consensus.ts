@@ -340,15 +340,15 @@ export class Consensus implements ConsensusNode {
 
   #attached(vertices: readonly Vertex[], outbox: Outbox): void {
     for (const vertex of vertices) {
-      const isOwn = this.#nodes.includes(vertex.issuer);
+      // What is restored before the first tick sends nothing.
+      const isAsked = this.#nodes.includes(vertex.issuer) && this.#tick > 0;
       for (const { id } of vertex.transactions) {
         if (this.#conflicts.get(id) === undefined) continue;
         outbox.tell({ type: 'processing', transaction: id, vertex: vertex.id });
-        if (this.#issuer.found(id)) this.#watch(id);
+        if (this.#issuer.found(id) && !isAsked) this.#watch(id);
       }
       this.#queries.attached(vertex.id, outbox);
-      // What is restored before the first tick sends nothing.
-      if (isOwn && this.#tick > 0) this.#polls.ask(vertex, this.#tick, outbox);
+      if (isAsked) this.#polls.ask(vertex, this.#tick, outbox);
     }
   }
 

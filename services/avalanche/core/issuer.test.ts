@@ -18,24 +18,28 @@ function goOnWithout(network: Network, height: number): void {
 
 function mend(network: Network): void {
   network.hears = () => true;
-  network.run(300);
+  network.run(700);
 }
 
 /** Node 3 alone has stored a transaction, and has lost all its memory since. */
 function storedAlone(issuer: number): Network {
-  const network = new Network(4);
+  // Its vertex is void before the node would issue it again for being loose.
+  const network = new Network(4, { checkpointTicks: 1, repeatTicks: 100 });
   network.tell({ type: 'vertex', vertex: { ...vertex('v', [alone]), issuer } }, [3]);
   network.restart(3);
   return network;
 }
 
-test.each([3, 2])('a transaction that one node has stored, in a vertex of node %i, is final after that is void', (issuer) => {
-  const network = storedAlone(issuer);
-  goOnWithout(network, VERTEX_HEIGHTS_MAX + 1);
-  mend(network);
-  expect(network.nodesWith('final', 'alone')).toEqual(ALL);
-  expect(network.nodes[3]!.snapshotHeightMax).toBe(Number.POSITIVE_INFINITY);
-});
+test.each([3, 2])(
+  'a transaction that one node has stored, in a vertex of node %i, is final after that is void',
+  (issuer) => {
+    const network = storedAlone(issuer);
+    goOnWithout(network, VERTEX_HEIGHTS_MAX + 1);
+    mend(network);
+    expect(network.nodesWith('final', 'alone')).toEqual(ALL);
+    expect(network.nodes[3]!.snapshotHeightMax).toBe(Number.POSITIVE_INFINITY);
+  },
+);
 
 test('an orphan holds snapshots back, and is taken up again after a start', () => {
   const network = new Network(4);

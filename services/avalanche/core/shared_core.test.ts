@@ -33,7 +33,9 @@ function partOf(node: NodeIndex, { statements, messages, events, certificates, e
 function compare(seed: number, nodes: readonly NodeIndex[], issues: boolean): string[] {
   const random = new Prng(seed);
   const network = new Network(4, { checkpointTicks: 10, viewTicks: 12 }, 3);
-  const singles = nodes.map((index) => new Consensus({ ...network.config(0), index, nodes: [index] }, digest, new Prng(0)));
+  const singles = nodes.map(
+    (index) => new Consensus({ ...network.config(0), index, nodes: [index] }, digest, new Prng(0)),
+  );
   const kinds: string[] = [];
   network.latency = () => random.integer(1, 5);
   network.hears = () => random.integer(0, 20) > 0;
@@ -45,7 +47,10 @@ function compare(seed: number, nodes: readonly NodeIndex[], issues: boolean): st
     }
     kinds.push(...output.events.map(({ type }) => type), ...output.messages.map(({ message }) => message.type));
     kinds.push(...output.statements.map(({ statement: s }) => (s.type === 'ballot' ? s.ballot.kind : s.type)));
-    return { ...output, statements: output.statements.filter(({ statement }) => issues || statement.type !== 'vertex') };
+    return {
+      ...output,
+      statements: output.statements.filter(({ statement }) => issues || statement.type !== 'vertex'),
+    };
   };
   for (let number = 0; number < 20; number++) {
     const sequence = random.integer(0, 6);
