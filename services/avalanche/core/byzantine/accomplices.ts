@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../kit/group_by.ts';
 import type { Prng } from '../../../../kit/prng.ts';
 import { authorsOf, heightOf, idOf, inNameOf, isSigned } from '../statements.ts';
 import type { ConsensusNode, Digest, Height, Id, Input, Message, NodeIndex, Output } from '../types.ts';
@@ -120,14 +119,16 @@ export class Accomplices {
     const { votes } = this.#attacks;
     const { random, validators } = this.#parts;
     if (votes === undefined || input.type !== 'message') return [];
-    const lies = this.hostile.flatMap((node) => {
+    const byAnswer = new Map<string, Sent & { readonly from: NodeIndex[] }>();
+    for (const node of this.hostile) {
       const lie = lieTo(input, this.#output, votes, random);
-      return lie === null ? [] : [{ node, ...lie }];
-    });
-    const sent = [...groupBy(lies, ({ message }) => message.preferred.join()).values()].map((alike) => {
-      const { to, message } = alike[0]!;
-      return { from: alike.map(({ node }) => node), to, message };
-    });
+      if (lie === null) continue;
+      const answer = lie.message.preferred.join();
+      const alike = byAnswer.get(answer) ?? { ...lie, from: [] as NodeIndex[] };
+      alike.from.push(node);
+      byAnswer.set(answer, alike);
+    }
+    const sent = [...byAnswer.values()];
     if (votes !== 'sybil') return sent;
     const madeUp = (node: NodeIndex) =>
       Array.from({ length: SYBIL_NAMES }, (_, i) => validators + node * SYBIL_NAMES + i);
