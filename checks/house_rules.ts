@@ -214,9 +214,9 @@ const LAYERS: readonly Layer[] = [
   },
   {
     files: 'orchestrator/scale/',
-    may: ['orchestrator/', 'kit/', 'tools/', 'simulator/avalanche/polling/region.ts'],
+    may: ['orchestrator/', 'kit/', 'tools/', 'services/avalanche/core/parameters.ts'],
     packages: /^node:/,
-    why: 'the report of scale knows runs by what they have stored, and the formulas of the polls',
+    why: 'the report of scale knows runs by what they have stored, and the threshold of the polls',
   },
   {
     files: 'orchestrator/init/templates/',

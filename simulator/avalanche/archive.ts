@@ -98,9 +98,9 @@ export class Archive {
     const settled = new Map(chain.settled);
     const stored = [...this.#vertices.values()];
     const open = stored.filter(({ id, height }) => height > chain.height - VERTEX_HEIGHTS_MAX && !settled.has(id));
-    const needed = new Set(open.flatMap(({ id, parents }) => (restoresParents ? [id, ...parents] : [id])));
-    const vertices = stored.filter(({ id }) => needed.has(id));
-    return { chain, vertices, statements: this.#binding };
+    const ids = new Set(open.map(({ id }) => id));
+    const pastParents = open.flatMap(({ parents }) => parents.filter((id) => this.has(id) && !ids.has(id)));
+    return { chain, vertices: open, pastParents: restoresParents ? pastParents : [], statements: this.#binding };
   }
 
   #bind(statement: Statement): void {

@@ -121,6 +121,7 @@ export class Consensus implements ConsensusNode {
     this.#conflicts.settle(this.#chain.contested);
     // What was preferred after others of the same issuer were left out is among these.
     const preferred = new Set(this.#restored.filter(({ type }) => type === 'preference').map(idOf));
+    for (const id of restored?.pastParents ?? []) this.#graph.pass(id);
     for (const vertex of restored?.vertices ?? [])
       this.#addVertex(
         vertex,
@@ -219,7 +220,7 @@ export class Consensus implements ConsensusNode {
       for (const transaction of vertex.transactions) {
         const { id } = transaction;
         if (this.#chain.stateOf(transaction) !== 'open') continue;
-        // Its vertex is void, or waits for a parent from before the snapshot, which no other node may have.
+        // Its vertex is void, or waits for something that may never come.
         const isOrphan = this.#conflicts.get(id) === undefined;
         resumed.push({ transaction: id, vertex: vertex.id, isOwn });
         if (!this.#parts.rules.adoptsOrphans) continue;
@@ -293,8 +294,10 @@ export class Consensus implements ConsensusNode {
 
   #onStatement(statement: Statement, outbox: Outbox): void {
     if (statement.type === 'vertex') this.#onVertex(statement.vertex, outbox);
-    else if (statement.type === 'preference') this.#conflicts.stored(statement.preference.transaction);
-    else {
+    else if (statement.type === 'preference') {
+      this.#conflicts.stored(statement.preference.transaction);
+      this.#queries.stored(outbox);
+    } else {
       const height = heightOf(statement);
       if (height === this.#round.height) this.#round.receive(statement, outbox);
       else if (height === this.#round.height + 1) this.#keepEarly(statement);
@@ -335,6 +338,8 @@ export class Consensus implements ConsensusNode {
     this.#attached(this.#graph.add(vertex, isVoted), outbox);
     if (this.#graph.isAttached(vertex.id)) return;
     const missing = vertex.parents.filter((id) => this.#graph.isMissing(id));
+    // The parent may be in the archive. After a start this vertex would then not wait, and come before what is preferred meanwhile.
+    if (missing.length > 0) this.#conflicts.leftOut();
     outbox.want(missing, from);
   }
 

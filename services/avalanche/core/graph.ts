@@ -90,6 +90,17 @@ export class Graph {
     return attached.votes;
   }
 
+  /** Whether a vote on it will change as soon as a preference is durable. */
+  isStoring(id: Id): boolean {
+    const transactions = this.#attached.get(id)?.vertex.transactions ?? [];
+    return transactions.some((each) => this.#conflicts.get(each.id)?.isStored === false);
+  }
+
+  /** A vertex is settled or void, and need not come. */
+  pass(id: Id): void {
+    this.#void.set(id, this.#chain.height);
+  }
+
   /** Whether nothing of it has come here. */
   isMissing(id: Id): boolean {
     return !this.isKnown(id) && !this.#waiting.has(id);

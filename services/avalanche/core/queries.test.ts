@@ -19,9 +19,19 @@ beforeEach(() => {
   node = new Network(4).nodes[0]!;
 });
 
-test('a query about one vertex waits for it and for its parents, and is answered once', () => {
+const stored = (transaction: Id) =>
+  answersIn(
+    node.step({
+      type: 'statement',
+      statement: { type: 'preference', preference: { node: 0, height: 1, transaction } },
+    }),
+  );
+
+test('a query about one vertex waits for it, for its parents and for the disk, and is answered once', () => {
   expect([ask(1, 7, 'second'), show(second), ask(2, 7, 'second')]).toEqual([[], [], []]);
-  expect(show(first)).toEqual([
+  // A vertex has waited for its parent, so new preferences are stored before they count.
+  expect([show(first), stored('a')]).toEqual([[], []]);
+  expect(stored('b')).toEqual([
     [1, 7, [0b10]],
     [2, 7, [0b10]],
   ]);

@@ -13,12 +13,14 @@ interface Held {
 
 /**
  * Answers the polls of others. A query about one vertex that cannot be voted on yet waits for it: its issuer may know a checkpoint or a parent
- * a moment earlier than this node, and a "no" would cost its clients a further poll.
+ * a moment earlier than this node, or a preference may be on its way to the disk. A "no" would cost its clients a further poll.
  */
 export class Queries {
   readonly #graph: Graph;
   readonly #requests: Requests;
   readonly #held = new Map<Id, readonly Held[]>();
+  /** Those among them that wait for a preference. */
+  readonly #storing = new Set<Id>();
   /** Of `#held`, by the node that asks. */
   readonly #counts = new Map<NodeIndex, number>();
 
@@ -32,16 +34,29 @@ export class Queries {
     const missing = vertices.filter((id) => graph.isMissing(id));
     outbox.want(missing.slice(0, this.#requests.roomFor(from)), from);
     const [id] = vertices;
-    if (vertices.length === 1 && !graph.isKnown(id!) && (this.#counts.get(from) ?? 0) < HELD_MAX) {
+    const isEarly = vertices.length === 1 && (!graph.isKnown(id!) || graph.isStoring(id!));
+    if (isEarly && (this.#counts.get(from) ?? 0) < HELD_MAX) {
       this.#held.set(id!, [...(this.#held.get(id!) ?? []), { from, poll, tick }]);
       this.#count(from, 1);
+      if (graph.isKnown(id!)) this.#storing.add(id!);
     } else outbox.send([from], { type: 'votes', poll, preferred: vertices.map((each) => graph.votes(each)) });
   }
 
-  /** The vertex can be voted on now. */
+  /** The vertex is here, with all below it. */
   attached(id: Id, outbox: Outbox): void {
-    for (const { from, poll } of this.#release(id))
-      outbox.send([from], { type: 'votes', poll, preferred: [this.#graph.votes(id)] });
+    if (!this.#held.has(id)) return;
+    if (this.#graph.isStoring(id)) this.#storing.add(id);
+    else
+      for (const { from, poll } of this.#release(id))
+        outbox.send([from], { type: 'votes', poll, preferred: [this.#graph.votes(id)] });
+  }
+
+  /** A preference is durable. They become so in their order, so only the first vertices are looked at. */
+  stored(outbox: Outbox): void {
+    for (const id of this.#storing) {
+      if (this.#graph.isStoring(id)) return;
+      this.attached(id, outbox);
+    }
   }
 
   /** Drops the queries about vertices that have not come since this tick. */
@@ -52,6 +67,7 @@ export class Queries {
   #release(id: Id): readonly Held[] {
     const held = this.#held.get(id) ?? [];
     this.#held.delete(id);
+    this.#storing.delete(id);
     for (const { from } of held) this.#count(from, -1);
     return held;
   }

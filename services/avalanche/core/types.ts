@@ -262,11 +262,10 @@ export interface ConsensusConfig {
 export interface Restored {
   /** The state after the last final checkpoint, see `chain.ts`. */
   readonly chain: ChainSnapshot;
-  /**
-   * Those that were neither settled nor void at the stored snapshot, and all their stored parents, however old: a vertex that waits for its
-   * parent after a start would let a rival come first. All in the order in which they came.
-   */
+  /** Those that were neither settled nor void at the stored snapshot, in the order in which they came. */
   readonly vertices: readonly Vertex[];
+  /** Their stored parents that were. A vertex that waited for one after a start would let a rival come first. */
+  readonly pastParents?: readonly Id[];
   /** Its own, proposals, and the `basis` of its ballots, for heights from `chain.height - VERTEX_HEIGHTS_MAX` on, in their order. */
   readonly statements: readonly Statement[];
   /** Of the last checkpoints, `RECENT_HEIGHTS_MAX` or fewer: what others certified is compared with them. */

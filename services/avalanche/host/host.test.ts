@@ -1,6 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { BinaryWriter } from '../../../kit/binary.ts';
+import { deferred } from '../../../kit/deferred.ts';
 import { Prng } from '../../../kit/prng.ts';
 import { until } from '../../../kit/until.ts';
 import { Account } from '../client/account.ts';
@@ -8,7 +10,7 @@ import type { TransactionEvent } from '../core/types.ts';
 import { SigningKeys } from '../signatures/keys.ts';
 import { Verifier } from '../signatures/verifier.ts';
 import { Archive } from '../storage/archive.ts';
-import { decodeEnvelope } from '../wire/envelope.ts';
+import { decodeEnvelope, encodeEnvelope } from '../wire/envelope.ts';
 import { Host } from './host.ts';
 import { envelopesIn, Outbox } from './outbox.ts';
 import { parametersFor } from './parameters.ts';
@@ -19,6 +21,9 @@ let root: string;
 let archive: Archive;
 let host: Host;
 let isDiskBroken: boolean;
+let syncing: Promise<void> | undefined;
+/** Answers that were sent to another process. */
+let votes: number;
 let onCheckpoint: () => void;
 const events: TransactionEvent[] = [];
 const failures: string[] = [];
@@ -29,12 +34,15 @@ const shown: string[] = [];
 beforeEach(async () => {
   root = mkdtempSync(`${tmpdir()}/avalanche-host-`);
   isDiskBroken = false;
+  syncing = undefined;
+  votes = 0;
   onCheckpoint = () => {};
   events.length = 0;
   failures.length = 0;
   archive = await Archive.open(root, {
     datasync: async () => {
       if (isDiskBroken) throw new Error('input/output error');
+      await syncing;
     },
   });
   const own = Array.from({ length: 4 }, () => new SigningKeys());
@@ -64,6 +72,7 @@ function show(frame: Uint8Array): boolean {
   for (const bytes of envelopesIn(frame)) {
     const envelope = decodeEnvelope(bytes);
     if (envelope.type === 'statement') shown.push(envelope.statement.type);
+    if (envelope.type === 'messages' && envelope.message.type === 'votes') votes += 1;
   }
   return true;
 }
@@ -88,6 +97,23 @@ test('a transaction whose input was spent while it waited for its turn is reject
   await until(async () => (await decided()).length > 0, { what: 'stored decisions' });
   expect(await decided()).toEqual([first.id]);
   expect(new Set(shown)).toEqual(new Set(['vertex', 'report', 'proposal', 'ballot']));
+});
+
+test('votes wait until the certificate that the core knows is durable', async () => {
+  const query = { type: 'query', poll: 1, vertices: [] } as const;
+  const writer = new BinaryWriter();
+  writer.bytes(encodeEnvelope({ type: 'messages', from: [4], message: query }));
+  const disk = deferred<void>();
+  onCheckpoint = () => {
+    syncing = disk.promise;
+    host.incoming.receive(1, writer.view());
+  };
+  host.submit(await transaction(new Account(), 'first'));
+  await until(() => host.nodes.core.height === 1);
+  for (let i = 0; i < 5; i++) await new Promise(setImmediate);
+  expect(votes).toBe(0);
+  disk.resolve();
+  await until(() => votes === 1);
 });
 
 test('once the disk has failed, statements that were not written are not sent', async () => {

@@ -219,8 +219,23 @@ export class Host {
     const vertex = input.type === 'statement' && input.statement.type === 'vertex' ? input.statement.vertex : null;
     const isNew = vertex !== null && this.#unsent.delete(vertex.id);
     if (isNew) this.#batches.stored(vertex.transactions);
-    this.#delivery.send(output.messages, isNew ? vertex : null);
     this.#handle(output);
+    this.#send(output.messages, isNew ? vertex : null);
+  }
+
+  /** Votes wait for the certificates so far: a start from the checkpoint before could prefer a rival. */
+  #send(messages: Spoken['messages'], vertex: Vertex | null): void {
+    const waiting = this.#checkpoints.isStoring ? messages.filter(({ message }) => message.type === 'votes') : [];
+    // `Checkpoints` reports a failure.
+    if (waiting.length > 0)
+      this.#checkpoints.decisionsStored.then(
+        () => this.#delivery.send(waiting, null),
+        () => {},
+      );
+    this.#delivery.send(
+      messages.filter((each) => !waiting.includes(each)),
+      vertex,
+    );
   }
 
   #handle({ statements, certificates, events, evidence, wanted, behind }: Spoken): void {
@@ -261,9 +276,10 @@ export class Host {
     const { onFailure, onReport } = this.#parts;
     if (statement.type === 'report') onReport(statement.report.height);
     if (statement.type === 'vertex') this.#unsent.add(statement.vertex.id);
+    const statements = this.#statements;
     let signed: SignedStatement;
     try {
-      signed = await this.#statements.publish(statement, about.basis);
+      signed = await (about.isLie ? statements.sign(statement) : statements.publish(statement, about.basis));
     } catch (error) {
       return onFailure(error as Error);
     }

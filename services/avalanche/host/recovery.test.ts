@@ -1,6 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, expect, test } from '@jest/globals';
+import { Prng } from '../../../kit/prng.ts';
+import { Consensus } from '../core/consensus.ts';
+import { digest, transaction, vertex } from '../core/testing/content.ts';
+import { Network } from '../core/testing/network.ts';
 import { Archive } from '../storage/archive.ts';
 import { History, STAKES } from '../storage/testing/history.ts';
 import { parametersFor } from './parameters.ts';
@@ -26,4 +30,20 @@ test('a process goes on from its last checkpoint, however many there were since 
   expect(recovered!.chain.accounts).toHaveLength(200);
   expect(recovered!.snapshotHeight).toBe(0);
   await archive.close();
+});
+
+test('a vertex with a parent from before the snapshot still comes before its rival after a start', async () => {
+  const chain = { height: 20, last: 'twenty', accounts: [], settled: [], contested: [] };
+  const vertices = [
+    vertex('voted on', [transaction('first', 'x', 0)], ['ancient'], 20),
+    vertex('later', [transaction('rival', 'x', 0)], [], 20),
+  ];
+  const archive = {
+    restore: async () => ({ chain, vertices, statements: [] }),
+    certificates: async () => [],
+    find: async () => ({ vertices: [], reports: [] }),
+  };
+  const config = new Network(4).config(1);
+  const core = new Consensus(config, digest, new Prng(1), await recover({ archive, config, logger: { info() {} } }));
+  expect([core.isPreferred('first'), core.isPreferred('rival')]).toEqual([true, false]);
 });

@@ -32,7 +32,10 @@ export interface RecoveryParts {
 export async function recover({ archive, config, logger }: RecoveryParts): Promise<Recovered | null> {
   const { chain, vertices, statements } = await archive.restore();
   const begin = chain ?? BEGINNING;
-  const observer = new Consensus(config, digest, new Prng(0), { chain: begin, vertices, statements: [] });
+  // The archive never gets a vertex without its parents. It may have deleted these by now.
+  const ids = new Set(vertices.map(({ id }) => id));
+  const pastParents = vertices.flatMap(({ parents }) => parents.filter((parent) => !ids.has(parent)));
+  const observer = new Consensus(config, digest, new Prng(0), { chain: begin, vertices, pastParents, statements: [] });
   for (;;) {
     const certificates = await archive.certificates(observer.height + 1, CERTIFICATES_MAX);
     if (certificates.length === 0) break;
@@ -45,6 +48,7 @@ export async function recover({ archive, config, logger }: RecoveryParts): Promi
   return {
     chain: observer.snapshot(),
     vertices,
+    pastParents,
     statements,
     snapshotHeight: begin.height,
     certificates: await archive.certificates(Math.max(1, height - RECENT_HEIGHTS_MAX + 1), RECENT_HEIGHTS_MAX),

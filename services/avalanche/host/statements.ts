@@ -39,7 +39,7 @@ export class Statements {
     based.catch(() => {});
     // A node repeats what it has stated.
     if (isSigned(statement)) return statement;
-    const signed = await this.#sign(statement);
+    const signed = await this.sign(statement);
     if (signed.type === 'vertex') await storeVertex(signed.vertex);
     else {
       const kept = signed.type === 'report' ? archive.putReports([signed.report]) : undefined;
@@ -58,7 +58,8 @@ export class Statements {
     await this.#parts.archive.putStatements([first, ...others].map((ballot) => ({ type: 'ballot', ballot })));
   }
 
-  async #sign(statement: SignedStatement): Promise<SignedStatement> {
+  /** Without storing it. */
+  async sign(statement: SignedStatement): Promise<SignedStatement> {
     const signature = await this.#parts.keysOf(authorOf(statement)).sign(contentOf(statement).id);
     this.#parts.onSigned(statement.type);
     return withSignature(statement, signature);

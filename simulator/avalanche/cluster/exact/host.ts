@@ -56,6 +56,8 @@ export class Host {
   readonly #unsent = new Set<Id>();
   #snapshot: ChainSnapshot | null = null;
   #snapshotHeight: Height;
+  /** Writes of certificates that are under way. */
+  #storing = 0;
   readonly nodes: Nodes;
 
   constructor(network: Network, index: number, disk: Disk, requests: Requests) {
@@ -154,8 +156,18 @@ export class Host {
     this.#charge(input);
     const output = this.nodes.step(input);
     const vertex = input.type === 'statement' && input.statement.type === 'vertex' ? input.statement.vertex : null;
-    this.#delivery.send(output.messages, vertex !== null && this.#unsent.delete(vertex.id) ? vertex : null);
     this.#handle(output);
+    // Votes wait for the certificates so far.
+    const waiting = this.#storing > 0 ? output.messages.filter(({ message }) => message.type === 'votes') : [];
+    if (waiting.length > 0)
+      this.#disk.write([], 0, () => {
+        this.#delivery.send(waiting, null);
+        this.#turn(null);
+      });
+    this.#delivery.send(
+      output.messages.filter((each) => !waiting.includes(each)),
+      vertex !== null && this.#unsent.delete(vertex.id) ? vertex : null,
+    );
   }
 
   #charge(input: Input): void {
@@ -196,7 +208,9 @@ export class Host {
       entries.push({ kind: 'snapshot', chain: this.#snapshot });
       [this.#snapshotHeight, this.#snapshot] = [this.#snapshot.height, null];
     }
+    this.#storing += 1;
     this.#write(entries, () => {
+      this.#storing -= 1;
       for (const { transaction } of final) this.#disk.final.add(transaction);
       onDurable();
     });
@@ -220,7 +234,7 @@ export class Host {
       this.#unsent.add(signed.vertex.id);
       this.#turn({ type: 'statement', statement: signed });
     };
-    const bound = [...basis.map((ballot) => ({ type: 'ballot', ballot }) as const), signed];
+    const bound = isLie ? [] : [...basis.map((ballot) => ({ type: 'ballot', ballot }) as const), signed];
     const entries = bound.map((each): Entry => ({ kind: 'binding', statement: each }));
     if (isSigned(statement)) this.#at(this.#network.machines.now, send);
     else if (signed.type !== 'vertex') this.#disk.write(entries, this.#costs.sign(), send);

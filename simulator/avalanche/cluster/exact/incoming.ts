@@ -85,9 +85,9 @@ export class Incoming {
     }
   }
 
-  #speaksFor(process: number, nodes: readonly NodeIndex[]): boolean {
+  #speaksFor(peer: number, nodes: readonly NodeIndex[]): boolean {
     const { hostNodes, metrics } = this.#parts.network;
-    const isOwn = nodes.every((node) => Math.floor(node / hostNodes) === process);
+    const isOwn = nodes.every((node) => Math.floor(node / hostNodes) === peer);
     if (!isOwn) metrics.messagesRefused.inc({ reason: 'sender' });
     return isOwn;
   }

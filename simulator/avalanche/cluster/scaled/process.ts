@@ -125,7 +125,10 @@ export class ScaledProcess implements Process {
     this.conflicts.settle(contested);
     this.keepPreferences();
     this.vertices.reached(height);
-    this.machines.at(this.index, this.costs.sync(), () => this.#tell(height));
+    this.machines.at(this.index, this.costs.sync(), () => {
+      this.#tell(height);
+      this.vertices.certified(height);
+    });
   }
 
   #tell(height: Height): void {

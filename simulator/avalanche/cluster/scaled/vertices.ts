@@ -18,8 +18,9 @@ export class Vertices {
   #blockedUs: Micros = 0;
   /** When the last vertex that has arrived is durable. */
   #durableUs: Micros = 0;
-  /** Their issuers know a checkpoint that this process does not: votes wait for it. */
+  /** Their votes wait for a checkpoint that their issuers know, or for the last certificate to be durable. */
   #early: Visit[] = [];
+  #isStoring = false;
   /** Not settled, in the order in which they came. Between two checkpoints it only grows. */
   known: SharedVertex[] = [];
   /** In those. */
@@ -79,7 +80,7 @@ export class Vertices {
   stored(visit: Visit): void {
     const { height, relays } = this.#process;
     this.#take(visit.vertex);
-    if (visit.vertex.issuedAt > height) this.#early.push(visit);
+    if (this.#isStoring || visit.vertex.issuedAt > height) this.#early.push(visit);
     else relays.vote(visit);
   }
 
@@ -100,7 +101,14 @@ export class Vertices {
   reached(height: Height): void {
     this.known = this.known.filter(({ settledAt }) => settledAt > height);
     this.transactions = this.known.reduce((sum, { transactions }) => sum + transactions.length, 0);
-    for (const visit of this.#early.splice(0)) if (visit.vertex.settledAt > height) this.stored(visit);
+    this.#isStoring = true;
+  }
+
+  /** The certificate of this checkpoint is durable. */
+  certified(height: Height): void {
+    if (height < this.#process.height) return;
+    this.#isStoring = false;
+    for (const visit of this.#early.splice(0)) this.stored(visit);
   }
 
   /** What was not durable is missed. */
@@ -108,6 +116,7 @@ export class Vertices {
     const { network, index } = this.#process;
     this.#blockedUs = this.#durableUs = 0;
     this.#early = [];
+    this.#isStoring = false;
     for (const vertex of network.ledger.open) {
       if (vertex.states[index] === STORING) vertex.states[index] = ON_ITS_WAY;
       this.miss(vertex);
