@@ -34,7 +34,7 @@ describe.each(Object.keys(PROFILES))('%s', (profile) => {
   test('has users for every operation of a deadline at the peak (Little)', () => {
     const peak = Math.max(scenario.startRate, ...scenario.stages.map(({ target }) => target)) / 60;
     expect(scenario.maxVUs).toBe(Math.ceil(peak * 5.5));
-    expect(scenario.preAllocatedVUs).toBe(Math.ceil(Math.min(peak * 5, Math.max(peak * 2, 300))));
+    expect(scenario.preAllocatedVUs).toBe(Math.ceil(Math.min(peak * 5.5, Math.max(peak * 2, 300))));
   });
 });
 

@@ -174,6 +174,7 @@ export function closedModel(input: LoadShape, { count, concurrency, burst }: Clo
 export function openModel(input: LoadShape): OpenModelScenario {
   const { rateFrom, stages } = shape(input);
   const ratePeak = Math.max(rateFrom, ...stages.map((stage) => stage.rateTo));
+  const users = ratePeak * (input.deadlineSeconds + OVERRUN_SECONDS);
   // k6 takes whole numbers only; a minute as the unit keeps rates below one a second exact.
   const perMinute = (rate: number) => Math.max(1, Math.round(rate * 60));
   return {
@@ -184,8 +185,8 @@ export function openModel(input: LoadShape): OpenModelScenario {
       target: perMinute(rateTo),
       duration: `${Math.max(1, Math.round(seconds * 1000))}ms`,
     })),
-    preAllocatedVUs: Math.ceil(Math.min(ratePeak * input.deadlineSeconds, Math.max(ratePeak * 2, USERS_BEFOREHAND))),
-    maxVUs: Math.ceil(ratePeak * (input.deadlineSeconds + OVERRUN_SECONDS)),
+    preAllocatedVUs: Math.ceil(Math.min(users, Math.max(ratePeak * Math.min(2, input.deadlineSeconds), USERS_BEFOREHAND))),
+    maxVUs: Math.ceil(users),
     gracefulStop: gracefulStop(input),
   };
 }

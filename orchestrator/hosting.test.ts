@@ -23,7 +23,7 @@ describe('what cannot be is refused by the rule that it breaks', () => {
       hosting,
       '150 nodes cannot be divided into processes of 40: expected a multiple of 40',
     ],
-    [{ nodes: 150, hostNodes: 1 }, hosting, '150 nodes with 1 per process need 150 processes: expected at most 99'],
+    [{ nodes: 150, hostNodes: 1 }, hosting, '150 nodes with 1 per process need 150 processes: expected at most 100'],
   ])('%j', (size, manifest, mistake) => {
     expect(hostingMistake(size, manifest)).toBe(mistake);
   });

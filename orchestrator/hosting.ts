@@ -5,7 +5,7 @@ import type { Scenario } from './model/scenario.ts';
 type Size = Pick<Scenario, 'nodes' | 'hostNodes' | 'simulator' | 'inPods'>;
 
 /** More than one machine can start. */
-const PROCESSES_MAX = 99;
+const PROCESSES_MAX = 100;
 const PODS_MAX = 1000;
 
 /** What is started, scraped and struck by faults. */

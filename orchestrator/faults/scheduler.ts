@@ -6,6 +6,7 @@
  * node are ready again: counted from the heal.
  */
 
+import { roundingOf } from './process_share.ts';
 import { messageOf } from '../../kit/errors.ts';
 import type { Prng } from '../../kit/prng.ts';
 import { OBSERVERS } from '../../kit/system.ts';
@@ -134,13 +135,15 @@ export class FaultScheduler {
 
   /** The injection and the recovery of the service, or undefined when it failed; the outcome then says why. */
   async #inject({ name, plan }: Injection, giveUpAt: number, signal: AbortSignal): Promise<Blow | undefined> {
-    const { clock, faults } = this.#options;
+    const { clock, faults, nodes } = this.#options;
     const fault = faults[plan.kind];
     const available = fault.available();
     if (available !== true) return this.#fail(name, `not available: ${available}`);
     const strike = await this.#aim(name, plan, signal);
     if (strike === undefined) return this.#fail(name, `no running node matched the target "${plan.target}"`);
     this.#update(name, { ...whom(strike), healthBefore: await this.#health() });
+    const deviation = roundingOf(plan.target, nodes.filter(({ service }) => service === undefined).length);
+    if (deviation !== undefined) this.#update(name, { deviation });
     signal.throwIfAborted();
     // The window opens before the blow falls: what the system feels must lie inside.
     const injectedAt = clock.now();

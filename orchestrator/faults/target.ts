@@ -1,4 +1,5 @@
 /** Which nodes a fault's target is, at the moment of the injection. */
+import { processesIn } from './process_share.ts';
 import type { Prng } from '../../kit/prng.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { FaultGroup } from '../model/scenario.ts';
@@ -6,8 +7,8 @@ import type { FaultGroup } from '../model/scenario.ts';
 export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'state' | 'hasRole'>;
 
 /**
- * `leader` (or another role of the manifest), `follower`, `followers`, `any`, `all`, `node:N`; or `nats`, `nats:N` of a backing service of that
- * name. Empty when nobody who runs fits right now; `all`, `followers` and `nats` need every one to run. Choices among several come from the run's generator, so that a seed repeats them.
+ * `leader` (or another role of the manifest), `follower`, `followers`, `any`, `all`, `node:N`, `30%`; or `nats`, `nats:N` of a backing service of that
+ * name. Empty when nobody who runs fits right now; `all`, `followers`, a share and `nats` need every one to run. Choices among several come from the run's generator, so that a seed repeats them.
  */
 export async function chooseTargets<N extends TargetNode>(
   target: string,
@@ -21,6 +22,8 @@ export async function chooseTargets<N extends TargetNode>(
     const wanted = number === undefined ? servers : servers.slice(Number(number), Number(number) + 1);
     return wanted.every(({ state }) => state === 'running') ? wanted : [];
   }
+  const share = processesIn(target, nodes.length)?.map((place) => nodes[place]!);
+  if (share !== undefined) return share.every(({ state }) => state === 'running') ? share : [];
   const running = nodes.filter((node) => node.state === 'running');
   const numbered = /^node:(\d+)$/.exec(target);
   if (numbered) return running.filter((node) => node.index === Number(numbered[1]));

@@ -26,6 +26,8 @@ export interface Scenario {
   readonly load: LoadPlan;
   /** By the name in the file, e.g. `availability`, `write_p99`, `recovery`. */
   readonly objectives: Readonly<Record<string, Objective>>;
+  /** For each objective that a fault states: how long after the recovery a fault still shows in what is compared with it. */
+  readonly lookBackMs?: Readonly<Record<string, number>>;
   readonly faults: readonly FaultPlan[];
   /** Those that the file names, then those of all other alerts. */
   readonly criteria: readonly Criterion[];
@@ -102,12 +104,14 @@ export interface FaultPlan {
   readonly kind: FaultKind;
   /**
    * A role of the manifest (`leader`), `follower` (a node without the role `leader`), `followers` (all of those), `any`, `all`,
-   * or `node:N`. With groups, their text: `node:0 | node:1, node:2`.
+   * `node:N`, or a share of the processes (`30%`). With groups, their text: `node:0 | node:1, node:2`.
    */
   readonly target: string;
   /** Of a partition or a latency: who stays together. Each node, and each backing server, is in one group. */
   readonly groups?: readonly FaultGroup[];
   readonly parameters: FaultParameters;
+  /** What holds in place of the scenario's objectives during this fault; null: nothing. */
+  readonly objectives?: Readonly<Record<string, Objective | null>>;
   /** Of the first injection. */
   readonly atMs: number;
   readonly healAfterMs: number;
@@ -138,7 +142,7 @@ export interface FaultParameters {
 
 export interface OtherAlerts {
   readonly expect: 'silent';
-  readonly outside?: 'faults';
+  readonly outside?: string;
 }
 
 export interface AlertNotJudged {
@@ -152,8 +156,8 @@ export interface Criterion {
   readonly expect: 'silent' | 'firing';
   /** With `firing`: must fire inside this fault's window and be silent elsewhere. With `silent`: only that window counts. */
   readonly during?: string;
-  /** With `silent`: firing inside the window of a fault is allowed. */
-  readonly outside?: 'faults';
+  /** With `silent`: firing inside the window of a fault is allowed, of any (`faults`), or of the one with this name. */
+  readonly outside?: string;
   /** With `firing`: how long after the injection it may fire at the latest. */
   readonly withinMs?: number;
   /** Judged as if the run had lasted so many times as long; see `orchestrator/verdict/stretch.ts`. */
@@ -181,4 +185,9 @@ export function describeParameters(parameters: FaultParameters): string {
 
 export function percent(share: number): string {
   return `${Number((share * 100).toPrecision(6))}%`;
+}
+
+/** Whether `outside` of a criterion allows its alert to fire during the fault. */
+export function isExcused(outside: string | undefined, fault: { readonly name: string }): boolean {
+  return outside === 'faults' || outside === fault.name;
 }

@@ -40,7 +40,7 @@ export interface CriterionResult {
   readonly alert: string;
   readonly expect: 'silent' | 'firing';
   readonly during?: string;
-  readonly outside?: 'faults';
+  readonly outside?: string;
   readonly withinMs?: number;
   /** Judged as if the run had lasted so many times as long. Times here are the run's own; lengths in `reason` are virtual. */
   readonly stretch?: number;

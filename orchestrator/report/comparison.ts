@@ -76,12 +76,19 @@ function factsOf(record: RunRecord): (readonly [string, string])[] {
   const objectives = Object.entries(scenario.objectives).map(
     ([name, objective]) => [`Objective ${name.replaceAll('_', ' ')}`, formatObjective(objective)] as const,
   );
+  const ofFaults = scenario.faults.flatMap((fault) =>
+    Object.entries(fault.objectives ?? {}).map(
+      ([name, objective]) =>
+        [`Objective ${name.replaceAll('_', ' ')} during ${fault.name}`, objective === null ? 'none' : formatObjective(objective)] as const,
+    ),
+  );
   return [
     ['Scenario', scenario.id],
     ['System', `${record.system}, ${describeNodes(scenario)}`],
     ['Release', record.release ?? NONE],
     ['Load', `${scenario.load.script}, ${formatLoad(scenario.load)}`],
     ...objectives,
+    ...ofFaults,
     ...planned,
     ['Seed', String(record.seed)],
     ['Gameday', record.gamedayVersion],

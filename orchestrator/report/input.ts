@@ -165,7 +165,7 @@ export function expectationOf(criterion: Criterion): string {
   const during = criterion.during === undefined ? '' : ` during ${criterion.during}`;
   const within = criterion.withinMs === undefined ? '' : ` within ${formatSeconds(criterion.withinMs / 1000)}`;
   const stretch = criterion.stretch === undefined ? '' : `, time × ${criterion.stretch}`;
-  return `${criterion.expect}${during}${within}${criterion.outside === 'faults' ? ' outside faults' : ''}${stretch}`;
+  return `${criterion.expect}${during}${within}${criterion.outside === undefined ? '' : ` outside ${criterion.outside}`}${stretch}`;
 }
 
 /** Start of the load: scenario files count their faults from it, and so does every `+m:ss` of a report. */

@@ -1,5 +1,6 @@
 /** What the orchestrator itself exports: phase, objectives, faults and recoveries. Rules join it with the system's metrics. */
 
+import { objectivesAt } from '../model/fault_objectives.ts';
 import { createMetrics, type Metrics } from '../../kit/metrics.ts';
 import { type CheckerName, type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
 import { objectiveMetricName, type Scenario } from '../model/scenario.ts';
@@ -54,22 +55,26 @@ export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
     .set({ run_id: options.runId, scenario: scenario.id, system: scenario.system }, 1);
   if (options.nodes !== undefined)
     metrics.gauge({ name: 'gameday_nodes_expected', help: 'Nodes that the scenario asks for.' }).set(options.nodes);
+  const outcomes = new Map<string, FaultRecord>();
   for (const [name, objective] of Object.entries(scenario.objectives)) {
-    const help = `The scenario's objective "${name}".`;
-    metrics.gauge({ name: objectiveMetricName(name, objective), help }).set(objective.value);
+    const gauge = metrics.gauge({
+      name: objectiveMetricName(name, objective),
+      help: `The scenario's objective "${name}".`,
+      // No comparison with NaN is true.
+      collect: () => gauge.set(objectivesAt(scenario, [...outcomes.values()], options.now())[name]?.value ?? Number.NaN),
+    });
   }
   setPhase('starting');
   return {
     phase: setPhase,
-    fault: createFaultMetrics(metrics, options),
+    fault: createFaultMetrics(metrics, options, outcomes),
     checkers: createCheckerMetrics(metrics, options.checkers),
     metrics,
     exposition: metrics.exposition,
   };
 }
 
-function createFaultMetrics(metrics: Metrics, options: RunMetricsOptions): (outcome: FaultRecord) => void {
-  const outcomes = new Map<string, FaultRecord>();
+function createFaultMetrics(metrics: Metrics, options: RunMetricsOptions, outcomes: Map<string, FaultRecord>): (outcome: FaultRecord) => void {
   const active = metrics.gauge({
     name: 'gameday_fault_active',
     help: '1 from the injection of a fault to its heal; the series exists from the start of the run.',

@@ -2,6 +2,7 @@
  * What the schema cannot say: names that must exist, lengths that must fit. Every check is one function from the scenario to
  * problems, so that a file's mistakes are all reported at once.
  */
+import { FAULT_OBJECTIVE_CHECKS } from './fault_objectives.ts';
 import type { SystemManifest } from '../../kit/system.ts';
 import { PROFILES, plannedOperations } from '../../loadtests/profiles.ts';
 import { describeNodes, hostingMistake, processesOf } from '../hosting.ts';
@@ -54,6 +55,7 @@ export function checkScenario(input: CheckInput): Problem[] {
     historySize,
     objectiveValues,
     ...FAULT_CHECKS,
+    ...FAULT_OBJECTIVE_CHECKS,
     overlay,
     ...CRITERION_CHECKS,
   ];

@@ -1,6 +1,6 @@
 /** The checks of a scenario's criteria: that the alerts exist, and that the schedule and the objectives let them be judged. */
 
-import { type Criterion, type Objective, objectiveMetricName, type Scenario } from '../model/scenario.ts';
+import { type Criterion, isExcused, type Objective, objectiveMetricName, type Scenario } from '../model/scenario.ts';
 import { OTHERS, withOthers } from '../other_alerts.ts';
 import { type Problem, suggestion } from '../problems.ts';
 import { lastingMs, noticeMs, QUERY_OFFSET_MS, RESULTS_SEEN_MS, scrapeTimes } from '../scrape_times.ts';
@@ -34,7 +34,7 @@ function placed({ source, scenario }: CheckInput): { readonly criterion: Criteri
 function* names({ source, scenario, manifest, alerts, at }: CheckInput): Iterable<Problem> {
   const seen = new Set<string>();
   const faults = scenario.faults.map((fault) => fault.name);
-  for (const [index, { alert, during }] of (source.criteria ?? []).entries()) {
+  for (const [index, { alert, during, outside }] of (source.criteria ?? []).entries()) {
     if (alert === OTHERS && source.version === 1) {
       yield at.problem(
         ['criteria', index, 'alert'],
@@ -49,6 +49,10 @@ function* names({ source, scenario, manifest, alerts, at }: CheckInput): Iterabl
     if (during !== undefined && !faults.includes(during)) {
       const hint = suggestion(during, faults);
       yield at.problem(['criteria', index, 'during'], `the scenario has no fault "${during}"${hint}`);
+    }
+    if (outside !== undefined && outside !== 'faults' && !faults.includes(outside)) {
+      const hint = suggestion(outside, ['faults', ...faults]);
+      yield at.problem(['criteria', index, 'outside'], `\`outside\` is "${outside}": expected faults, or the name of one${hint}`);
     }
     const key = `${alert} ${during ?? ''}`;
     if (seen.has(key)) yield at.problem(['criteria', index], `${alert} already has a criterion: remove one of the two`);
@@ -195,7 +199,7 @@ function lackOfTime(alert: AlertShape, criterion: Criterion, input: CheckInput):
   const window = longestWindow(scenario, criterion, span, judgedMs(input));
   if (window >= span) return undefined;
   const where = criterion.outside
-    ? 'outside the faults'
+    ? `outside ${criterion.outside === 'faults' ? 'the faults' : criterion.outside}`
     : criterion.during
       ? `during ${criterion.during}`
       : 'of run time';
@@ -263,7 +267,8 @@ function longestWindow(scenario: Scenario, criterion: Criterion, spanMs: number,
   if (criterion.outside === undefined) return end;
   const gaps = [];
   let from = 0;
-  for (const { atMs, healAfterMs } of scenario.faults.flatMap(plannedWindows).sort((a, b) => a.atMs - b.atMs)) {
+  const excused = scenario.faults.filter((each) => isExcused(criterion.outside, each));
+  for (const { atMs, healAfterMs } of excused.flatMap(plannedWindows).sort((a, b) => a.atMs - b.atMs)) {
     gaps.push(atMs - from);
     from = Math.max(from, atMs + healAfterMs + spanMs);
   }

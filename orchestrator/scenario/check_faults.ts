@@ -1,5 +1,6 @@
 /** The checks of a scenario's faults: that the system takes them, that they strike somebody, and that they fit into the load. */
 
+import { processesIn, roundingOf } from '../faults/process_share.ts';
 import { listText } from '../../kit/list_text.ts';
 import { FSYNC_LIES, OBSERVERS, type SystemManifest } from '../../kit/system.ts';
 import { processesOf } from '../hosting.ts';
@@ -20,7 +21,7 @@ import {
   type ParameterName,
 } from './fault_kinds.ts';
 import { lastHealMs } from './planned_faults.ts';
-import { durationLiteral } from './units.ts';
+import { durationLiteral, parsePercent } from './units.ts';
 
 const RECOVERY_OBJECTIVE = 'gameday_objective_recovery_seconds';
 
@@ -28,6 +29,7 @@ export const FAULT_CHECKS: readonly Check[] = [
   names,
   kinds,
   targets,
+  shares,
   groups,
   parameters,
   repetition,
@@ -101,6 +103,7 @@ function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
       continue;
     }
     const node = /^node:(\d+)$/.exec(target);
+    const isShare = parsePercent(target) !== undefined;
     if (node && Number(node[1]) >= processesOf(scenario)) {
       yield at.problem(path, noSuchNode(target, processesOf(scenario)));
     } else if (isServer(target, scenario, manifest)) {
@@ -109,15 +112,30 @@ function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
           path,
           `${kind} works on nodes only: ${manifest.backing!.name} can be killed, paused, restarted or partitioned`,
         );
-    } else if (!node && !targetNames(manifest).includes(target)) {
+    } else if (!node && !isShare && !targetNames(manifest).includes(target)) {
       const all = [...targetNames(manifest), 'node:N'];
       yield at.problem(path, `unknown target "${target}": expected ${all.join(', ')}${suggestion(target, all)}`);
-    } else if (kind === 'flipped_bit' && (target === 'all' || target === 'followers')) {
+    } else if (kind === 'flipped_bit' && (target === 'all' || target === 'followers' || isShare)) {
       yield at.problem(
         path,
         `flipped_bit needs a single node as its target: the damaged node joins again, which needs a majority`,
       );
     }
+  }
+}
+
+function* shares({ scenario, at }: CheckInput): Iterable<Problem> {
+  const processes = processesOf(scenario);
+  for (const [index, { kind, target }] of scenario.faults.entries()) {
+    const path = ['faults', index, kind];
+    const struck = processesIn(target, processes);
+    const rounding = roundingOf(target, processes);
+    if (struck === undefined) continue;
+    if (parsePercent(target)! > 1) yield at.problem(path, `the target is ${target}: expected at most 100%`);
+    else if (struck.length === 0)
+      yield at.problem(path, `${target} of ${processes} processes is less than one: raise the share, or run more processes`);
+    // A smaller size is expected to round. The run's evidence says it there, too.
+    else if (rounding !== undefined && scenario.overlay !== 'ci') yield at.problem(path, rounding, 'warning');
   }
 }
 
@@ -154,13 +172,13 @@ function* groups({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
 
 function impossibleGroups(parts: readonly FaultGroup[], count: number, servers: number): string | undefined {
   const nodes = count + servers;
-  const shares = parts.flatMap((part) => ('share' in part ? [part.share] : []));
+  const ratios = parts.flatMap((part) => ('share' in part ? [part.share] : []));
   const lists = parts.flatMap((part) => ('nodes' in part ? [part.nodes] : []));
-  if (shares.length > 0 && lists.length > 0) return 'groups are either all percentages or all lists of nodes';
-  if (shares.length > 0 && servers > 0)
+  if (ratios.length > 0 && lists.length > 0) return 'groups are either all percentages or all lists of nodes';
+  if (ratios.length > 0 && servers > 0)
     return 'with a backing service, groups must be lists, such as [[node:0, nats:0], [node:1, nats:1]]';
-  if (shares.length > 0) {
-    const sum = Number((shares.reduce((total, share) => total + share, 0) * 100).toPrecision(12));
+  if (ratios.length > 0) {
+    const sum = Number((ratios.reduce((total, share) => total + share, 0) * 100).toPrecision(12));
     if (sum !== 100) return `the groups add up to ${sum}%: expected 100%`;
     const sizes = parts.flatMap((part) => ('size' in part ? [part.size] : []));
     const empty = sizes.indexOf(0);

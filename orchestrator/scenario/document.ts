@@ -67,6 +67,7 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
   readonly offset?: string;
   readonly as?: string;
   readonly share?: string;
+  readonly objectives?: Readonly<Record<string, string>>;
 }
 
 type GroupedKind = 'partition' | 'latency';
@@ -81,7 +82,7 @@ export interface CriterionSource {
   /** The reason. */
   readonly not_judged?: string;
   readonly during?: string;
-  readonly outside?: 'faults';
+  readonly outside?: string;
   readonly within?: string;
   readonly stretch?: number;
 }

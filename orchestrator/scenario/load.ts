@@ -1,4 +1,5 @@
 /** One scenario file → a checked scenario, or every mistake in it. */
+import { withFaultObjectives } from './fault_objectives.ts';
 import { readFileSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
@@ -114,7 +115,7 @@ export class ScenarioLoader {
       problems.push(...((await this.#surroundings.scriptProblems?.(scenario.load.script)) ?? []));
     const load: LoadPlan =
       manifest.checkers?.model === 'replicated' ? { ...scenario.load, readsMayLag: true } : scenario.load;
-    return { scenario: withOthers({ ...scenario, load }, alerts.keys()), manifest, problems };
+    return { scenario: withOthers(withFaultObjectives({ ...scenario, load }, alerts), alerts.keys()), manifest, problems };
   }
 }
 

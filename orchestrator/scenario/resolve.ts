@@ -87,6 +87,7 @@ function faultPlan(
     target: typeof target === 'string' ? target : groupsText(target),
     groups: typeof target === 'string' ? undefined : faultGroups(target, nodes),
     parameters: faultParameters(fault, kind),
+    ...(fault.objectives && { objectives: faultObjectives(fault.objectives) }),
     atMs: scaled(changes?.at ?? fault.at),
     healAfterMs: scaled(changes?.heal_after ?? fault.heal_after),
     // One without the other is a problem that the checks report.
@@ -144,6 +145,11 @@ function faultParameters(fault: FaultSource, kind: FaultKind): FaultParameters {
 function objectives(source: ScenarioSource): Record<string, Objective> {
   const entries = Object.entries(source.objectives ?? {});
   return Object.fromEntries(entries.map(([name, text]) => [name, parsed(text, parseObjective)]));
+}
+
+function faultObjectives(texts: Readonly<Record<string, string>>): FaultPlan['objectives'] {
+  const entries = Object.entries(texts);
+  return Object.fromEntries(entries.map(([name, text]) => [name, text === 'none' ? null : parsed(text, parseObjective)]));
 }
 
 function duration(text: string): number {

@@ -1,4 +1,5 @@
 /** Which scenarios the simulator can run. */
+import { processesIn } from '../faults/process_share.ts';
 import { freeBytes } from '../../kit/free_bytes.ts';
 import { listText } from '../../kit/list_text.ts';
 import { plannedOperations } from '../../loadtests/profiles.ts';
@@ -46,12 +47,14 @@ export function whyNotSimulated(loaded: LoadedScenario): string | undefined {
 
 /** Of all nodes, at most, while this fault is in force. Faults on one target share their nodes. */
 function hostileShare(scenario: Scenario, fault: FaultPlan): number {
+  const processes = processesOf(scenario);
   const shares = new Map<string, number>();
   for (const other of scenario.faults) {
     const { kind, name, target, parameters } = other;
     if (kind !== 'misbehave' || other.atMs >= lastHealMs(fault) || fault.atMs >= lastHealMs(other)) continue;
-    const [key, spread] = [target === 'any' ? name : target, target === 'all' ? 1 : processesOf(scenario)];
-    shares.set(key, Math.max(shares.get(key) ?? 0, (parameters.share ?? 1) / spread));
+    const key = target === 'any' ? name : target;
+    const struck = target === 'all' ? processes : (processesIn(target, processes)?.length ?? 1);
+    shares.set(key, Math.max(shares.get(key) ?? 0, (parameters.share ?? 1) * (struck / processes)));
   }
   return [...shares.values()].reduce((sum, share) => sum + share, 0);
 }

@@ -1,4 +1,5 @@
 /** From a failed criterion about latency or errors to the slowest traces of the time that made its alert fire. */
+import { isExcused } from '../model/scenario.ts';
 import { groupBy } from '../../kit/group_by.ts';
 import { parseDuration } from '../duration.ts';
 import { describeFaultRecord, type FaultRecord, injectionName } from '../model/record.ts';
@@ -68,7 +69,7 @@ function slowest(
   const beforeMs = criterion.for + (ranges.length === 0 ? RANGE_MS_DEFAULT : Math.max(...ranges));
   const isJudged = (span: Span) =>
     firing.some(({ from, to }) => span.to >= from - beforeMs && span.from <= to) &&
-    (outside === undefined || !faults.some((fault) => isDuring(span, fault))) &&
+    !faults.some((fault) => isExcused(outside, fault) && isDuring(span, fault)) &&
     (during === undefined || faults.some((fault) => fault.name === during && isDuring(span, fault)));
   const ofRequests = OF_REQUESTS.test(alert + expr);
   return [...extents]

@@ -4,7 +4,7 @@
  */
 
 import { formatDuration } from '../duration.ts';
-import type { Criterion } from '../model/scenario.ts';
+import { type Criterion, isExcused } from '../model/scenario.ts';
 import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
 import { noticeMs } from '../scrape_times.ts';
 import type { FaultWindow, Observation, RuleFacts, RunFacts, Unobservable } from './inputs.ts';
@@ -275,7 +275,7 @@ class Judgement {
     if (outside !== undefined)
       return subtract(
         [this.#run.window],
-        this.#run.faults.map((fault) => this.#extended(fault)),
+        this.#run.faults.filter((fault) => isExcused(outside, fault)).map((fault) => this.#extended(fault)),
       );
     return [this.#run.window];
   }
@@ -304,8 +304,10 @@ class Judgement {
   }
 
   #where(): string {
-    if (this.#criterion.during !== undefined) return ` during the fault "${this.#criterion.during}"`;
-    return this.#criterion.outside === undefined ? '' : ' outside the faults';
+    const { during, outside } = this.#criterion;
+    if (during !== undefined) return ` during the fault "${during}"`;
+    if (outside === undefined) return '';
+    return outside === 'faults' ? ' outside the faults' : ` outside the fault "${outside}"`;
   }
 
   /** Firings with an evaluation inside the pieces, cut to those evaluations. */

@@ -24,6 +24,8 @@ export interface RunFacts {
   readonly pauses?: readonly Pause[];
   /** The scenario's, which reasons name beside a value. */
   readonly objectives: Readonly<Record<string, Objective>>;
+  /** Those that hold at a time, which differ during faults with objectives of their own. */
+  readonly objectivesAt?: (time: number) => RunFacts['objectives'];
   /** Targets whose scrapes failed or are missing, with the stretch. */
   readonly scrapeGaps: readonly (Span & { readonly target: string })[];
   /** From one scrape of a node to the next. */

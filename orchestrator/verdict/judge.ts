@@ -2,6 +2,7 @@
  * Judges a finished run: opens a clone of what it stored in a Prometheus that neither scrapes nor evaluates rules, computes every rule again and
  * compares. The run and `recheck` both end here, so there is one way to a verdict.
  */
+import { objectivesAt } from '../model/fault_objectives.ts';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
@@ -199,6 +200,7 @@ async function asItWas(
     faults: faultWindows(record, window.to),
     pauses: record.pauses,
     objectives: record.scenario.objectives,
+    objectivesAt: (time) => objectivesAt(record.scenario, record.faults, time),
     scrapeGaps:
       live === null
         ? []

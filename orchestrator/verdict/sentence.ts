@@ -35,13 +35,14 @@ interface Circumstances {
   readonly faults: readonly Named[];
   readonly loading: Span;
   readonly objectives: Readonly<Record<string, Objective>>;
+  readonly objectivesAt?: RunFacts['objectivesAt'];
 }
 
 /** `fired for 12 s (+31 s to +43 s) while leader-dies was active; highest value 627 ms, objective write p99 100 ms, at node 1`. */
-export function describeFiring(fired: Interval, rule: Told, { faults, loading, objectives }: Circumstances): string {
+export function describeFiring(fired: Interval, rule: Told, { faults, loading, objectives, objectivesAt }: Circumstances): string {
   const what = labelsText(fired.labels);
   const place = what === '' ? '' : `, at ${what}`;
-  const objective = objectiveText(rule.expr, objectives);
+  const objective = objectiveText(rule.expr, objectivesAt?.(fired.from) ?? objectives);
   const value =
     fired.peak === null || !isMeasure(rule.expr, rule.annotations)
       ? ''

@@ -1,4 +1,5 @@
 /** What the load sent, to whom, and what came of it: from the series that k6 pushed, without setup() and teardown(). */
+import { objectiveSpans } from '../model/fault_objectives.ts';
 import type { LoadSummary } from '../load_summary.ts';
 import type { RunRecord } from '../model/record.ts';
 import { ADDRESS_TAG, OUTSIDE_LOAD } from '../model/traffic.ts';
@@ -6,7 +7,7 @@ import type { Span } from '../model/verdict.ts';
 import type { PromApi } from './api.ts';
 import { faultWindows } from './facts.ts';
 import { usesLibrary } from './load_seen.ts';
-import { intersect, union } from './spans.ts';
+import { intersect, subtract, union } from './spans.ts';
 import { failureSelectors } from './thresholds.ts';
 
 export type Protocol = 'HTTP' | 'gRPC' | 'WebSocket';
@@ -33,6 +34,15 @@ export interface Requests extends Count {
   readonly late: number;
 }
 
+export interface Period {
+  /** The injection; absent for the time in which the scenario's own objective holds. */
+  readonly fault?: string;
+  /** The availability that is promised. */
+  readonly wanted: number;
+  readonly all: number;
+  readonly failed: number;
+}
+
 export interface Traffic {
   readonly requests: readonly Requests[];
   /** The HTTP requests of setup() and teardown(). */
@@ -42,6 +52,8 @@ export interface Traffic {
   readonly attempts: ReadonlyMap<string, number>;
   /** For each latency objective that k6's own times can judge: what was timed, and how much of it was in time. */
   readonly latencies: Readonly<Record<string, { readonly timed: number; readonly inTime: number }>>;
+  /** Where faults state `availability`: the operations of each of them, and those of the other time. */
+  readonly periods?: readonly Period[];
   /** Whether Gameday tagged the script's requests with their addresses. */
   readonly isTagged: boolean;
 }
@@ -107,8 +119,26 @@ export async function readTraffic(api: PromApi, record: RunRecord, summary: Load
     iterations: await counter.total((range) => `sum(last_over_time(k6_iterations_total${range}))`),
     attempts: new Map(attempts.map(({ labels, all }) => [labels.node ?? '', all])),
     latencies: await latencies(counter, record, hasLibrary),
+    periods: await periods(api, record),
     isTagged: rows.some(({ isTagged }) => isTagged),
   };
+}
+
+async function periods(api: PromApi, record: RunRecord): Promise<Period[] | undefined> {
+  const spans = objectiveSpans(record.scenario, record.faults, 'availability');
+  if (spans.length === 0) return undefined;
+  const whole = [{ from: record.startedAt, to: record.load!.to! }];
+  const without = async (leftOut: readonly Span[]) => {
+    const counter = new Counter(api, record, union(leftOut));
+    const count = async (selector: string) =>
+      (await counter.total((range) => `sum(last_over_time(k6_operations_total${selector}${range}))`)).calm;
+    return { all: await count(''), failed: await count('{outcome="failed"}') };
+  };
+  const found: Period[] = [];
+  for (const span of spans)
+    if (span.objective !== null)
+      found.push({ fault: span.fault, wanted: span.objective.value, ...(await without(subtract(whole, [span]))) });
+  return [...found, { wanted: record.scenario.objectives.availability!.value, ...(await without(spans)) }];
 }
 
 /** The counts of HTTP requests; those that one of the selectors matches get the label `threshold`. */

@@ -1,33 +1,39 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# In polls they vote for everything. In checkpoints they are honest, so finality never halts. The report shows the latency at each share.
+# In polls they vote for everything. In checkpoints they are honest, so finality never halts.
 version: 2
 id: BF-003
-title: "Always accept: 10, 20, 30, 33 and 34 of 100 nodes"
+title: "Always accept: 10, 20, 30, 33 and 34 % of the processes"
 system: avalanche
 nodes: 100
-host_nodes: 50
+host_nodes: 1
 
 load: { script: avalanche/double_spends.ts, rate: 20/s, duration: 17m, deadline: 10s }
 settle: 10s
 
-objectives: { recovery: 30s }
+objectives: { availability: 99.9%, finality_p95: 3s, recovery: 30s }
 
 faults:
-  - { name: polls-10-nodes, at: 1m, misbehave: all, as: votes_accept, share: 10%, heal_after: 2m }
-  - { name: polls-20-nodes, at: 4m, misbehave: all, as: votes_accept, share: 20%, heal_after: 2m }
-  - { name: polls-30-nodes, at: 7m, misbehave: all, as: votes_accept, share: 30%, heal_after: 2m }
-  - { name: polls-33-nodes, at: 10m, misbehave: all, as: votes_accept, share: 33%, heal_after: 2m }
-  - { name: polls-34-nodes, at: 13m, misbehave: all, as: votes_accept, share: 34%, heal_after: 2m }
+  - { name: polls-10-nodes, at: 1m, misbehave: 10%, as: votes_accept, heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 3s } }
+  - { name: polls-20-nodes, at: 4m, misbehave: 20%, as: votes_accept, heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 5s } }
+  - { name: polls-30-nodes, at: 7m, misbehave: 30%, as: votes_accept, heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 7.5s } }
+  - { name: polls-33-nodes, at: 10m, misbehave: 33%, as: votes_accept, heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 7.5s } }
+  - { name: polls-34-nodes, at: 13m, misbehave: 34%, as: votes_accept, heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 7.5s } }
 
 criteria:
   - { alert: AvalancheFinalityStalled, expect: silent }
 
-# AvalancheFinalityStalled needs 22 s, so the shorter phases show only latency.
+# Twelve processes, of which 1, 2, 3, 3 and 4 are hostile: the last is a third. 30 and 33 % are the same here, and run together.
 ci:
-  load: { rate: 5/s, duration: 94s }
+  nodes: 12
+  load: { rate: 5/s, duration: 130s }
   faults:
-    - { name: polls-10-nodes, at: 6s, heal_after: 6s }
-    - { name: polls-20-nodes, at: 14s, heal_after: 6s }
-    - { name: polls-30-nodes, at: 22s, heal_after: 6s }
-    - { name: polls-33-nodes, at: 30s, heal_after: 26s }
-    - { name: polls-34-nodes, at: 58s, heal_after: 24s }
+    - { name: polls-10-nodes, at: 6s, heal_after: 25s }
+    - { name: polls-20-nodes, at: 33s, heal_after: 25s }
+    - { name: polls-30-nodes, at: 60s, heal_after: 25s }
+    - { name: polls-33-nodes, at: 60s, heal_after: 25s }
+    - { name: polls-34-nodes, at: 92s, heal_after: 28s }

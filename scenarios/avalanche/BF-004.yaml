@@ -1,45 +1,54 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # In polls they all vote alike. In checkpoints they sign one thing for half of the nodes and another for the rest. Beyond a third two
-# checkpoints can be certified, and nodes that see both stop. The report shows the latency at each share.
-# With 34 that needs exactly 33 honest nodes on each side, which this attack does not arrange; beyond-a-third.yaml has 60.
+# checkpoints can be certified, and nodes that see both stop. With 34 that needs exactly 33 honest nodes on each side, which this attack
+# does not arrange; beyond-a-third.yaml has 60. Finality may halt then, and must stay safe.
 version: 2
 id: BF-004
-title: "Collusion: 10, 20, 30, 33 and 34 of 100 nodes"
+title: "Collusion: 10, 20, 30, 33 and 34 % of the processes"
 system: avalanche
 nodes: 100
-host_nodes: 50
+host_nodes: 1
 
 load: { script: avalanche/double_spends.ts, rate: 20/s, duration: 17m, deadline: 10s }
 settle: 10s
 
-objectives: { recovery: 30s }
+objectives: { availability: 99.9%, finality_p95: 3s, recovery: 30s }
 
 faults:
-  - { name: polls-10-nodes, at: 1m, misbehave: all, as: votes_collude, share: 10%, heal_after: 2m }
-  - { name: checkpoints-10-nodes, at: 1m, misbehave: all, as: checkpoints_equivocate, share: 10%, heal_after: 2m }
-  - { name: polls-20-nodes, at: 4m, misbehave: all, as: votes_collude, share: 20%, heal_after: 2m }
-  - { name: checkpoints-20-nodes, at: 4m, misbehave: all, as: checkpoints_equivocate, share: 20%, heal_after: 2m }
-  - { name: polls-30-nodes, at: 7m, misbehave: all, as: votes_collude, share: 30%, heal_after: 2m }
-  - { name: checkpoints-30-nodes, at: 7m, misbehave: all, as: checkpoints_equivocate, share: 30%, heal_after: 2m }
-  - { name: polls-33-nodes, at: 10m, misbehave: all, as: votes_collude, share: 33%, heal_after: 2m }
-  - { name: checkpoints-33-nodes, at: 10m, misbehave: all, as: checkpoints_equivocate, share: 33%, heal_after: 2m }
-  - { name: polls-34-nodes, at: 13m, misbehave: all, as: votes_collude, share: 34%, heal_after: 2m }
-  - { name: checkpoints-34-nodes, at: 13m, misbehave: all, as: checkpoints_equivocate, share: 34%, heal_after: 2m }
+  - { name: polls-10-nodes, at: 1m, misbehave: 10%, as: votes_collude, heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 3s } }
+  - { name: checkpoints-10-nodes, at: 1m, misbehave: 10%, as: checkpoints_equivocate, heal_after: 2m }
+  - { name: polls-20-nodes, at: 4m, misbehave: 20%, as: votes_collude, heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 5s } }
+  - { name: checkpoints-20-nodes, at: 4m, misbehave: 20%, as: checkpoints_equivocate, heal_after: 2m }
+  - { name: polls-30-nodes, at: 7m, misbehave: 30%, as: votes_collude, heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 7.5s } }
+  - { name: checkpoints-30-nodes, at: 7m, misbehave: 30%, as: checkpoints_equivocate, heal_after: 2m }
+  - { name: polls-33-nodes, at: 10m, misbehave: 33%, as: votes_collude, heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 7.5s } }
+  - { name: checkpoints-33-nodes, at: 10m, misbehave: 33%, as: checkpoints_equivocate, heal_after: 2m }
+  - { name: polls-34-nodes, at: 13m, misbehave: 34%, as: votes_collude, heal_after: 2m,
+      objectives: { availability: none, finality_p95: none } }
+  - { name: checkpoints-34-nodes, at: 13m, misbehave: 34%, as: checkpoints_equivocate, heal_after: 2m }
 
 criteria:
   - { alert: AvalancheEquivocation, expect: firing, during: checkpoints-10-nodes }
+  - { alert: AvalancheFinalityStalled, expect: silent, outside: checkpoints-34-nodes }
+  - { alert: AvalancheOverloaded, expect: silent, outside: checkpoints-34-nodes }
+  - { alert: ErrorBudgetSpent, not_judged: it counts the halt too; availability is judged for each share }
 
-# AvalancheFinalityStalled needs 22 s, so the shorter phases show only latency.
+# Twelve processes, of which 1, 2, 3, 3 and 4 are hostile: the last is a third. 30 and 33 % are the same here, and run together.
 ci:
-  load: { rate: 5/s, duration: 74s }
+  nodes: 12
+  load: { rate: 5/s, duration: 130s }
   faults:
-    - { name: polls-10-nodes, at: 6s, heal_after: 6s }
-    - { name: checkpoints-10-nodes, at: 6s, heal_after: 6s }
-    - { name: polls-20-nodes, at: 14s, heal_after: 6s }
-    - { name: checkpoints-20-nodes, at: 14s, heal_after: 6s }
-    - { name: polls-30-nodes, at: 22s, heal_after: 6s }
-    - { name: checkpoints-30-nodes, at: 22s, heal_after: 6s }
-    - { name: polls-33-nodes, at: 30s, heal_after: 26s }
-    - { name: checkpoints-33-nodes, at: 30s, heal_after: 26s }
-    - { name: polls-34-nodes, at: 58s, heal_after: 6s }
-    - { name: checkpoints-34-nodes, at: 58s, heal_after: 6s }
+    - { name: polls-10-nodes, at: 6s, heal_after: 25s }
+    - { name: checkpoints-10-nodes, at: 6s, heal_after: 25s }
+    - { name: polls-20-nodes, at: 33s, heal_after: 25s }
+    - { name: checkpoints-20-nodes, at: 33s, heal_after: 25s }
+    - { name: polls-30-nodes, at: 60s, heal_after: 25s }
+    - { name: checkpoints-30-nodes, at: 60s, heal_after: 25s }
+    - { name: polls-33-nodes, at: 60s, heal_after: 25s }
+    - { name: checkpoints-33-nodes, at: 60s, heal_after: 25s }
+    - { name: polls-34-nodes, at: 92s, heal_after: 28s }
+    - { name: checkpoints-34-nodes, at: 92s, heal_after: 28s }

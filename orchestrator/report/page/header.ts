@@ -28,10 +28,15 @@ import { isLatencyUnderFault, objectiveOf, type TileValue, tileName, tileText, t
 
 const UNITS = { seconds: 's', ratio: 'percentunit', per_second: 'ops' } as const;
 
-function objectives(record: RunRecord): string {
-  return Object.entries(record.scenario.objectives)
-    .map(([name, objective]) => `${name.replaceAll('_', ' ')} ${formatValue(objective.value, UNITS[objective.unit])}`)
+function objectivesText(objectives: Readonly<Record<string, Objective | null>>): string {
+  return Object.entries(objectives)
+    .map(([name, objective]) => `${name.replaceAll('_', ' ')} ${objective === null ? 'none' : formatValue(objective.value, UNITS[objective.unit])}`)
     .join(' · ');
+}
+
+function objectives({ scenario }: RunRecord): string {
+  const ofFaults = scenario.faults.flatMap(({ name, objectives: own }) => (own ? [`during ${name}: ${objectivesText(own)}`] : []));
+  return [objectivesText(scenario.objectives), ...ofFaults].join('; ');
 }
 
 /** The timeline is to be seen without scrolling, whatever there is to say. */

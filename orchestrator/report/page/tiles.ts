@@ -35,7 +35,10 @@ export function tileValue(panel: PanelData): TileValue {
 
 /** A tile's objective is the one of its name: "Write p99" has `write_p99`. */
 export function objectiveOf(tile: PanelData, record: RunRecord): Objective | undefined {
-  return record.scenario.objectives[tile.title.toLowerCase().replaceAll(' ', '_')];
+  const name = tile.title.toLowerCase().replaceAll(' ', '_');
+  const { objectives, faults } = record.scenario;
+  // A tile is about the whole run.
+  return faults.some((fault) => fault.objectives?.[name] !== undefined) ? undefined : objectives[name];
 }
 
 /** A latency over the whole load contains what the faults cost, which a criterion may leave out: not comparable with its objective. */

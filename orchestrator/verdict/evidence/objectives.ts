@@ -7,7 +7,7 @@ import { type Objective, percent } from '../../model/scenario.ts';
 import { faultWindows } from '../facts.ts';
 import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { machineCause, starvation } from '../machine.ts';
-import { LATENCY_OBJECTIVE } from '../traffic.ts';
+import { LATENCY_OBJECTIVE, type Period } from '../traffic.ts';
 import { unattendedCause } from '../unattended.ts';
 import { counted, type EvidenceInput, isWaived, type Load, missing, readersOf, shown, wasJudged } from './inputs.ts';
 import { answersOf, served, sum } from './requests.ts';
@@ -15,6 +15,8 @@ import { answersOf, served, sum } from './requests.ts';
 export function objectiveFindings(input: EvidenceInput): Finding[] {
   const objectives = Object.entries(input.record.scenario.objectives);
   return objectives.flatMap(([name, objective]) => {
+    const periods = name === 'availability' ? input.load?.traffic.periods : undefined;
+    if (periods !== undefined) return periods.map(availabilityIn);
     const names = readersOf(input, name).map((alert) => alert.name);
     const judges = names.filter((alert) => wasJudged(input, alert));
     if (judges.length > 0) return shown(`${name}, by ${listText(judges)}`);
@@ -80,6 +82,17 @@ function availability(wanted: number, input: EvidenceInput, load: Load): Finding
       `the objective "availability" was not judged: k6 did not start ${counted(dropped, 'iteration')}, more than may fail; give the script more virtual users`,
     );
   return shown(`availability, by k6's counts: ${share} (${counts})`);
+}
+
+function availabilityIn({ fault, wanted, all, failed }: Period): Finding {
+  const when = fault === undefined ? 'outside the faults that state it' : `during "${fault}"`;
+  if (all === 0)
+    return missing(`the objective "availability" was not judged ${when}: Gameday's k6 library counted no operation then`);
+  const share = percent(Math.floor((1 - failed / all) * 1e4) / 1e4);
+  const counts = `${failed} of ${counted(all, 'operation')} failed`;
+  return failed > (1 - wanted) * all + 1e-9
+    ? missed(`the availability ${when} was ${share}, and the objective is ${percent(wanted)}: ${counts}`, undefined)
+    : shown(`availability ${when}, by k6's counts: ${share} (${counts})`);
 }
 
 function requestsOf({ record }: EvidenceInput, { summary, traffic, thrown }: Load) {

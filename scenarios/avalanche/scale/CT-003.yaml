@@ -1,23 +1,27 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 version: 2
 id: scale-CT-003
-title: "10, 20, 30 and 33 % of the nodes reject and withhold"
+title: "10, 20, 30 and 33 % of the processes reject and withhold"
 system: avalanche
 nodes: 1000
-host_nodes: 20
+host_nodes: 10
 simulator: { network: region }
 
 load: { script: avalanche/transactions.ts, rate: 100/s, duration: 340s, deadline: 30s }
 settle: 10s
 
-objectives: { recovery: 30s }
+objectives: { availability: 99.9%, acceptance_p95: 100ms, recovery: 30s }
 
 faults:
-  - { name: polls-10, at: 20s, misbehave: all, as: votes_reject, share: 10%, heal_after: 50s }
-  - { name: checkpoints-10, at: 20s, misbehave: all, as: checkpoints_withhold, share: 10%, heal_after: 50s }
-  - { name: polls-20, at: 100s, misbehave: all, as: votes_reject, share: 20%, heal_after: 50s }
-  - { name: checkpoints-20, at: 100s, misbehave: all, as: checkpoints_withhold, share: 20%, heal_after: 50s }
-  - { name: polls-30, at: 180s, misbehave: all, as: votes_reject, share: 30%, heal_after: 50s }
-  - { name: checkpoints-30, at: 180s, misbehave: all, as: checkpoints_withhold, share: 30%, heal_after: 50s }
-  - { name: polls-33, at: 260s, misbehave: all, as: votes_reject, share: 33%, heal_after: 50s }
-  - { name: checkpoints-33, at: 260s, misbehave: all, as: checkpoints_withhold, share: 33%, heal_after: 50s }
+  - { name: polls-10, at: 20s, misbehave: 10%, as: votes_reject, heal_after: 50s,
+      objectives: { availability: 99.9%, acceptance_p95: 100ms } }
+  - { name: checkpoints-10, at: 20s, misbehave: 10%, as: checkpoints_withhold, heal_after: 50s }
+  - { name: polls-20, at: 100s, misbehave: 20%, as: votes_reject, heal_after: 50s,
+      objectives: { availability: 99.9%, acceptance_p95: 2s } }
+  - { name: checkpoints-20, at: 100s, misbehave: 20%, as: checkpoints_withhold, heal_after: 50s }
+  - { name: polls-30, at: 3m, misbehave: 30%, as: votes_reject, heal_after: 50s,
+      objectives: { availability: 99.9%, acceptance_p95: 5s } }
+  - { name: checkpoints-30, at: 3m, misbehave: 30%, as: checkpoints_withhold, heal_after: 50s }
+  - { name: polls-33, at: 260s, misbehave: 33%, as: votes_reject, heal_after: 50s,
+      objectives: { availability: 99.9%, acceptance_p95: 5s } }
+  - { name: checkpoints-33, at: 260s, misbehave: 33%, as: checkpoints_withhold, heal_after: 50s }

@@ -1,0 +1,40 @@
+/** The objectives that faults state for their own time, and when they hold. */
+import { type FaultRecord, injectionName } from './record.ts';
+import type { Objective, Scenario } from './scenario.ts';
+import type { Span } from './verdict.ts';
+
+export interface ObjectiveSpan extends Span {
+  /** The name of the injection. */
+  readonly fault: string;
+  /** Null: nothing is promised. */
+  readonly objective: Objective | null;
+}
+
+/**
+ * When faults replace the objective `name`, earliest first: from the injection until rules no longer see the fault, or until the next fault that
+ * states it. `to` is infinite while a fault is in force.
+ */
+export function objectiveSpans(scenario: Scenario, records: readonly FaultRecord[], name: string): ObjectiveSpan[] {
+  const recoveryMs = 1000 * (scenario.objectives.recovery?.value ?? 0);
+  const injections = records.flatMap((record) => {
+    const stated = scenario.faults.find((fault) => fault.name === record.name)?.objectives?.[name];
+    return stated === undefined || record.injectedAt === undefined ? [] : [{ record, from: record.injectedAt, objective: stated }];
+  });
+  injections.sort((a, b) => a.from - b.from);
+  return injections.map(({ record, from, objective }) => {
+    const { healedAt = Number.POSITIVE_INFINITY, recoveredAt = Number.POSITIVE_INFINITY } = record;
+    const seenUntil = Math.min(recoveredAt, healedAt + recoveryMs) + (scenario.lookBackMs?.[name] ?? 0);
+    const next = injections.find((other) => other.from >= healedAt)?.from ?? Number.POSITIVE_INFINITY;
+    return { fault: injectionName(record), objective, from, to: Math.min(seenUntil, next) };
+  });
+}
+
+/** The objectives that hold at a time. */
+export function objectivesAt(scenario: Scenario, records: readonly FaultRecord[], at: number): Scenario['objectives'] {
+  const entries = Object.entries(scenario.objectives).flatMap(([name, usual]) => {
+    const span = objectiveSpans(scenario, records, name).findLast(({ from, to }) => from <= at && at < to);
+    const objective = span === undefined ? usual : span.objective;
+    return objective === null ? [] : [[name, objective] as const];
+  });
+  return Object.fromEntries(entries);
+}
