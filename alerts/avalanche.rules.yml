@@ -182,6 +182,14 @@ groups:
       - record: run:avalanche_goodput:rate10s
         expr: sum by (run_id) (rate(k6_operations_total{outcome="ok"}[10s]))
 
+      # The best rate of the last 45 s, or the peak that was measured before the load if that is higher. The second counts once nearly twice as
+      # much has been offered for 10 s: earlier, the range of the goodput still holds the start of the load.
+      - record: run:avalanche_goodput:peak
+        expr: |
+          (0 * run:avalanche_goodput:rate10s + on () group_left () gameday_load_peak_per_second > max_over_time(run:avalanche_goodput:rate10s[45s])
+            and sum by (run_id) (rate(k6_operations_total[10s])) > on () group_left () 1.8 * gameday_load_peak_per_second)
+          or max_over_time(run:avalanche_goodput:rate10s[45s])
+
       - alert: AvalancheOverloaded
         expr: |
           sum by (job) (rate(avalanche_refused_total{job="avalanche", reason="overload"}[5s])) > 0
@@ -198,18 +206,18 @@ groups:
       - alert: AvalancheGoodputLow
         # Not when the load itself falls or has ended.
         expr: |
-          run:avalanche_goodput:rate10s / max_over_time(run:avalanche_goodput:rate10s[45s])
+          run:avalanche_goodput:rate10s / run:avalanche_goodput:peak
             < on () group_left () gameday_objective_goodput_ratio
           and run:avalanche_goodput:rate10s / sum by (run_id) (rate(k6_operations_total[10s]))
             < on () group_left () gameday_objective_goodput_ratio
-          and sum by (run_id) (rate(k6_operations_total[10s])) > 0.9 * max_over_time(run:avalanche_goodput:rate10s[45s])
+          and sum by (run_id) (rate(k6_operations_total[10s])) > 0.9 * run:avalanche_goodput:peak
           and on () gameday_phase{phase="loading"} == 1
         for: 3s
         labels: { severity: warning, route: ci, system: avalanche }
         annotations:
           summary: Under overload, fewer transactions succeed than the objective allows.
           description: >-
-            Clients get {{ $value | humanizePercentage }} of the best rate of the last 45 s, although they offer more. Look at what else uses the processors.
+            Clients get {{ $value | humanizePercentage }} of the peak rate, although they offer more. Look at what else uses the processors.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheGoodputLow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/overload
@@ -244,13 +252,18 @@ groups:
           stays: it fires until the use is within the objective, and that of the drill allows almost none
 
       - alert: AvalancheResourceGrowing
-        # Descriptors rise in a step when clients connect. Their window is shorter than `for`, so that a step does not count as a leak.
+        # Descriptors rise in one step when clients connect, which is no leak. So they have two paces: that of 40 s, which is shorter than `for`,
+        # and the smaller of two rises in a row from one 5-minute minimum to the next, (a + b - |a - b|) / 2, which sees steps that are minutes apart.
         expr: |
           min by (job, resource) (
             label_replace((last_over_time(gameday_node_memory_limit_bytes{job="avalanche"}[30s]) - last_over_time(process_resident_memory_bytes{job="avalanche"}[30s]))
               / clamp_min(deriv(process_resident_memory_bytes{job="avalanche"}[2m]), 1e-9), "resource", "memory", "", "")
             or label_replace((last_over_time(process_max_fds{job="avalanche"}[30s]) - last_over_time(process_open_fds{job="avalanche"}[30s]))
               / clamp_min(deriv(process_open_fds{job="avalanche"}[40s]), 1e-9), "resource", "descriptors", "", "")
+            or label_replace(label_replace((last_over_time(process_max_fds{job="avalanche"}[30s]) - last_over_time(process_open_fds{job="avalanche"}[30s]))
+              / clamp_min((min_over_time(process_open_fds{job="avalanche"}[5m]) - min_over_time(process_open_fds{job="avalanche"}[5m] offset 10m)
+                - abs(min_over_time(process_open_fds{job="avalanche"}[5m]) - 2 * min_over_time(process_open_fds{job="avalanche"}[5m] offset 5m)
+                  + min_over_time(process_open_fds{job="avalanche"}[5m] offset 10m))) / 2 / 300, 1e-9), "resource", "descriptors", "", ""), "pace", "steps", "", "")
             or label_replace(last_over_time(avalanche_disk_free_bytes{job="avalanche"}[30s])
               / clamp_min(-deriv(avalanche_disk_free_bytes{job="avalanche"}[2m]), 1e-9), "resource", "disk", "", "")
             or label_replace((1 - last_over_time(nodejs_eventloop_lag_mean_seconds{job="avalanche"}[30s]))
@@ -266,3 +279,4 @@ groups:
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/growth
           stays: it fires until the use is within the objective, and that of the drill allows almost none
+          judged_range: 2m

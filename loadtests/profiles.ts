@@ -140,6 +140,12 @@ export function rateAt(input: LoadSize, atSeconds: number): number {
   return from;
 }
 
+/** The most operations a second that an open model offers. */
+export function highestRate(input: LoadSize): number {
+  const { rateFrom, stages } = shape(input);
+  return Math.max(rateFrom, ...stages.map((stage) => stage.rateTo));
+}
+
 /** The k6 scenario of the input's profile. */
 export function loadScenario(input: LoadShape): OpenModelScenario | ClosedModelScenario {
   return input.closed === undefined ? openModel(input) : closedModel(input, input.closed);
@@ -173,7 +179,7 @@ export function closedModel(input: LoadShape, { count, concurrency, burst }: Clo
  */
 export function openModel(input: LoadShape): OpenModelScenario {
   const { rateFrom, stages } = shape(input);
-  const ratePeak = Math.max(rateFrom, ...stages.map((stage) => stage.rateTo));
+  const ratePeak = highestRate(input);
   const users = ratePeak * (input.deadlineSeconds + OVERRUN_SECONDS);
   // k6 takes whole numbers only; a minute as the unit keeps rates below one a second exact.
   const perMinute = (rate: number) => Math.max(1, Math.round(rate * 60));
@@ -185,7 +191,9 @@ export function openModel(input: LoadShape): OpenModelScenario {
       target: perMinute(rateTo),
       duration: `${Math.max(1, Math.round(seconds * 1000))}ms`,
     })),
-    preAllocatedVUs: Math.ceil(Math.min(users, Math.max(ratePeak * Math.min(2, input.deadlineSeconds), USERS_BEFOREHAND))),
+    preAllocatedVUs: Math.ceil(
+      Math.min(users, Math.max(ratePeak * Math.min(2, input.deadlineSeconds), USERS_BEFOREHAND)),
+    ),
     maxVUs: Math.ceil(users),
     gracefulStop: gracefulStop(input),
   };

@@ -42,7 +42,7 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "Clients get 50% of the best rate of the last 45 s, although they offer more. Look at what else uses the processors."
+              description: "Clients get 50% of the peak rate, although they offer more. Look at what else uses the processors."
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
               summary: Under overload, fewer transactions succeed than the objective allows.
@@ -57,6 +57,49 @@ tests:
         values: "0+100x20 2050+50x39"
     alert_rule_test:
       - { alertname: AvalancheGoodputLow, eval_time: 40s, exp_alerts: [] }
+  - name: AvalancheGoodputLow, twice the measured peak is offered, and 70 % of it succeeds from the start
+    interval: 1s
+    input_series:
+      - series: gameday_phase{phase="loading"}
+        values: "1x30"
+      - series: gameday_objective_goodput_ratio
+        values: "0.8x30"
+      - series: gameday_load_peak_per_second
+        values: "100x30"
+      - series: k6_operations_total{run_id="r", outcome="ok"}
+        values: "0+70x30"
+      - series: k6_operations_total{run_id="r", outcome="failed"}
+        values: "0+130x30"
+    alert_rule_test:
+      - { alertname: AvalancheGoodputLow, eval_time: 10s, exp_alerts: [] }
+      - alertname: AvalancheGoodputLow
+        eval_time: 20s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "Clients get 70% of the peak rate, although they offer more. Look at what else uses the processors."
+              drill: avalanche/drills/overload
+              runbook_url: docs/runbooks/AvalancheGoodputLow.md
+              summary: Under overload, fewer transactions succeed than the objective allows.
+  - name: AvalancheGoodputLow, twice the measured peak is offered, and 85 % of it succeeds
+    interval: 1s
+    input_series:
+      - series: gameday_phase{phase="loading"}
+        values: "1x30"
+      - series: gameday_objective_goodput_ratio
+        values: "0.8x30"
+      - series: gameday_load_peak_per_second
+        values: "100x30"
+      - series: k6_operations_total{run_id="r", outcome="ok"}
+        values: "0+85x30"
+      - series: k6_operations_total{run_id="r", outcome="failed"}
+        values: "0+115x30"
+    alert_rule_test:
+      - { alertname: AvalancheGoodputLow, eval_time: 8s, exp_alerts: [] }
+      - { alertname: AvalancheGoodputLow, eval_time: 9s, exp_alerts: [] }
+      - { alertname: AvalancheGoodputLow, eval_time: 12s, exp_alerts: [] }
+      - { alertname: AvalancheGoodputLow, eval_time: 20s, exp_alerts: [] }
   - name: AvalancheRefusalSlow, refusals take 1 to 2 s
     interval: 1s
     input_series:
@@ -120,6 +163,7 @@ tests:
               description: "At this pace it reaches its limit in 15m 0s. Look at the soak dashboard."
               drill: avalanche/drills/growth
               stays: it fires until the use is within the objective, and that of the drill allows almost none
+              judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
               summary: The use of memory grows faster than the objective allows.
   - name: AvalancheResourceGrowing, descriptors
@@ -143,6 +187,7 @@ tests:
               description: "At this pace it reaches its limit in 15m 0s. Look at the soak dashboard."
               drill: avalanche/drills/growth
               stays: it fires until the use is within the objective, and that of the drill allows almost none
+              judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
               summary: The use of descriptors grows faster than the objective allows.
   - name: AvalancheResourceGrowing, clients connect once
@@ -157,6 +202,63 @@ tests:
     alert_rule_test:
       - { alertname: AvalancheResourceGrowing, eval_time: 85s, exp_alerts: [] }
       - { alertname: AvalancheResourceGrowing, eval_time: 100s, exp_alerts: [] }
+  - name: AvalancheResourceGrowing, 300 descriptors leak every four minutes
+    interval: 10s
+    input_series:
+      - series: gameday_objective_time_to_limit_seconds
+        values: "7200x150"
+      - series: process_max_fds{job="avalanche"}
+        values: "4096x150"
+      - series: process_open_fds{job="avalanche"}
+        values: "196x11 496x23 796x23 1096x23 1396x23"
+    alert_rule_test:
+      - { alertname: AvalancheResourceGrowing, eval_time: 4m, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 9m, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 11m30s, exp_alerts: [] }
+      - alertname: AvalancheResourceGrowing
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, job: avalanche, resource: descriptors }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "At this pace it reaches its limit in 50m 0s. Look at the soak dashboard."
+              drill: avalanche/drills/growth
+              stays: it fires until the use is within the objective, and that of the drill allows almost none
+              judged_range: 2m
+              runbook_url: docs/runbooks/AvalancheResourceGrowing.md
+              summary: The use of descriptors grows faster than the objective allows.
+  - name: AvalancheResourceGrowing, 2,000 clients connect once, and stay
+    interval: 10s
+    input_series:
+      - series: gameday_objective_time_to_limit_seconds
+        values: "7200x150"
+      - series: process_max_fds{job="avalanche"}
+        values: "4096x150"
+      - series: process_open_fds{job="avalanche"}
+        values: "35x59 2035x90"
+    alert_rule_test:
+      - { alertname: AvalancheResourceGrowing, eval_time: 11m, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 12m, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 14m, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 16m, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 17m, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 19m, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 21m, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 24m, exp_alerts: [] }
+  - name: AvalancheResourceGrowing, clients connect anew every ten minutes
+    interval: 10s
+    input_series:
+      - series: gameday_objective_time_to_limit_seconds
+        values: "7200x150"
+      - series: process_max_fds{job="avalanche"}
+        values: "4096x150"
+      - series: process_open_fds{job="avalanche"}
+        values: "35 1035x58 35 1035x58 35 1035x29"
+    alert_rule_test:
+      - { alertname: AvalancheResourceGrowing, eval_time: 12m, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 16m, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 19m, exp_alerts: [] }
+      - { alertname: AvalancheResourceGrowing, eval_time: 22m, exp_alerts: [] }
   - name: AvalancheResourceGrowing, disk
     interval: 1s
     input_series:
@@ -176,6 +278,7 @@ tests:
               description: "At this pace it reaches its limit in 15m 0s. Look at the soak dashboard."
               drill: avalanche/drills/growth
               stays: it fires until the use is within the objective, and that of the drill allows almost none
+              judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
               summary: The use of disk grows faster than the objective allows.
   - name: AvalancheResourceGrowing, event loop lag
@@ -197,5 +300,6 @@ tests:
               description: "At this pace it reaches its limit in 15m 0s. Look at the soak dashboard."
               drill: avalanche/drills/growth
               stays: it fires until the use is within the objective, and that of the drill allows almost none
+              judged_range: 2m
               runbook_url: docs/runbooks/AvalancheResourceGrowing.md
               summary: The use of event loop lag grows faster than the objective allows.

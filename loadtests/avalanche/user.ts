@@ -20,6 +20,8 @@ const doubleSpends = new Counter('double_spends');
 /** As JSON, in the order of the transactions. Only a history needs them. */
 const inputs = __ENV.AVALANCHE_INPUTS === undefined ? [] : signedTransactions('AVALANCHE_INPUTS');
 
+const OVERLOADED = 503;
+
 type Result = OperationResult<TransactionReply>;
 
 export class AvalancheUser extends VirtualUser {
@@ -44,6 +46,10 @@ export class AvalancheUser extends VirtualUser {
     const { ok, seconds, reply } = this.#recorded(() =>
       resultOf(settle(targets[node]!, next(transactions), ['accepted', 'final'], deadlineSeconds), node),
     );
+    if (reply.status === OVERLOADED) {
+      this.metrics.refusal('write', node, seconds);
+      return;
+    }
     this.metrics.attempt(node, attemptOutcome(reply));
     this.metrics.operation('write', ok, seconds);
   }

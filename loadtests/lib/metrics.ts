@@ -65,6 +65,15 @@ export class LoadMetrics {
     plannedOperations.add(this.#planned);
   }
 
+  /** An operation whose only attempt was refused. Under overload that is most of them, so it adds 4 samples instead of 17. */
+  refusal(operation: OperationKind, node: number, seconds: number): void {
+    // If nothing succeeds, the goodput has to be 0, not absent.
+    operations.add(0, { operation, outcome: 'ok' });
+    operations.add(1, { operation, outcome: 'failed' });
+    operationDuration.add(seconds * 1000, { operation });
+    attempts.add(1, { node: String(node), outcome: 'unavailable' });
+  }
+
   attempt(node: number, outcome: AttemptOutcome): void {
     for (const one of ATTEMPT_OUTCOMES) attempts.add(one === outcome ? 1 : 0, { node: String(node), outcome: one });
   }

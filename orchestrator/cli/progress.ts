@@ -71,6 +71,9 @@ export class RunProgress {
       case 'notified':
         this.#notified(event);
         break;
+      case 'peak':
+        this.#line('peak', event.text);
+        break;
       case 'setup':
         this.#line('setup', "waiting for the script's setup()");
         break;

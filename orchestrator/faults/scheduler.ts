@@ -6,11 +6,11 @@
  * node are ready again: counted from the heal.
  */
 
-import { roundingOf } from './process_share.ts';
 import { messageOf } from '../../kit/errors.ts';
 import type { Prng } from '../../kit/prng.ts';
 import { OBSERVERS } from '../../kit/system.ts';
 import type { ClusterNode } from '../cluster/types.ts';
+import { roundingOf } from '../model/process_share.ts';
 import { type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
 import type { FaultPlan } from '../model/scenario.ts';
 import type { Clock } from './clock.ts';

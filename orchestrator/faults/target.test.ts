@@ -27,6 +27,14 @@ describe('a target', () => {
     expect(await chosen(target)).toEqual(expected);
   });
 
+  test('a share is whole processes, spread evenly and rounded down, and all of them must run', async () => {
+    const nodes = (length: number) => Array.from({ length }, (_, index) => node(index));
+    expect(await chosen('34%', nodes(12))).toEqual([2, 5, 8, 11]);
+    expect(await chosen('33%', nodes(12))).toEqual([3, 7, 11]);
+    for (const count of [29, 33, 34, 100]) expect(new Set(await chosen(`${count}%`, nodes(100))).size).toBe(count);
+    expect(await chosen('34%', nodes(12).with(5, node(5, false, 'stopped')))).toEqual([]);
+  });
+
   test('any and follower are chosen by the seed, and every one can be', async () => {
     const seeds = Array.from({ length: 40 }, (_, seed) => seed);
     const any = new Set((await Promise.all(seeds.map((seed) => chosen('any', THREE, seed)))).flat());

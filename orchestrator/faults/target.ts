@@ -1,7 +1,8 @@
 /** Which nodes a fault's target is, at the moment of the injection. */
-import { processesIn } from './process_share.ts';
+
 import type { Prng } from '../../kit/prng.ts';
 import type { ClusterNode } from '../cluster/types.ts';
+import { processesIn } from '../model/process_share.ts';
 import type { FaultGroup } from '../model/scenario.ts';
 
 export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'state' | 'hasRole'>;

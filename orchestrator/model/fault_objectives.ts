@@ -18,7 +18,9 @@ export function objectiveSpans(scenario: Scenario, records: readonly FaultRecord
   const recoveryMs = 1000 * (scenario.objectives.recovery?.value ?? 0);
   const injections = records.flatMap((record) => {
     const stated = scenario.faults.find((fault) => fault.name === record.name)?.objectives?.[name];
-    return stated === undefined || record.injectedAt === undefined ? [] : [{ record, from: record.injectedAt, objective: stated }];
+    return stated === undefined || record.injectedAt === undefined
+      ? []
+      : [{ record, from: record.injectedAt, objective: stated }];
   });
   injections.sort((a, b) => a.from - b.from);
   return injections.map(({ record, from, objective }) => {

@@ -1,8 +1,10 @@
 /** `run.json`: everything that is known of one run. Written again, atomically, whenever the run enters another phase. */
+
 import type { FaultKind, SystemManifest } from '../../kit/system.ts';
 import type { CheckersRecord } from './checkers.ts';
 import type { InterruptionSignal } from './interruption.ts';
 import type { PagingRecord } from './paging.ts';
+import type { PeakRecord } from './peak.ts';
 import type { FaultParameters, FaultPlan, Scenario } from './scenario.ts';
 import { describeParameters } from './scenario.ts';
 import type { Span, Verdict } from './verdict.ts';
@@ -145,6 +147,8 @@ export interface RunRecord {
   readonly pauses?: readonly Pause[];
   readonly nodes: readonly NodeRecord[];
   readonly faults: readonly FaultRecord[];
+  /** Of a load with `of_peak`; the scenario then has the rate that follows from it. */
+  readonly peak?: PeakRecord;
   /** Null before the load has started, and where there is none. */
   readonly load: LoadRecord | null;
   /** Present when an existing system was judged; then `startedAt` is the beginning of the window. */

@@ -57,6 +57,8 @@ export interface LoadPlan {
   readonly profile: string;
   /** Operations started a second, whatever the system answers (open model). With `count`: the mean, 0 when nothing sets a pace. */
   readonly ratePerSecond: number;
+  /** The highest rate of the profile is this multiple of the peak that the run measures first. The search begins at the written rate. */
+  readonly ofPeak?: number;
   /** With `count`: the time over which the operations are spread; 0 lets each client begin the next one as soon as it has an answer. */
   readonly durationMs: number;
   /** A k6 process ends after this time and the next one takes over, so that its memory and its files stay small; absent when one does it all. */

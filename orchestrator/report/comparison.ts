@@ -79,7 +79,10 @@ function factsOf(record: RunRecord): (readonly [string, string])[] {
   const ofFaults = scenario.faults.flatMap((fault) =>
     Object.entries(fault.objectives ?? {}).map(
       ([name, objective]) =>
-        [`Objective ${name.replaceAll('_', ' ')} during ${fault.name}`, objective === null ? 'none' : formatObjective(objective)] as const,
+        [
+          `Objective ${name.replaceAll('_', ' ')} during ${fault.name}`,
+          objective === null ? 'none' : formatObjective(objective),
+        ] as const,
     ),
   );
   return [

@@ -1,10 +1,11 @@
 /** The load of a scenario in a few words. */
-import type { LoadPlan } from '../model/scenario.ts';
+import { type LoadPlan, percent } from '../model/scenario.ts';
 import { formatSeconds } from './format.ts';
 
 /** `150/s for 60 s`, `500 operations, 50 at a time`. */
-export function formatLoad({ ratePerSecond, durationMs, closed }: LoadPlan): string {
+export function formatLoad({ ratePerSecond, durationMs, closed, ofPeak }: LoadPlan): string {
   const seconds = formatSeconds(durationMs / 1000);
+  if (ofPeak !== undefined) return `up to ${percent(ofPeak)} of the peak for ${seconds}`;
   if (closed === undefined) return `${ratePerSecond}/s for ${seconds}`;
   const { count, concurrency, burst } = closed;
   const what = burst === undefined ? '' : `${Math.ceil(count / burst.size)} bursts of ${burst.size}: `;

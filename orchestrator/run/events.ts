@@ -15,6 +15,8 @@ export type RunEvent =
   | { readonly type: 'prometheus'; readonly url: string }
   | { readonly type: 'live'; readonly url: string }
   | { readonly type: 'alertmanager'; readonly url: string }
+  /** A step of the search for the peak, or its result. */
+  | { readonly type: 'peak'; readonly text: string }
   /** k6 has been in the script's setup() for some seconds. */
   | { readonly type: 'setup' }
   | {

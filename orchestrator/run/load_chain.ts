@@ -1,4 +1,5 @@
 /** The load of a run: one k6 process, or several that follow each other. */
+
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { plannedOperations } from '../../loadtests/profiles.ts';
@@ -17,6 +18,7 @@ import { connectedNodes } from './connected_nodes.ts';
 import type { Journal } from './journal.ts';
 import { LoadFiles } from './load_files.ts';
 import type { ObserveOptions, Tools } from './options.ts';
+import { measurePeak } from './peak_search.ts';
 import { toolPaths } from './systems.ts';
 
 export interface LoadChainParts {
@@ -61,6 +63,12 @@ export class LoadChain {
       ...{ script: loaded.scenario.load.script, seed, signal },
       ...{ directory: join(journal.directory.path, RUN_FILES.load), tools: toolPaths(loaded.manifest, tools) },
     });
+  }
+
+  /** Before the first process: sets the rate of a load with `of_peak`. @throws LoadError */
+  async calibrate(): Promise<void> {
+    const { ofPeak } = this.#parts.options.loaded.scenario.load;
+    if (ofPeak !== undefined) await measurePeak(this.#parts, ofPeak);
   }
 
   /** Ends what is being prepared for a process that will not start. */
@@ -169,7 +177,8 @@ export class LoadChain {
     const { options, journal, targets, prometheusUrl } = this.#parts;
     const { loaded, seed, traceShare } = options;
     const segment = (this.#segment?.number ?? -1) + 1;
-    const scenario = { ...loaded.scenario, load: { ...loaded.scenario.load, durationMs } };
+    const { ratePerSecond } = journal.record.scenario.load;
+    const scenario = { ...loaded.scenario, load: { ...loaded.scenario.load, durationMs, ratePerSecond } };
     return { runId: journal.directory.id, segment, seed, targets, scenario, prometheusUrl, traceShare };
   }
 

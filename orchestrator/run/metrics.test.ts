@@ -7,6 +7,7 @@ import { MetricsServer } from './metrics_server.ts';
 const scenario = {
   id: 'kv-x',
   system: 'kv',
+  load: {},
   objectives: { availability: { unit: 'ratio', value: 0.999 }, write_p99: { unit: 'seconds', value: 0.05 } },
   faults: [{ name: 'dies', kind: 'kill', target: 'leader', parameters: {}, atMs: 0, healAfterMs: 0 }],
 } as unknown as Scenario;

@@ -1,7 +1,7 @@
 /** What the orchestrator itself exports: phase, objectives, faults and recoveries. Rules join it with the system's metrics. */
 
-import { objectivesAt } from '../model/fault_objectives.ts';
 import { createMetrics, type Metrics } from '../../kit/metrics.ts';
+import { objectivesAt } from '../model/fault_objectives.ts';
 import { type CheckerName, type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
 import { objectiveMetricName, type Scenario } from '../model/scenario.ts';
 import { type CheckerMetrics, createCheckerMetrics } from './checker_metrics.ts';
@@ -30,6 +30,8 @@ export interface RunMetricsOptions {
   readonly probed: boolean;
   /** Epoch milliseconds. */
   readonly now: () => number;
+  /** Undefined until it is measured. */
+  readonly peakPerSecond?: () => number | undefined;
 }
 
 export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
@@ -61,7 +63,15 @@ export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
       name: objectiveMetricName(name, objective),
       help: `The scenario's objective "${name}".`,
       // No comparison with NaN is true.
-      collect: () => gauge.set(objectivesAt(scenario, [...outcomes.values()], options.now())[name]?.value ?? Number.NaN),
+      collect: () =>
+        gauge.set(objectivesAt(scenario, [...outcomes.values()], options.now())[name]?.value ?? Number.NaN),
+    });
+  }
+  if (scenario.load.ofPeak !== undefined) {
+    const peak = metrics.gauge({
+      name: 'gameday_load_peak_per_second',
+      help: 'The most operations a second that succeeded before the load, when the peak was searched.',
+      collect: () => peak.set(options.peakPerSecond?.() ?? Number.NaN),
     });
   }
   setPhase('starting');
@@ -74,7 +84,11 @@ export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
   };
 }
 
-function createFaultMetrics(metrics: Metrics, options: RunMetricsOptions, outcomes: Map<string, FaultRecord>): (outcome: FaultRecord) => void {
+function createFaultMetrics(
+  metrics: Metrics,
+  options: RunMetricsOptions,
+  outcomes: Map<string, FaultRecord>,
+): (outcome: FaultRecord) => void {
   const active = metrics.gauge({
     name: 'gameday_fault_active',
     help: '1 from the injection of a fault to its heal; the series exists from the start of the run.',

@@ -115,6 +115,7 @@ class Observation {
       checkers: expectedCheckers(options.loaded.manifest),
       probed: options.loaded.manifest.paths?.probe !== undefined,
       now: systemClock.now,
+      peakPerSecond: () => journal.record.peak?.perSecond,
     });
     this.#machine = new MachineWatch({
       metrics: this.#metrics.metrics,
@@ -225,6 +226,7 @@ class Observation {
   async #beginLoad(chain: LoadChain): Promise<() => number> {
     const { script, durationMs } = this.#options.loaded.scenario.load;
     const statuses = namedStatuses(join(this.#options.loaded.home, 'loadtests', script));
+    await chain.calibrate();
     const leftMs = await chain.next(durationMs);
     this.#loadStartedAt = Date.now();
     this.enter('loading', durationMs);

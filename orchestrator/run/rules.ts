@@ -7,11 +7,11 @@ import { VerdictError } from '../verdict/errors.ts';
 import {
   type AlertingRule,
   checkJudgeable,
+  judgedSpan,
   needs,
   parseRules,
   type RuleSet,
   readRuleSources,
-  ruleSpan,
 } from '../verdict/rules.ts';
 
 /** Runs scrape and evaluate once a second (`prometheus/prometheus.yml`). */
@@ -43,7 +43,7 @@ function shapeOf(rule: AlertingRule, rules: RuleSet): Omit<AlertShape, 'name' | 
   const unjudged = whyUnjudged(rule, rules);
   if (unjudged !== null) return { metrics: [], forMs: rule.forMs, rangeMs: 0, unjudged };
   const metrics = needs(rule, rules).selectors.flatMap((selector) => selector.name ?? []);
-  return { metrics, forMs: rule.forMs, rangeMs: ruleSpan(rule, rules) };
+  return { metrics, forMs: rule.forMs, rangeMs: judgedSpan(rule, rules) };
 }
 
 /** Why the rule, which Prometheus takes, cannot be judged after a run; null when it can. */

@@ -22,8 +22,13 @@ function planned(group: string, nodes: number, variant: string, words: readonly 
 }
 
 const own = (file: string, ...flags: readonly (string | number)[]) => [`${SCALE_FOLDER}/${file}`, ...flags.map(String)];
-const sized = (group: string, nodes: number, isQuick = false) =>
-  planned(group, nodes, String(nodes), own(group, '--nodes', nodes, '--mode', 'scaled'), isQuick);
+/** Sizes whose objectives differ have files of their own. */
+const OWN_FILES = new Set(['LT-003-5000', 'LT-003-10000', 'CT-003-10000']);
+
+function sized(group: string, nodes: number, isQuick = false): Planned {
+  const file = OWN_FILES.has(`${group}-${nodes}`) ? `${group}-${nodes}` : group;
+  return planned(group, nodes, String(nodes), own(file, '--nodes', nodes, '--mode', 'scaled'), isQuick);
+}
 
 export const CATALOGUE: readonly Planned[] = [
   ...SIZES.flatMap((nodes) =>
@@ -38,6 +43,7 @@ export const CATALOGUE: readonly Planned[] = [
       isComparison: network !== 'region',
     })),
   ),
+  planned('target', 1000, '1000 processes', own('target-1000-processes')),
   planned('LT-001', 1000, '', own('LT-001')),
   planned('LT-002', 1000, '10 processes', own('LT-002-10')),
   ...[20, 25, 40, 50].map((processes) =>
@@ -51,14 +57,5 @@ export const CATALOGUE: readonly Planned[] = [
   ...['CT-001', 'CT-002', 'CT-003', 'CT-004', 'CT-005'].flatMap((group) =>
     [1000, 10_000].map((nodes) => sized(group, nodes, group === 'CT-004' && nodes === 1000)),
   ),
-  ...['BF-001', 'BF-002', 'BF-003', 'BF-004', 'BF-005'].map((group) =>
-    planned(
-      group,
-      1000,
-      '',
-      group === 'BF-004'
-        ? own(group)
-        : [`avalanche/${group}`, '--nodes', '1000', '--host-nodes', '20', '--sample', '25%'],
-    ),
-  ),
+  ...['BF-001', 'BF-002', 'BF-003', 'BF-004', 'BF-005'].map((group) => planned(group, 1000, '', own(group))),
 ];

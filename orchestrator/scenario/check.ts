@@ -2,7 +2,7 @@
  * What the schema cannot say: names that must exist, lengths that must fit. Every check is one function from the scenario to
  * problems, so that a file's mistakes are all reported at once.
  */
-import { FAULT_OBJECTIVE_CHECKS } from './fault_objectives.ts';
+
 import type { SystemManifest } from '../../kit/system.ts';
 import { PROFILES, plannedOperations } from '../../loadtests/profiles.ts';
 import { describeNodes, hostingMistake, processesOf } from '../hosting.ts';
@@ -11,6 +11,7 @@ import { type Problem, suggestion } from '../problems.ts';
 import { CRITERION_CHECKS } from './check_criteria.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
 import type { Locator, Path, ScenarioSource } from './document.ts';
+import { FAULT_OBJECTIVE_CHECKS } from './fault_objectives.ts';
 import { durationLiteral, parseDuration, parseRate } from './units.ts';
 
 /** What a criterion's check needs to know of an alerting rule. */
@@ -134,6 +135,7 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
       path('rate'),
       `the load has a rate of ${ratePerSecond}/s: expected more than 0/s and at most ${RATE_MAX}/s`,
     );
+  if (scenario.load.ofPeak === 0) yield at.problem(['load', 'of_peak'], '`of_peak` is 0%: expected more, such as 200%');
   if (!paced && scenario.faults.length > 0)
     yield at.problem(['load'], 'the load needs a `duration`, since it has to last as long as the faults');
 }

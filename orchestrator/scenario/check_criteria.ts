@@ -52,7 +52,10 @@ function* names({ source, scenario, manifest, alerts, at }: CheckInput): Iterabl
     }
     if (outside !== undefined && outside !== 'faults' && !faults.includes(outside)) {
       const hint = suggestion(outside, ['faults', ...faults]);
-      yield at.problem(['criteria', index, 'outside'], `\`outside\` is "${outside}": expected faults, or the name of one${hint}`);
+      yield at.problem(
+        ['criteria', index, 'outside'],
+        `\`outside\` is "${outside}": expected faults, or the name of one${hint}`,
+      );
     }
     const key = `${alert} ${during ?? ''}`;
     if (seen.has(key)) yield at.problem(['criteria', index], `${alert} already has a criterion: remove one of the two`);

@@ -1,9 +1,9 @@
 /** The checks of a scenario's faults: that the system takes them, that they strike somebody, and that they fit into the load. */
 
-import { processesIn, roundingOf } from '../faults/process_share.ts';
 import { listText } from '../../kit/list_text.ts';
 import { FSYNC_LIES, OBSERVERS, type SystemManifest } from '../../kit/system.ts';
 import { processesOf } from '../hosting.ts';
+import { processesIn, roundingOf, shareOf } from '../model/process_share.ts';
 import { injectionName, plannedInjections } from '../model/record.ts';
 import type { FaultGroup, FaultPlan, Scenario } from '../model/scenario.ts';
 import { withOthers } from '../other_alerts.ts';
@@ -21,7 +21,7 @@ import {
   type ParameterName,
 } from './fault_kinds.ts';
 import { lastHealMs } from './planned_faults.ts';
-import { durationLiteral, parsePercent } from './units.ts';
+import { durationLiteral } from './units.ts';
 
 const RECOVERY_OBJECTIVE = 'gameday_objective_recovery_seconds';
 
@@ -103,7 +103,7 @@ function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
       continue;
     }
     const node = /^node:(\d+)$/.exec(target);
-    const isShare = parsePercent(target) !== undefined;
+    const isShare = shareOf(target) !== undefined;
     if (node && Number(node[1]) >= processesOf(scenario)) {
       yield at.problem(path, noSuchNode(target, processesOf(scenario)));
     } else if (isServer(target, scenario, manifest)) {
@@ -131,9 +131,12 @@ function* shares({ scenario, at }: CheckInput): Iterable<Problem> {
     const struck = processesIn(target, processes);
     const rounding = roundingOf(target, processes);
     if (struck === undefined) continue;
-    if (parsePercent(target)! > 1) yield at.problem(path, `the target is ${target}: expected at most 100%`);
+    if (shareOf(target)! > 1) yield at.problem(path, `the target is ${target}: expected at most 100%`);
     else if (struck.length === 0)
-      yield at.problem(path, `${target} of ${processes} processes is less than one: raise the share, or run more processes`);
+      yield at.problem(
+        path,
+        `${target} of ${processes} processes is less than one: raise the share, or run more processes`,
+      );
     // A smaller size is expected to round. The run's evidence says it there, too.
     else if (rounding !== undefined && scenario.overlay !== 'ci') yield at.problem(path, rounding, 'warning');
   }

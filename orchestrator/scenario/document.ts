@@ -35,6 +35,7 @@ export interface LoadSource {
   readonly profile: string;
   /** Of the open model: absent with the profile `count`. */
   readonly rate?: string;
+  readonly of_peak?: string;
   /** Absent only with the profile `count`: then nothing sets a pace. */
   readonly duration?: string;
   readonly segment?: string;

@@ -46,14 +46,23 @@ function* values({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
     for (const [name, objective] of Object.entries(fault.objectives ?? {})) {
       const path = ['faults', index, 'objectives', name];
       const usual = scenario.objectives[name];
-      if (name === 'recovery') yield at.problem(path, '`recovery` is the same for all faults: state it under `objectives`');
+      if (name === 'recovery')
+        yield at.problem(path, '`recovery` is the same for all faults: state it under `objectives`');
       else if (usual === undefined)
-        yield at.problem(path, `the scenario has no objective "${name}": state what holds outside the faults under \`objectives\``);
+        yield at.problem(
+          path,
+          `the scenario has no objective "${name}": state what holds outside the faults under \`objectives\``,
+        );
       else if (objective === null) continue;
-      else if (objective.unit !== usual.unit) yield at.problem(path, `objective "${name}" has another unit than the scenario's`);
+      else if (objective.unit !== usual.unit)
+        yield at.problem(path, `objective "${name}" has another unit than the scenario's`);
       else if (objective.value <= 0) yield at.problem(path, `objective "${name}" is 0: expected more than 0, or none`);
-      else if (objective.unit === 'ratio' && objective.value > 1) yield at.problem(path, `objective "${name}" is more than 100%`);
-      else if (name !== 'availability' && judgesOf(scenario, { ...fault, objectives: { [name]: objective } }, alerts).length === 0)
+      else if (objective.unit === 'ratio' && objective.value > 1)
+        yield at.problem(path, `objective "${name}" is more than 100%`);
+      else if (
+        name !== 'availability' &&
+        judgesOf(scenario, { ...fault, objectives: { [name]: objective } }, alerts).length === 0
+      )
         yield at.problem(path, `no alert that is judged compares with the objective "${name}"`);
     }
   }

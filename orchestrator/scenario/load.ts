@@ -1,5 +1,5 @@
 /** One scenario file → a checked scenario, or every mistake in it. */
-import { withFaultObjectives } from './fault_objectives.ts';
+
 import { readFileSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
@@ -11,6 +11,7 @@ import { EncodingError } from '../read_text.ts';
 import { LimitError } from '../yaml_limits.ts';
 import { type AlertShape, checkScenario } from './check.ts';
 import { type Locator, type ParsedDocument, ScenarioParser, type ScenarioSource } from './document.ts';
+import { withFaultObjectives } from './fault_objectives.ts';
 import { resolveScenario, type ScenarioOptions } from './resolve.ts';
 import { readYamlText } from './yaml_text.ts';
 
@@ -115,7 +116,11 @@ export class ScenarioLoader {
       problems.push(...((await this.#surroundings.scriptProblems?.(scenario.load.script)) ?? []));
     const load: LoadPlan =
       manifest.checkers?.model === 'replicated' ? { ...scenario.load, readsMayLag: true } : scenario.load;
-    return { scenario: withOthers(withFaultObjectives({ ...scenario, load }, alerts), alerts.keys()), manifest, problems };
+    return {
+      scenario: withOthers(withFaultObjectives({ ...scenario, load }, alerts), alerts.keys()),
+      manifest,
+      problems,
+    };
   }
 }
 

@@ -25,7 +25,8 @@ export function loadPlan(source: LoadSource, overlay: OverlaySource['load'], tim
     readShare: source.read_share === undefined ? undefined : parsed(source.read_share, parsePercent),
   };
   if (profile !== 'count') {
-    return { ...shared, ratePerSecond: parsed(overlay?.rate ?? source.rate ?? '', parseRate) };
+    const ofPeak = source.of_peak === undefined ? {} : { ofPeak: parsed(source.of_peak, parsePercent) };
+    return { ...shared, ...ofPeak, ratePerSecond: parsed(overlay?.rate ?? source.rate ?? '', parseRate) };
   }
   const closed = closedLoad(source, overlay, durationText === undefined ? 1 : timeScale);
   return { ...shared, ratePerSecond: durationMs === 0 ? 0 : closed.count / (durationMs / 1000), closed };

@@ -149,7 +149,9 @@ function objectives(source: ScenarioSource): Record<string, Objective> {
 
 function faultObjectives(texts: Readonly<Record<string, string>>): FaultPlan['objectives'] {
   const entries = Object.entries(texts);
-  return Object.fromEntries(entries.map(([name, text]) => [name, text === 'none' ? null : parsed(text, parseObjective)]));
+  return Object.fromEntries(
+    entries.map(([name, text]) => [name, text === 'none' ? null : parsed(text, parseObjective)]),
+  );
 }
 
 function duration(text: string): number {

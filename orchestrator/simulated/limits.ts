@@ -1,11 +1,12 @@
 /** Which scenarios the simulator can run. */
-import { processesIn } from '../faults/process_share.ts';
+
 import { freeBytes } from '../../kit/free_bytes.ts';
 import { listText } from '../../kit/list_text.ts';
 import { plannedOperations } from '../../loadtests/profiles.ts';
 import { MACHINES_MAX } from '../../simulator/cluster/machines.ts';
 import { CLUSTER_MODELS } from '../../simulator/cluster_models.ts';
 import { processesOf } from '../hosting.ts';
+import { processesIn } from '../model/process_share.ts';
 import type { FaultPlan, Scenario } from '../model/scenario.ts';
 import { formatValue } from '../report/format.ts';
 import { RunDirectoryError } from '../run/directory.ts';

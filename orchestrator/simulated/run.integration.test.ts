@@ -56,6 +56,40 @@ test.each(['exact', 'scaled'])(
   },
 );
 
+test('the objectives of a fault are judged for its time, also by `recheck`', async () => {
+  const run = async (ofDelay: string, ofPause: string) => {
+    const file = join(playground.directory, 'objectives.yaml');
+    writeFileSync(
+      file,
+      `version: 2
+id: objectives
+title: Objectives
+system: avalanche
+nodes: 8
+host_nodes: 2
+load: { script: avalanche/transactions.ts, rate: 4/s, duration: 150s, deadline: 5s }
+objectives: { availability: 99.9%, acceptance_p95: 100ms, recovery: 30s }
+faults:
+  - { name: delay, at: 25s, latency: all, delay: 100ms, heal_after: 25s, objectives: { acceptance_p95: ${ofDelay} } }
+  - { name: asleep, at: 80s, pause: 100%, heal_after: 8s, objectives: { acceptance_p95: none, availability: ${ofPause} } }
+criteria:
+  - { alert: ErrorBudgetSpent, not_judged: it counts the pause }
+  - { alert: TargetMissing, expect: silent, outside: asleep }`,
+    );
+    await simulate(file).ended;
+    return playground.record().verdict!.reasons;
+  };
+  expect(await run('2s', 'none')).toEqual([]);
+  expect((await playground.run('recheck')).code).toBe(0);
+  const tooSlow = expect.stringMatching(/^AvalancheAcceptanceSlow.*objective acceptance p95 150 ms/);
+  expect(await run('150ms', '99%')).toEqual([
+    tooSlow,
+    tooSlow,
+    expect.stringMatching(/^the availability during "asleep" was [\d.]+%, and the objective is 99%/),
+  ]);
+  expect((await playground.run('recheck')).code).toBe(1);
+});
+
 test('Ctrl-C leaves no verdict and no process', async () => {
   const run = simulate('avalanche/CT-004');
   await run.says('running for');

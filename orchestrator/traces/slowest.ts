@@ -1,8 +1,9 @@
 /** From a failed criterion about latency or errors to the slowest traces of the time that made its alert fire. */
-import { isExcused } from '../model/scenario.ts';
+
 import { groupBy } from '../../kit/group_by.ts';
 import { parseDuration } from '../duration.ts';
 import { describeFaultRecord, type FaultRecord, injectionName } from '../model/record.ts';
+import { isExcused } from '../model/scenario.ts';
 import type { SlowTraces, TraceSpan } from '../model/traces.ts';
 import type { CriterionResult, Span } from '../model/verdict.ts';
 import { waterfallOf } from './waterfall.ts';

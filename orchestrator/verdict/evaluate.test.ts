@@ -168,6 +168,20 @@ describe('silent', () => {
 describe('silent outside faults: 0 s to 20 s and 40 s to 70 s', () => {
   test.each<Row>([
     ['fired in the fault', OUTSIDE, { firing: [during(22, 30)] }, 'pass', 'silent for 50 s outside the faults'],
+    [
+      'fired in the fault that it names',
+      { ...OUTSIDE, outside: 'kill' },
+      { firing: [during(22, 30)] },
+      'pass',
+      'outside the fault "kill"',
+    ],
+    [
+      'fired in another fault',
+      { ...OUTSIDE, outside: 'halt' },
+      { firing: [during(22, 30)] },
+      'fail',
+      '(+22 s to +30 s)',
+    ],
     ['fired until its shadow ended', OUTSIDE, { firing: [during(22, 40)] }, 'pass', 'silent'],
     ['fired one evaluation longer', OUTSIDE, { firing: [during(22, 41)] }, 'fail', '(+40 s to +41 s)'],
     [

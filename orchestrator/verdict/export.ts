@@ -51,7 +51,7 @@ const UNREAD = 'no rule that is exported reads it';
 /** What the orchestrator and k6 export. */
 const OF_A_RUN = /^(?:gameday_|k6_)/;
 /** Annotations that Gameday reads and nobody on call. */
-const OWN_ANNOTATIONS = new Set(['drill', 'stays', 'watches']);
+const OWN_ANNOTATIONS = new Set(['drill', 'stays', 'watches', 'judged_range']);
 
 interface Group extends Omit<FileGroup, 'rules'> {
   readonly rules: readonly Candidate[];

@@ -2,9 +2,10 @@
  * Judges a finished run: opens a clone of what it stored in a Prometheus that neither scrapes nor evaluates rules, computes every rule again and
  * compares. The run and `recheck` both end here, so there is one way to a verdict.
  */
-import { objectivesAt } from '../model/fault_objectives.ts';
+
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { objectivesAt } from '../model/fault_objectives.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import type { Criterion } from '../model/scenario.ts';
 import type { CriterionResult, Span, Verdict } from '../model/verdict.ts';

@@ -15,11 +15,11 @@ import {
   type AlertingRule,
   definition,
   dependencies,
+  judgedSpan,
   needs,
   type RecordingRule,
   type RuleSet,
   recordingLag,
-  ruleSpan,
 } from './rules.ts';
 import { intersect, spansOfSamples, subtract } from './spans.ts';
 
@@ -83,7 +83,7 @@ export class Observer {
     // A group that was never evaluated has left nothing to compare with.
     const isUnseen = this.#hasMissedLoad(key, rule.group.intervalMs) && !this.#o.live?.heartbeats.has(key);
     const live = isUnseen ? null : twin;
-    const facts = ruleFacts(rule, ruleSpan(rule, rules));
+    const facts = ruleFacts(rule, judgedSpan(rule, rules));
     const { selectors, evidence, measured } = needs(rule, rules);
     // First and alone: when the rule itself is wrong, its own error is the one to show.
     const values = await this.#o.api.queryRange(judgedExpression(rule.expression, rules), grid);

@@ -4,6 +4,7 @@ import {
   checkJudgeable,
   definition,
   dependencies,
+  judgedSpan,
   needs,
   parseRules,
   reactionTime,
@@ -203,4 +204,14 @@ test('what an earlier version stored is read as it was', () => {
   const text = 'groups: [{ name: g, rules: [{ alert: A, expr: a > 1, for: 10, fro: 5m }] }]';
   const { alerts } = parseRules([{ name: 'x.yml', text }], 1000, { tolerant: true });
   expect(alerts.get('A')).toMatchObject([{ forMs: 10_000 }]);
+});
+
+test.each([
+  ['{}', 600_000],
+  ['{ judged_range: 1m }', 60_000],
+  ['{ judged_range: 1h }', 600_000],
+  ['{ judged_range: soon }', 600_000],
+])('with the annotations %s a run needs a range of %d ms', (annotations, ms) => {
+  const set = rules(`{ alert: A, expr: "(rate(a[10m]) or rate(b[1m])) > 1", annotations: ${annotations} }`);
+  expect(judgedSpan(set.alerts.get('A')![0]!, set)).toBe(ms);
 });

@@ -202,6 +202,15 @@ export function recordingLag(rule: Rule, rules: RuleSet): number {
   return lags.get(rule)!;
 }
 
+/**
+ * The range that a run must hold for the alert to be judged: all that the rule reads or, where its longer ranges only add further ways to fire,
+ * what its annotation `judged_range` says.
+ */
+export function judgedSpan(rule: AlertingRule, rules: RuleSet): number {
+  const whole = ruleSpan(rule, rules);
+  return Math.min(whole, parseDuration(rule.annotations.judged_range ?? '') ?? whole);
+}
+
 /** Shortest time in which a new condition can make the alert fire, and longest after which an ended one lets it rest. */
 export function reactionTime(rule: AlertingRule, rules: RuleSet): number {
   return ruleSpan(rule, rules) + rule.forMs + 2 * rule.group.intervalMs;

@@ -39,7 +39,11 @@ interface Circumstances {
 }
 
 /** `fired for 12 s (+31 s to +43 s) while leader-dies was active; highest value 627 ms, objective write p99 100 ms, at node 1`. */
-export function describeFiring(fired: Interval, rule: Told, { faults, loading, objectives, objectivesAt }: Circumstances): string {
+export function describeFiring(
+  fired: Interval,
+  rule: Told,
+  { faults, loading, objectives, objectivesAt }: Circumstances,
+): string {
   const what = labelsText(fired.labels);
   const place = what === '' ? '' : `, at ${what}`;
   const objective = objectiveText(rule.expr, objectivesAt?.(fired.from) ?? objectives);

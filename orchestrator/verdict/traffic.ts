@@ -1,6 +1,7 @@
 /** What the load sent, to whom, and what came of it: from the series that k6 pushed, without setup() and teardown(). */
-import { objectiveSpans } from '../model/fault_objectives.ts';
+
 import type { LoadSummary } from '../load_summary.ts';
+import { objectiveSpans } from '../model/fault_objectives.ts';
 import type { RunRecord } from '../model/record.ts';
 import { ADDRESS_TAG, OUTSIDE_LOAD } from '../model/traffic.ts';
 import type { Span } from '../model/verdict.ts';

@@ -15,20 +15,50 @@ settle: 10s
 objectives: { availability: 99.9%, finality_p95: 3s, recovery: 30s }
 
 faults:
-  - { name: polls-10-nodes, at: 1m, misbehave: 10%, as: votes_collude, heal_after: 2m,
-      objectives: { availability: 99.9%, finality_p95: 3s } }
+  - {
+      name: polls-10-nodes,
+      at: 1m,
+      misbehave: 10%,
+      as: votes_collude,
+      heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 3s },
+    }
   - { name: checkpoints-10-nodes, at: 1m, misbehave: 10%, as: checkpoints_equivocate, heal_after: 2m }
-  - { name: polls-20-nodes, at: 4m, misbehave: 20%, as: votes_collude, heal_after: 2m,
-      objectives: { availability: 99.9%, finality_p95: 5s } }
+  - {
+      name: polls-20-nodes,
+      at: 4m,
+      misbehave: 20%,
+      as: votes_collude,
+      heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 5s },
+    }
   - { name: checkpoints-20-nodes, at: 4m, misbehave: 20%, as: checkpoints_equivocate, heal_after: 2m }
-  - { name: polls-30-nodes, at: 7m, misbehave: 30%, as: votes_collude, heal_after: 2m,
-      objectives: { availability: 99.9%, finality_p95: 7.5s } }
+  - {
+      name: polls-30-nodes,
+      at: 7m,
+      misbehave: 30%,
+      as: votes_collude,
+      heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 7.5s },
+    }
   - { name: checkpoints-30-nodes, at: 7m, misbehave: 30%, as: checkpoints_equivocate, heal_after: 2m }
-  - { name: polls-33-nodes, at: 10m, misbehave: 33%, as: votes_collude, heal_after: 2m,
-      objectives: { availability: 99.9%, finality_p95: 7.5s } }
+  - {
+      name: polls-33-nodes,
+      at: 10m,
+      misbehave: 33%,
+      as: votes_collude,
+      heal_after: 2m,
+      objectives: { availability: 99.9%, finality_p95: 7.5s },
+    }
   - { name: checkpoints-33-nodes, at: 10m, misbehave: 33%, as: checkpoints_equivocate, heal_after: 2m }
-  - { name: polls-34-nodes, at: 13m, misbehave: 34%, as: votes_collude, heal_after: 2m,
-      objectives: { availability: none, finality_p95: none } }
+  - {
+      name: polls-34-nodes,
+      at: 13m,
+      misbehave: 34%,
+      as: votes_collude,
+      heal_after: 2m,
+      objectives: { availability: none, finality_p95: none },
+    }
   - { name: checkpoints-34-nodes, at: 13m, misbehave: 34%, as: checkpoints_equivocate, heal_after: 2m }
 
 criteria:

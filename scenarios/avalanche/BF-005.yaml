@@ -14,16 +14,46 @@ settle: 10s
 objectives: { availability: 99.9%, acceptance_p95: 250ms, recovery: 30s }
 
 faults:
-  - { name: polls-10-nodes, at: 1m, misbehave: 10%, as: votes_sybil, heal_after: 2m,
-      objectives: { availability: 99.9%, acceptance_p95: 250ms } }
-  - { name: polls-20-nodes, at: 4m, misbehave: 20%, as: votes_sybil, heal_after: 2m,
-      objectives: { availability: 99.9%, acceptance_p95: 2s } }
-  - { name: polls-30-nodes, at: 7m, misbehave: 30%, as: votes_sybil, heal_after: 2m,
-      objectives: { availability: 99.9%, acceptance_p95: 5s } }
-  - { name: polls-33-nodes, at: 10m, misbehave: 33%, as: votes_sybil, heal_after: 2m,
-      objectives: { availability: 99.9%, acceptance_p95: 5s } }
-  - { name: polls-34-nodes, at: 13m, misbehave: 34%, as: votes_sybil, heal_after: 2m,
-      objectives: { availability: 99.9%, acceptance_p95: 5s } }
+  - {
+      name: polls-10-nodes,
+      at: 1m,
+      misbehave: 10%,
+      as: votes_sybil,
+      heal_after: 2m,
+      objectives: { availability: 99.9%, acceptance_p95: 250ms },
+    }
+  - {
+      name: polls-20-nodes,
+      at: 4m,
+      misbehave: 20%,
+      as: votes_sybil,
+      heal_after: 2m,
+      objectives: { availability: 99.9%, acceptance_p95: 2s },
+    }
+  - {
+      name: polls-30-nodes,
+      at: 7m,
+      misbehave: 30%,
+      as: votes_sybil,
+      heal_after: 2m,
+      objectives: { availability: 99.9%, acceptance_p95: 5s },
+    }
+  - {
+      name: polls-33-nodes,
+      at: 10m,
+      misbehave: 33%,
+      as: votes_sybil,
+      heal_after: 2m,
+      objectives: { availability: 99.9%, acceptance_p95: 5s },
+    }
+  - {
+      name: polls-34-nodes,
+      at: 13m,
+      misbehave: 34%,
+      as: votes_sybil,
+      heal_after: 2m,
+      objectives: { availability: 99.9%, acceptance_p95: 5s },
+    }
 
 criteria:
   - { alert: AvalancheFinalityStalled, expect: silent }

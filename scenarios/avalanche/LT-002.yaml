@@ -1,14 +1,13 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The report says where throughput stops following the load, and why. If it never does, AvalancheOverloaded stays silent and the run fails:
-# raise the rate.
+# The run measures its peak first. The report of the ramp says where throughput stops following the load, and why.
 version: 2
 id: LT-002
-title: "Peak throughput: from 10 to 1,000 transactions a second"
+title: "Peak throughput: a ramp to one and a half times the peak"
 system: avalanche
 nodes: 150
 host_nodes: 50
 
-load: { script: avalanche/overload.ts, profile: breakpoint, rate: 100/s, duration: 3m, deadline: 2s }
+load: { script: avalanche/overload.ts, profile: breakpoint, rate: 200/s, of_peak: 150%, duration: 60s, deadline: 2s }
 settle: 10s
 
 objectives: { refusal_p95: 500ms }
@@ -17,4 +16,4 @@ criteria:
   - { alert: AvalancheOverloaded, expect: firing }
 
 ci:
-  load: { rate: 60/s, duration: 50s }
+  load: { duration: 45s }

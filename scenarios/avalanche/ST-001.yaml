@@ -1,21 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The ramp ends at 600 a second, beyond what two cores serve beside k6. With more cores, raise the rate and the number of processes.
-# Goodput is compared with its own peak, so the machine must keep its speed: on a shared one this can fail.
+# The run measures its peak first, and holds twice that for 20 s. Goodput is compared with that peak, so the machine must keep its speed:
+# on a shared one this can fail. One k6 process holds the transactions for a peak of 2,190 a second; beyond that, shorten the load.
 version: 2
 id: ST-001
-title: "The load rises until 95 % of the processors are in use, and beyond"
+title: "Twice the peak, with 95 % of the processors in use"
 system: avalanche
 nodes: 150
 host_nodes: 50
 
-load: { script: avalanche/overload.ts, profile: breakpoint, rate: 60/s, duration: 3m, deadline: 2s }
-settle: 10s
+load: { script: avalanche/overload.ts, profile: load, rate: 200/s, of_peak: 200%, duration: 25s, deadline: 2s }
+# AvalancheGoodputLow is judged only in a run of a minute.
+settle: 40s
 
 objectives: { processors: 95%, goodput: 80%, refusal_p95: 500ms }
 
 criteria:
   - { alert: AvalancheProcessorsBusy, expect: firing }
   - { alert: AvalancheOverloaded, expect: firing }
-
-ci:
-  load: { duration: 60s }

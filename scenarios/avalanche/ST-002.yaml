@@ -10,7 +10,7 @@ host_nodes: 50
 load: { script: avalanche/transactions.ts, rate: 50/s, duration: 35m, segment: 5m }
 settle: 10s
 
-objectives: { availability: 99.9%, finality_p95: 3s, time_to_limit: 2h }
+objectives: { availability: 99.9%, acceptance_p95: 100ms, finality_p95: 3s, time_to_limit: 2h }
 
 ci:
   load: { duration: 200s, segment: 100s }

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
+# A machine that is fast enough serves the whole burst. A slower one has to refuse quickly, and keep its goodput.
 version: 2
 id: ST-003
 title: "A burst of 1,000 transactions a second"
@@ -12,7 +13,7 @@ settle: 10s
 objectives: { goodput: 80%, refusal_p95: 500ms }
 
 criteria:
-  - { alert: AvalancheOverloaded, expect: firing }
+  - { alert: AvalancheOverloaded, not_judged: whether the burst is beyond the peak depends on the machine }
 
 ci:
-  load: { rate: 120/s, duration: 60s }
+  load: { duration: 60s }

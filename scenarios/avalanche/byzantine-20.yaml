@@ -2,21 +2,22 @@
 
 version: 2
 id: avalanche-byzantine-20
-title: "20 % of the nodes reject everything and sign contradictory statements"
+title: "20 % of the processes reject everything and sign contradictory statements"
 system: avalanche
 nodes: 50
-host_nodes: 10
+host_nodes: 5
 
 load: { script: avalanche/double_spends.ts, profile: steady, rate: 20/s, duration: 50s, deadline: 20s }
 settle: 20s
 
 objectives:
-  availability: 95%
+  availability: 99.9%
+  finality_p95: 5s
   recovery: 30s
 
 faults:
-  - { name: rejects, at: 10s, misbehave: all, as: votes_reject, share: 20%, heal_after: 30s }
-  - { name: equivocates, at: 10s, misbehave: all, as: checkpoints_equivocate, share: 20%, heal_after: 30s }
+  - { name: rejects, at: 10s, misbehave: 20%, as: votes_reject, heal_after: 30s }
+  - { name: equivocates, at: 10s, misbehave: 20%, as: checkpoints_equivocate, heal_after: 30s }
 
 criteria:
   - { alert: AvalancheEquivocation, expect: firing, during: equivocates }

@@ -9,20 +9,20 @@ system: avalanche
 nodes: 150
 host_nodes: 30
 
-load: { script: avalanche/transactions.ts, profile: steady, rate: 20/s, duration: 70s, deadline: 20s }
+load: { script: avalanche/transactions.ts, profile: steady, rate: 20/s, duration: 85s, deadline: 20s }
 settle: 15s
 
 objectives:
   availability: 99%
-  acceptance_p95: 5s
+  acceptance_p95: 250ms # with room for a slow, busy machine
   finality_p95: 15s
   recovery: 30s # target
 
 faults:
-  - { name: process-dies, at: 30s, kill: node:1, heal_after: 10s }
+  # With a fifth of the stake away, a transaction is answered when it is final.
+  - { name: process-dies, at: 30s, kill: node:1, heal_after: 25s, objectives: { acceptance_p95: 3s } }
 
 criteria:
-  - { alert: AvalancheAcceptanceSlow, expect: silent, outside: faults }
   - { alert: AvalancheFinalitySlow, expect: silent, outside: faults }
   - { alert: AvalancheLagging, expect: silent, outside: faults }
   # The alerts notice the missing process.

@@ -3,10 +3,10 @@
 # Clients that rely on what is accepted notice neither, and a halt is safe.
 version: 2
 id: avalanche-one-third
-title: "33 of 100 nodes withhold their votes, and it goes on; with 34 it halts safely"
+title: "33 % of the processes withhold their votes, and it goes on; with 34 % it halts safely"
 system: avalanche
 nodes: 100
-host_nodes: 20
+host_nodes: 1
 
 load: { script: avalanche/transactions.ts, profile: steady, rate: 11/s, duration: 95s, deadline: 10s }
 settle: 20s
@@ -16,9 +16,13 @@ objectives:
   recovery: 30s
 
 faults:
-  - { name: fewer-than-a-third, at: 5s, misbehave: all, as: checkpoints_withhold, share: 33%, heal_after: 35s }
-  - { name: more-than-a-third, at: 45s, misbehave: all, as: checkpoints_withhold, share: 34%, heal_after: 35s }
+  - { name: fewer-than-a-third, at: 5s, misbehave: 33%, as: checkpoints_withhold, heal_after: 35s }
+  - { name: more-than-a-third, at: 45s, misbehave: 34%, as: checkpoints_withhold, heal_after: 35s }
 
 criteria:
   # It fires during the second, and at no other time.
   - { alert: AvalancheFinalityStalled, expect: firing, during: more-than-a-third }
+
+# Twelve processes, of which 3 and 4 withhold: the second is a third.
+ci:
+  nodes: 12

@@ -30,12 +30,17 @@ const UNITS = { seconds: 's', ratio: 'percentunit', per_second: 'ops' } as const
 
 function objectivesText(objectives: Readonly<Record<string, Objective | null>>): string {
   return Object.entries(objectives)
-    .map(([name, objective]) => `${name.replaceAll('_', ' ')} ${objective === null ? 'none' : formatValue(objective.value, UNITS[objective.unit])}`)
+    .map(
+      ([name, objective]) =>
+        `${name.replaceAll('_', ' ')} ${objective === null ? 'none' : formatValue(objective.value, UNITS[objective.unit])}`,
+    )
     .join(' · ');
 }
 
 function objectives({ scenario }: RunRecord): string {
-  const ofFaults = scenario.faults.flatMap(({ name, objectives: own }) => (own ? [`during ${name}: ${objectivesText(own)}`] : []));
+  const ofFaults = scenario.faults.flatMap(({ name, objectives: own }) =>
+    own ? [`during ${name}: ${objectivesText(own)}`] : [],
+  );
   return [objectivesText(scenario.objectives), ...ofFaults].join('; ');
 }
 

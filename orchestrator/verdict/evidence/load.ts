@@ -2,6 +2,7 @@
  * The load reached these nodes and was served. Rules are silent when a system gets no requests or serves none, and such silence proves
  * nothing.
  */
+
 import { listText } from '../../../kit/list_text.ts';
 import { formatDuration } from '../../duration.ts';
 import type { Finding } from '../../model/evidence.ts';
@@ -13,6 +14,7 @@ import { intersect, lengthOf } from '../spans.ts';
 import { unseenThresholds } from '../thresholds.ts';
 import { checksOfLoad, exceptionFindings, failureFindings, loopFindings } from './failures.ts';
 import { counted, type EvidenceInput, isDrill, type Load, missing, shown } from './inputs.ts';
+import { peakFindings } from './peak.ts';
 import { addressFindings, placesText, requestFindings, unpushed } from './requests.ts';
 import { streamFindings } from './streams.ts';
 
@@ -28,6 +30,7 @@ export function loadFindings(input: EvidenceInput): Finding[] {
   if (load === null) return [missing(whyUnknown(record))];
   return [
     ...(usesLibrary(load.summary) ? operationFindings(record, load) : plainFindings(record, load)),
+    ...peakFindings(record, load),
     ...exceptionFindings(load),
     ...loopFindings(load),
     ...failureFindings(input, load),

@@ -87,7 +87,9 @@ function availability(wanted: number, input: EvidenceInput, load: Load): Finding
 function availabilityIn({ fault, wanted, all, failed }: Period): Finding {
   const when = fault === undefined ? 'outside the faults that state it' : `during "${fault}"`;
   if (all === 0)
-    return missing(`the objective "availability" was not judged ${when}: Gameday's k6 library counted no operation then`);
+    return missing(
+      `the objective "availability" was not judged ${when}: Gameday's k6 library counted no operation then`,
+    );
   const share = percent(Math.floor((1 - failed / all) * 1e4) / 1e4);
   const counts = `${failed} of ${counted(all, 'operation')} failed`;
   return failed > (1 - wanted) * all + 1e-9

@@ -10,7 +10,7 @@ host_nodes: 20
 load: { script: avalanche/transactions.ts, rate: 100/s, duration: 5m, deadline: 10s }
 settle: 10s
 
-objectives: { availability: 99.9%, finality_p95: 10s }
+objectives: { availability: 99.9%, acceptance_p95: 100ms, finality_p95: 10s }
 
 ci:
   load: { rate: 20/s, duration: 25s }

@@ -14,20 +14,50 @@ settle: 10s
 objectives: { availability: 99.9%, acceptance_p95: 100ms, recovery: 30s }
 
 faults:
-  - { name: polls-10, at: 25s, misbehave: 10%, as: votes_reject, heal_after: 50s,
-      objectives: { availability: 99.9%, acceptance_p95: 100ms } }
+  - {
+      name: polls-10,
+      at: 25s,
+      misbehave: 10%,
+      as: votes_reject,
+      heal_after: 50s,
+      objectives: { availability: 99.9%, acceptance_p95: 100ms },
+    }
   - { name: checkpoints-10, at: 25s, misbehave: 10%, as: checkpoints_withhold, heal_after: 50s }
-  - { name: polls-20, at: 105s, misbehave: 20%, as: votes_reject, heal_after: 50s,
-      objectives: { availability: 99.9%, acceptance_p95: 2s } }
+  - {
+      name: polls-20,
+      at: 105s,
+      misbehave: 20%,
+      as: votes_reject,
+      heal_after: 50s,
+      objectives: { availability: 99.9%, acceptance_p95: 2s },
+    }
   - { name: checkpoints-20, at: 105s, misbehave: 20%, as: checkpoints_withhold, heal_after: 50s }
-  - { name: polls-30, at: 185s, misbehave: 30%, as: votes_reject, heal_after: 50s,
-      objectives: { availability: 99.9%, acceptance_p95: 5s } }
+  - {
+      name: polls-30,
+      at: 185s,
+      misbehave: 30%,
+      as: votes_reject,
+      heal_after: 50s,
+      objectives: { availability: 99.9%, acceptance_p95: 5s },
+    }
   - { name: checkpoints-30, at: 185s, misbehave: 30%, as: checkpoints_withhold, heal_after: 50s }
-  - { name: polls-33, at: 265s, misbehave: 33%, as: votes_reject, heal_after: 50s,
-      objectives: { availability: 99.9%, acceptance_p95: 5s } }
+  - {
+      name: polls-33,
+      at: 265s,
+      misbehave: 33%,
+      as: votes_reject,
+      heal_after: 50s,
+      objectives: { availability: 99.9%, acceptance_p95: 5s },
+    }
   - { name: checkpoints-33, at: 265s, misbehave: 33%, as: checkpoints_withhold, heal_after: 50s }
-  - { name: polls-34, at: 345s, misbehave: 34%, as: votes_reject, heal_after: 50s,
-      objectives: { availability: none, acceptance_p95: none } }
+  - {
+      name: polls-34,
+      at: 345s,
+      misbehave: 34%,
+      as: votes_reject,
+      heal_after: 50s,
+      objectives: { availability: none, acceptance_p95: none },
+    }
   - { name: checkpoints-34, at: 345s, misbehave: 34%, as: checkpoints_withhold, heal_after: 50s }
 
 criteria:

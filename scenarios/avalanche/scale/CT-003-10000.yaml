@@ -14,15 +14,39 @@ settle: 10s
 objectives: { availability: 99.9%, acceptance_p95: 500ms, recovery: 30s }
 
 faults:
-  - { name: polls-10, at: 20s, misbehave: 10%, as: votes_reject, heal_after: 50s,
-      objectives: { availability: 99.9%, acceptance_p95: 500ms } }
+  - {
+      name: polls-10,
+      at: 20s,
+      misbehave: 10%,
+      as: votes_reject,
+      heal_after: 50s,
+      objectives: { availability: 99.9%, acceptance_p95: 500ms },
+    }
   - { name: checkpoints-10, at: 20s, misbehave: 10%, as: checkpoints_withhold, heal_after: 50s }
-  - { name: polls-20, at: 100s, misbehave: 20%, as: votes_reject, heal_after: 50s,
-      objectives: { availability: 99.9%, acceptance_p95: 7.5s } }
+  - {
+      name: polls-20,
+      at: 100s,
+      misbehave: 20%,
+      as: votes_reject,
+      heal_after: 50s,
+      objectives: { availability: 99.9%, acceptance_p95: 7.5s },
+    }
   - { name: checkpoints-20, at: 100s, misbehave: 20%, as: checkpoints_withhold, heal_after: 50s }
-  - { name: polls-30, at: 3m, misbehave: 30%, as: votes_reject, heal_after: 50s,
-      objectives: { availability: 99.9%, acceptance_p95: 10s } }
+  - {
+      name: polls-30,
+      at: 3m,
+      misbehave: 30%,
+      as: votes_reject,
+      heal_after: 50s,
+      objectives: { availability: 99.9%, acceptance_p95: 10s },
+    }
   - { name: checkpoints-30, at: 3m, misbehave: 30%, as: checkpoints_withhold, heal_after: 50s }
-  - { name: polls-33, at: 260s, misbehave: 33%, as: votes_reject, heal_after: 50s,
-      objectives: { availability: 99.9%, acceptance_p95: 10s } }
+  - {
+      name: polls-33,
+      at: 260s,
+      misbehave: 33%,
+      as: votes_reject,
+      heal_after: 50s,
+      objectives: { availability: 99.9%, acceptance_p95: 10s },
+    }
   - { name: checkpoints-33, at: 260s, misbehave: 33%, as: checkpoints_withhold, heal_after: 50s }

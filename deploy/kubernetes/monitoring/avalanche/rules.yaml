@@ -84,7 +84,7 @@ spec:
         - alert: AvalancheAcceptanceSlow
           expr: |-
             histogram_quantile(0.95, sum by (job, le) (rate(avalanche_acceptance_seconds_bucket{job="avalanche"}[15s])))
-              > 5
+              > 0.25
           for: 5s
           labels:
             severity: warning

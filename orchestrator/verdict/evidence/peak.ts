@@ -1,0 +1,26 @@
+/** A load with `of_peak` went as far beyond the measured peak as the scenario says. */
+import type { Finding } from '../../model/evidence.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { percent } from '../../model/scenario.ts';
+import { totalOf } from '../load_seen.ts';
+import { counted, type Load, missing, shown } from './inputs.ts';
+
+/** Of the operations that are planned. */
+const STARTED_MIN = 0.95;
+
+export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: Load): Finding[] {
+  const { ofPeak } = scenario.load;
+  if (ofPeak === undefined) return [];
+  if (peak === undefined)
+    return [
+      missing('no peak was measured, so the load had its `rate` as written: `of_peak` needs real processes and k6'),
+    ];
+  const [started, planned = 0] = [totalOf(summary, 'iterations'), load!.planned];
+  const what = `${percent(ofPeak)} of the measured peak of ${peak.perSecond.toLocaleString('en')}/s`;
+  if (started >= STARTED_MIN * planned) return [shown(`the load went up to ${what}`)];
+  return [
+    missing(
+      `k6 could not offer ${what}: it started ${started.toLocaleString('en')} of ${counted(planned, 'operation')}; give it a core of its own`,
+    ),
+  ];
+}

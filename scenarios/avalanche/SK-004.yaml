@@ -1,0 +1,71 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# Fits two cores and 40 GB of disk. Every 20 minutes has each fault once, and no fault takes a third of the stake.
+version: 2
+id: SK-004
+title: "Two hours of kills, pauses, partitions and hostile processes"
+system: avalanche
+nodes: 100
+host_nodes: 10
+
+load: { script: avalanche/transactions.ts, rate: 20/s, duration: 2h, segment: 10m, deadline: 20s }
+settle: 20s
+
+objectives: { availability: 99.9%, acceptance_p95: 250ms, finality_p95: 5s, time_to_limit: 2h, recovery: 30s }
+
+faults:
+  - {
+      name: kills,
+      at: 3m,
+      every: 20m,
+      count: 6,
+      kill: any,
+      heal_after: 1m,
+      objectives: { acceptance_p95: 2s, finality_p95: 7.5s },
+    }
+  # Clients of the process that is paused or cut off wait for two fifths of their deadline, then ask another. It has them waiting until the end.
+  - {
+      name: pauses,
+      at: 7m,
+      every: 20m,
+      count: 6,
+      pause: any,
+      heal_after: 30s,
+      objectives: { acceptance_p95: 45s, finality_p95: 45s },
+    }
+  - {
+      name: partitions,
+      at: 12m,
+      every: 20m,
+      count: 6,
+      partition: any,
+      heal_after: 30s,
+      objectives: { acceptance_p95: 45s, finality_p95: 45s },
+    }
+  - {
+      name: rejects,
+      at: 16m,
+      every: 20m,
+      count: 6,
+      misbehave: 30%,
+      as: votes_reject,
+      heal_after: 2m,
+      objectives: { availability: 99.9%, acceptance_p95: 5s, finality_p95: 7.5s },
+    }
+  - { name: withholds, at: 16m, every: 20m, count: 6, misbehave: 30%, as: checkpoints_withhold, heal_after: 2m }
+
+criteria:
+  - { alert: AvalancheResourceGrowing, expect: silent }
+  - { alert: TargetMissing, expect: silent, outside: faults }
+  - { alert: AvalanchePeersAway, expect: silent, outside: faults }
+  - { alert: AvalancheLagging, expect: silent, outside: faults }
+  # A process that catches up refuses clients.
+  - { alert: AvalancheOverloaded, expect: silent, outside: faults }
+
+ci:
+  load: { rate: 10/s, duration: 220s, segment: 110s }
+  faults:
+    - { name: kills, at: 25s, count: 1, heal_after: 25s }
+    - { name: rejects, at: 70s, count: 1, heal_after: 25s }
+    - { name: withholds, at: 70s, count: 1, heal_after: 25s }
+    - { name: pauses, at: 120s, count: 1, heal_after: 25s }
+    - { name: partitions, at: 165s, count: 1, heal_after: 25s }
