@@ -4,15 +4,15 @@
  * Variables: TARGETS base URLs, asked in turn; TRANSACTIONS a file with one body in each line, of which the first WARM_UP are not measured;
  * WAIT `accepted` or `final`; VUS; RATE a second for an open model, or 0 for a closed one; SUMMARY the file for the result.
  */
-import { SharedArray } from 'k6/data';
 import exec from 'k6/execution';
 import http from 'k6/http';
 import { Counter, Trend } from 'k6/metrics';
 import type { Options } from 'k6/options';
+import { signedTransactions } from './client.ts';
 
 const urls = __ENV.TARGETS!.split(',').map((target) => `${target}/transactions?wait=${__ENV.WAIT}`);
 const [vus, rate, warmUp] = [Number(__ENV.VUS), Number(__ENV.RATE), Number(__ENV.WARM_UP)];
-const bodies = new SharedArray('bodies', () => open(__ENV.TRANSACTIONS!).trimEnd().split('\n'));
+const bodies = signedTransactions('TRANSACTIONS');
 const parameters = { headers: { 'Content-Type': 'application/json', 'Request-Timeout': '30' } };
 const wanted = `"status":"${__ENV.WAIT}"`;
 
@@ -42,7 +42,7 @@ export default function iteration(): void {
   // In a closed model a user stays with one process, or all would end up waiting at the slowest.
   const { status, body, timings } = http.post(
     urls[(rate > 0 ? number : __VU) % urls.length]!,
-    bodies[number]!,
+    bodies[number]![0],
     parameters,
   );
   if (status !== 202 || !(String(body).includes(wanted) || String(body).includes('"status":"final"'))) {

@@ -21,11 +21,19 @@ const TIMEOUT = 408;
 /** The longest `Request-Timeout`. */
 const WAIT_SECONDS_MAX = 30;
 
+/** Each line is in an array of its own. k6 freezes what it hands out, and would do that to a bare string letter by letter: 3 ms for a transaction. */
+export type Lines = readonly (readonly [line: string])[];
+
 /** One a line, in the memory of all users together. @param variable k6's, with the path */
-export function signedTransactions(variable: string): readonly SignedTransaction[] {
+export function signedTransactions(variable: string): Lines {
   const path = __ENV[variable];
   if (path === undefined) throw new Error(`${variable} is not set: transactions are signed by \`gameday run\``);
-  return new SharedArray(variable, () => open(path).trimEnd().split('\n'));
+  return new SharedArray(variable, () =>
+    open(path)
+      .trimEnd()
+      .split('\n')
+      .map((line) => [line] as const),
+  );
 }
 
 export function submit(

@@ -5,6 +5,7 @@ import { attemptOutcome, type OperationResult } from '../lib/operation.ts';
 import { VirtualUser } from '../lib/virtual_user.ts';
 import {
   CONFLICT,
+  type Lines,
   type SignedTransaction,
   settle,
   signedTransactions,
@@ -28,7 +29,7 @@ export class AvalancheUser extends VirtualUser {
   readonly #operations = this.newOperations();
 
   /** Submits a transaction to any process, and waits until it is accepted. */
-  spend(transactions: readonly SignedTransaction[]): void {
+  spend(transactions: Lines): void {
     const transaction = next(transactions);
     const { ok, seconds } = this.#recorded(() =>
       this.#operations.run(({ node, timeoutSeconds, traceparent }) =>
@@ -39,7 +40,7 @@ export class AvalancheUser extends VirtualUser {
   }
 
   /** The same without retries. */
-  spendOnce(transactions: readonly SignedTransaction[]): void {
+  spendOnce(transactions: Lines): void {
     const { targets, deadlineSeconds } = this.input;
     // One connection for each of the many users.
     const node = __VU % targets.length;
@@ -58,7 +59,7 @@ export class AvalancheUser extends VirtualUser {
    * Spends an input twice, at two processes at once. It went well when one of the two is final and the other one rejected, or refused because it
    * came after that.
    */
-  spendTwice(transactions: readonly SignedTransaction[], rivals: readonly SignedTransaction[]): void {
+  spendTwice(transactions: Lines, rivals: Lines): void {
     const { targets, deadlineSeconds } = this.input;
     const begin = Date.now();
     const place = this.random.below(targets.length);
@@ -97,9 +98,9 @@ function resultOf(reply: TransactionReply, node: number): Result {
 }
 
 /** Each is sent by one iteration of all users. */
-export function next(transactions: readonly SignedTransaction[]): SignedTransaction {
+export function next(transactions: Lines): SignedTransaction {
   const { iterationInTest } = exec.scenario;
-  const transaction = transactions[iterationInTest];
+  const transaction = transactions[iterationInTest]?.[0];
   if (transaction === undefined)
     throw new Error(`there is no transaction ${iterationInTest}: ${transactions.length} were signed`);
   return transaction;
