@@ -5,7 +5,7 @@ import { loadFindings } from './load.ts';
 const scenario = { load: { durationMs: 6000, ofPeak: 2 } };
 const record = { peak: { perSecond: 10, steps: [] } };
 
-test.each<[Given, string[]]>([
+test.each<[Given, unknown[]]>([
   [{ record }, []],
   [
     { record, metrics: { iterations: { count: 110 } } },
@@ -13,6 +13,7 @@ test.each<[Given, string[]]>([
       'k6 could not offer 200% of the measured peak of 10/s: it started 110 of 120 operations; give it a core of its own',
     ],
   ],
+  [{ record, metrics: { operations_succeeded: { count: 120 } } }, [expect.stringContaining('but 20/s were served')]],
   [{}, ['no peak was measured, so the load had its `rate` as written: `of_peak` needs real processes and k6']],
 ])('a load beyond the peak, with %j', (given, expected) => {
   expect(objections(loadFindings(inputOf({ scenario, ...given })))).toEqual(expected);

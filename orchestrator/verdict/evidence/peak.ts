@@ -7,6 +7,8 @@ import { counted, type Load, missing, shown } from './inputs.ts';
 
 /** Of the operations that are planned. */
 const STARTED_MIN = 0.95;
+/** Of the peak. If the load is served faster on average, what was measured was no peak. */
+const SERVED_MAX = 1.25;
 
 export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: Load): Finding[] {
   const { ofPeak } = scenario.load;
@@ -17,6 +19,13 @@ export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: L
     ];
   const [started, planned = 0] = [totalOf(summary, 'iterations'), load!.planned];
   const what = `${percent(ofPeak)} of the measured peak of ${peak.perSecond.toLocaleString('en')}/s`;
+  const served = Math.round((1000 * totalOf(summary, 'operations_succeeded')) / scenario.load.durationMs);
+  if (served > SERVED_MAX * peak.perSecond)
+    return [
+      missing(
+        `the load went up to ${what}, but ${served.toLocaleString('en')}/s were served: the machine was slower while the peak was measured; repeat it on a quiet one`,
+      ),
+    ];
   if (started >= STARTED_MIN * planned) return [shown(`the load went up to ${what}`)];
   return [
     missing(
