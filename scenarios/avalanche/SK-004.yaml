@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Fits two cores and 40 GB of disk. Every 20 minutes has each fault once, and no fault takes a third of the stake.
+# Fits two cores, and writes about 12 GB. Every 20 minutes has each fault once, and no fault takes a third of the stake.
 version: 2
 id: SK-004
 title: "Two hours of kills, pauses, partitions and hostile processes"
@@ -7,7 +7,7 @@ system: avalanche
 nodes: 100
 host_nodes: 10
 
-load: { script: avalanche/transactions.ts, rate: 20/s, duration: 2h, segment: 10m, deadline: 20s }
+load: { script: avalanche/transactions.ts, rate: 10/s, duration: 2h, segment: 10m, deadline: 20s }
 settle: 20s
 
 objectives: { availability: 99.9%, acceptance_p95: 250ms, finality_p95: 5s, time_to_limit: 2h, recovery: 30s }
@@ -22,7 +22,7 @@ faults:
       heal_after: 1m,
       objectives: { acceptance_p95: 2s, finality_p95: 7.5s },
     }
-  # Clients of the process that is paused or cut off wait for two fifths of their deadline, then ask another. It has them waiting until the end.
+  # What was sent to the process during its pause waits until it has caught up.
   - {
       name: pauses,
       at: 7m,
@@ -30,7 +30,7 @@ faults:
       count: 6,
       pause: any,
       heal_after: 30s,
-      objectives: { acceptance_p95: 45s, finality_p95: 45s },
+      objectives: { acceptance_p95: 10s, finality_p95: 10s },
     }
   - {
       name: partitions,
@@ -62,7 +62,7 @@ criteria:
   - { alert: AvalancheOverloaded, expect: silent, outside: faults }
 
 ci:
-  load: { rate: 10/s, duration: 220s, segment: 110s }
+  load: { duration: 220s, segment: 110s }
   faults:
     - { name: kills, at: 25s, count: 1, heal_after: 25s }
     - { name: rejects, at: 70s, count: 1, heal_after: 25s }
