@@ -12,7 +12,7 @@ export interface Phase {
 
 const own = (name: string) => `${SCALE_FOLDER}/${name}`;
 const runs = (...names: readonly string[]) => names.map((name) => ({ scenario: own(name) }));
-const CHAOS = runs('CT-001', 'CT-002', 'CT-003', 'CT-004', 'CT-005');
+const CHAOS = runs('CT-001', 'CT-002', 'CT-004', 'CT-005');
 const ATTACKS = [...['001', '002', '003', '005'].map((id) => ({ scenario: `avalanche/BF-${id}` })), ...runs('BF-004')];
 
 export const PHASES: readonly Phase[] = [
@@ -20,7 +20,11 @@ export const PHASES: readonly Phase[] = [
     nodes: 1000,
     budget: 1500,
     target: own('target-1000'),
-    programme: [...runs('target-1000', 'LT-001', 'LT-002', 'ST-001-1000', 'ST-003', 'SK-001'), ...CHAOS, ...ATTACKS],
+    programme: [
+      ...runs('target-1000', 'LT-001', 'LT-002', 'ST-001-1000', 'ST-003', 'SK-001', 'CT-003'),
+      ...CHAOS,
+      ...ATTACKS,
+    ],
   },
   {
     nodes: 5000,
@@ -32,7 +36,7 @@ export const PHASES: readonly Phase[] = [
     nodes: 10_000,
     budget: 5000,
     target: own('target-10000'),
-    programme: [...runs('target-10000', 'ST-001-10000', 'SK-003'), ...CHAOS],
+    programme: [...runs('target-10000', 'ST-001-10000', 'SK-003', 'CT-003-10000'), ...CHAOS],
   },
 ];
 

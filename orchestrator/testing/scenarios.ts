@@ -8,6 +8,8 @@ import { Playground, root } from './cli.ts';
 const SPEED = /_p\d+$|^(throughput|core)$/;
 /** So many on one machine keep up with the load only if it is fast enough. */
 const MANY_NODES = 50;
+/** A load with `of_peak` first measures the peak, and signs up to 150,000 transactions in all. */
+const RUN_MS_MAX = 600_000;
 
 /** Defines a test for each scenario that judges speed, or for each that does not: at CI size, every criterion is met. */
 export function testScenarios({ judgeSpeed }: { judgeSpeed: boolean }): void {
@@ -24,15 +26,19 @@ export function testScenarios({ judgeSpeed }: { judgeSpeed: boolean }): void {
       .map((name) => `${system}/${basename(name, '.yaml')}`),
   );
 
-  test.each(names)('%s', async (name) => {
-    const { code, stdout } = await playground.run('run', name, '--ci', '--json');
-    const { record } = (JSON.parse(stdout) as { runs: { record: ReturnType<Playground['record']> }[] }).runs[0]!;
-    const criteria = record.verdict?.criteria.filter(({ result }) => result !== 'pass') ?? [];
-    expect({ error: record.error, criteria: criteria.map(({ alert, reason }) => `${alert}: ${reason}`) }).toEqual({
-      error: undefined,
-      criteria: [],
-    });
-    if (name.startsWith('kv/')) expect(record.checkers?.linearizability).toMatchObject({ linearizable: true });
-    expect(code).toBe(0);
-  });
+  test.each(names)(
+    '%s',
+    async (name) => {
+      const { code, stdout } = await playground.run('run', name, '--ci', '--json');
+      const { record } = (JSON.parse(stdout) as { runs: { record: ReturnType<Playground['record']> }[] }).runs[0]!;
+      const criteria = record.verdict?.criteria.filter(({ result }) => result !== 'pass') ?? [];
+      expect({ error: record.error, criteria: criteria.map(({ alert, reason }) => `${alert}: ${reason}`) }).toEqual({
+        error: undefined,
+        criteria: [],
+      });
+      if (name.startsWith('kv/')) expect(record.checkers?.linearizability).toMatchObject({ linearizable: true });
+      expect(code).toBe(0);
+    },
+    RUN_MS_MAX,
+  );
 }

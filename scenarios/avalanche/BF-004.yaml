@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # In polls they all vote alike. In checkpoints they sign one thing for half of the nodes and another for the rest. Beyond a third two
 # checkpoints can be certified, and nodes that see both stop. With 34 that needs exactly 33 honest nodes on each side, which this attack
-# does not arrange; beyond-a-third.yaml has 60. Finality may halt then, and must stay safe.
+# does not arrange; beyond-a-third.yaml has 60.
 version: 2
 id: BF-004
 title: "Collusion: 10, 20, 30, 33 and 34 % of the processes"
@@ -57,15 +57,12 @@ faults:
       misbehave: 34%,
       as: votes_collude,
       heal_after: 2m,
-      objectives: { availability: none, finality_p95: none },
+      objectives: { availability: 99.9%, finality_p95: 10s },
     }
   - { name: checkpoints-34-nodes, at: 13m, misbehave: 34%, as: checkpoints_equivocate, heal_after: 2m }
 
 criteria:
   - { alert: AvalancheEquivocation, expect: firing, during: checkpoints-10-nodes }
-  - { alert: AvalancheFinalityStalled, expect: silent, outside: checkpoints-34-nodes }
-  - { alert: AvalancheOverloaded, expect: silent, outside: checkpoints-34-nodes }
-  - { alert: ErrorBudgetSpent, not_judged: it counts the halt too; availability is judged for each share }
 
 # Twelve processes, of which 1, 2, 3, 3 and 4 are hostile: the last is a third. 30 and 33 % are the same here, and run together.
 ci:

@@ -32,6 +32,7 @@ faults:
       heal_after: 30s,
       objectives: { acceptance_p95: 10s, finality_p95: 10s },
     }
+  # Clients go on to another process, but the one that is cut off counts their transactions until it is back.
   - {
       name: partitions,
       at: 12m,
@@ -39,7 +40,7 @@ faults:
       count: 6,
       partition: any,
       heal_after: 30s,
-      objectives: { acceptance_p95: 45s, finality_p95: 45s },
+      objectives: { acceptance_p95: 30s, finality_p95: 30s },
     }
   - {
       name: rejects,

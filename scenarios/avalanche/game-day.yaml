@@ -19,8 +19,8 @@ objectives:
   recovery: 30s # target
 
 faults:
-  # With a fifth of the stake away, a transaction is answered when it is final.
-  - { name: process-dies, at: 30s, kill: node:1, heal_after: 25s, objectives: { acceptance_p95: 3s } }
+  # With a fifth of the stake away, a transaction is answered when it is final. After its start, the process has to catch up first.
+  - { name: process-dies, at: 30s, kill: node:1, heal_after: 25s, objectives: { acceptance_p95: 5s } }
 
 criteria:
   - { alert: AvalancheFinalitySlow, expect: silent, outside: faults }
