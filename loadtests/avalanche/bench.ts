@@ -5,15 +5,15 @@
  * WAIT `accepted` or `final`; VUS; RATE a second for an open model, or 0 for a closed one; SUMMARY the file for the result.
  */
 import { sleep } from 'k6';
-import { SharedArray } from 'k6/data';
 import exec from 'k6/execution';
 import http from 'k6/http';
 import { Counter, Trend } from 'k6/metrics';
 import type { Options } from 'k6/options';
+import { signedTransactions } from './client.ts';
 
 const urls = __ENV.TARGETS!.split(',').map((target) => `${target}/transactions?wait=${__ENV.WAIT}`);
 const [vus, rate, warmUp] = [Number(__ENV.VUS), Number(__ENV.RATE), Number(__ENV.WARM_UP)];
-const bodies = new SharedArray('bodies', () => open(__ENV.TRANSACTIONS!).trimEnd().split('\n'));
+const bodies = signedTransactions('TRANSACTIONS');
 const parameters = { headers: { 'Content-Type': 'application/json', 'Request-Timeout': '30' } };
 const wanted = `"status":"${__ENV.WAIT}"`;
 
@@ -44,7 +44,7 @@ export default function iteration(): void {
   const number = exec.scenario.iterationInTest;
   if (number >= bodies.length) return;
   // In a closed model a user stays with one process, or all would end up waiting at the slowest.
-  const post = () => http.post(urls[(rate > 0 ? number : __VU) % urls.length]!, bodies[number]!, parameters);
+  const post = () => http.post(urls[(rate > 0 ? number : __VU) % urls.length]!, bodies[number]![0], parameters);
   let answer = post();
   for (; rate === 0 && answer.status === 503; answer = post()) sleep(REFUSED_SECONDS);
   const { status, body, timings } = answer;

@@ -35,6 +35,7 @@ export interface LoadSource {
   readonly profile: string;
   /** Of the open model: absent with the profile `count`. */
   readonly rate?: string;
+  readonly of_peak?: string;
   /** Absent only with the profile `count`: then nothing sets a pace. */
   readonly duration?: string;
   readonly segment?: string;
@@ -67,6 +68,7 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
   readonly offset?: string;
   readonly as?: string;
   readonly share?: string;
+  readonly objectives?: Readonly<Record<string, string>>;
 }
 
 type GroupedKind = 'partition' | 'latency';
@@ -81,7 +83,7 @@ export interface CriterionSource {
   /** The reason. */
   readonly not_judged?: string;
   readonly during?: string;
-  readonly outside?: 'faults';
+  readonly outside?: string;
   readonly within?: string;
   readonly stretch?: number;
 }

@@ -1,10 +1,12 @@
 /** Which scenarios the simulator can run. */
+
 import { freeBytes } from '../../kit/free_bytes.ts';
 import { listText } from '../../kit/list_text.ts';
 import { plannedOperations } from '../../loadtests/profiles.ts';
 import { MACHINES_MAX } from '../../simulator/cluster/machines.ts';
 import { CLUSTER_MODELS } from '../../simulator/cluster_models.ts';
 import { processesOf } from '../hosting.ts';
+import { processesIn } from '../model/process_share.ts';
 import type { FaultPlan, Scenario } from '../model/scenario.ts';
 import { formatValue } from '../report/format.ts';
 import { RunDirectoryError } from '../run/directory.ts';
@@ -46,12 +48,14 @@ export function whyNotSimulated(loaded: LoadedScenario): string | undefined {
 
 /** Of all nodes, at most, while this fault is in force. Faults on one target share their nodes. */
 function hostileShare(scenario: Scenario, fault: FaultPlan): number {
+  const processes = processesOf(scenario);
   const shares = new Map<string, number>();
   for (const other of scenario.faults) {
     const { kind, name, target, parameters } = other;
     if (kind !== 'misbehave' || other.atMs >= lastHealMs(fault) || fault.atMs >= lastHealMs(other)) continue;
-    const [key, spread] = [target === 'any' ? name : target, target === 'all' ? 1 : processesOf(scenario)];
-    shares.set(key, Math.max(shares.get(key) ?? 0, (parameters.share ?? 1) / spread));
+    const key = target === 'any' ? name : target;
+    const struck = target === 'all' ? processes : (processesIn(target, processes)?.length ?? 1);
+    shares.set(key, Math.max(shares.get(key) ?? 0, (parameters.share ?? 1) * (struck / processes)));
   }
   return [...shares.values()].reduce((sum, share) => sum + share, 0);
 }
