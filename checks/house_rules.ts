@@ -214,9 +214,9 @@ const LAYERS: readonly Layer[] = [
   },
   {
     files: 'orchestrator/scale/',
-    may: ['orchestrator/', 'kit/', 'tools/', 'services/avalanche/core/parameters.ts'],
+    may: ['orchestrator/', 'kit/', 'tools/', 'services/avalanche/core/parameters.ts', 'simulator/cluster/hardware.ts'],
     packages: /^node:/,
-    why: 'the report of scale knows runs by what they have stored, and the threshold of the polls',
+    why: 'the report of scale knows runs by what they have stored, the threshold of the polls, and the simulated machine',
   },
   {
     files: 'orchestrator/init/templates/',

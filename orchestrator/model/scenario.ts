@@ -46,6 +46,10 @@ export interface SimulatorPlan {
   /** The name of a profile, or the path of a table of round trips. */
   readonly network: string;
   readonly mode: 'exact' | 'scaled';
+  /** Where they are not the simulator's usual ones: see `simulator/cluster/hardware.ts`. */
+  readonly cores?: number;
+  readonly isShared?: boolean;
+  readonly costFactor?: number;
   /** Of the time without faults, so much is simulated; the load and the faults are the shortened ones. `fullMs` is the length of the whole load. */
   readonly sampled?: { readonly share: number; readonly fullMs: number };
 }

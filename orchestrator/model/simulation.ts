@@ -36,10 +36,10 @@ export interface Second {
   readonly served: number;
   /** Operations that ended, by their time: up to 1 ms, 2 ms, 4 ms, … */
   readonly durations: readonly number[];
-  /** Of the nodes: those that have accepted what was submitted ten seconds before. */
+  /** Of the nodes: those that know what was submitted ten seconds before to be final. */
   readonly acceptedShare: number | null;
   /** Shares in use, on average over all processes. */
   readonly used: Readonly<Record<Resource, number>>;
 }
 
-export type Resource = 'main thread' | 'signature threads' | 'network';
+export type Resource = 'main thread' | 'signature threads' | 'cores' | 'network';

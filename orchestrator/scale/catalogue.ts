@@ -44,10 +44,14 @@ export const CATALOGUE: readonly Planned[] = [
     })),
   ),
   planned('target', 1000, '1000 processes', own('target-1000-processes')),
+  planned('target', 10_000, '10000 slower', own('target-10000-slower')),
   planned('LT-001', 1000, '', own('LT-001')),
+  ...['1-core', '2-cores', '3-cores'].map((file) =>
+    planned('LT-002', 1000, file.replace('-', ' '), own(`LT-002-${file}`), true),
+  ),
   planned('LT-002', 1000, '10 processes', own('LT-002-10')),
-  ...[20, 25, 40, 50].map((processes) =>
-    planned('LT-002', 1000, `${processes} processes`, own('LT-002', '--host-nodes', 1000 / processes), processes <= 40),
+  ...[25, 50].map((processes) =>
+    planned('LT-002', 1000, `${processes} processes`, own('LT-002', '--host-nodes', 1000 / processes)),
   ),
   ...[100, 500, ...SIZES].map((nodes) => sized('LT-003', nodes, nodes === 500)),
   ...SIZES.map((nodes) => planned('ST-001', nodes, String(nodes), own(`ST-001-${nodes}`))),

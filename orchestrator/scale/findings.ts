@@ -1,4 +1,5 @@
 /** What the runs say together: peaks, fits, and the series that the rules judge. */
+import { HARDWARE } from '../../simulator/cluster/hardware.ts';
 import { processesOf } from '../hosting.ts';
 import type { Resource, SimulationFigures } from '../model/simulation.ts';
 import { mean } from '../regression/statistics.ts';
@@ -15,7 +16,7 @@ export interface Fit {
 }
 
 export interface Fits {
-  /** Peak throughput against the number of processes. */
+  /** Peak throughput against the cores of each process. */
   readonly throughput?: Fit;
   /** p95 to accepted against the decimal logarithm of the number of nodes. */
   readonly latency?: Fit;
@@ -53,11 +54,16 @@ export function fitLine(points: readonly Point[]): Fit | undefined {
   return { points, slope: xy / xx, intercept: meanY - (xy / xx) * meanX, r2: yy === 0 ? 1 : xy ** 2 / (xx * yy) };
 }
 
+export function coresOf({ made }: MadeRun): number {
+  return made.record.scenario.simulator?.cores ?? HARDWARE.cores;
+}
+
 export function fitsOf(runs: readonly ScaleRun[]): Fits {
+  const ramps = madeOf(runs, 'LT-002');
+  const processes = ramps.map(({ made }) => processesOf(made.record.scenario));
+  const fewest = ramps.filter((_, i) => processes[i] === Math.min(...processes));
   return {
-    throughput: fitLine(
-      madeOf(runs, 'LT-002').map(({ made }) => [processesOf(made.record.scenario), peakOf(made.figures).perSecond]),
-    ),
+    throughput: fitLine(fewest.map((run) => [coresOf(run), peakOf(run.made.figures).perSecond])),
     latency: fitLine(
       madeOf(runs, 'LT-003').flatMap(({ nodes, made: { figures } }): Point[] =>
         figures.accepted.p95 === null ? [] : [[Math.log10(nodes), figures.accepted.p95]],

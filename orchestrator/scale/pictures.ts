@@ -104,11 +104,11 @@ const largest = ({ points }: Fit, axis: 0 | 1) => 1.1 * Math.max(...points.map((
 
 export function throughputFit(fit: Fit): Picture {
   const plot = new Plot(
-    axisUpTo(largest(fit, 0), 'processes', count),
+    axisUpTo(largest(fit, 0), 'cores of each process', count),
     axisUpTo(largest(fit, 1), 'accepted a second', count),
   );
-  const subtitle = `LT-002, simulated: 1,000 nodes, network region. Dashed: the straight line, R² = ${fit.r2.toFixed(3)}`;
-  return picture('throughput', withFit(plot, fit, count), 'Peak throughput against the number of processes', subtitle);
+  const subtitle = `LT-002, simulated: 1,000 nodes in 10 processes, network region. Dashed: the straight line, R² = ${fit.r2.toFixed(3)}`;
+  return picture('throughput', withFit(plot, fit, count), 'Peak throughput against the number of cores', subtitle);
 }
 
 export function latencyFit(fit: Fit): Picture {
@@ -121,7 +121,7 @@ export function latencyFit(fit: Fit): Picture {
     label: (tick: number) => count(10 ** tick),
   };
   const plot = new Plot(x, axisUpTo(largest(fit, 1), 'p95 to accepted', formatSeconds));
-  const subtitle = `LT-003, simulated: 100 transactions a second, network region. Dashed: a + b log N, R² = ${fit.r2.toFixed(3)}`;
+  const subtitle = `LT-003, simulated: 20 nodes a process, 100 transactions a second, network region. Dashed: a + b log N, R² = ${fit.r2.toFixed(3)}`;
   return picture('scaling', withFit(plot, fit, formatSeconds), 'Latency against the number of nodes', subtitle);
 }
 

@@ -4,7 +4,7 @@ import { processesOf } from '../hosting.ts';
 import { RUN_FILES, sampledText } from '../model/record.ts';
 import { formatValue } from '../report/format.ts';
 import { OUTCOMES } from '../report/input.ts';
-import { type Fits, madeOf, peakOf } from './findings.ts';
+import { coresOf, type Fits, madeOf, peakOf } from './findings.ts';
 import {
   acceptedOverTime,
   latencyFit,
@@ -31,13 +31,10 @@ const GOAL_PER_SECOND = 10_000;
 /** By the part of the main thread's work. */
 const ADVICE: Readonly<Record<string, string>> = {
   'sending and receiving':
-    'Every vertex and most queries go to every process. Fewer processes with more nodes each need fewer messages.',
+    'Every vertex goes to every process, and each answers. Fewer processes with more nodes each need fewer messages.',
   'checking and storing vertices':
-    'It is paid for each vertex. Send clients to fewer processes, or submit in batches, so that vertices hold more.',
-  'nodes taking in vertices': 'Each node does this for each transaction. Put fewer nodes into a process.',
-  'nodes applying checkpoints':
-    'Each node does this for each transaction, all at once after a checkpoint. Put fewer nodes into a process.',
-  polls: 'A regular poll names up to 128 vertices to every process. Fuller vertices make it shorter.',
+    'Most of it is paid for each vertex. Send clients to fewer processes, or submit in batches, so that vertices hold more.',
+  'agreement on checkpoints': 'Every process checks three statements of every other one. Use fewer processes.',
 };
 
 /** As their authors measured them: the setups differ, and none has signatures that resist quantum computers. */
@@ -54,6 +51,13 @@ const time = (seconds: number | null | undefined) => formatValue(seconds, 's');
 const percent = (share: number) => formatValue(share, 'percentunit', 0);
 const megabytes = (bytes: number) => `${formatValue(bytes / 1e6, 'none')} MB`;
 const networkOf = ({ made }: ScaleRun) => made?.record.scenario.simulator?.network ?? '';
+const processes = ({ made }: MadeRun) => count(processesOf(made.record.scenario));
+const sizeOf = (run: MadeRun) => `${count(run.nodes)} nodes in ${processes(run)} processes`;
+/** With what sets it apart from the usual machines. */
+const setupOf = (run: MadeRun) => {
+  const { cores, costFactor } = run.made.record.scenario.simulator!;
+  return [networkOf(run), cores && `${cores} cores`, costFactor && `costs × ${costFactor}`].filter(Boolean).join(', ');
+};
 const byShare = (shares: Readonly<Record<string, number>>) => Object.entries(shares).sort(([, a], [, b]) => b - a);
 
 /** Sections without runs are left out. @param directory where the report is */
@@ -69,6 +73,7 @@ export function sectionsOf(runs: readonly ScaleRun[], fits: Fits, directory: str
     'Bottlenecks, and what to tune': judged.length > 0 && bottleneckBlocks(judged),
     Scaling: [
       ...(fits.throughput ? [throughputFit(fits.throughput)] : []),
+      ...rampBlocks(madeOf(runs, 'LT-002')),
       ...(fits.latency ? [latencyFit(fits.latency)] : []),
     ],
     [`The way to ${count(GOAL_PER_SECOND)} a second`]: ramps.length > 0 && peakBlocks(ramps),
@@ -76,7 +81,7 @@ export function sectionsOf(runs: readonly ScaleRun[], fits: Fits, directory: str
       ...(cutOff ? [acceptedOverTime(cutOff)] : []),
       ...(attacked ? [latencyHeatMap(attacked)] : []),
       safeRegionPicture(10_000),
-      'To the right of the chosen α, the threshold for changing a preference limits the safe share.',
+      'With more than 15 % and less than a third of the stake hostile, only "final" is safe: an accepted transaction can be reversed.',
     ],
     'Beside others': targets.length > 0 && peerBlocks(targets),
     'All runs': [runTable(runs, directory)],
@@ -94,16 +99,18 @@ function targetBlocks(targets: readonly MadeRun[]): Block[] {
   const rows = targets.map((run) => {
     const { figures, record } = run.made;
     return [
-      ...[count(run.nodes), networkOf(run), resultOf(run), rate(figures.served / figures.seconds)],
+      ...[count(run.nodes), processes(run), setupOf(run), resultOf(run), rate(figures.served / figures.seconds)],
       ...[time(figures.accepted.p95), time(record.scenario.objectives.acceptance_p95?.value), time(figures.final.p95)],
       ...[megabytes(figures.memoryBytesPerNode), `${megabytes(figures.bytesPerNodePerSecond)}/s`],
     ];
   });
   return [
+    'A process is what an attacker takes, with all its nodes, and what costs messages and signatures: read each figure with its processes.',
     'The network "region" decides; results in parentheses are for comparison. The rule judges the p95 of every 15 s, so a run can fail although the p95 of the whole run is within its target.',
     {
       head: [
         'Nodes',
+        'Processes',
         'Network',
         'Result',
         'Served',
@@ -121,7 +128,9 @@ function targetBlocks(targets: readonly MadeRun[]): Block[] {
 function termBlocks(targets: readonly MadeRun[]): Block[] {
   const names = Object.keys(targets[0]!.made.figures.terms);
   const rows = targets.map((run) => [
-    `${count(run.nodes)}, ${networkOf(run)}`,
+    count(run.nodes),
+    processes(run),
+    setupOf(run),
     ...names.map((name) => time(run.made.figures.terms[name])),
   ]);
   const missed = targets.flatMap((run) => {
@@ -130,18 +139,18 @@ function termBlocks(targets: readonly MadeRun[]): Block[] {
     if (run.result === 'pass' || largest === undefined) return [];
     const verb = largest[1] > target ? 'alone exceeds' : 'is the largest part of';
     return [
-      `${count(run.nodes)} nodes, ${networkOf(run)}: "${largest[0]}" takes ${time(largest[1])}, and ${verb} the ${time(target)} of the target.`,
+      `${sizeOf(run)}, ${setupOf(run)}: "${largest[0]}" takes ${time(largest[1])}, and ${verb} the ${time(target)} of the target.`,
     ];
   });
   return [
     'The time to accepted of the transactions around the p95.',
-    { head: ['Nodes, network', ...names], rows },
+    { head: ['Nodes', 'Processes', 'Network', ...names], rows },
     ...missed,
   ];
 }
 
 function bottleneckBlocks(runs: readonly MadeRun[]): Block[] {
-  const largest = runs.at(-1)!;
+  const largest = runs.find(({ nodes }) => nodes === Math.max(...runs.map((run) => run.nodes)))!;
   const parts = byShare(largest.made.figures.parts);
   const row = (name: string, of: (parts: Readonly<Record<string, number>>) => number) => [
     name,
@@ -153,11 +162,25 @@ function bottleneckBlocks(runs: readonly MadeRun[]): Block[] {
   ];
   return [
     "Shares of each process's main thread at the target's load.",
-    { head: ['Part', ...runs.map(({ nodes }) => `${count(nodes)} nodes`)], rows },
+    { head: ['Part', ...runs.map((run) => `${sizeOf(run)}, ${setupOf(run)}`)], rows },
     ...parts
       .slice(0, 3)
       .flatMap(([name, share]) => (name in ADVICE ? [`"${name}", ${percent(share)}: ${ADVICE[name]}`] : [])),
-    `The archive of each process grows by ${count((86_400 * largest.made.figures.storedBytesPerSecond) / 1e9)} GB a day with ${count(largest.nodes)} nodes. Size the disks for that, or lower --retention-checkpoints.`,
+    `The archive of each process grows by ${count((86_400 * largest.made.figures.storedBytesPerSecond) / 1e9)} GB a day with ${sizeOf(largest)}. Size the disks for that, or lower --retention-checkpoints.`,
+  ];
+}
+
+function rampBlocks(ramps: readonly MadeRun[]): Block[] {
+  if (ramps.length === 0) return [];
+  const rows = ramps.map((run) => [
+    count(run.nodes),
+    processes(run),
+    count(coresOf(run)),
+    rate(peakOf(run.made.figures).perSecond),
+  ]);
+  return [
+    'Every process works on every transaction, so the peak grows with the cores of each, and not with their number.',
+    { head: ['Nodes', 'Processes', 'Cores of each', 'Peak'], rows },
   ];
 }
 
@@ -174,7 +197,7 @@ function peakBlocks(ramps: readonly MadeRun[]): Block[] {
     const factors = short.map(
       ([name, ceiling]) => `the ${name} would have to do ${(GOAL_PER_SECOND / ceiling).toFixed(1)} times as much`,
     );
-    return `${count(peak.nodes)} nodes: ${factors.join(', and ') || 'no resource is in the way'}.`;
+    return `${count(peak.nodes)} nodes in ${count(peak.processes)} processes: ${factors.join(', and ') || 'no resource is in the way'}.`;
   });
   return [
     'The peak is the best ten seconds of a ramp in the network "region". The further columns are the rates at which each resource would be used up, if its use grew in proportion.',
@@ -188,7 +211,7 @@ function peakBlocks(ramps: readonly MadeRun[]): Block[] {
       ]),
     },
     ...needs,
-    'Every process verifies and stores every transaction, so more processes do not raise these rates without end. Fewer nodes in a process and fuller vertices relieve the main thread; after that the signatures are the limit.',
+    'Every process verifies and stores every transaction, so more processes do not raise these rates. Fewer processes make fuller vertices, and more cores verify more signatures; after that the main thread is the limit.',
   ];
 }
 
@@ -199,7 +222,7 @@ function peerBlocks(targets: readonly MadeRun[]): Block[] {
     const latency = `${time(accepted.p50)} to accepted, ${time(final.p50)} to final (medians)`;
     return [
       'QR-Avalanche',
-      `${count(run.nodes)}, ${networkOf(run)}`,
+      `${count(run.nodes)} in ${processes(run)} processes, ${networkOf(run)}`,
       `${rate(served / seconds)} (offered, not its peak)`,
       latency,
       'simulated here',
@@ -213,20 +236,22 @@ function peerBlocks(targets: readonly MadeRun[]): Block[] {
 
 function runTable(runs: readonly ScaleRun[], directory: string): Block {
   const rows = runs.map((run): Cell[] => {
-    if (run.made === undefined) return [run.name, resultOf(run), '', '', '', '', '', run.reasons[0] ?? ''];
+    if (run.made === undefined)
+      return [run.name, resultOf(run), count(run.nodes), '', '', '', '', '', '', run.reasons[0] ?? ''];
     const { figures, record } = run.made;
     const { simulator, load } = record.scenario;
     const vertices = (figures.vertices * (simulator!.sampled?.fullMs ?? load.durationMs)) / load.durationMs;
     const notes = [
       sampledText(record.scenario),
       run.group === 'ST-002' && `stands for ${count(vertices)} vertices`,
-      run.group === 'BF-005' && 'without the unasked votes',
       run.reasons[0],
     ];
     return [
       { text: run.name, href: `${relative(directory, run.made.directory)}/${RUN_FILES.reportHtml}` },
       ...[
         resultOf(run),
+        count(run.nodes),
+        processes(run),
         networkOf(run),
         formatValue(figures.served / (figures.served + figures.failed), 'percentunit', 2),
       ],
@@ -238,5 +263,19 @@ function runTable(runs: readonly ScaleRun[], directory: string): Block {
       ],
     ];
   });
-  return { head: ['Run', 'Result', 'Network', 'Served', 'p95 accepted', 'p95 final', 'Caught up', 'Notes'], rows };
+  return {
+    head: [
+      'Run',
+      'Result',
+      'Nodes',
+      'Processes',
+      'Network',
+      'Served',
+      'p95 accepted',
+      'p95 final',
+      'Caught up',
+      'Notes',
+    ],
+    rows,
+  };
 }

@@ -20,7 +20,14 @@ export interface ScenarioSource {
   readonly host_nodes?: number;
   readonly backing?: number;
   readonly start_from?: 'previous';
-  readonly simulator?: { readonly network?: string; readonly mode?: 'exact' | 'scaled'; readonly sample?: string };
+  readonly simulator?: {
+    readonly network?: string;
+    readonly mode?: 'exact' | 'scaled';
+    readonly sample?: string;
+    readonly cores?: number;
+    readonly one_machine?: boolean;
+    readonly cost_factor?: number;
+  };
   readonly load: LoadSource;
   readonly settle: string;
   readonly objectives?: Readonly<Record<string, string>>;

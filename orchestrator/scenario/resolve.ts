@@ -62,6 +62,9 @@ export function resolveScenario(
     network: options.simulator?.network ?? own.network,
     mode: options.simulator?.mode ?? own.mode,
     sample: options.simulator?.sample ?? share,
+    cores: own.cores,
+    isShared: own.one_machine,
+    costFactor: own.cost_factor,
   });
 }
 

@@ -3,7 +3,7 @@ import { PROFILES, plannedOperations } from '../../loadtests/profiles.ts';
 import type { FaultPlan, Scenario, SimulatorPlan } from '../model/scenario.ts';
 import { lastHealMs, plannedWindows } from './planned_faults.ts';
 
-export interface SimulatorOptions extends Partial<Pick<SimulatorPlan, 'network' | 'mode'>> {
+export interface SimulatorOptions extends Partial<Omit<SimulatorPlan, 'sampled'>> {
   /** In (0, 1]. */
   readonly sample?: number;
 }
@@ -15,7 +15,8 @@ const EXACT_NODES_MAX = 200;
 const BEFORE_MS = 10_000;
 const AFTER_MS = 30_000;
 
-export function inVirtualTime(whole: Scenario, { network = 'region', mode, sample = 1 }: SimulatorOptions): Scenario {
+export function inVirtualTime(whole: Scenario, options: SimulatorOptions): Scenario {
+  const { network = 'region', mode, sample = 1, ...hardware } = options;
   const scenario = sample > 0 && sample < 1 ? sampled(whole, sample) : whole;
   const { profile, ratePerSecond, durationMs } = scenario.load;
   const operations = Object.hasOwn(PROFILES, profile)
@@ -25,6 +26,7 @@ export function inVirtualTime(whole: Scenario, { network = 'region', mode, sampl
   return {
     ...scenario,
     simulator: {
+      ...hardware,
       network,
       mode: mode ?? (isSmall ? 'exact' : 'scaled'),
       sampled: sample === 1 ? undefined : { share: sample, fullMs: whole.load.durationMs },

@@ -26,22 +26,26 @@ export class Figures {
     this.#first = this.#last = countsOf(machines);
   }
 
-  /** Of the last second of the load. */
-  get used(): Second['used'] | undefined {
-    return this.#timeline.at(-1)?.used;
+  /** In the last second of the load: the share in use of the main threads, the further ones or the cores, whichever is most. */
+  get processors(): number {
+    const { 'main thread': main = 0, 'signature threads': further = 0, cores = 0 } = this.#timeline.at(-1)?.used ?? {};
+    return Math.min(1, Math.max(main, further, cores));
   }
 
   /** After each second of the load. */
   loaded(load: SimulatedLoad): void {
     const [before, now] = [this.#last, countsOf(this.#machines)];
     const us = 1e6 * this.#machines.count;
+    const [mainUs, threadsUs] = [sum(now.partUs) - sum(before.partUs), now.threadsUs - before.threadsUs];
+    const { cores, isShared } = this.#machines.hardware;
     this.#last = now;
     this.#timeline.push({
       ...load.takeSecond(),
       acceptedShare: rounded(this.#system.acceptedShare()),
       used: {
-        'main thread': rounded((sum(now.partUs) - sum(before.partUs)) / us),
-        'signature threads': rounded((now.threadsUs - before.threadsUs) / this.#machines.resources.threads / us),
+        'main thread': rounded(mainUs / us),
+        'signature threads': rounded(threadsUs / this.#machines.resources.threads / us),
+        cores: rounded((mainUs + threadsUs) / cores / (isShared ? 1e6 : us)),
         network: rounded((now.bytes - before.bytes) / BYTES_PER_US / us),
       },
     });

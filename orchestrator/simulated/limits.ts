@@ -1,5 +1,6 @@
 /** Which scenarios the simulator can run. */
 
+import { getHeapStatistics } from 'node:v8';
 import { freeBytes } from '../../kit/free_bytes.ts';
 import { listText } from '../../kit/list_text.ts';
 import { plannedOperations } from '../../loadtests/profiles.ts';
@@ -17,8 +18,8 @@ import { sizeOf } from './load.ts';
 import { networkOf } from './network.ts';
 
 const NODES_MAX = { exact: 1000, scaled: 10_000 };
-/** Node's heap has 4 GiB. */
-const MEMORY_BYTES_MAX = 3 * 2 ** 30;
+/** Three quarters of Node's heap, which has 4 GiB unless it is given more. */
+const MEMORY_BYTES_MAX = Math.max(3, Math.floor((0.75 * getHeapStatistics().heap_size_limit) / 2 ** 30)) * 2 ** 30;
 /** Prometheus needs room for its next segment and for the judge's copy. */
 const FREE_BYTES_MIN = 64 * 2 ** 20;
 
@@ -70,7 +71,7 @@ function whyTooLarge(scenario: Scenario): string | undefined {
   if (processes > MACHINES_MAX)
     return `${count(processes)} processes would need ${memory}: it has 1 to ${count(MACHINES_MAX)}; raise --host-nodes`;
   if (bytes <= MEMORY_BYTES_MAX) return undefined;
-  return `${count(operations)} operations on ${count(processes)} processes would need ${memory}, and it has ${formatValue(MEMORY_BYTES_MAX, 'bytes')}: lower the rate, or use --sample`;
+  return `${count(operations)} operations on ${count(processes)} processes would need ${memory}, and it has ${formatValue(MEMORY_BYTES_MAX, 'bytes')}: lower the rate, use --sample, or give Node more with NODE_OPTIONS=--max-old-space-size=MB`;
 }
 
 /** Roughly. In the exact mode each process keeps its archive; in the scaled one each has a list of signers for each round. */
@@ -79,7 +80,7 @@ function memoryOf(scenario: Scenario): number {
   const [processes, operations] = [processesOf(scenario), plannedOperations(sizeOf(load))];
   const ofRun = 2e8 + operations * 600;
   if (simulator!.mode === 'exact')
-    return ofRun + operations * processes * 200 + nodes * (100 * nodes + 4000 * load.ratePerSecond);
+    return ofRun + processes * (200 * operations + 100 * nodes + 4000 * load.ratePerSecond);
   return ofRun + processes * (60 * nodes + 500 * processes + 300 * load.ratePerSecond);
 }
 

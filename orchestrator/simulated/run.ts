@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Prng } from '../../kit/prng.ts';
+import { HARDWARE, type Hardware } from '../../simulator/cluster/hardware.ts';
 import { Machines } from '../../simulator/cluster/machines.ts';
 import type { NetworkProfile } from '../../simulator/cluster/profiles.ts';
 import { START_SPREAD_US } from '../../simulator/cluster/steady.ts';
@@ -78,7 +79,7 @@ class SimulatedRun {
     this.#write = write;
     this.#model = CLUSTER_MODELS.get(system)!;
     this.#network = networkOf(options.loaded) as NetworkProfile;
-    this.#machines = new Machines(count, this.#network, options.seed);
+    this.#machines = new Machines(count, this.#network, options.seed, hardwareOf(scenario));
     this.#system = this.#model.create({
       machines: this.#machines,
       mode: scenario.simulator!.mode,
@@ -220,8 +221,7 @@ class SimulatedRun {
     const { own, load, all, nodes } = this.#targets;
     const { metrics, unmodelled } = this.#system;
     const page = pageOf((await this.#metrics.exposition()).body, unmodelled).set('up', 1);
-    const used = this.#load && this.#figures?.used;
-    if (used) page.set('gameday_machine_processors_ratio{by="run"}', Math.min(1, used['main thread']));
+    if (this.#load && this.#figures) page.set('gameday_machine_processors_ratio{by="run"}', this.#figures!.processors);
     own.record(at, page);
     load.record(at, this.#load?.page() ?? new Map());
     all.record(at, pageOf((await metrics.exposition()).body, unmodelled));
@@ -255,10 +255,18 @@ class SimulatedRun {
   }
 }
 
+function hardwareOf({ simulator }: Scenario): Hardware {
+  const { cores = HARDWARE.cores, isShared = HARDWARE.isShared, costFactor = HARDWARE.costFactor } = simulator!;
+  return { ...HARDWARE, cores, isShared, costFactor };
+}
+
 function assumptionsOf(scenario: Scenario, network: NetworkProfile): string {
   const { mode, sampled } = scenario.simulator!;
+  const { cores, isShared, costFactor } = hardwareOf(scenario);
+  const machines = `${isShared ? 'all on one machine' : 'each on its own machine'} with ${cores} core${cores === 1 ? '' : 's'}`;
+  const costs = costFactor === 1 ? '' : ` All work takes ${costFactor} times as long.`;
   const part =
     sampled &&
     ` Of a load of ${formatSeconds(sampled.fullMs / 1000)}, ${formatSeconds(scenario.load.durationMs / 1000)} with all faults: ${sampledText(scenario)}.`;
-  return `Simulated in virtual time, ${mode} mode: ${describeNodes(scenario)}, each on its own machine, in the network ${describeNetwork(network, processesOf(scenario))}.${part ?? ''}`;
+  return `Simulated in virtual time, ${mode} mode: ${describeNodes(scenario)}, ${machines}, in the network ${describeNetwork(network, processesOf(scenario))}.${costs}${part ?? ''}`;
 }

@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-# LT-002 with a lower ramp: ten processes would refuse most of that one.
 version: 2
 id: scale-LT-002-10
 title: "Peak throughput of ten processes"
@@ -8,7 +7,7 @@ nodes: 1000
 host_nodes: 100
 simulator: { network: region }
 
-load: { script: avalanche/overload.ts, profile: breakpoint, rate: 250/s, duration: 60s, deadline: 5s, history: false }
+load: { script: avalanche/overload.ts, profile: breakpoint, rate: 1600/s, duration: 60s, deadline: 5s, history: false }
 settle: 10s
 
 criteria:

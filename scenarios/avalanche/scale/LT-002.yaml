@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-# `gameday scale` spreads the nodes over 20 to 50 processes.
+# `gameday scale` spreads the nodes over 25 and 50 processes.
 version: 2
 id: scale-LT-002
 title: "Peak throughput, by a ramp"
@@ -8,7 +8,7 @@ nodes: 1000
 host_nodes: 20
 simulator: { network: region }
 
-load: { script: avalanche/overload.ts, profile: breakpoint, rate: 650/s, duration: 60s, deadline: 5s, history: false }
+load: { script: avalanche/overload.ts, profile: breakpoint, rate: 1600/s, duration: 60s, deadline: 5s, history: false }
 settle: 10s
 
 criteria:
