@@ -1,6 +1,7 @@
 /** The pictures of the report. */
 import { HOSTILE_SHARE_MAX, pollParameters, toleratedBy } from '../../services/avalanche/core/parameters.ts';
 import { describeNodes } from '../hosting.ts';
+import { shareOf } from '../model/process_share.ts';
 import { injectionName } from '../model/record.ts';
 import { mean } from '../regression/statistics.ts';
 import { formatSeconds, formatValue } from '../report/format.ts';
@@ -36,7 +37,7 @@ function overTime({ made: { record, figures } }: MadeRun, y: Axis): Plot {
       Math.round((at - record.load!.from) / 1000),
     ) as [number, number];
     if (to <= from || marked.has(from)) continue;
-    const share = fault.parameters?.share;
+    const share = shareOf(fault.target) ?? fault.parameters?.share;
     marked.add(from);
     plot.box([from, y.from], [to, y.to], COLOURS.muted, 0.1);
     plot.text([(from + to) / 2, y.to], share === undefined ? injectionName(fault) : `${percent(share)} hostile`);
@@ -60,7 +61,7 @@ export function acceptedOverTime(run: MadeRun): Picture {
     return [second, mean(near.map(([, share]) => share))];
   });
   plot.line(means, COLOURS.line);
-  return picture('accepted', plot, 'Nodes that have accepted what was sent 10 s before (mean of 5 s)', subtitleOf(run));
+  return picture('accepted', plot, 'Nodes at which what was sent 10 s before is final (mean of 5 s)', subtitleOf(run));
 }
 
 export function latencyHeatMap(run: MadeRun): Picture {

@@ -251,7 +251,7 @@ function runTable(runs: readonly ScaleRun[], directory: string): Block {
       ...[
         resultOf(run),
         count(run.nodes),
-        processes(run),
+        count(processesOf(record.scenario)),
         networkOf(run),
         formatValue(figures.served / (figures.served + figures.failed), 'percentunit', 2),
       ],
