@@ -8,12 +8,12 @@ const SECONDS = 20;
 /** Transactions of a peak, for one second of `--seconds` and one process. */
 const PEAK_OPERATIONS = 1500;
 
-/** The rates are about a twentieth and a third of the peak on two cores. */
+/** At the low rate two cores are mostly idle, and at the high one mostly busy. */
 const setting = (processes: number, hostNodes: number): Setting => ({
   processes,
   hostNodes,
   low: Math.max(10, Math.round(168 / processes)),
-  high: Math.round(1200 / processes),
+  high: Math.round(2600 / processes ** 1.5),
 });
 
 export const FITTED = [setting(2, 40), setting(6, 20), setting(16, 20)];

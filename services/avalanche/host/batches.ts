@@ -49,6 +49,11 @@ export class Batches<T> {
     return Math.max(0, PAUSE_PER_MS * (this.#averageMs - IDLE_MS));
   }
 
+  /** Whether the pause is beyond half of its longest. */
+  get isBusy(): boolean {
+    return 2 * this.pauseMs > this.#pauseMsMax;
+  }
+
   /** @param checkedMs how long its verification took */
   add(item: T, checkedMs: number): void {
     const leftMs = this.#flushedMs + this.pauseMs - this.#clock.now();

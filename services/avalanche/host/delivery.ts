@@ -12,6 +12,7 @@ export interface DeliveryParts extends Omit<RelayParts, 'groups'> {
   readonly processes: number;
   /** Progress of the core. */
   readonly standing: Standing;
+  readonly isBusy: () => boolean;
 }
 
 /** Within this time a process gets the ballots that it needs to enter a view only once. */
@@ -58,7 +59,9 @@ export class Delivery {
   send(messages: readonly Sent[], vertex: Vertex | null): void {
     const { post, deliver } = this.#parts;
     let unsent = vertex;
-    for (const { from, to, message } of messages) {
+    for (const { from, to, message: said } of messages) {
+      // Votes are late because all are busy, and more checkpoints would make that worse.
+      const message = said.type === 'query' && this.#parts.isBusy() ? { ...said, isRepeat: undefined } : said;
       if (message.type === 'votes' && message.poll < 0) {
         this.relay.answer(message.poll, from, message.preferred[0]!);
         continue;

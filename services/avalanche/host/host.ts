@@ -105,6 +105,7 @@ export class Host {
       hostNodes: validators.own.length,
       pollTimeoutTicks: parameters.pollTimeoutTicks,
       standing: core,
+      isBusy: () => this.#batches.isBusy,
       seals,
       isConnected: (process) => this.#connected.has(process),
       post: (envelope, to) => outbox.post(envelope, to),

@@ -82,6 +82,7 @@ export class Host {
       hostNodes,
       pollTimeoutTicks: parameters.pollTimeoutTicks,
       standing: this.nodes.core,
+      isBusy: () => this.#batches.isBusy,
       seals: SEALS,
       isConnected: (peer) => machines.reaches(index, peer),
       post,

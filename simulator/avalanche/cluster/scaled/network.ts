@@ -79,7 +79,7 @@ export class ScaledNetwork implements Receiver {
     else if (kind === BROUGHT) to.relays.count(reference as Brought);
     else if (kind === STATEMENT) to.checkpoints.arrived(reference as Said, value);
     else if (kind === CHECKED) to.checkpoints.take(reference as Said);
-    else if (kind === QUERY) to.polls.asked(reference as Poll);
+    else if (kind === QUERY) to.polls.asked(reference as Poll, value === 1);
     else if (kind === PROGRESS) to.checkpoints.compare(value);
   }
 

@@ -69,12 +69,12 @@ export class Polls {
     if (tick >= this.#nextTick && (this.#watched[0]?.dueTick ?? tick + 1) <= tick) this.#regular();
   }
 
-  /** The query of a regular poll has arrived. */
-  asked(poll: Poll): void {
+  /** The query of a regular poll has arrived. @param isUrgent unless its process is busy */
+  asked(poll: Poll, isUrgent: boolean): void {
     const { machines, index, vertices, checkpoints } = this.#process;
     if (poll.process !== index) machines.received(index, BYTES.query(poll.vertices));
     vertices.heardOf(poll.process);
-    checkpoints.hurry();
+    if (isUrgent) checkpoints.hurry();
     this.answer(poll);
   }
 
@@ -122,7 +122,7 @@ export class Polls {
   }
 
   #regular(): void {
-    const { machines, index, costs, tick, network } = this.#process;
+    const { machines, index, costs, tick, network, batches } = this.#process;
     const { pollTicks, pollsMax } = network.shared.parameters;
     if (this.#open.filter(({ isRepeat }) => isRepeat).length >= pollsMax) return;
     const vertices: SharedVertex[] = [];
@@ -135,7 +135,7 @@ export class Polls {
     const poll = this.#begin(vertices, true);
     costs.step();
     for (let to = 0; to < machines.count; to++)
-      machines.transmit(index, to, BYTES.query(vertices.length), QUERY, 0, poll);
+      machines.transmit(index, to, BYTES.query(vertices.length), QUERY, Number(!batches.isBusy), poll);
   }
 
   #questions(vertex: SharedVertex): Question[] {
