@@ -1,14 +1,18 @@
 /** Fits the simulator's costs to what real nodes did on this machine. */
 import { availableParallelism } from 'node:os';
+import { Prng } from '../../kit/prng.ts';
 import { COSTS, type CostTable } from '../../simulator/avalanche/cluster/costs.ts';
 import { HARDWARE, type Hardware } from '../../simulator/cluster/hardware.ts';
 import { simulate } from './run.ts';
 
 /** For the peak. */
 export const CLIENTS = 256;
-const SECONDS = { peak: 8, steady: 20 };
-/** Each pass tries every factor larger and smaller by this much. */
-const STEPS = [1.6, 1.6, 1.3, 1.3, 1.12, 1.05];
+/** Simulated for one figure, within these bounds of time. */
+const SIMULATED = { transactions: 6000, secondsMin: 8, secondsMax: 40 };
+/** Of a peak, and as many before it: a second for each process, within these bounds. */
+const PEAK_SECONDS = { least: 3, most: 12 };
+/** Each try changes a few factors at random, by about this much at first and at last. */
+const SEARCH = { tries: 150, first: 0.3, last: 0.05 };
 
 export interface Setting {
   readonly processes: number;
@@ -30,8 +34,11 @@ export interface Model {
 /** What is fitted: each factor scales costs that were measured in proportion to each other. */
 const FACTORS = {
   signatures: ['attempt', 'verify'],
-  vertices: ['commit', 'job', 'vertex', 'statement', 'step', 'report', 'seal'],
-  transactions: ['request', 'transaction', 'committed', 'intake', 'final'],
+  vertices: ['commit', 'vertex', 'step', 'seal'],
+  transactions: ['request', 'transaction', 'job', 'committed', 'intake', 'final'],
+  cleaning: ['cleanUp'],
+  statements: ['statement', 'report'],
+  bursts: ['burst'],
   messages: ['messageUs'],
   wakeUps: ['wakeUs'],
   client: ['clientUs'],
@@ -45,11 +52,15 @@ export function onThisMachine(hardware: Hardware): Hardware {
 
 export async function predict({ processes, hostNodes, low, high }: Setting, model: Model, signal: AbortSignal) {
   const setup = { ...model, mode: 'scaled', nodes: processes * hostNodes, hostNodes, network: 'zone' } as const;
-  const steady = (perSecond: number) =>
-    simulate({ ...setup, perSecond, seconds: SECONDS.steady, drainSeconds: 1 }, signal);
+  const steady = (perSecond: number) => {
+    const { transactions, secondsMin, secondsMax } = SIMULATED;
+    const seconds = Math.max(secondsMin, Math.min(secondsMax, Math.round(transactions / perSecond)));
+    return simulate({ ...setup, perSecond, seconds, drainSeconds: 1 }, signal);
+  };
   const [slow, fast] = [await steady(low), await steady(high)];
+  const seconds = Math.max(PEAK_SECONDS.least, Math.min(PEAK_SECONDS.most, processes));
   const busy = await simulate(
-    { ...setup, perSecond: 0, clients: CLIENTS, warmUpSeconds: SECONDS.peak, seconds: SECONDS.peak, drainSeconds: 0 },
+    { ...setup, perSecond: 0, clients: CLIENTS, warmUpSeconds: seconds, seconds, drainSeconds: 0 },
     signal,
   );
   const figures: Figures = {
@@ -57,12 +68,12 @@ export async function predict({ processes, hostNodes, low, high }: Setting, mode
     low_p95: slow.accepted.p95,
     high_p50: fast.accepted.p50,
     high_p95: fast.accepted.p95,
-    peak: busy.served / SECONDS.peak,
+    peak: busy.served / seconds,
   };
   return { figures, lowCores: slow.cores };
 }
 
-/** Least squares of the logarithms, by one factor at a time. */
+/** Least squares of the logarithms, by a random search from the costs of the last fit. */
 export async function fitModel(
   measured: readonly (readonly [Setting, Figures])[],
   signal: AbortSignal,
@@ -77,15 +88,17 @@ export async function fitModel(
   };
   let best: Model = { hardware: onThisMachine(HARDWARE), costs: COSTS };
   let least = await errorOf(best);
-  for (const step of STEPS)
-    for (const names of Object.values(FACTORS))
-      for (const factor of [step, 1 / step]) {
-        const model = { hardware: scaled(best.hardware, names, factor), costs: scaled(best.costs, names, factor) };
-        const error = await errorOf(model);
-        if (!(error < least)) continue;
-        [best, least] = [model, error];
-        break;
-      }
+  const random = new Prng(1);
+  for (let tried = 0; tried < SEARCH.tries; tried++) {
+    const width = SEARCH.first * (SEARCH.last / SEARCH.first) ** (tried / SEARCH.tries);
+    let model = best;
+    for (let changed = random.integer(1, 4); changed > 0; changed--) {
+      const [names, factor] = [random.pick(Object.values(FACTORS)), Math.exp(2 * width * (2 * random.float() - 1))];
+      model = { hardware: scaled(model.hardware, names, factor), costs: scaled(model.costs, names, factor) };
+    }
+    const error = await errorOf(model);
+    if (error < least) [best, least] = [model, error];
+  }
   return best;
 }
 

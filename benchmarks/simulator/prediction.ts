@@ -16,7 +16,7 @@ const setting = (processes: number, hostNodes: number): Setting => ({
   high: Math.round(2600 / processes ** 1.5),
 });
 
-export const FITTED = [setting(2, 40), setting(6, 20), setting(16, 20)];
+export const FITTED = [setting(2, 40), setting(4, 30), setting(8, 25), setting(16, 20)];
 /** 500 nodes do not fit into three processes. */
 export const PREDICTED = [
   setting(3, 50),
@@ -69,7 +69,7 @@ export async function measureAll(context: BenchContext, all: readonly Setting[])
   const { seconds = SECONDS } = context.settings;
   const loadsOf = ({ processes, low, high }: Setting) => {
     const load = (rate: number, count: number, warmUp: number) =>
-      ({ wait: 'accepted', rate, count, warmUp, clients: rate === 0 ? CLIENTS : Math.min(CLIENTS, 2 * rate) }) as const;
+      ({ wait: 'accepted', rate, count, warmUp, clients: rate === 0 ? CLIENTS : Math.min(CLIENTS, 4 * rate) }) as const;
     const peak = Math.ceil((PEAK_OPERATIONS * seconds) / processes);
     // The peak comes first, and its first half lets V8 compile.
     return [load(0, peak, peak), load(high, high * seconds, 2 * high), load(low, low * seconds, 2 * low)] as const;

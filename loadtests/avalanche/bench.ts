@@ -17,7 +17,7 @@ const bodies = signedTransactions('TRANSACTIONS');
 const parameters = { headers: { 'Content-Type': 'application/json', 'Request-Timeout': '30' } };
 const wanted = `"status":"${__ENV.WAIT}"`;
 
-/** A user of the closed model that is refused tries again after this time. */
+/** A user that is refused tries again after this time. */
 const REFUSED_SECONDS = 0.05;
 
 const failures = new Counter('failures');
@@ -45,15 +45,18 @@ export default function iteration(): void {
   if (number >= bodies.length) return;
   // In a closed model a user stays with one process, or all would end up waiting at the slowest.
   const post = () => http.post(urls[(rate > 0 ? number : __VU) % urls.length]!, bodies[number]![0], parameters);
-  let answer = post();
-  for (; rate === 0 && answer.status === 503; answer = post()) sleep(REFUSED_SECONDS);
+  let [answer, refusedMs] = [post(), 0];
+  for (; answer.status === 503; answer = post()) {
+    refusedMs += answer.timings.duration + 1000 * REFUSED_SECONDS;
+    sleep(REFUSED_SECONDS);
+  }
   const { status, body, timings } = answer;
   if (status !== 202 || !(String(body).includes(wanted) || String(body).includes('"status":"final"'))) {
     failures.add(1);
     throw new Error(`${status}: ${body}`);
   }
   if (number < warmUp) return;
-  waited.add(timings.blocked + timings.duration);
+  waited.add(refusedMs + timings.blocked + timings.duration);
   ended.add(Date.now());
 }
 

@@ -25,7 +25,7 @@ export const HARDWARE: Hardware = {
   isShared: false,
   costFactor: 1,
   wakeUs: 60,
-  messageUs: 20,
+  messageUs: 33,
   bytesPerUs: 700,
   clientUs: 400,
   syncUs: 1000,

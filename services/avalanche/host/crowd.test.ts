@@ -21,10 +21,10 @@ test('nobody is refused within the limit, nor in a burst', () => {
 });
 
 test('a lasting overload is refused, and then whenever the limit is passed again', () => {
-  expect(refusedAt([[0, 0], ...during(100, 1000, LONG), [1000, 0], [1100, LONG]])).toEqual([800, 900, 1100]);
+  expect(refusedAt([[0, 0], ...during(100, 1200, LONG), [1200, 0], [1300, LONG]])).toEqual([1000, 1100, 1300]);
 });
 
 test('a burst long after an overload is taken, and so is the first client after a stall', () => {
-  const overload = during(0, 900, LONG);
-  expect(refusedAt([...overload, ...during(900, 4000, 0), [4000, LONG], [9000, 5000]])).toEqual([800]);
+  const overload = during(0, 1100, LONG);
+  expect(refusedAt([...overload, ...during(1100, 4000, 0), [4000, LONG], [9000, 5000]])).toEqual([1000]);
 });

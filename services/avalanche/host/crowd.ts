@@ -1,7 +1,7 @@
 /** The one limit: how long a client's transaction may wait in this process until it is stored, beyond the pause between batches. */
-export const WAITING_MS_MAX = 250;
+export const WAITING_MS_MAX = 500;
 /** A stall or a burst that is over within this time is taken whole. */
-const LASTING_MS = 750;
+const LASTING_MS = 1000;
 /** For so long after it has refused, a process refuses again as soon as the limit is passed. */
 const WARY_MS = 2000;
 

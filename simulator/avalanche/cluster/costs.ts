@@ -24,22 +24,25 @@ const [REQUESTS, STORING, INTAKE, POLLS, AGREEMENT, APPLYING, TICKS] = [1, 2, 3,
 /** In microseconds. */
 export const COSTS = {
   /** Of a further thread: one attempt to sign with ML-DSA-65, a verification, and a commit with each transaction in it. */
-  attempt: 200,
-  verify: 215,
-  commit: 85,
-  committed: 25,
+  attempt: 185,
+  verify: 200,
+  commit: 250,
+  committed: 15,
+  /** Of several at once: the garbage collector and RocksDB, for each transaction, and in one burst. */
+  cleanUp: 60,
+  burst: 120_000,
   /** All others are of the main thread. To hand a job to a further thread, and to take its result. */
-  job: 20,
-  request: 150,
-  vertex: 50,
-  transaction: 30,
-  statement: 30,
+  job: 15,
+  request: 100,
+  vertex: 130,
+  transaction: 15,
+  statement: 20,
   /** Of the core: an input, each transaction of a vertex, and each transaction and report of a checkpoint. */
-  step: 5,
-  intake: 5,
-  final: 8,
-  report: 20,
-  seal: 4,
+  step: 13,
+  intake: 4,
+  final: 6,
+  report: 13,
+  seal: 10,
 };
 
 export type CostTable = typeof COSTS;
@@ -125,7 +128,12 @@ export class Costs {
   }
 
   takeVertex(transactions: number): Micros {
-    return this.#work(INTAKE, this.#us.step + transactions * this.#us.intake);
+    const { step, intake, cleanUp, burst } = this.#us;
+    const { threads } = this.#resources;
+    const doneUs = this.#work(INTAKE, step + transactions * intake);
+    if (this.#random.float() * burst < transactions * cleanUp)
+      this.#resources.compute(this.#process, doneUs, threads, burst / threads);
+    return doneUs;
   }
 
   /** @param isStored reports and proposals are */
