@@ -60,6 +60,10 @@ export async function measurePrediction(context: BenchContext): Promise<Findings
     metrics: findings.flatMap(({ metrics }) => metrics),
     notes: [
       ...findings.map(({ note }) => note),
+      ...FITTED.map((each) => {
+        const figures = FIGURES.map((figure) => `${figure} ${real.get(each)!.figures[figure].toPrecision(3)}`);
+        return `for the fit, ${each.processes} processes at ${each.low} and ${each.high} a second: ${figures.join(', ')}`;
+      }),
       `fitted to ${FITTED.map(({ processes }) => processes).join(', ')} processes: ${fitted.join(', ')}`,
     ],
   };

@@ -24,9 +24,9 @@ export const HARDWARE: Hardware = {
   cores: 4,
   isShared: false,
   costFactor: 1,
-  wakeUs: 60,
+  wakeUs: 80,
   messageUs: 33,
   bytesPerUs: 700,
-  clientUs: 400,
-  syncUs: 1000,
+  clientUs: 205,
+  syncUs: 200,
 };

@@ -13,8 +13,8 @@ export interface NodeDecorators {
   /** Of other processes. */
   readonly deliver: (envelope: Envelope, next: (envelope: Envelope) => void) => void;
   readonly garble: (frame: Uint8Array) => Uint8Array;
-  /** Comes before each input of the core. */
-  readonly hinder: () => void;
+  /** Comes before each input of the core. @param nodes that it works for */
+  readonly hinder: (nodes: number) => void;
 }
 
 /** What the fault plane changes at once. */
@@ -41,9 +41,9 @@ export class AvalancheFaults extends FaultSwitches<Misbehaviour> {
       // The first byte is a length, so the rest of the frame cannot be read either.
       return this.#frames % GARBLE_EVERY === 0 ? frame.with(0, frame[0]! ^ 0x80) : frame;
     },
-    hinder: () => {
+    hinder: (nodes) => {
       if (!this.misbehaves('dawdle')) return;
-      const endMs = performance.now() + DAWDLE_MS;
+      const endMs = performance.now() + nodes * DAWDLE_MS;
       while (performance.now() < endMs) {}
     },
   };

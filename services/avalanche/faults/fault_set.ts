@@ -19,7 +19,7 @@ type Attack = keyof typeof ATTACKS;
 
 /**
  * What the process does wrong, whatever its nodes do: `garble` spoils one frame in ten that it sends, `corrupt_record` a record of its archive,
- * `claim_final` tells clients that every transaction is final, and `dawdle` makes each input cost the core 5 ms more.
+ * `claim_final` tells clients that every transaction is final, and `dawdle` makes each input cost 5 ms more for each node.
  */
 const OF_PROCESS = ['garble', 'corrupt_record', 'claim_final', 'dawdle'] as const;
 

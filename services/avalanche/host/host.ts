@@ -209,7 +209,7 @@ export class Host {
   }
 
   #step(input: Input): void {
-    this.#parts.hinder?.();
+    this.#parts.hinder?.(this.nodes.all.length);
     if (input.type === 'tick') this.#delivery.tick();
     // A rival became final while it waited. The core does not report that.
     if (input.type === 'submit' && this.nodes.core.stateOf(input.transaction) === 'spent') {
