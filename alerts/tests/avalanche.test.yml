@@ -92,7 +92,7 @@ tests:
               job: avalanche
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: '1 accepted transactions were reversed. Clients that relied on "accepted" were told something that is no longer true. More nodes collude in polls than the parameters are made for: act on "final" only until they are found.'
+              description: '1 accepted transactions were reversed. Clients that relied on "accepted" were told something that is no longer true. More than 15 % of the stake is hostile. Below a third "final" is still safe: act on that only, until they are found.'
               drill: avalanche/drills/accepted-reversed
               runbook_url: docs/runbooks/AvalancheAcceptedReversed.md
               stays: the count is kept until the process restarts

@@ -73,7 +73,7 @@ export async function measureAll(context: BenchContext, all: readonly Setting[])
   const { seconds = SECONDS } = context.settings;
   const loadsOf = ({ processes, low, high }: Setting) => {
     const load = (rate: number, count: number, warmUp: number) =>
-      ({ wait: 'accepted', rate, count, warmUp, clients: rate === 0 ? CLIENTS : Math.min(CLIENTS, 4 * rate) }) as const;
+      ({ wait: 'accepted', rate, count, warmUp, clients: rate === 0 ? CLIENTS : rate + 64 }) as const;
     const peak = Math.ceil((PEAK_OPERATIONS * seconds) / processes);
     // The peak comes first, and its first half lets V8 compile.
     return [load(0, peak, peak), load(high, high * seconds, 2 * high), load(low, low * seconds, 2 * low)] as const;

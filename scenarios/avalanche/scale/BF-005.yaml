@@ -56,4 +56,5 @@ faults:
     }
 
 criteria:
+  - { alert: AvalancheMessageRefused, expect: firing, during: polls-10 }
   - { alert: AvalancheFinalityStalled, expect: silent }

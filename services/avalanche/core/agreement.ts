@@ -6,8 +6,8 @@ import type { Ballot, Certificate, Evidence, Height, Id, NodeIndex } from './typ
 
 /** Different ballots that one node may cast with one vote before the rest is ignored: two are evidence, more are no use. */
 const VARIANTS_MAX = 4;
-/** Views beyond that of this node of which ballots are kept. */
-const VIEWS_AHEAD_MAX = 16;
+/** Views beyond that of this node of which ballots and proposals are kept. */
+export const VIEWS_AHEAD_MAX = 16;
 
 /** Ballots for the same thing. The stake of each voter counts once. */
 interface Tally {

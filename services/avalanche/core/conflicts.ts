@@ -108,7 +108,8 @@ export class Conflicts {
 
   /** A vertex was stored and its transactions were not added: after a restart they could come before those that are preferred from here on. */
   leftOut(): void {
-    this.#doubtful = VERTEX_HEIGHTS_MAX;
+    // It may be so many heights ahead, and then lasts as many.
+    this.#doubtful = 2 * VERTEX_HEIGHTS_MAX;
   }
 
   /**

@@ -108,7 +108,7 @@ export class Consensus implements ConsensusNode {
       firstNumber: random.nextUint32() * POLL_NUMBERS,
     });
     this.#requests = new Requests(config.repeatTicks);
-    this.#queries = new Queries(this.#graph, this.#requests);
+    this.#queries = new Queries(this.#graph, this.#requests, this.#nodes.length);
     const state = { chain: this.#chain, conflicts: this.#conflicts, graph: this.#graph };
     this.#issuer = new Issuer({ config, digest, random, ...state });
     this.#parts = { config, digest, rules: allRules, electorate, ...state };
@@ -256,6 +256,8 @@ export class Consensus implements ConsensusNode {
       outbox,
     );
     if (round.hasReported) this.#conflicts.hold();
+    const shown = round.own.flatMap((own) => (own.type === 'report' ? [[own.report.tips, own.report.loose]] : []));
+    this.#queries.isDivided = new Set(shown.map((each) => JSON.stringify(each))).size > 1;
     this.#restored = this.#restored.filter((statement) => heightOf(statement) > height);
     return round;
   }

@@ -1,6 +1,8 @@
 import { beforeEach, expect, test } from '@jest/globals';
-import type { Consensus } from './consensus.ts';
-import { transaction, vertex } from './testing/content.ts';
+import { Prng } from '../../../kit/prng.ts';
+import { Conflicts } from './conflicts.ts';
+import { Consensus } from './consensus.ts';
+import { digest, report, transaction, vertex } from './testing/content.ts';
 import { Network } from './testing/network.ts';
 import type { Id, Output, Vertex } from './types.ts';
 
@@ -48,4 +50,26 @@ test('a node holds only so many queries of one asker, and only until their polls
   expect([answered, ask(2, 1, 'other')]).toEqual([[[3, 256, [0]]], []]);
   for (let tick = 0; tick < 20; tick++) node.step({ type: 'tick' });
   expect([ask(3, 300, 'first'), show(first)]).toEqual([[], [[3, 300, [1]]]]);
+});
+
+test('nodes that had reported rivals before a start vote for neither', () => {
+  const rival = { ...vertex('other', [transaction('rival', 'x', 0)]), issuer: 3 };
+  const start = (...tips: Id[]) => {
+    const chain = node.snapshot();
+    const statements = tips.map((tip, reporter) => ({ type: 'report', report: report(reporter, [tip]) }) as const);
+    const config = { ...new Network(4).config(0), nodes: [0, 1] };
+    node = new Consensus(config, digest, new Prng(1), { chain, vertices: [first, rival], statements });
+    return ask(2, 1, 'first', 'other');
+  };
+  expect([start('first', 'first'), start('first', 'other')]).toEqual([[[2, 1, [1, 0]]], [[2, 1, [0, 0]]]]);
+});
+
+test('after a vertex far ahead was left out, preferences are stored first for as long as it may count', () => {
+  const conflicts = new Conflicts(new Network(4).config(0));
+  conflicts.leftOut();
+  // A vertex that is 8 heights ahead is void after 15.
+  for (let height = 1; height <= 15; height++) conflicts.settle([]);
+  expect(conflicts.add(transaction('a', 'x', 0)).isStored).toBe(false);
+  conflicts.settle([]);
+  expect(conflicts.add(transaction('b', 'y', 0)).isStored).toBe(true);
 });

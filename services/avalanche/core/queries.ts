@@ -2,7 +2,7 @@ import type { Graph } from './graph.ts';
 import type { Outbox, Requests } from './outbox.ts';
 import type { Id, Message, NodeIndex } from './types.ts';
 
-/** Queries of one node that may wait for their vertex. It may have made them up. */
+/** Queries of one process that may wait for their vertex. It may have made them up. */
 const HELD_MAX = 256;
 
 interface Held {
@@ -18,13 +18,17 @@ interface Held {
 export class Queries {
   readonly #graph: Graph;
   readonly #requests: Requests;
-  readonly #held = new Map<Id, readonly Held[]>();
+  readonly #held = new Map<Id, Held[]>();
   /** Those among them that wait for a preference. */
   readonly #storing = new Set<Id>();
-  /** Of `#held`, by the node that asks. */
-  readonly #counts = new Map<NodeIndex, number>();
+  /** Of `#held`, by the process that asks. */
+  readonly #counts = new Map<number, number>();
+  readonly #hostNodes: number;
+  /** Its nodes have reported different things, so no one answer is true for all: they vote for nothing. */
+  isDivided = false;
 
-  constructor(graph: Graph, requests: Requests) {
+  constructor(graph: Graph, requests: Requests, hostNodes: number) {
+    this.#hostNodes = hostNodes;
     this.#graph = graph;
     this.#requests = requests;
   }
@@ -35,11 +39,11 @@ export class Queries {
     outbox.want(missing.slice(0, this.#requests.roomFor(from)), from);
     const [id] = vertices;
     const isEarly = vertices.length === 1 && (!graph.isKnown(id!) || graph.isStoring(id!));
-    if (isEarly && (this.#counts.get(from) ?? 0) < HELD_MAX) {
-      this.#held.set(id!, [...(this.#held.get(id!) ?? []), { from, poll, tick }]);
+    if (isEarly && this.#count(from, 0) < HELD_MAX) {
+      if (!this.#held.get(id!)?.push({ from, poll, tick })) this.#held.set(id!, [{ from, poll, tick }]);
       this.#count(from, 1);
       if (graph.isKnown(id!)) this.#storing.add(id!);
-    } else outbox.send([from], { type: 'votes', poll, preferred: vertices.map((each) => graph.votes(each)) });
+    } else outbox.send([from], { type: 'votes', poll, preferred: vertices.map((each) => this.#votes(each)) });
   }
 
   /** The vertex is here, with all below it. */
@@ -48,7 +52,7 @@ export class Queries {
     if (this.#graph.isStoring(id)) this.#storing.add(id);
     else
       for (const { from, poll } of this.#release(id))
-        outbox.send([from], { type: 'votes', poll, preferred: [this.#graph.votes(id)] });
+        outbox.send([from], { type: 'votes', poll, preferred: [this.#votes(id)] });
   }
 
   /** A preference is durable. They become so in their order, so only the first vertices are looked at. */
@@ -72,7 +76,15 @@ export class Queries {
     return held;
   }
 
-  #count(from: NodeIndex, change: number): void {
-    this.#counts.set(from, (this.#counts.get(from) ?? 0) + change);
+  #votes(id: Id): number {
+    return this.isDivided ? 0 : this.#graph.votes(id);
+  }
+
+  /** @returns the count of the node's process */
+  #count(from: NodeIndex, change: number): number {
+    const asker = Math.floor(from / this.#hostNodes);
+    const count = (this.#counts.get(asker) ?? 0) + change;
+    this.#counts.set(asker, count);
+    return count;
   }
 }

@@ -1,5 +1,5 @@
 import type { Consensus } from './consensus.ts';
-import type { Certificate, Id, Input, Report, Statement, Vertex } from './types.ts';
+import type { Certificate, Id, Input, Report, Vertex } from './types.ts';
 
 interface Content {
   readonly vertices: readonly Vertex[];
@@ -9,26 +9,22 @@ interface Content {
 /**
  * Replays stored certificates to a node after a restart. Yields the ids that the node asks for, and takes the content that was found.
  * @param patience ticks without anything that it asks for and that is there
- * @returns what it notes of its preferences on the way
  * @throws when something is missing: what a checkpoint speaks of is durable before its certificate
  */
 export function* replay(
   node: Consensus,
   certificates: readonly Certificate[],
   patience: number,
-): Generator<readonly Id[], Statement[], Content> {
+): Generator<readonly Id[], void, Content> {
   const { height } = certificates.at(-1)!.checkpoint;
-  const preferences: Statement[] = [];
   let input: Input = { type: 'certificates', certificates };
   for (let silent = 0; node.height < height; silent++) {
     if (silent > patience) throw new Error(`the archive lacks content of checkpoint ${node.height + 1}`);
-    const { wanted, statements } = node.step(input);
-    preferences.push(...statements.map(({ statement }) => statement).filter(({ type }) => type === 'preference'));
+    const { wanted } = node.step(input);
     const found = yield wanted.flatMap(({ ids }) => ids);
     const isFound = found.vertices.length + found.reports.length > 0;
     // It asks in its own time.
     input = isFound ? { type: 'found', ...found } : { type: 'tick' };
     if (isFound) silent = 0;
   }
-  return preferences;
 }

@@ -1,4 +1,4 @@
-import { Agreement, type Electorate } from './agreement.ts';
+import { Agreement, type Electorate, VIEWS_AHEAD_MAX } from './agreement.ts';
 import { Casts, without } from './casts.ts';
 import type { Chain } from './chain.ts';
 import type { Conflicts } from './conflicts.ts';
@@ -23,8 +23,6 @@ import type {
 
 /** Different reports of one node for one height before the rest is ignored. */
 const VARIANTS_MAX = 4;
-/** Views beyond that of this node of which proposals are kept. */
-const VIEWS_AHEAD_MAX = 16;
 /** A view waits at most this number of times as long as the first one. */
 const PATIENCE_MAX = 32;
 /** A leader that has not even reported gets this share of its view; but half of a short one, or so many ticks. */

@@ -85,7 +85,7 @@ export class Clients {
         'premature',
         'a sequence is too far beyond the first unspent one: wait until that is final',
       );
-    transactions.submitted(id, sinceMs, TransactionTrace.begin(id));
+    transactions.submitted(transaction, sinceMs, TransactionTrace.begin(id));
     host.submit(transaction, performance.now() - sinceMs);
     metrics.submitted.inc();
     return { repeated: false, transaction: this.transaction(id) };

@@ -26,6 +26,10 @@ export class ContentCache {
     return this.#vertices.has(id) || this.#reports.has(id);
   }
 
+  hasVertex(id: Id): boolean {
+    return this.#vertices.has(id);
+  }
+
   /** @param vertex is durable */
   keepVertex(vertex: Vertex): void {
     keep(this.#vertices, vertex);

@@ -121,7 +121,7 @@ export class Host {
       onFound: (content) => scheduler.deliver({ type: 'found', ...content }),
       onMissing: (id, process) => {
         // It may have arrived meanwhile.
-        if (process !== null && !this.#vertices.has(id)) this.#peerRequests.request([id], process);
+        if (process !== null && !cache.has(id) && !this.#vertices.has(id)) this.#peerRequests.request([id], process);
       },
     });
     const peerRequests = new PeerRequests(
@@ -295,7 +295,8 @@ export class Host {
     const near = this.#cache.recall(ids);
     if (near.vertices.length + near.reports.length > 0) this.#scheduler.deliver({ type: 'found', ...near });
     const vertices = this.#vertices;
-    const isComing = (id: Id) => vertices.has(id) || vertices.isWaiting(id) || this.#peerRequests.isRequested(id);
+    const isComing = (id: Id) =>
+      this.#cache.has(id) || vertices.has(id) || vertices.isWaiting(id) || this.#peerRequests.isRequested(id);
     for (const id of ids) if (!isComing(id) && !vertices.isFar(id)) this.#archiveReader.read(id, this.#processOf(from));
   }
 

@@ -167,13 +167,17 @@ export class Incoming {
   /** This process is the relay of its group for the vertex. */
   async #passOn(process: number, vertex: Vertex): Promise<void> {
     const { validators, vertices, delivery } = this.#parts;
+    const here = validators.processOf(validators.first);
     if (!this.#speaksFor(process, [vertex.issuer])) return;
+    if (!delivery.relay.mayRelay(here, vertex)) return this.#refuse(process, 'sender', 'a vertex for another relay');
     await vertices.take(vertex, process, { onValid: () => delivery.relay.pass(vertex) });
-    await this.#vote(vertex, validators.processOf(validators.first));
+    await this.#vote(vertex, here);
   }
 
   async #takeRelayed(relay: number, vertex: Vertex): Promise<void> {
-    const { validators, vertices } = this.#parts;
+    const { validators, vertices, delivery } = this.#parts;
+    if (!delivery.relay.mayRelay(relay, vertex))
+      return this.#refuse(relay, 'sender', 'a vertex that it is no relay for');
     await vertices.take(vertex, relay, { holder: validators.processOf(vertex.issuer) });
     await this.#vote(vertex, relay);
   }

@@ -39,5 +39,6 @@ test('of one who signs without end no more is kept than of an honest node', () =
   expect(repeatFilter.recall(ballot(5, 1, 999))).toBeUndefined();
   // Who is in a later view hears more.
   standing.view = 100;
-  expect(taken()).toHaveLength(400);
+  // With those of views 17 and later again, which the core had not kept.
+  expect(taken()).toHaveLength(400 + 256 - 17);
 });

@@ -1,3 +1,4 @@
+import { VIEWS_AHEAD_MAX as VIEWS_KEPT } from '../core/agreement.ts';
 import { authorOf, heightOf, idOf, type SignedStatement } from '../core/statements.ts';
 import type { Height, Id, NodeIndex } from '../core/types.ts';
 
@@ -48,8 +49,8 @@ export class RepeatFilter {
     if (ahead < 1 || ahead > 2 || !this.#isPlausible(height, statement)) return false;
     const known = this.#entryOf(height, statement);
     if (known.isTaken) return false;
-    // The core keeps only some statements for the height after its next one, so these may be passed to it again.
-    known.isTaken = ahead === 1;
+    // The core keeps only some statements for the height after its next one, and none for views far ahead, so these may be passed to it again.
+    known.isTaken = ahead === 1 && viewOf(statement) <= this.#standing.view + VIEWS_KEPT;
     return true;
   }
 
@@ -87,4 +88,9 @@ export class RepeatFilter {
     ofHeight.set(id, known);
     return known;
   }
+}
+
+function viewOf(statement: RepeatableStatement): number {
+  if (statement.type === 'report') return 0;
+  return statement.type === 'ballot' ? statement.ballot.view : statement.proposal.view;
 }

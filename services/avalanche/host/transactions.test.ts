@@ -21,17 +21,20 @@ async function* nothing() {}
 
 test('a transaction is followed until it is decided, and a broken promise is told', async () => {
   const { transactions, counted } = create();
-  transactions.submitted('x', performance.now() - 300, null);
+  transactions.submitted({ id: 'x', account: 'a', sequences: [0] }, performance.now() - 300, null);
   expect(transactions.unstoredMs).toBeGreaterThanOrEqual(300);
+  // A rival waits for the next vertex, which is no sign of overload.
+  transactions.submitted({ id: 'rival', account: 'a', sequences: [0] }, 0, null);
   transactions.happened({ type: 'processing', transaction: 'x', vertex: 'v' });
   transactions.happened({ type: 'accepted', transaction: 'x' });
   expect(transactions.view('x')).toMatchObject({ status: 'accepted', vertex: 'v' });
-  expect([transactions.unfinal, transactions.unstoredMs]).toEqual([1, 0]);
+  expect([transactions.unfinal, transactions.unstoredMs]).toEqual([2, 0]);
+  transactions.happened({ type: 'final', transaction: 'rival' });
   // The core forgets an acceptance with the last vertex of its transaction.
   transactions.happened({ type: 'rejected', transaction: 'x', wasAccepted: false });
   expect(transactions.view('x')).toMatchObject({ status: 'rejected', reversed: true });
   expect([transactions.unfinal, transactions.undecided]).toEqual([0, 0]);
-  expect(await Promise.all(['accepted', 'final', 'rejected', 'reversed'].map(counted))).toEqual([1, 0, 1, 1]);
+  expect(await Promise.all(['accepted', 'final', 'rejected', 'reversed'].map(counted))).toEqual([1, 1, 1, 1]);
 });
 
 test('of the transactions of other processes the last are remembered', async () => {

@@ -1,8 +1,9 @@
 import { deferred } from '../../../kit/deferred.ts';
 import { Queue } from '../../../kit/queue.ts';
 import type { TransactionView, WaitFor } from '../api.ts';
+import { inputsOf } from '../core/conflicts.ts';
 import type { Resumed } from '../core/consensus.ts';
-import type { Id, TransactionEvent } from '../core/types.ts';
+import type { Id, Spending, TransactionEvent } from '../core/types.ts';
 import type { AvalancheMetrics } from '../metrics.ts';
 import type { Decisions } from '../storage/decisions.ts';
 import type { TransactionTrace } from './tracing.ts';
@@ -12,6 +13,8 @@ type Status = TransactionView['status'];
 interface Followed {
   readonly id: Id;
   status: Status;
+  /** While it is undecided, if it was submitted here. */
+  inputs: readonly string[];
   /** `performance.now()` when a client brought it here, or at the start if that was before; null when it came from another process. */
   sinceMs: number | null;
   /** `Date.now()` of each step; 0 before it. */
@@ -35,7 +38,9 @@ export class Transactions {
   readonly #options: TransactionsOptions;
   /** Submitted here and not decided, in their order. */
   readonly #own = new Map<Id, Followed>();
-  /** Those among them that are in no stored vertex yet. */
+  /** The inputs of these, each with the first that spends it. */
+  readonly #spenders = new Map<string, Followed>();
+  /** Those among them that are in no stored vertex yet, and wait for no rival: a vertex holds only one of them. */
   readonly #unstored = new Set<Followed>();
   /** All others, and the order in which they became so. */
   readonly #others = new Map<Id, Followed>();
@@ -90,10 +95,12 @@ export class Transactions {
   }
 
   /** @param sinceMs `performance.now()` when its client came */
-  submitted(id: Id, sinceMs: number, trace: TransactionTrace | null): void {
-    const followed = { ...unknown(id), trace, sinceMs, submittedAt: Date.now() };
-    this.#own.set(id, followed);
-    this.#unstored.add(followed);
+  submitted(transaction: Spending, sinceMs: number, trace: TransactionTrace | null): void {
+    const inputs = inputsOf(transaction);
+    const followed = { ...unknown(transaction.id), inputs, trace, sinceMs, submittedAt: Date.now() };
+    this.#own.set(transaction.id, followed);
+    if (!inputs.some((input) => this.#spenders.has(input))) this.#unstored.add(followed);
+    for (const input of inputs) if (!this.#spenders.has(input)) this.#spenders.set(input, followed);
   }
 
   view(id: Id): TransactionView | null {
@@ -141,6 +148,8 @@ export class Transactions {
     followed.isReversed = event.type === 'rejected' && (event.wasAccepted || followed.acceptedAt > 0);
     this.#count(followed, event.type);
     if (followed.isReversed) this.#options.metrics.transactions.inc({ outcome: 'reversed' });
+    for (const input of followed.inputs) if (this.#spenders.get(input) === followed) this.#spenders.delete(input);
+    followed.inputs = [];
     if (this.#own.delete(followed.id)) this.#keep(followed);
     else this.#undecidedOthers -= 1;
   }
@@ -197,6 +206,7 @@ function unknown(id: Id): Followed {
   return {
     id,
     status: 'processing',
+    inputs: [],
     sinceMs: null,
     submittedAt: 0,
     processingAt: 0,

@@ -1,4 +1,5 @@
 import { expect, jest, test } from '@jest/globals';
+import { report } from '../core/testing/content.ts';
 import { type Id, TRANSACTIONS_MAX, type Transaction, type Vertex } from '../core/types.ts';
 import { GroupCommit } from '../storage/group_commit.ts';
 import { ContentCache } from './content_cache.ts';
@@ -48,7 +49,7 @@ function create() {
   const breakDisk = () => {
     isBroken = true;
   };
-  return { vertices, peerRequests, asked, written, told, refused, settle, breakDisk };
+  return { vertices, cache, peerRequests, asked, written, told, refused, settle, breakDisk };
 }
 
 test('a vertex waits for its parents, which are asked for once; all are written and told parents first', async () => {
@@ -134,4 +135,21 @@ test('an issuer that makes more than fits is left out, until somebody asks for w
   await vertices.take({ ...vertex('near'), issuer: 1, height: 100 }, 1);
   expect(written.slice(-1)).toEqual(['near']);
   expect(written).not.toContain('far');
+});
+
+test('a report is no parent', async () => {
+  const { vertices, cache, written, settle } = create();
+  const known = report(1, []);
+  cache.keepReport(known);
+  await vertices.take(vertex('child', known.id), 1);
+  await settle();
+  expect(written).toEqual([]);
+});
+
+test('a void vertex is taken only on request', async () => {
+  const { vertices, peerRequests, written } = create();
+  vertices.reached(8);
+  peerRequests.request(['asked for'], 1);
+  await Promise.all(['replayed', 'asked for'].map((id) => vertices.take(vertex(id), 1)));
+  expect(written).toEqual(['asked for']);
 });

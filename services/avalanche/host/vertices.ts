@@ -1,4 +1,5 @@
 import { VERTICES_VOTED_MAX } from '../core/graph.ts';
+import { isVoid } from '../core/resolve.ts';
 import {
   type Height,
   type Id,
@@ -87,7 +88,7 @@ export class Vertices {
 
   /** In memory, or on its way to the disk. */
   has(id: Id): boolean {
-    return this.#storing.has(id) || this.#parts.cache.has(id);
+    return this.#storing.has(id) || this.#parts.cache.hasVertex(id);
   }
 
   /** Whether it has arrived, and waits for its parents or for the check of its signatures. */
@@ -122,6 +123,8 @@ export class Vertices {
     const isKnown = () => this.has(id) || this.#waiting.has(id);
     if (isKnown()) return;
     if (height > this.#height + VERTEX_HEIGHTS_MAX) return this.#leave(vertex);
+    // Anybody can send an old vertex again, which must not count against its issuer.
+    if (isVoid(vertex, this.#height) && !this.#parts.peerRequests.isRequested(id)) return;
     // Wait for parents that are being verified, so that they are not requested. Do not wait for their syncs: a chain shares one.
     const checked = Promise.all([checks.vertex(vertex), ...parents.map((parent) => this.#checking.get(parent))]).then(
       ([isValid]) => isValid,
@@ -130,6 +133,8 @@ export class Vertices {
     const isValid = await checked;
     this.#checking.delete(id);
     if (!isValid) return onRefused('signature', from);
+    // Another copy was verified at the same time.
+    if (isKnown()) return;
     if (!this.#isWelcome(vertex, from)) return onRefused('overload', from);
     onValid?.();
     const far = parents.filter((parent) => !this.has(parent));
@@ -191,7 +196,8 @@ export class Vertices {
     this.#parts.peerRequests.found(id);
     this.abandon(id);
     this.#far.set(id, height);
-    if (this.#far.size > FAR_MAX) this.#far.delete(this.#far.keys().next().value!);
+    // They are only a hint, which saves requests.
+    if (this.#far.size > FAR_MAX) this.#far.clear();
   }
 
   /** Whether the limits of its issuer, and of the process that sends it, leave room for it. */

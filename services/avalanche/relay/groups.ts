@@ -1,9 +1,15 @@
+import { hash64 } from '../../../kit/hash.ts';
+import type { Id } from '../core/types.ts';
+
 /** With no more processes than this, a vertex reaches all sooner if its issuer sends it to each. */
 export const DIRECT_MAX = 32;
 /** After so many ticks the issuer sends its vertex to all from which it has no votes. */
 export const PATIENCE_TICKS = 15;
 /** For how long a group is sent to directly after its relay has failed. It doubles with each failure in a row. */
 const DIRECT_TICKS = { first: 1000, most: 16_000 };
+
+/** Members of a group that may be the relay for a vertex. No other passes it on, so a hostile issuer cannot make all send it to all. */
+const CANDIDATES = 3;
 
 /** How a vertex gets to the processes of a group. */
 export interface Route {
@@ -21,20 +27,20 @@ interface Group {
 }
 
 /**
- * The processes in about √P groups of √P, as one of them sees it. Each of its vertices goes to one member of each group, in turn, which passes it on.
+ * The processes in about √P groups of √P, as one of them sees it. Each of its vertices goes to one member of each group, which passes it on.
  * A group whose relay was hostile, or too far away, is sent to directly for a while.
  */
 export class Groups {
   readonly #process: number;
   readonly #size: number;
   readonly #groups: readonly Group[];
-  #turn: number;
+  readonly #hasRelays: boolean;
 
   constructor(process: number, processes: number) {
     const size = processes <= DIRECT_MAX ? processes : Math.ceil(Math.sqrt(processes));
     this.#process = process;
     this.#size = size;
-    this.#turn = process;
+    this.#hasRelays = processes > DIRECT_MAX;
     this.#groups = Array.from({ length: Math.ceil(processes / size) }, (_, group) => ({
       processes: Array.from({ length: Math.min(size, processes - group * size) }, (_, i) => group * size + i),
       directUntilTick: processes <= DIRECT_MAX ? Number.POSITIVE_INFINITY : 0,
@@ -42,14 +48,21 @@ export class Groups {
     }));
   }
 
-  /** For the next vertex of this process. */
-  routes(tick: number, isConnected: (process: number) => boolean): Route[] {
-    this.#turn += 1;
+  /** For a vertex of this process. */
+  routes(vertex: Id, tick: number, isConnected: (process: number) => boolean): Route[] {
+    const turn = hash64(vertex).lo;
     return this.#groups.map(({ processes, directUntilTick }, group) => {
       const members = processes.filter((each) => each !== this.#process && isConnected(each));
       const isDirect = tick < directUntilTick || members.length < 2;
-      return { group, members, relay: isDirect ? null : members[this.#turn % members.length]! };
+      const relay = isDirect ? undefined : candidatesAmong(processes, turn).find((each) => members.includes(each));
+      return { group, members, relay: relay ?? null };
     });
+  }
+
+  /** Whether a process may be the relay of this one's group for a vertex. */
+  mayRelay(relay: number, vertex: Id): boolean {
+    const { processes } = this.#groups[Math.floor(this.#process / this.#size)]!;
+    return this.#hasRelays && candidatesAmong(processes, hash64(vertex).lo).includes(relay);
   }
 
   /** To whom this process passes on a vertex of another one. */
@@ -68,4 +81,10 @@ export class Groups {
       judged.directTicks = Math.min(DIRECT_TICKS.most, 2 * judged.directTicks);
     }
   }
+}
+
+function candidatesAmong(processes: readonly number[], turn: number): number[] {
+  const candidates: number[] = [];
+  for (let i = 0; i < CANDIDATES; i++) candidates.push(processes[((turn >>> 0) + i) % processes.length]!);
+  return candidates;
 }

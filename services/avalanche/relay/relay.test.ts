@@ -3,6 +3,7 @@ import type { Input, Vertex } from '../core/types.ts';
 import { decodeEnvelope, type Envelope, encodeEnvelope } from '../wire/envelope.ts';
 import { Samples } from '../wire/testing/samples.ts';
 import { DIRECT_MAX, Groups, PATIENCE_TICKS } from './groups.ts';
+import type { RelayParts } from './parts.ts';
 import { Relay } from './relay.ts';
 import { Seals } from './seals.ts';
 import { Spreader } from './spreader.ts';
@@ -97,9 +98,23 @@ test('a process that is away is neither a relay nor waited for', () => {
   expect(state.yes.size).toBe(41 * HOST_NODES);
 });
 
+test('only three members of a group may pass a vertex on, nobody among few processes, and nobody to its issuer', () => {
+  const vertex = samples.vertex({ issuer: 0 });
+  const relaysFor = (process: number, count: number) => {
+    const relay = new Relay({ process, hostNodes: HOST_NODES, groups: new Groups(process, count) } as RelayParts);
+    return [...Array(count).keys()].filter((each) => relay.mayRelay(each, vertex));
+  };
+  expect(relaysFor(8, 49).map(isInGroup)).toEqual([true, true, true]);
+  expect([relaysFor(8, DIRECT_MAX), relaysFor(0, 49)]).toEqual([[], []]);
+});
+
 test('a silent member delays its group until the next tick', () => {
   const { state, run, issue } = network();
-  state.tamper = (envelope, from) => (envelope.type === 'vote' && from === 13 ? null : envelope);
+  let silent: number | undefined;
+  state.tamper = (envelope, from) => {
+    if (envelope.type === 'vote' && isInGroup(from)) silent ??= from;
+    return envelope.type === 'vote' && from === silent ? null : envelope;
+  };
   issue();
   expect(state.yes.size).toBe(41 * HOST_NODES);
   run(1);

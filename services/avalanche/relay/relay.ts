@@ -37,6 +37,12 @@ export class Relay {
     this.#parts = parts;
   }
 
+  /** Whether a process may bring this one a vertex as its relay; it may be this process. */
+  mayRelay(relay: number, { id, issuer }: Vertex): boolean {
+    const { process, hostNodes, groups } = this.#parts;
+    return Math.floor(issuer / hostNodes) !== process && groups.mayRelay(relay, id);
+  }
+
   /** As the relay. @param vertex with valid signatures, from the process of its issuer */
   pass(vertex: Vertex): void {
     const { process, hostNodes, groups, isConnected, post } = this.#parts;

@@ -36,7 +36,7 @@ export class Spreader {
 
   spread(vertex: Vertex, query: Query): void {
     const { groups, isConnected, post } = this.#parts;
-    const all = groups.routes(this.#tick, isConnected);
+    const all = groups.routes(vertex.id, this.#tick, isConnected);
     const routes = all.filter(({ relay }) => relay !== null);
     post(
       { type: 'relay', vertex },

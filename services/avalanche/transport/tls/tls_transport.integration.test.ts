@@ -145,7 +145,7 @@ test('who may speak: TLS 1.3, the one group, a certificate of the one authority,
   expect(await dial(port, { ...right, ALPNProtocols: ['gameday-avalanche/1'] })).toMatch(/NO_APPLICATION_PROTOCOL/);
   expect(await dial(port, { ...right, ALPNProtocols: undefined as never })).toBe('closed');
   expect(await dial(port, tlsOptions(certificates[2]!))).toBe('closed');
-  expect(reasons.slice(-2)).toEqual(['process 1 does not speak gameday-avalanche/2', 'there is no process 2']);
+  expect(reasons.slice(-2)).toEqual(['process 1 does not speak gameday-avalanche/3', 'there is no process 2']);
 });
 
 test('a listener that offers less, is of another authority or is another process is not spoken to, whatever NODE_TLS_REJECT_UNAUTHORIZED says', async () => {

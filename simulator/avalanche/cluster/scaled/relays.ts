@@ -47,7 +47,7 @@ export class Relays {
   spread(vertex: SharedVertex, poll: Poll): void {
     const { machines, index, tick, network } = this.#process;
     const visit = (relay: number): Visit => ({ vertex, poll, relay, silent: 0, gathered: [] });
-    const all = this.#groups.routes(tick, this.#isConnected);
+    const all = this.#groups.routes(vertex.id, tick, this.#isConnected);
     const routes = all.filter(({ relay }) => relay !== null);
     const direct = visit(-1);
     for (const { relay } of routes) machines.transmit(index, relay!, vertex.bytes, VERTEX, 0, visit(relay!));
