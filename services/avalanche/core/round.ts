@@ -72,7 +72,7 @@ export class Round {
   #unreported: readonly NodeIndex[];
   #view = 0;
   #viewEndTick = Number.POSITIVE_INFINITY;
-  /** Since then it has been in this view with the reports of a quorum, and so long may the leader be silent. */
+  /** Since then it has had the reports of a quorum, and so long may the leader of this view be silent: all had the same time to report. */
   #waitingTick = 0;
   #absentTicks = Number.POSITIVE_INFINITY;
 
@@ -254,6 +254,7 @@ export class Round {
 
   #begin(tick: number): void {
     this.#hasReported = true;
+    this.#waitingTick = tick;
     this.#enter(this.#view, tick);
   }
 
@@ -261,7 +262,6 @@ export class Round {
     const ticks = Math.ceil(this.#parts.config.viewTicks * Math.min(PATIENCE_MAX, 1.5 ** view));
     this.#view = view;
     this.#viewEndTick = tick + ticks;
-    this.#waitingTick = tick;
     this.#absentTicks = Math.max(ABSENT.share * ticks, Math.min(ticks / 2, ABSENT.ticksMin));
   }
 
