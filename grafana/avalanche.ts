@@ -51,7 +51,8 @@ const slo = [
   }),
   stat({
     title: 'Accepted and reversed',
-    description: 'Transactions that were accepted, and whose rivals became final. That takes more than 15 % of hostile stake; then only final is safe.',
+    description:
+      'Transactions that were accepted, and whose rivals became final. That takes more than 15 % of hostile stake; then only final is safe.',
     unit: 'none',
     reduce: 'max',
     query: { expr: `sum(avalanche_transactions_total{${NODES},outcome="reversed"})`, legend: 'transactions' },
@@ -84,7 +85,8 @@ const red = [
   }),
   timeseries({
     title: 'Time to accepted',
-    description: 'From the submission to the promise of the polls. With more than 18 % of the stake away or rejecting, it is the time to final.',
+    description:
+      'From the submission to the promise of the polls. With more than 18 % of the stake away or rejecting, it is the time to final.',
     unit: 's',
     min: 0,
     queries: [

@@ -30,7 +30,7 @@ export async function findPeak(firstRate: number, offer: (rate: number) => Promi
     await step(Math.ceil(served === 0 ? tooMuch / 2 : Math.sqrt(served * tooMuch)));
   if (!steps.some(({ failed, planned }) => failed > (1 - SERVED_MIN) * planned))
     throw notFound(
-      `k6 could not offer ${tooMuch} operations a second, and the system served what it got: give k6 a core of its own`,
+      `k6 could not offer ${tooMuch} operations a second, and the system served what it got: give k6 a core of its own with \`own_core\``,
     );
   if (served === 0) throw notFound(`the system did not even serve ${tooMuch} operations a second: lower \`rate\``);
   return { perSecond: Math.round(Math.max(...steps.map(({ succeeded, seconds }) => succeeded / seconds))), steps };

@@ -63,6 +63,8 @@ export interface LoadPlan {
   readonly ratePerSecond: number;
   /** The highest rate of the profile is this multiple of the peak that the run measures first. The search begins at the written rate. */
   readonly ofPeak?: number;
+  /** k6 runs on the last core, and all else that the run has started on the others. */
+  readonly hasOwnCore?: boolean;
   /** With `count`: the time over which the operations are spread; 0 lets each client begin the next one as soon as it has an answer. */
   readonly durationMs: number;
   /** A k6 process ends after this time and the next one takes over, so that its memory and its files stay small; absent when one does it all. */

@@ -3,7 +3,6 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { plannedOperations } from '../../loadtests/profiles.ts';
-import { Child } from '../cluster/child.ts';
 import { reservePorts } from '../cluster/ports.ts';
 import type { ProcessRegistry } from '../cluster/registry.ts';
 import { entryFor } from '../load/entry.ts';
@@ -17,6 +16,7 @@ import { loadTimeMaxMs } from '../scenario/load_plan.ts';
 import { connectedNodes } from './connected_nodes.ts';
 import type { Journal } from './journal.ts';
 import { LoadFiles } from './load_files.ts';
+import { spawnK6 } from './load_spawn.ts';
 import type { ObserveOptions, Tools } from './options.ts';
 import { measurePeak } from './peak_search.ts';
 import { toolPaths } from './systems.ts';
@@ -204,7 +204,7 @@ export class LoadChain {
     return K6.start({
       binary: tools.get('k6')!.path,
       apiPort,
-      spawn: (child) => Child.start(child, registry),
+      spawn: (child) => spawnK6(child, scenario.load, registry),
       script,
       entry: entryFor(script, root, loaded.home),
       environment: { ...loaded.manifest.environment, ...prepared, ...loadEnvironment(input) },

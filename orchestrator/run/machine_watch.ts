@@ -11,6 +11,8 @@ export interface MachineWatchOptions {
   readonly metrics: Metrics;
   /** Process ids of the run's nodes and load; read every second, since faults replace them. */
   readonly pids: () => readonly number[];
+  /** Only these count, where k6 has another one to itself. */
+  readonly cores?: readonly number[];
   /** A file that may be written to, on the disk that the nodes use. */
   readonly probeFile: string;
   /** Where the kernel says how processes fare; there is none on macOS. */
@@ -107,7 +109,12 @@ export class MachineWatch {
   #read(): Reading | undefined {
     const proc = this.#options.proc ?? '/proc';
     try {
-      const [, ...ticks] = readFileSync(`${proc}/stat`, 'utf8').split('\n', 1)[0]!.split(/\s+/).map(Number);
+      const names = this.#options.cores?.map((core) => `cpu${core}`) ?? ['cpu'];
+      const rows = readFileSync(`${proc}/stat`, 'utf8')
+        .split('\n')
+        .map((line) => line.split(/\s+/))
+        .filter(([name]) => names.includes(name!));
+      const ticks = rows[0]!.slice(1).map((_, i) => rows.reduce((sum, row) => sum + Number(row[i + 1]), 0));
       // user nice system idle iowait irq softirq steal; what guests use is in `user`, too.
       const [, , , idle = 0, iowait = 0, , , stolen = 0] = ticks;
       const pids = this.#options.pids();

@@ -14,6 +14,7 @@ import type { Cluster, ClusterNode, ClusterOptions } from '../cluster/types.ts';
 import { systemClock } from '../faults/clock.ts';
 import { processesOf } from '../hosting.ts';
 import { ignoredOptions } from '../load/k6_environment.ts';
+import { splitCores } from '../load/own_core.ts';
 import { namedStatuses } from '../load/statuses.ts';
 import { type FaultRecord, type PhaseName, RUN_FILES } from '../model/record.ts';
 import { loadFiles, segmentFiles } from '../model/segment.ts';
@@ -32,6 +33,7 @@ import { ClockWatch } from './clock_watch.ts';
 import { faultStep } from './events.ts';
 import type { Journal } from './journal.ts';
 import { LoadChain } from './load_chain.ts';
+import { besideK6 } from './load_spawn.ts';
 import { MachineWatch } from './machine_watch.ts';
 import { createRunMetrics, type RunMetrics } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';
@@ -117,9 +119,11 @@ class Observation {
       now: systemClock.now,
       peakPerSecond: () => journal.record.peak?.perSecond,
     });
+    const cores = scenario.load.hasOwnCore ? splitCores()?.others : undefined;
     this.#machine = new MachineWatch({
+      cores,
       metrics: this.#metrics.metrics,
-      pids: () => [...registry.processes.map(({ pid }) => pid), process.pid],
+      pids: () => (cores ? besideK6(registry) : [...registry.processes.map(({ pid }) => pid), process.pid]),
       probeFile: join(journal.directory.path, 'fsync-probe'),
     });
     this.#faults = new RunFaults({

@@ -2,7 +2,6 @@
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { highestRate, plannedOperations } from '../../loadtests/profiles.ts';
-import { Child } from '../cluster/child.ts';
 import { reservePorts } from '../cluster/ports.ts';
 import { entryFor } from '../load/entry.ts';
 import { type LoadInput, loadInput } from '../load/environment.ts';
@@ -14,6 +13,7 @@ import { RUN_FILES } from '../model/record.ts';
 import { loadTimeMaxMs } from '../scenario/load_plan.ts';
 import { operationsOf, totalOf } from '../verdict/load_seen.ts';
 import type { LoadChainParts } from './load_chain.ts';
+import { spawnK6 } from './load_spawn.ts';
 import { toolPaths } from './systems.ts';
 
 /** Long against what a system can take into its queues. */
@@ -99,7 +99,7 @@ async function runK6(parts: LoadChainParts, input: LoadInput, directory: string,
   const k6 = await K6.start({
     binary: tools.get('k6')!.path,
     apiPort: api.ports[0]!,
-    spawn: (child) => Child.start(child, registry),
+    spawn: (child) => spawnK6(child, scenario.load, registry),
     script,
     entry: entryFor(script, root, home),
     environment: { ...manifest.environment, ...prepared, GAMEDAY_LOAD: JSON.stringify(input) },

@@ -135,6 +135,12 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
       path('rate'),
       `the load has a rate of ${ratePerSecond}/s: expected more than 0/s and at most ${RATE_MAX}/s`,
     );
+  const restarting = scenario.faults.find(({ kind }) => ['kill', 'restart', 'upgrade'].includes(kind));
+  if (scenario.load.hasOwnCore && restarting !== undefined)
+    yield at.problem(
+      ['load', 'own_core'],
+      `fault "${restarting.name}" starts a node again, which would then share the core of k6: leave out one of the two`,
+    );
   if (scenario.load.ofPeak === 0) yield at.problem(['load', 'of_peak'], '`of_peak` is 0%: expected more, such as 200%');
   if (!paced && scenario.faults.length > 0)
     yield at.problem(['load'], 'the load needs a `duration`, since it has to last as long as the faults');

@@ -43,6 +43,7 @@ export interface LoadSource {
   /** Of the open model: absent with the profile `count`. */
   readonly rate?: string;
   readonly of_peak?: string;
+  readonly own_core?: boolean;
   /** Absent only with the profile `count`: then nothing sets a pace. */
   readonly duration?: string;
   readonly segment?: string;

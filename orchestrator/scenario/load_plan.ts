@@ -21,6 +21,7 @@ export function loadPlan(source: LoadSource, overlay: OverlaySource['load'], tim
     deadlineMs: parsed(source.deadline, parseDuration),
     history: source.history,
     via: source.via,
+    hasOwnCore: source.own_core,
     ...segment(overlay?.segment ?? source.segment, durationMs, timeScale),
     readShare: source.read_share === undefined ? undefined : parsed(source.read_share, parsePercent),
   };

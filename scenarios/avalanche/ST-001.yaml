@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The run measures its peak first, and holds twice that for 20 s. Goodput is compared with that peak, so the machine must keep its speed:
-# on a shared one this can fail. One k6 process holds the transactions for a peak of 2,190 a second; beyond that, shorten the load.
+# on a shared one this can fail. k6 has a core of its own, since on two cores it needs most of one.
+# One k6 process holds the transactions for a peak of 2,190 a second; beyond that, shorten the load.
 version: 2
 id: ST-001
 title: "Twice the peak, with 95 % of the processors in use"
@@ -8,7 +9,16 @@ system: avalanche
 nodes: 150
 host_nodes: 50
 
-load: { script: avalanche/overload.ts, profile: load, rate: 200/s, of_peak: 200%, duration: 25s, deadline: 2s }
+load:
+  {
+    script: avalanche/overload.ts,
+    profile: load,
+    rate: 300/s,
+    of_peak: 200%,
+    own_core: true,
+    duration: 25s,
+    deadline: 2s,
+  }
 # AvalancheGoodputLow is judged only in a run of a minute.
 settle: 40s
 

@@ -10,7 +10,7 @@ test.each<[Given, unknown[]]>([
   [
     { record, metrics: { iterations: { count: 110 } } },
     [
-      'k6 could not offer 200% of the measured peak of 10/s: it started 110 of 120 operations; give it a core of its own',
+      'k6 could not offer 200% of the measured peak of 10/s: it started 110 of 120 operations; give it a core of its own with `own_core`',
     ],
   ],
   [{ record, metrics: { operations_succeeded: { count: 120 } } }, [expect.stringContaining('but 20/s were served')]],

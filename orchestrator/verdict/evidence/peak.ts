@@ -29,7 +29,7 @@ export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: L
   if (started >= STARTED_MIN * planned) return [shown(`the load went up to ${what}`)];
   return [
     missing(
-      `k6 could not offer ${what}: it started ${started.toLocaleString('en')} of ${counted(planned, 'operation')}; give it a core of its own`,
+      `k6 could not offer ${what}: it started ${started.toLocaleString('en')} of ${counted(planned, 'operation')}; give it a core of its own with \`own_core\``,
     ),
   ];
 }

@@ -20,11 +20,15 @@ test('nobody is refused within the limit, nor in a burst', () => {
   expect(refusedAt([...during(0, 3000, WAITING_MS_MAX), ...during(3000, 3600, LONG), [3600, 0]])).toEqual([]);
 });
 
-test('a lasting overload is refused, and then whenever the limit is passed again', () => {
-  expect(refusedAt([[0, 0], ...during(100, 1200, LONG), [1200, 0], [1300, LONG]])).toEqual([1000, 1100, 1300]);
+test('a lasting overload is refused, and then whenever work waits a fifth of the limit', () => {
+  expect(refusedAt([[0, 0], ...during(100, 1200, LONG), [1200, 100], [1300, 101]])).toEqual([1000, 1100, 1300]);
 });
 
 test('a burst long after an overload is taken, and so is the first client after a stall', () => {
   const overload = during(0, 1100, LONG);
   expect(refusedAt([...overload, ...during(1100, 4000, 0), [4000, LONG], [9000, 5000]])).toEqual([1000]);
+});
+
+test('a process that is only slow takes all clients again ten seconds after an overload', () => {
+  expect(refusedAt([...during(0, 1100, LONG), ...during(1100, 20_000, 200)]).at(-1)).toBe(10_900);
 });
