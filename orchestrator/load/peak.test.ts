@@ -24,8 +24,18 @@ test('of a system that collapses beyond its peak, the peak is found within a fif
     200,
     system((rate) => (rate > 700 ? 100 : rate)),
   );
-  expect(steps.map(({ ratePerSecond }) => ratePerSecond)).toEqual([200, 400, 800, 566, 673]);
+  expect(steps.map(({ ratePerSecond }) => ratePerSecond)).toEqual([200, 400, 800, 800, 566, 673]);
   expect(perSecond).toBe(673);
+});
+
+test('a step that fails only the first time is not taken for the peak', async () => {
+  let isCold = true;
+  const served = (rate: number) => {
+    const most = isCold && rate >= 400 ? 300 : 900;
+    isCold &&= rate < 400;
+    return Math.min(rate, most);
+  };
+  expect((await findPeak(200, system(served))).perSecond).toBe(900);
 });
 
 test.each([

@@ -1,4 +1,4 @@
-/** Finds the most operations a second that a system serves: steady loads that double until one is too much, then two in between. */
+/** Finds the most operations a second that a system serves: steady loads that double until one is too much twice, then two in between. */
 import type { PeakRecord, PeakStep } from '../model/peak.ts';
 import { LoadError } from './k6.ts';
 
@@ -24,6 +24,10 @@ export async function findPeak(firstRate: number, offer: (rate: number) => Promi
   };
   for (let doublings = 0; tooMuch === Number.POSITIVE_INFINITY; doublings += 1) {
     if (doublings > DOUBLINGS_MAX) throw notFound(`the system served ${served} operations a second: raise \`rate\``);
+    await step(firstRate * 2 ** doublings);
+    if (tooMuch === Number.POSITIVE_INFINITY) continue;
+    // The first load beyond all earlier ones meets cold code and new connections. A peak that is too low would make the test easy.
+    tooMuch = Number.POSITIVE_INFINITY;
     await step(firstRate * 2 ** doublings);
   }
   for (let left = BISECTIONS; left > 0; left -= 1)

@@ -66,6 +66,8 @@ export class Agreement {
   readonly #electorate: Electorate;
   /** By view, kind and checkpoint. */
   readonly #tallies = new Map<string, Tally>();
+  /** Those of `notarize`, by view. */
+  readonly #notarizing = new Map<number, Tally[]>();
   /** What each node has cast, by view. */
   readonly #cast = new Map<number, Signed<Ballot>>();
   readonly #notarized = new Map<number, Id>();
@@ -87,6 +89,15 @@ export class Agreement {
 
   isSkipped(view: number): boolean {
     return this.#skipped.has(view);
+  }
+
+  /** Whether the votes of a view are so divided that those who have not voted cannot notarize anything. */
+  isSplit(view: number): boolean {
+    const tallies = this.#notarizing.get(view) ?? [];
+    if (tallies.length < 2) return false;
+    const electorate = this.#electorate;
+    const voted = electorate.stakeOf(new Set(tallies.flatMap(({ ballots }) => ballots.flatMap(signersOf))));
+    return tallies.every(({ stake }) => !electorate.isQuorum(stake + electorate.total - voted));
   }
 
   /** Counts a ballot of this height. @param view that this node is in @returns what no honest node signs, if this shows it */
@@ -157,6 +168,7 @@ export class Agreement {
     if (tally === undefined) {
       tally = { ballots: [], stake: 0, deciding: 0 };
       this.#tallies.set(key, tally);
+      if (kind === 'notarize' && !this.#notarizing.get(view)?.push(tally)) this.#notarizing.set(view, [tally]);
     }
     if (!this.#electorate.isQuorum(tally.stake)) tally.deciding += 1;
     tally.ballots.push(ballot);

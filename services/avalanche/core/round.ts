@@ -142,7 +142,7 @@ export class Round {
     }
     if (this.#unreported.length > 0) this.#report(outbox);
     if (!this.#parts.electorate.isQuorum(this.#reported.stake)) this.#waitingTick = tick;
-    if (tick < this.#viewEndTick && !this.#isLeaderAbsent(tick)) return;
+    if (tick < this.#viewEndTick && !this.#isLeaderAbsent(tick) && !this.#agreement.isSplit(this.#view)) return;
     this.#vote('skip', this.#view, '', outbox);
     this.advance(tick, outbox);
   }

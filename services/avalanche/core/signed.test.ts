@@ -27,3 +27,14 @@ test('a node in several joint ballots counts once, and is accused if they differ
   expect(agreement.finalized).toEqual({ view: 0, checkpoint: 'a' });
   expect(agreement.record(ballot([4, 5], 'b'), 0)).toMatchObject({ culprit: 5 });
 });
+
+test('a view is split when no proposal can be notarized any more, which less than a third cannot bring about', () => {
+  const isSplitBy = (...votes: [number[], string][]) => {
+    const agreement = new Agreement(new Electorate([1, 1, 1, 1, 1, 1, 1], consensusRules));
+    for (const [signers, checkpoint] of votes)
+      agreement.record({ ...ballot(signers, checkpoint), kind: 'notarize' }, 0);
+    return agreement.isSplit(0);
+  };
+  expect(isSplitBy([[0], 'a'], [[5, 6], 'b'], [[5, 6], 'c'])).toBe(false);
+  expect(isSplitBy([[0, 1, 2], 'a'], [[4, 5, 6], 'b'])).toBe(true);
+});
