@@ -239,14 +239,15 @@ test('a leader that has not reported is skipped long before its view ends', () =
   expect(network.nodesWith('final', 't').length).toBeGreaterThanOrEqual(3);
 });
 
-test('a leader that is only late is not skipped at once', () => {
+test('a leader that is only late is not skipped at once, but it is waited for only once', () => {
   const network = new Network(4, { viewTicks: 200, checkpointTicks: 10 });
   const leader = new Electorate([1, 1, 1, 1], consensusRules).leaderOf(1, 0);
   network.hears = (from) => from !== leader;
   network.submit((leader + 1) % 4, transaction('t', 'x', 0));
-  network.run(90);
-  expect(network.nodesWith('final', 't')).toEqual([]);
   network.run(60);
+  expect(network.nodesWith('final', 't')).toEqual([]);
+  // It leads the next view, too.
+  network.run(30);
   expect(network.nodesWith('final', 't').length).toBeGreaterThanOrEqual(3);
 });
 

@@ -37,7 +37,7 @@ spec:
             system: avalanche
           annotations:
             summary: Transactions were accepted, and then a rival became final.
-            description: '{{ $value | printf "%.0f" }} accepted transactions were reversed. Clients that relied on "accepted" were told something that is no longer true. More nodes collude in polls than the parameters are made for: act on "final" only until they are found.'
+            description: '{{ $value | printf "%.0f" }} accepted transactions were reversed. Clients that relied on "accepted" were told something that is no longer true. More than 15 % of the stake is hostile. Below a third "final" is still safe: act on that only, until they are found.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheAcceptedReversed.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
         - alert: AvalancheCorruptRecord
