@@ -1,4 +1,3 @@
-import { hash64 } from '../../../../kit/hash.ts';
 import { ballotBy, idOf, isSigned, reportBy, signersOf, UNSIGNED } from '../statements.ts';
 import type {
   Ballot,
@@ -40,11 +39,12 @@ const LIES_MAX = 1024;
 const VIEWS_MAX = 16;
 
 /**
- * Shows half of the processes, those with even or with odd numbers, what it means, and the others something else, signed as well. Which half is told of a
- * checkpoint its id says: so accomplices that know nothing of each other tell the same half the same, and beyond a third both halves are certain.
+ * Shows its own half of the processes, those with even or with odd numbers, what it means, and the others something else, signed as well. An accomplice
+ * votes for the proposal of its half, so all tell the same half the same, and beyond a third both halves are certain.
  */
 export class Equivocator implements ConsensusNode {
   readonly #node: ConsensusNode;
+  /** Its own half, and the other one. */
   readonly #sides: readonly [readonly NodeIndex[], readonly NodeIndex[]];
   readonly #digest: Digest;
   readonly #lies = new Set<Id>();
@@ -60,7 +60,8 @@ export class Equivocator implements ConsensusNode {
     this.#digest = digest;
     const processOf = (each: NodeIndex) => Math.floor(each / hostNodes);
     const others = Array.from({ length: nodes }, (_, i) => i).filter((i) => processOf(i) !== processOf(index));
-    this.#sides = [others.filter((i) => processOf(i) % 2 === 0), others.filter((i) => processOf(i) % 2 === 1)];
+    const isOfOwnHalf = (each: NodeIndex) => processOf(each) % 2 === processOf(index) % 2;
+    this.#sides = [others.filter(isOfOwnHalf), others.filter((each) => !isOfOwnHalf(each))];
   }
 
   step(input: Input): Output {
@@ -77,7 +78,7 @@ export class Equivocator implements ConsensusNode {
       this.#lies.add(idOf(lie));
       for (const id of this.#lies) if (this.#lies.size > LIES_MAX) this.#lies.delete(id);
       const { statement } = stated;
-      const [half, others] = this.#halves(statement);
+      const [half, others] = this.#sides;
       const pair = [
         { statement, to: half },
         { statement: lie, to: others },
@@ -88,24 +89,13 @@ export class Equivocator implements ConsensusNode {
     return { ...output, statements: [...statements, ...late] };
   }
 
-  /** Who is told of it, and the others. */
-  #halves(statement: Statement): readonly [readonly NodeIndex[], readonly NodeIndex[]] {
-    const checkpoint =
-      statement.type === 'proposal'
-        ? statement.proposal.checkpoint.id
-        : statement.type === 'ballot'
-          ? statement.ballot.checkpoint
-          : '';
-    return checkpoint !== '' && halfOf(checkpoint) === 1 ? [this.#sides[1], this.#sides[0]] : this.#sides;
-  }
-
   /** The vote for a proposal that came after this node had voted for another one of the view. */
   #late({ view, checkpoint: { id, height } }: Proposal): Output['statements'] {
     const voted = this.#notarized.get(`${height}/${view}`);
-    if (voted === undefined || voted.checkpoint === id || halfOf(voted.checkpoint) === halfOf(id)) return [];
+    if (voted === undefined || voted.checkpoint === id) return [];
     const statement = ballotBy(signersOf(voted), { ...voted, checkpoint: id }, this.#digest);
     this.#lies.add(idOf(statement));
-    return [{ statement, to: this.#halves(statement)[0] }];
+    return [{ statement, to: this.#sides[1] }];
   }
 
   #contradict(statement: Statement): Statement | null {
@@ -119,8 +109,11 @@ export class Equivocator implements ConsensusNode {
         this.#report = [report, empty.report];
         return empty.report.id === report.id ? null : empty;
       }
-      case 'proposal':
-        return { type: 'proposal', proposal: this.#otherProposal(statement.proposal) };
+      case 'proposal': {
+        const proposal = this.#otherProposal(statement.proposal);
+        this.#note(proposal);
+        return { type: 'proposal', proposal };
+      }
       case 'ballot':
         return this.#otherBallot(statement.ballot);
     }
@@ -154,11 +147,6 @@ export class Equivocator implements ConsensusNode {
     if (!known.includes(checkpoint.id)) this.#proposed.set(key, [...known, checkpoint.id]);
     forgetOld(this.#proposed);
   }
-}
-
-/** Which half of the nodes is told of a checkpoint: 0 or 1. */
-function halfOf(checkpoint: Id): number {
-  return hash64(checkpoint).lo & 1;
 }
 
 function forgetOld(byView: Map<string, unknown>): void {
