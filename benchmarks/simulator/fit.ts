@@ -14,6 +14,9 @@ const PEAK_SECONDS = { least: 3, most: 12 };
 /** Each try changes a few factors at random, by about this much at first and at last. */
 const SEARCH = { tries: 150, first: 0.3, last: 0.05 };
 
+/** The weight of a cost that differs from the last fit, beside a figure that is as far off. Twenty noisy figures do not decide nine factors. */
+const PRIOR = 0.25;
+
 export interface Setting {
   readonly processes: number;
   readonly hostNodes: number;
@@ -79,7 +82,12 @@ export async function fitModel(
   signal: AbortSignal,
 ): Promise<Model> {
   const errorOf = async (model: Model) => {
+    const [costs, before] = [
+      { ...model.hardware, ...model.costs },
+      { ...HARDWARE, ...COSTS },
+    ];
     let sum = 0;
+    for (const [name] of Object.values(FACTORS)) sum += PRIOR * Math.log(costs[name!] / before[name!]) ** 2;
     for (const [setting, real] of measured) {
       const { figures } = await predict(setting, model, signal);
       for (const name of FIGURES) sum += Math.log(figures[name] / real[name]) ** 2;

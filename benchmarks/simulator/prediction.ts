@@ -5,15 +5,16 @@ import { type BenchContext, beside } from '../bench.ts';
 import { CLIENTS, FIGURES, type Figures, fitModel, predict, type Setting } from './fit.ts';
 
 const SECONDS = 20;
+const WARM_UP_SECONDS = 6;
 /** Transactions of a peak, for one second of `--seconds` and one process. */
 const PEAK_OPERATIONS = 1500;
 
-/** At the low rate two cores are mostly idle, and at the high one mostly busy. */
+/** At the high rate two cores are more than half busy. Closer to the knee, two real runs of the same work differ threefold. */
 const setting = (processes: number, hostNodes: number): Setting => ({
   processes,
   hostNodes,
-  low: Math.max(10, Math.round(168 / processes)),
-  high: Math.round(2600 / processes ** 1.5),
+  low: Math.max(8, Math.round(168 / processes)),
+  high: Math.max(16, Math.round(1800 / processes ** 1.5)),
 });
 
 export const FITTED = [setting(2, 40), setting(4, 30), setting(8, 25), setting(16, 20)];
@@ -75,8 +76,12 @@ export async function measureAll(context: BenchContext, all: readonly Setting[])
     const load = (rate: number, count: number, warmUp: number) =>
       ({ wait: 'accepted', rate, count, warmUp, clients: rate === 0 ? CLIENTS : rate + 64 }) as const;
     const peak = Math.ceil((PEAK_OPERATIONS * seconds) / processes);
-    // The peak comes first, and its first half lets V8 compile.
-    return [load(0, peak, peak), load(high, high * seconds, 2 * high), load(low, low * seconds, 2 * low)] as const;
+    // The peak comes first, and its first half lets V8 compile. RocksDB cleans up after it, which the low rate has room for.
+    return [
+      load(0, peak, peak),
+      load(low, low * seconds, WARM_UP_SECONDS * low),
+      load(high, high * seconds, 2 * high),
+    ] as const;
   };
   const needed = (each: Setting) => loadsOf(each).reduce((sum, { count, warmUp }) => sum + count + warmUp, 0);
   const bodies = await sign(context, Math.max(...all.map(needed)));
@@ -85,7 +90,7 @@ export async function measureAll(context: BenchContext, all: readonly Setting[])
     context.onProgress(`${each.processes * each.hostNodes} real nodes in ${each.processes} processes`);
     await onNetwork(context, each, bodies, async (network) => {
       const loads = loadsOf(each);
-      const [peak, high, low] = [
+      const [peak, low, high] = [
         await network.measure(loads[0]),
         await network.measure(loads[1]),
         await network.measure(loads[2]),
@@ -97,7 +102,7 @@ export async function measureAll(context: BenchContext, all: readonly Setting[])
         high_p95: high.p95Seconds,
         peak: peak.perSecond,
       };
-      measured.set(each, { figures, lowCores: low.nodeSeconds / (seconds + 2) });
+      measured.set(each, { figures, lowCores: low.nodeSeconds / (seconds + WARM_UP_SECONDS) });
     });
   }
   return measured;
