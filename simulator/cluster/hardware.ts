@@ -25,8 +25,8 @@ export const HARDWARE: Hardware = {
   isShared: false,
   costFactor: 1,
   wakeUs: 80,
-  messageUs: 33,
+  messageUs: 40,
   bytesPerUs: 700,
-  clientUs: 205,
-  syncUs: 200,
+  clientUs: 215,
+  syncUs: 227,
 };

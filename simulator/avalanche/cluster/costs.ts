@@ -24,24 +24,24 @@ const [REQUESTS, STORING, INTAKE, POLLS, AGREEMENT, APPLYING, TICKS] = [1, 2, 3,
 /** In microseconds. */
 export const COSTS = {
   /** Of a further thread: one attempt to sign with ML-DSA-65, a verification, and a commit with each transaction in it. */
-  attempt: 185,
-  verify: 200,
+  attempt: 222,
+  verify: 240,
   commit: 250,
-  committed: 15,
+  committed: 12.6,
   /** Of several at once: the garbage collector and RocksDB, for each transaction, and in one burst. */
-  cleanUp: 60,
+  cleanUp: 78,
   burst: 120_000,
   /** All others are of the main thread. To hand a job to a further thread, and to take its result. */
-  job: 15,
-  request: 100,
+  job: 12.6,
+  request: 84,
   vertex: 130,
-  transaction: 15,
-  statement: 20,
+  transaction: 12.6,
+  statement: 17,
   /** Of the core: an input, each transaction of a vertex, and each transaction and report of a checkpoint. */
   step: 13,
-  intake: 4,
-  final: 6,
-  report: 13,
+  intake: 3.4,
+  final: 5,
+  report: 11,
   seal: 10,
 };
 
