@@ -25,7 +25,7 @@ test('the quick catalogue passes and has its pictures; any number of workers giv
       .filter((name) => name.endsWith('.svg'))
       .sort(),
   ).toEqual(['accepted.svg', 'latency.svg', 'safe-region.svg', 'throughput.svg']);
-  expect(readFileSync(join(directory, 'report.md'), 'utf8')).toMatch(/\| 1,000 \| region \| ✔ pass \| 200\/s \|/);
+  expect(readFileSync(join(directory, 'report.md'), 'utf8')).toMatch(/\| 1,000 \| 50 \| region \| ✔ pass \| 200\/s \|/);
   const [again] = (await scale('--workers', '1', '--only', 'CT-004')).runs;
   expect(again!.traceHash).toMatch(/^[0-9a-f]{16}$/);
   expect(again!.traceHash).toBe(runs.find(({ name }) => name === again!.name)!.traceHash);
