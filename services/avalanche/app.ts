@@ -3,6 +3,7 @@ import { addFaultRoutes } from '../../kit/admin_routes.ts';
 import { deferred } from '../../kit/deferred.ts';
 import { errorBody, ServiceError } from '../../kit/errors.ts';
 import { createApp } from '../../kit/http.ts';
+import { sendError } from '../../kit/http_errors.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
 import { requestOptions } from '../../kit/request_options.ts';
@@ -50,7 +51,16 @@ export async function createAvalancheApp({
     '/transactions',
     {
       schema: { body: schemas.submission, querystring: schemas.waitQuery },
-      onRequest: async () => node.admit(),
+      // Under overload every other request ends here, so this takes the shortest way to its answer.
+      onRequest: (_request, reply, done) => {
+        try {
+          node.admit();
+        } catch (error) {
+          if (error instanceof ServiceError) return void sendError(reply, error);
+          throw error;
+        }
+        done();
+      },
       // What is refused before the node sees it: it counts the rest.
       onError: (_request, _reply, error, done) => {
         const { code, validation } = error;

@@ -21,6 +21,7 @@ import { consensusRules } from './core/rules.ts';
 import type { Evidence, Id } from './core/types.ts';
 import type { Culprit, NodeDecorators } from './faults/avalanche_faults.ts';
 import { corruptRecord } from './faults/corrupt_record.ts';
+import { Accepting } from './host/accepting.ts';
 import { Clients } from './host/clients.ts';
 import { Host } from './host/host.ts';
 import type { Nodes } from './host/nodes.ts';
@@ -60,6 +61,7 @@ interface Opened {
   readonly verifier: Verifier;
   readonly metrics: AvalancheMetrics;
   readonly parameters: ConsensusParameters;
+  readonly accepting: Accepting;
 }
 
 /** A process with its nodes: serves its clients, and shows its state. */
@@ -84,7 +86,8 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     makeSyncedDirectory(dataDirectory);
     const lock = await DirectoryLock.acquire(dataDirectory);
     const metrics = createAvalancheMetrics(parts.metrics);
-    const share = new ThreadShare();
+    const accepting = new Accepting();
+    const share = new ThreadShare({ defer: (start) => accepting.after(start) });
     let archive: Archive | null = null;
     try {
       if (config.peers.length > 0)
@@ -107,7 +110,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       const node = new AvalancheNode(
         config,
         parts,
-        { lock, archive, validators, verifier, metrics, parameters },
+        { lock, archive, validators, verifier, metrics, parameters, accepting },
         recovered,
       );
       await node.#transactions.restore(archive.decisions(), node.#host.nodes.core.resumed);
@@ -121,7 +124,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
   }
 
   private constructor(config: AvalancheConfig, parts: NodeParts, opened: Opened, recovered: Recovered | null) {
-    const { archive, validators, verifier, metrics, parameters } = opened;
+    const { archive, validators, verifier, metrics, parameters, accepting } = opened;
     const { logger, decorators } = parts;
     this.#config = config;
     this.#parts = parts;
@@ -139,7 +142,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     const observation = new Observation(metrics);
     this.#host = new Host({
       ...{ validators, parameters, recovered, archive, tolerantArchive: this.#tolerantArchive, verifier, outbox },
-      ...{ random: parts.random, deliver: decorators?.deliver, hinder: decorators?.hinder },
+      ...{ accepting, random: parts.random, deliver: decorators?.deliver, hinder: decorators?.hinder },
       onFailure: (error) => {
         // All that is under way fails as well; and what is under way at the end finds the archive closed.
         if (this.#hasFailed || this.#isClosing) return;
@@ -170,7 +173,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
   }
 
   clientConnected(): void {
-    this.#host.clientConnected();
+    this.#opened.accepting.connected();
   }
 
   admit(): void {

@@ -3,7 +3,7 @@ import type { Submission, TransactionBody, TransactionView } from '../api.ts';
 import type { Id, Transaction } from '../core/types.ts';
 import type { AvalancheMetrics } from '../metrics.ts';
 import type { Verifier } from '../signatures/verifier.ts';
-import { Crowd } from './crowd.ts';
+import { Crowd, SHORT_WAITING_MS_MAX } from './crowd.ts';
 import type { Host } from './host.ts';
 import { RefusedError, readTransaction } from './submission.ts';
 import { TransactionTrace } from './tracing.ts';
@@ -13,7 +13,7 @@ import type { Transactions } from './transactions.ts';
 const CHECKED_MAX = 1000;
 
 export interface ClientsParts {
-  readonly host: Pick<Host, 'nodes' | 'submit' | 'watch' | 'backlogMs' | 'pauseMs'>;
+  readonly host: Pick<Host, 'nodes' | 'submit' | 'watch' | 'backlogMs' | 'elsewhereMs' | 'overloaded' | 'pauseMs'>;
   readonly transactions: Transactions;
   readonly verifier: Pick<Verifier, 'verify'>;
   readonly metrics: AvalancheMetrics;
@@ -123,8 +123,12 @@ export class Clients {
     const [oldest] = this.#checked;
     const checkedMs = oldest === undefined ? 0 : performance.now() - oldest.sinceMs;
     const waitedMs = Math.max(checkedMs, transactions.unstoredMs - host.pauseMs, host.backlogMs);
-    if (this.#crowd.isTooLarge(waitedMs))
-      throw new RefusedError('overload', `this process is ${Math.round(waitedMs)} ms behind: try again later`);
+    const { elsewhereMs } = host;
+    const longestMs = Math.max(waitedMs, elsewhereMs);
+    if (!this.#crowd.isTooLarge(longestMs, this.#checked.size + transactions.unstored)) return;
+    if (waitedMs > SHORT_WAITING_MS_MAX) host.overloaded();
+    const who = elsewhereMs > waitedMs ? 'other processes are' : 'this process is';
+    throw new RefusedError('overload', `${who} ${Math.round(longestMs)} ms behind: try again later`);
   }
 
   #refuseOverload(): void {

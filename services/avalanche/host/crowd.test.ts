@@ -20,6 +20,12 @@ test('nobody is refused within the limit, nor in a burst', () => {
   expect(refusedAt([...during(0, 3000, WAITING_MS_MAX), ...during(3000, 3600, LONG), [3600, 0]])).toEqual([]);
 });
 
+test('a large burst is refused as soon as it is beyond the limit', () => {
+  expect(new Crowd().isTooLarge(WAITING_MS_MAX, 1000)).toBe(false);
+  expect(new Crowd().isTooLarge(LONG, 150)).toBe(false);
+  expect(new Crowd().isTooLarge(LONG, 151)).toBe(true);
+});
+
 test('a lasting overload is refused, and then whenever work waits a fifth of the limit', () => {
   expect(refusedAt([[0, 0], ...during(100, 1200, LONG), [1200, 100], [1300, 101]])).toEqual([1000, 1100, 1300]);
 });

@@ -1,15 +1,17 @@
-/** The one limit: how long a client's transaction may wait in this process until it is stored, beyond the pause between batches. */
+/** The one limit: how long a client's transaction may wait until it is stored, here or at a third of the stake, beyond the pause between batches. */
 export const WAITING_MS_MAX = 500;
-/** A stall or a burst that is over within this time is taken whole. */
-const LASTING_MS = 1000;
+/** A stall or a burst is taken whole if it is over within this time, and no more than so many transactions wait. */
+const BURST = { ms: 1000, transactions: 150 };
 /** An overload goes on while clients are refused at least so often. */
 const GOING_ON_MS = 2000;
-/** Then the queue is kept short, at a share of the limit. Now and then it may grow again, in case the process is only slow. */
-const SHORT = { share: 0.2, forMs: 10_000 };
+/** Then the queue is kept short. */
+export const SHORT_WAITING_MS_MAX = WAITING_MS_MAX / 5;
+/** After this time it may grow again, in case the process is only slow. */
+const SHORT_FOR_MS = 10_000;
 
 /**
- * Tells a lasting overload from a burst. It looks only at waiting within this process, whatever the size of the network: transactions that wait for
- * the votes of others or for a checkpoint keep nobody out.
+ * Tells a lasting overload from a burst. It looks only at waiting for work, whatever the size of the network: transactions that wait for
+ * distant or silent voters, or for a checkpoint, keep nobody out.
  */
 export class Crowd {
   readonly #now: () => number;
@@ -24,17 +26,18 @@ export class Crowd {
     this.#now = now;
   }
 
-  /** @param waitedMs how long the oldest work has waited */
-  isTooLarge(waitedMs: number): boolean {
+  /** @param waitedMs how long the oldest work has waited @param waiting transactions of this process's clients that are not stored yet */
+  isTooLarge(waitedMs: number, waiting = 0): boolean {
     const nowMs = this.#now();
     // Nothing is known of a time in which no client came, or in which the process stood still.
     if (waitedMs <= WAITING_MS_MAX || nowMs > this.#lookedMs + GOING_ON_MS) this.#calmMs = nowMs;
     this.#lookedMs = nowMs;
     const isGoingOn = nowMs <= this.#refusedMs + GOING_ON_MS;
-    const isOver = waitedMs > WAITING_MS_MAX && (isGoingOn || nowMs >= this.#calmMs + LASTING_MS);
+    const isBurst = !isGoingOn && nowMs < this.#calmMs + BURST.ms && waiting <= BURST.transactions;
+    const isOver = waitedMs > WAITING_MS_MAX && !isBurst;
     if (isOver) this.#overMs = nowMs;
-    const isShort = isGoingOn && nowMs < this.#overMs + SHORT.forMs;
-    const isRefused = isOver || (isShort && waitedMs > SHORT.share * WAITING_MS_MAX);
+    const isShort = isGoingOn && nowMs < this.#overMs + SHORT_FOR_MS;
+    const isRefused = isOver || (isShort && waitedMs > SHORT_WAITING_MS_MAX);
     if (isRefused) this.#refusedMs = nowMs;
     return isRefused;
   }

@@ -19,8 +19,10 @@ import type { Validators } from '../signatures/validators.ts';
 import type { Verifier } from '../signatures/verifier.ts';
 import type { Archive } from '../storage/archive.ts';
 import { digest } from '../wire/digest.ts';
+import type { Accepting } from './accepting.ts';
 import { Answers } from './answers.ts';
 import { ArchiveReader } from './archive_reader.ts';
+import { Backlogs, TELL_MS } from './backlogs.ts';
 import { Batches } from './batches.ts';
 import { Certificates } from './certificates.ts';
 import { Checkpoints } from './checkpoints.ts';
@@ -48,6 +50,7 @@ export interface HostParts extends NodesParts {
   readonly tolerantArchive: TolerantArchive;
   readonly verifier: Verifier;
   readonly outbox: Outbox;
+  readonly accepting?: Accepting;
   /** Only with `--faults`. */
   readonly deliver?: NodeDecorators['deliver'];
   /** Only with `--faults`: before each input of the core. */
@@ -81,6 +84,7 @@ export class Host {
   readonly #evidence = new EvidenceFilter();
   readonly #timers: readonly NodeJS.Timeout[];
   readonly #batches: Batches<Transaction>;
+  readonly #backlogs: Backlogs;
   readonly #connected = new Set<number>();
   /** New vertices of this process. Each is sent when the core has had it. */
   readonly #unsent = new Set<Id>();
@@ -93,7 +97,8 @@ export class Host {
     const checks = new Checks(verifier, validators);
     const processes = validators.stakes.length / validators.own.length;
     const seals = new Seals();
-    const scheduler = new InputScheduler((input) => this.#step(input), parameters.pollTimeoutTicks * TICK_MS);
+    const queryMsMax = parameters.pollTimeoutTicks * TICK_MS;
+    const scheduler = new InputScheduler((input) => this.#step(input), queryMsMax, undefined, parts.accepting);
     scheduler.onSlice = () => outbox.flush();
     this.#scheduler = scheduler;
     this.nodes = new Nodes(parts, digest);
@@ -147,14 +152,23 @@ export class Host {
       keysOf: (signer) => validators.own[signer - validators.first]!,
       storeVertex: (vertex) => vertices.store(vertex),
     });
+    const stakes = Array<number>(processes).fill(0);
+    for (const [node, stake] of validators.stakes.entries()) stakes[validators.processOf(node)]! += stake;
+    const backlogs = new Backlogs({ stakes, post: (ms, to) => outbox.post({ type: 'backlog', ms }, [to]) });
+    this.#backlogs = backlogs;
     this.incoming = new Incoming({
+      backlogs,
       ...{ validators, checks, archive, cache, peerRequests, vertices, certificates, scheduler, seals, onFailure },
       answers: new Answers({ cache, tolerantArchive, certificates, outbox }),
       delivery: this.#delivery,
       deliver: parts.deliver,
       onRefused: parts.onMessageRefused,
     });
-    this.#timers = [setInterval(() => scheduler.tick(), TICK_MS), setInterval(() => peerRequests.retry(), REMIND_MS)];
+    this.#timers = [
+      setInterval(() => scheduler.tick(), TICK_MS),
+      setInterval(() => peerRequests.retry(), REMIND_MS),
+      setInterval(() => backlogs.tell(), TELL_MS),
+    ];
   }
 
   /** Queries that were dropped, because the answers would have been too late. */
@@ -165,6 +179,11 @@ export class Host {
   /** How long the next input has waited, in milliseconds. */
   get backlogMs(): number {
     return this.#scheduler.backlogMs;
+  }
+
+  /** How long the vertices of this process wait at a third of the stake. */
+  get elsewhereMs(): number {
+    return this.#backlogs.elsewhereMs;
   }
 
   /** For how long a transaction may wait for its batch. */
@@ -182,8 +201,9 @@ export class Host {
     this.#scheduler.deliver({ type: 'watch', transaction });
   }
 
-  clientConnected(): void {
-    this.#scheduler.connected();
+  /** A client was refused because this process itself is behind. */
+  overloaded(): void {
+    this.#backlogs.overloaded();
   }
 
   /** Frames can be sent to another process from now on, or no longer. */

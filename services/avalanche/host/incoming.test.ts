@@ -30,6 +30,7 @@ function create(isSigned = true) {
     scheduler: { deliver: (input: Input, done: () => void) => steps.push({ input, done }) },
     delivery: { recall: () => undefined, deliver: () => true },
     archive: { putStatements: async (all: readonly Statement[]) => stored.push(...all.map(idOf)) },
+    backlogs: { hold: () => {} },
     checks: { statement: async () => isSigned },
     onRefused: (process: number, reason: string) => refused.push(`${process} ${reason}`),
     onFailure: (error: Error) => {

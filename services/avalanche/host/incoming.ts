@@ -7,6 +7,7 @@ import type { Validators } from '../signatures/validators.ts';
 import type { Archive } from '../storage/archive.ts';
 import { decodeEnvelope, type Envelope } from '../wire/envelope.ts';
 import type { Answers } from './answers.ts';
+import type { Backlogs } from './backlogs.ts';
 import type { Certificates } from './certificates.ts';
 import type { Checks } from './checks.ts';
 import type { ContentCache } from './content_cache.ts';
@@ -39,6 +40,7 @@ export interface IncomingParts {
   readonly answers: Answers;
   readonly scheduler: Pick<InputScheduler, 'deliver'>;
   readonly delivery: Pick<Delivery, 'deliver' | 'recall' | 'relay' | 'spreader'>;
+  readonly backlogs: Pick<Backlogs, 'during' | 'hold' | 'heard'>;
   readonly seals: Pick<Seals, 'keep'>;
   /** Only with `--faults`. */
   readonly deliver?: NodeDecorators['deliver'];
@@ -84,6 +86,7 @@ export class Incoming {
         this.#refuse(process, 'malformed', error.message);
         return true;
       }
+    this.#parts.backlogs.hold(process);
     return false;
   }
 
@@ -110,12 +113,14 @@ export class Incoming {
 
   /** Resolves when all work on it is done. */
   async #take(process: number, envelope: Envelope): Promise<void> {
-    const { certificates, vertices, answers, delivery, seals } = this.#parts;
+    const { certificates, vertices, answers, delivery, seals, backlogs } = this.#parts;
     switch (envelope.type) {
       case 'messages':
         return this.#takeMessage(process, envelope);
       case 'statement':
         return this.#takeStatement(process, envelope.statement);
+      case 'backlog':
+        return backlogs.heard(process, envelope.ms);
       case 'key':
         return seals.keep(process, envelope.key);
       case 'relay':
@@ -197,8 +202,8 @@ export class Incoming {
   }
 
   async #takeStatement(process: number, statement: Statement): Promise<void> {
-    const { vertices, checks, delivery } = this.#parts;
-    if (statement.type === 'vertex') return vertices.take(statement.vertex, process);
+    const { vertices, checks, delivery, backlogs } = this.#parts;
+    if (statement.type === 'vertex') return backlogs.during(process, vertices.take(statement.vertex, process));
     if (statement.type === 'preference')
       return this.#refuse(process, 'malformed', 'a preference, which no node may send');
     const known = delivery.recall(statement);

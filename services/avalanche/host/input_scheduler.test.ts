@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { until } from '../../../kit/until.ts';
 import type { Input } from '../core/types.ts';
+import { Accepting } from './accepting.ts';
 import { InputScheduler } from './input_scheduler.ts';
 
 const query = (poll: number): Input => ({
@@ -86,16 +87,18 @@ test('when sockets take long the nodes have as much time as they', async () => {
 
 test('new connections come first, for a limited time', async () => {
   let [nowMs, steppedMs] = [0, -1];
+  const accepting = new Accepting(() => nowMs);
   const scheduler = new InputScheduler(
     () => {
       steppedMs = nowMs;
     },
     1000,
     () => nowMs,
+    accepting,
   );
   const connect = () => {
     nowMs += 1;
-    scheduler.connected();
+    accepting.connected();
     if (steppedMs < 0) setImmediate(connect);
   };
   setImmediate(connect);

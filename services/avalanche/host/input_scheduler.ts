@@ -1,10 +1,9 @@
 import { Queue } from '../../../kit/queue.ts';
 import type { Input } from '../core/types.ts';
+import { Accepting } from './accepting.ts';
 
 /** Milliseconds for which the core works before sockets and timers are served. It is longer when those took longer, so that it gets half of the time. */
 const SLICE_MS = 5;
-/** For this long the core waits while new connections keep coming. */
-const ACCEPT_MS = 30;
 
 interface Turn {
   readonly input: Input;
@@ -22,11 +21,11 @@ export class InputScheduler {
   readonly #step: (input: Input) => void;
   readonly #queryMsMax: number;
   readonly #now: () => number;
+  readonly #accepting: Accepting;
   readonly #turns = new Queue<Turn>();
   #isScheduled = false;
   #scheduledMs = 0;
   #isClosed = false;
-  #isAccepting = false;
   #isTickWaiting = false;
   /** Queries that were dropped because they were too old. */
   late = 0;
@@ -37,7 +36,13 @@ export class InputScheduler {
    * @param queryMsMax milliseconds after which a query is dropped: the node that asked no longer waits for an answer
    * @param now milliseconds of a clock that never steps back
    */
-  constructor(step: (input: Input) => void, queryMsMax = 1000, now = () => performance.now()) {
+  constructor(
+    step: (input: Input) => void,
+    queryMsMax = 1000,
+    now = () => performance.now(),
+    accepting = new Accepting(now),
+  ) {
+    this.#accepting = accepting;
     this.#step = step;
     this.#queryMsMax = queryMsMax;
     this.#now = now;
@@ -65,11 +70,6 @@ export class InputScheduler {
     this.deliver(TICK);
   }
 
-  /** A client has connected. libuv accepts one connection in each turn of the loop, so with a slice in each, a crowd would wait for seconds. */
-  connected(): void {
-    this.#isAccepting = true;
-  }
-
   /** Drops all inputs that are left. */
   close(): void {
     this.#isClosed = true;
@@ -80,17 +80,11 @@ export class InputScheduler {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     this.#scheduledMs = this.#now();
-    setImmediate(() => this.#slice());
+    setImmediate(() => this.#accepting.after(() => this.#slice(), this.#scheduledMs));
   }
 
   #slice(): void {
     const begunMs = this.#now();
-    const isAccepting = this.#isAccepting && begunMs < this.#scheduledMs + ACCEPT_MS;
-    this.#isAccepting = false;
-    if (isAccepting) {
-      setImmediate(() => this.#slice());
-      return;
-    }
     const endMs = begunMs + Math.max(SLICE_MS, begunMs - this.#scheduledMs);
     while (!this.#turns.isEmpty && this.#now() < endMs) this.#take(this.#turns.shift()!, begunMs);
     this.#isScheduled = false;

@@ -68,6 +68,11 @@ export class Transactions {
     return this.#own.size + this.#undecidedOthers;
   }
 
+  /** Submitted here, and in no stored vertex yet. */
+  get unstored(): number {
+    return this.#unstored.size;
+  }
+
   /** How long the oldest has waited that is not stored yet, in milliseconds. */
   get unstoredMs(): number {
     return waitedMs(this.#unstored);

@@ -65,7 +65,7 @@ describe('verifier', () => {
 });
 
 test('a share of the threads is not exceeded; what is urgent goes first', async () => {
-  const share = new ThreadShare(2);
+  const share = new ThreadShare({ jobsMax: 2 });
   const order: number[] = [];
   let busy = 0;
   let busyMax = 0;

@@ -9,12 +9,19 @@ const JOBS_MAX = 24;
 /** Own signatures, for which others wait; what peers have signed; what clients have, of whom there may be any number. */
 export type Urgency = 'first' | 'second' | 'last';
 
+interface ThreadShareOptions {
+  readonly jobsMax?: number;
+  /** Starts a job that has waited, at once or a little later. */
+  readonly defer?: (start: () => void) => void;
+}
+
 /**
  * A part of the thread pool. Files and the archive use the pool too, which takes work in the order of its arrival: a thousand signatures at
  * once would keep a write waiting for a second. So all but a few wait here.
  */
 export class ThreadShare {
   readonly #jobsMax: number;
+  readonly #defer: (start: () => void) => void;
   readonly #lines: Readonly<Record<Urgency, Queue<() => void>>> = {
     first: new Queue(),
     second: new Queue(),
@@ -22,7 +29,8 @@ export class ThreadShare {
   };
   #busy = 0;
 
-  constructor(jobsMax = JOBS_MAX) {
+  constructor({ jobsMax = JOBS_MAX, defer = (start) => start() }: ThreadShareOptions = {}) {
+    this.#defer = defer;
     this.#jobsMax = jobsMax;
   }
 
@@ -36,7 +44,7 @@ export class ThreadShare {
       const { first, second, last } = this.#lines;
       const next = first.shift() ?? second.shift() ?? last.shift();
       if (next === undefined) this.#busy -= 1;
-      else next();
+      else this.#defer(next);
     }
   }
 }

@@ -2,7 +2,6 @@ import { hash } from 'node:crypto';
 import { BinaryWriter } from '../../../kit/binary.ts';
 import type { Digest, Id, NodeIndex, Transaction } from '../core/types.ts';
 import {
-  ID_BYTES,
   writeBallotContent,
   writeCheckpointContent,
   writeId,
@@ -18,7 +17,7 @@ import {
  */
 export const digest: Digest = {
   vertex: ({ issuer, height, parents, transactions }) =>
-    digestOf('vertex', 64 + parents.length * ID_BYTES + transactions.length * 3400, (w) => {
+    digestOf('vertex', (w) => {
       w.varint(issuer);
       w.varint(height);
       writeIds(w, parents);
@@ -29,15 +28,15 @@ export const digest: Digest = {
         w.bytes(signature);
       }
     }),
-  report: (content) => digestOf('report', 512, (w) => writeReportContent(w, content), content.signers),
-  checkpoint: (content) => digestOf('checkpoint', 4096, (w) => writeCheckpointContent(w, content)),
+  report: (content) => digestOf('report', (w) => writeReportContent(w, content), content.signers),
+  checkpoint: (content) => digestOf('checkpoint', (w) => writeCheckpointContent(w, content)),
   proposal: ({ leader, view, checkpoint }) =>
-    digestOf('proposal', 128, (w) => {
+    digestOf('proposal', (w) => {
       w.varint(leader);
       w.varint(view);
       writeId(w, checkpoint.id);
     }),
-  ballot: (content) => digestOf('ballot', 128, (w) => writeBallotContent(w, content), content.signers),
+  ballot: (content) => digestOf('ballot', (w) => writeBallotContent(w, content), content.signers),
 };
 
 /** What a client signs. */
@@ -46,20 +45,23 @@ export function transactionId(content: Omit<Transaction, 'id' | 'signature' | 'a
 }
 
 export function accountOf(publicKey: Uint8Array): Id {
-  return digestOf('account', 2048, (w) => w.bytes(publicKey));
+  return digestOf('account', (w) => w.bytes(publicKey));
 }
 
 /** For callers that have computed the account already: that takes longer than all the rest. */
 export function transactionIdOf(account: Id, content: Pick<Transaction, 'sequences' | 'payload'>): Id {
-  return digestOf('transaction', 128 + content.payload.length, (w) => {
+  return digestOf('transaction', (w) => {
     writeId(w, account);
     writeTransactionTerms(w, content);
   });
 }
 
-/** @param bytes about as many as the content has */
-function digestOf(kind: string, bytes: number, write: (w: BinaryWriter) => void, signers?: readonly NodeIndex[]): Id {
-  const writer = new BinaryWriter(bytes);
+/** Used again for each id: a new buffer would cost more than the hash. */
+const writer = new BinaryWriter();
+
+/** @param write must not compute an id itself */
+function digestOf(kind: string, write: (w: BinaryWriter) => void, signers?: readonly NodeIndex[]): Id {
+  writer.clear();
   writer.text(`gameday.avalanche.${kind}`);
   write(writer);
   // Each content shows where it ends, so these cannot be taken for a part of it.

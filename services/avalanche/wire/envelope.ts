@@ -51,6 +51,8 @@ export type Envelope =
   | { readonly type: 'relay' | 'relayed'; readonly vertex: Vertex }
   /** From a member to its relay, and from there to the issuer. */
   | { readonly type: 'vote' | 'votes'; readonly vertex: Id; readonly votes: readonly SealedVotes[] }
+  /** How long the receiver's vertices wait at the sender; 0 when that is over. */
+  | { readonly type: 'backlog'; readonly ms: number }
   /** Vertices and reports that are missing. The answer may have only some of them. */
   | { readonly type: 'want'; readonly ids: readonly Id[] }
   | { readonly type: 'found'; readonly vertices: readonly Vertex[]; readonly reports: readonly Report[] }
@@ -71,6 +73,7 @@ const TYPES: readonly Envelope['type'][] = [
   'relayed',
   'vote',
   'votes',
+  'backlog',
 ];
 const MESSAGE_TYPES: readonly Message['type'][] = ['query', 'votes', 'progress', 'ballots'];
 
@@ -102,6 +105,9 @@ function writeEnvelope(w: BinaryWriter, envelope: Envelope): void {
       break;
     case 'certificates':
       writeArray(w, envelope.certificates, writeCertificate);
+      break;
+    case 'backlog':
+      w.varint(envelope.ms);
       break;
     case 'key':
       w.bytes(envelope.key);
@@ -137,6 +143,8 @@ function readEnvelope(r: BinaryReader): Envelope {
       return { type, height: r.varint() };
     case 'certificates':
       return { type, certificates: readArray(r, CERTIFICATE_BYTES_MIN, readCertificate) };
+    case 'backlog':
+      return { type, ms: r.varint() };
     case 'key':
       return { type, key: readSeal(r) };
     case 'relay':

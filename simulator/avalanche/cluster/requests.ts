@@ -1,6 +1,8 @@
 import type { Id, Transaction, TransactionEvent } from '../../../services/avalanche/core/types.ts';
+import { ofAThird } from '../../../services/avalanche/host/backlogs.ts';
 import { Crowd } from '../../../services/avalanche/host/crowd.ts';
 import { UNFINISHED_MAX } from '../../../services/avalanche/host/parameters.ts';
+import { DIRECT_MAX } from '../../../services/avalanche/relay/groups.ts';
 import type { Micros } from '../../types.ts';
 import type { Client, Network } from './network.ts';
 
@@ -49,10 +51,24 @@ export class Requests {
   admits(pauseMs: number): boolean {
     const { resources, now } = this.#network.machines;
     const [oldest] = this.#unstored;
-    const waitedUs = Math.max(now - (oldest?.atUs ?? now) - 1000 * pauseMs, resources.backlogOf(this.#process));
-    if (this.size < UNFINISHED_MAX && !this.#crowd.isTooLarge(waitedUs / 1000)) return true;
+    const waitedUs = Math.max(
+      now - (oldest?.atUs ?? now) - 1000 * pauseMs,
+      resources.backlogOf(this.#process),
+      this.#elsewhereUs(),
+    );
+    if (this.size < UNFINISHED_MAX && !this.#crowd.isTooLarge(waitedUs / 1000, this.#unstored.size)) return true;
     this.#network.metrics.refused.inc({ reason: 'overload' });
     return false;
+  }
+
+  /** Only vertices that are sent directly are timed. */
+  #elsewhereUs(): Micros {
+    const { machines } = this.#network;
+    if (machines.count > DIRECT_MAX) return 0;
+    const stakes = Array<number>(machines.count).fill(1);
+    const others = [...stakes.keys()].filter((each) => each !== this.#process && machines.reaches(this.#process, each));
+    const backlogs = others.map((each) => ({ process: each, ms: machines.resources.backlogOf(each) / 1000 }));
+    return 1000 * ofAThird(backlogs, stakes);
   }
 
   /** @returns whether it is new */

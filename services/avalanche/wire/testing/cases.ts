@@ -58,6 +58,7 @@ export function allCases(): Case[] {
     { type: 'want', ids: [samples.id()] },
     { type: 'found', vertices: [samples.vertex()], reports: [samples.report(), samples.report()] },
     { type: 'wantCertificates', height: 12 },
+    { type: 'backlog', ms: 640 },
     { type: 'certificates', certificates: [samples.certificate(1), samples.certificate(2)] },
   ];
   return [

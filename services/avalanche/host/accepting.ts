@@ -1,0 +1,38 @@
+/** For this long other work waits while new connections keep coming. */
+const WAIT_MS_MAX = 30;
+
+/**
+ * Lets new connections go first. libuv accepts one in each turn of the event loop, and under load a turn takes tens of milliseconds: a crowd would
+ * wait for seconds just to be refused.
+ */
+export class Accepting {
+  readonly #now: () => number;
+  #connections = 0;
+  /** Whether one came in this turn of the loop, or the last. */
+  #isGoingOn = false;
+
+  /** @param now milliseconds of a clock that never steps back */
+  constructor(now = () => performance.now()) {
+    this.#now = now;
+  }
+
+  connected(): void {
+    this.#connections += 1;
+    if (this.#isGoingOn) return;
+    this.#isGoingOn = true;
+    this.#watch(0);
+  }
+
+  /** Does the work at once, unless clients are connecting. @param sinceMs when it began to wait */
+  after(work: () => void, sinceMs = this.#now()): void {
+    if (this.#isGoingOn && this.#now() < sinceMs + WAIT_MS_MAX) setImmediate(() => this.after(work, sinceMs));
+    else work();
+  }
+
+  #watch(seen: number): void {
+    setImmediate(() => {
+      if (this.#connections === seen) this.#isGoingOn = false;
+      else this.#watch(this.#connections);
+    });
+  }
+}

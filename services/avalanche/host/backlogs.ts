@@ -1,0 +1,104 @@
+import { SHORT_WAITING_MS_MAX, WAITING_MS_MAX } from './crowd.ts';
+
+/** How often `tell` is to be called. */
+export const TELL_MS = 25;
+/** What a process has said no longer counts after this time: it may be gone. */
+const HEARD_MS_MAX = 1000;
+
+export interface BacklogsParts {
+  /** Of each process. */
+  readonly stakes: readonly number[];
+  readonly post: (ms: number, to: number) => void;
+  readonly now?: () => number;
+}
+
+interface Backlog {
+  readonly process: number;
+  readonly ms: number;
+}
+
+interface Arrival {
+  readonly sinceMs: number;
+}
+
+/**
+ * Tells issuers how long their vertices wait here, and hears the same from others. Every process works on every transaction, and on those of others
+ * first. Without this, one that is a little faster would go on taking clients while its vertices pile up at the rest.
+ */
+export class Backlogs {
+  readonly #parts: BacklogsParts;
+  readonly #now: () => number;
+  /** By sender: vertices that are not durable yet, oldest first. */
+  readonly #underWay = new Map<number, Set<Arrival>>();
+  /** Processes that were not read from for a while since the last `tell`. */
+  readonly #held = new Set<number>();
+  /** Those that were last told of a backlog. */
+  readonly #told = new Set<number>();
+  readonly #heard = new Map<number, Backlog & { readonly atMs: number }>();
+  #overloadedMs = Number.NEGATIVE_INFINITY;
+
+  constructor(parts: BacklogsParts) {
+    this.#parts = parts;
+    this.#now = parts.now ?? (() => performance.now());
+  }
+
+  /** How long the vertices of this process wait at others. */
+  get elsewhereMs(): number {
+    if (this.#heard.size === 0) return 0;
+    const nowMs = this.#now();
+    for (const [process, { atMs }] of this.#heard) if (nowMs > atMs + HEARD_MS_MAX) this.#heard.delete(process);
+    return ofAThird(this.#heard.values(), this.#parts.stakes);
+  }
+
+  /** Times the work on a vertex that a process has sent. */
+  async during(process: number, work: Promise<void>): Promise<void> {
+    const arrivals = this.#underWay.get(process) ?? new Set();
+    const arrival = { sinceMs: this.#now() };
+    this.#underWay.set(process, arrivals.add(arrival));
+    try {
+      await work;
+    } finally {
+      if (arrivals.delete(arrival) && arrivals.size === 0) this.#underWay.delete(process);
+    }
+  }
+
+  /** A process has sent more than is worked on at once. */
+  hold(process: number): void {
+    this.#held.add(process);
+  }
+
+  /** This process refuses clients, because its own work waits too long. */
+  overloaded(): void {
+    this.#overloadedMs = this.#now();
+  }
+
+  tell(): void {
+    const nowMs = this.#now();
+    for (const process of new Set([...this.#underWay.keys(), ...this.#told])) {
+      const [oldest] = this.#underWay.get(process) ?? [];
+      const ms = oldest === undefined ? 0 : Math.ceil(nowMs - oldest.sinceMs);
+      // More waits behind those vertices, in the socket or among the clients, and has waited longer.
+      const isBeyondLimit = this.#held.has(process) || nowMs < this.#overloadedMs + WAITING_MS_MAX;
+      if (ms > SHORT_WAITING_MS_MAX) {
+        this.#told.add(process);
+        this.#parts.post(isBeyondLimit ? ms + WAITING_MS_MAX : ms, process);
+      } else if (this.#told.delete(process)) this.#parts.post(0, process);
+    }
+    this.#held.clear();
+  }
+
+  heard(process: number, ms: number): void {
+    if (ms === 0) this.#heard.delete(process);
+    else this.#heard.set(process, { process, ms, atMs: this.#now() });
+  }
+}
+
+/** The longest of these times that a third of the stake has. Less may be hostile, and no checkpoint waits for it. @param stakes of each process */
+export function ofAThird(backlogs: Iterable<Backlog>, stakes: readonly number[]): number {
+  let left = stakes.reduce((sum, stake) => sum + stake) / 3;
+  for (const { process, ms } of [...backlogs].sort((a, b) => b.ms - a.ms)) {
+    left -= stakes[process]!;
+    if (left <= 0) return ms;
+  }
+  return 0;
+}
