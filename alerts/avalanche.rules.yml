@@ -182,13 +182,20 @@ groups:
       - record: run:avalanche_goodput:rate10s
         expr: sum by (run_id) (rate(k6_operations_total{outcome="ok"}[10s]))
 
-      # The best rate of the last 45 s, or the peak that was measured before the load if that is higher. The second counts once nearly twice as
-      # much has been offered for 10 s: earlier, the range of the goodput still holds the start of the load.
+      # A load with `of_peak` follows the speed of the machine. This is the goodput at the speed that it had when the peak was measured.
+      - record: run:avalanche_goodput:at_usual_speed
+        expr: |
+          run:avalanche_goodput:rate10s / on () group_left () (gameday_machine_speed_ratio or on () vector(1))
+
+      # The best rate of the last 45 s, or the peak that was measured before the load if that is higher, at the present speed. The second counts once
+      # nearly twice as much has been offered for 10 s: earlier, the range of the goodput still holds the start of the load.
       - record: run:avalanche_goodput:peak
         expr: |
-          (0 * run:avalanche_goodput:rate10s + on () group_left () gameday_load_peak_per_second > max_over_time(run:avalanche_goodput:rate10s[45s])
-            and sum by (run_id) (rate(k6_operations_total[10s])) > on () group_left () 1.8 * gameday_load_peak_per_second)
-          or max_over_time(run:avalanche_goodput:rate10s[45s])
+          (
+            (0 * run:avalanche_goodput:rate10s + on () group_left () gameday_load_peak_per_second > max_over_time(run:avalanche_goodput:at_usual_speed[45s])
+              and sum by (run_id) (rate(k6_operations_total[10s])) > on () group_left () 1.8 * gameday_load_peak_per_second)
+            or max_over_time(run:avalanche_goodput:at_usual_speed[45s])
+          ) * on () group_left () (gameday_machine_speed_ratio or on () vector(1))
 
       - alert: AvalancheOverloaded
         expr: |

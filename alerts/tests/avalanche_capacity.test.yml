@@ -100,6 +100,49 @@ tests:
       - { alertname: AvalancheGoodputLow, eval_time: 9s, exp_alerts: [] }
       - { alertname: AvalancheGoodputLow, eval_time: 12s, exp_alerts: [] }
       - { alertname: AvalancheGoodputLow, eval_time: 20s, exp_alerts: [] }
+  - name: AvalancheGoodputLow, 70 % of the peak succeeds on a machine with 80 % of its speed
+    interval: 1s
+    input_series:
+      - series: gameday_phase{phase="loading"}
+        values: "1x30"
+      - series: gameday_objective_goodput_ratio
+        values: "0.8x30"
+      - series: gameday_load_peak_per_second
+        values: "100x30"
+      - series: gameday_machine_speed_ratio
+        values: "0.8x30"
+      - series: k6_operations_total{run_id="r", outcome="ok"}
+        values: "0+70x30"
+      - series: k6_operations_total{run_id="r", outcome="failed"}
+        values: "0+130x30"
+    alert_rule_test:
+      - { alertname: AvalancheGoodputLow, eval_time: 20s, exp_alerts: [] }
+  - name: AvalancheGoodputLow, 90 % of the peak succeeds on a machine with 120 % of its speed
+    interval: 1s
+    input_series:
+      - series: gameday_phase{phase="loading"}
+        values: "1x30"
+      - series: gameday_objective_goodput_ratio
+        values: "0.8x30"
+      - series: gameday_load_peak_per_second
+        values: "100x30"
+      - series: gameday_machine_speed_ratio
+        values: "1.2x30"
+      - series: k6_operations_total{run_id="r", outcome="ok"}
+        values: "0+90x30"
+      - series: k6_operations_total{run_id="r", outcome="failed"}
+        values: "0+110x30"
+    alert_rule_test:
+      - alertname: AvalancheGoodputLow
+        eval_time: 20s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "Clients get 75% of the peak rate, although they offer more. Look at what else uses the processors."
+              drill: avalanche/drills/overload
+              runbook_url: docs/runbooks/AvalancheGoodputLow.md
+              summary: Under overload, fewer transactions succeed than the objective allows.
   - name: AvalancheRefusalSlow, refusals take 1 to 2 s
     interval: 1s
     input_series:

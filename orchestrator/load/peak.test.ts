@@ -38,6 +38,15 @@ test('a step that fails only the first time is not taken for the peak', async ()
   expect((await findPeak(200, system(served))).perSecond).toBe(900);
 });
 
+test('a step in which the machine was fast does not set the peak', async () => {
+  const speeds = [100, 100, 100, 130, 70, 100];
+  const offer = async (rate: number) => {
+    const speed = speeds.shift()!;
+    return { ...(await system((offered) => Math.min(offered, 5 * speed))(rate)), speed };
+  };
+  expect(await findPeak(200, offer)).toMatchObject({ perSecond: 500, speed: 100 });
+});
+
 test.each([
   ['the system served 51200 operations a second', system((rate) => rate)],
   ['k6 could not offer 566 operations a second', system((rate) => rate, 500)],

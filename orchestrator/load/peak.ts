@@ -1,5 +1,5 @@
 /** Finds the most operations a second that a system serves: steady loads that double until one is too much twice, then two in between. */
-import type { PeakRecord, PeakStep } from '../model/peak.ts';
+import { type PeakRecord, type PeakStep, speedRatio } from '../model/peak.ts';
 import { LoadError } from './k6.ts';
 
 /** A step of which less is served is beyond the peak. */
@@ -37,7 +37,14 @@ export async function findPeak(firstRate: number, offer: (rate: number) => Promi
       `k6 could not offer ${tooMuch} operations a second, and the system served what it got: give k6 a core of its own with \`own_core\``,
     );
   if (served === 0) throw notFound(`the system did not even serve ${tooMuch} operations a second: lower \`rate\``);
-  return { perSecond: Math.round(Math.max(...steps.map(({ succeeded, seconds }) => succeeded / seconds))), steps };
+  return peakOf(steps);
+}
+
+function peakOf(steps: readonly PeakStep[]): PeakRecord {
+  const speeds = steps.flatMap((step) => step.speed ?? []);
+  const speed = speeds.length === 0 ? undefined : Math.round(speeds.reduce((sum, each) => sum + each) / speeds.length);
+  const rates = steps.map((step) => step.succeeded / step.seconds / speedRatio(step.speed, speed));
+  return { perSecond: Math.round(Math.max(...rates)), speed, steps };
 }
 
 function notFound(why: string): LoadError {

@@ -1,8 +1,11 @@
 /** The peak throughput that a run measures before a load with `of_peak`. */
 
 export interface PeakRecord {
-  /** The most operations a second that succeeded in a step. */
+  /** The most operations a second that succeeded in a step, had the machine run at `speed` in all of them. */
   readonly perSecond: number;
+  /** Of the machine, in pieces of work a second: the mean of the steps, and of the load. */
+  readonly speed?: number;
+  readonly loadSpeed?: number;
   readonly steps: readonly PeakStep[];
 }
 
@@ -15,4 +18,11 @@ export interface PeakStep {
   readonly failed: number;
   /** From the first operation to the last answer. */
   readonly seconds: number;
+  /** Of the machine meanwhile. */
+  readonly speed?: number;
+}
+
+/** 1 if one of them is not known. */
+export function speedRatio(speed: number | undefined, usual: number | undefined): number {
+  return speed === undefined || usual === undefined ? 1 : speed / usual;
 }

@@ -19,6 +19,7 @@ import { LoadFiles } from './load_files.ts';
 import { spawnK6 } from './load_spawn.ts';
 import type { ObserveOptions, Tools } from './options.ts';
 import { measurePeak } from './peak_search.ts';
+import { SpeedMeter } from './speed_meter.ts';
 import { toolPaths } from './systems.ts';
 
 export interface LoadChainParts {
@@ -48,6 +49,7 @@ export class LoadChain {
   readonly #parts: LoadChainParts;
   readonly #files: LoadFiles;
   #k6: K6 | undefined;
+  #meter: SpeedMeter | undefined;
   #segment: Segment | undefined;
   /** Of all processes, as last seen. */
   #total: LoadProgress = { operations: 0, failed: 0 };
@@ -67,13 +69,22 @@ export class LoadChain {
 
   /** Before the first process: sets the rate of a load with `of_peak`. @throws LoadError */
   async calibrate(): Promise<void> {
-    const { ofPeak } = this.#parts.options.loaded.scenario.load;
-    if (ofPeak !== undefined) await measurePeak(this.#parts, ofPeak);
+    const { options, journal, registry } = this.#parts;
+    const { ofPeak } = options.loaded.scenario.load;
+    if (ofPeak === undefined) return;
+    this.#meter = await SpeedMeter.start(join(journal.directory.path, RUN_FILES.logs), registry);
+    await measurePeak(this.#parts, ofPeak, this.#meter);
+  }
+
+  /** Of the machine in the last so many seconds; it is followed only for a load with `of_peak`. */
+  speed(seconds: number): number | undefined {
+    return this.#meter?.recent(seconds);
   }
 
   /** Ends what is being prepared for a process that will not start. */
   close(): void {
     this.#files.close();
+    void this.#meter?.stop();
   }
 
   /** The last one that was started. */
@@ -160,6 +171,8 @@ export class LoadChain {
     const to = Date.now();
     const segmentEnds = [...(before.segmentEnds ?? []).slice(0, number), to];
     journal.update({ load: { ...before, ...loadFiles(number), to, segmentEnds, planned, exitCode } });
+    const { peak } = journal.record;
+    if (peak !== undefined) journal.update({ peak: { ...peak, loadSpeed: this.speed((to - before.from) / 1000) } });
     foundWanting(status, k6.logTail());
   }
 

@@ -2,9 +2,13 @@
 
 import { createMetrics, type Metrics } from '../../kit/metrics.ts';
 import { objectivesAt } from '../model/fault_objectives.ts';
+import { type PeakRecord, speedRatio } from '../model/peak.ts';
 import { type CheckerName, type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
 import { objectiveMetricName, type Scenario } from '../model/scenario.ts';
 import { type CheckerMetrics, createCheckerMetrics } from './checker_metrics.ts';
+
+/** As long as the range in which rules take the goodput. */
+const SPEED_SECONDS = 10;
 
 export const METRIC_PHASES = ['starting', 'loading', 'settling'] as const;
 export type MetricPhase = (typeof METRIC_PHASES)[number];
@@ -31,7 +35,9 @@ export interface RunMetricsOptions {
   /** Epoch milliseconds. */
   readonly now: () => number;
   /** Undefined until it is measured. */
-  readonly peakPerSecond?: () => number | undefined;
+  readonly peak?: () => PeakRecord | undefined;
+  /** Of the machine in the last so many seconds. */
+  readonly speed?: (seconds: number) => number | undefined;
 }
 
 export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
@@ -71,7 +77,12 @@ export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
     const peak = metrics.gauge({
       name: 'gameday_load_peak_per_second',
       help: 'The most operations a second that succeeded before the load, when the peak was searched.',
-      collect: () => peak.set(options.peakPerSecond?.() ?? Number.NaN),
+      collect: () => peak.set(options.peak?.()?.perSecond ?? Number.NaN),
+    });
+    const speed = metrics.gauge({
+      name: 'gameday_machine_speed_ratio',
+      help: `The speed of the machine in the last ${SPEED_SECONDS} s, compared with its speed when the peak was searched.`,
+      collect: () => speed.set(speedRatio(options.speed?.(SPEED_SECONDS), options.peak?.()?.speed)),
     });
   }
   setPhase('starting');

@@ -117,7 +117,8 @@ class Observation {
       checkers: expectedCheckers(options.loaded.manifest),
       probed: options.loaded.manifest.paths?.probe !== undefined,
       now: systemClock.now,
-      peakPerSecond: () => journal.record.peak?.perSecond,
+      peak: () => journal.record.peak,
+      speed: (seconds) => this.#load?.speed(seconds),
     });
     const cores = scenario.load.hasOwnCore ? splitCores()?.others : undefined;
     this.#machine = new MachineWatch({

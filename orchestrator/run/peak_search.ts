@@ -14,6 +14,7 @@ import { loadTimeMaxMs } from '../scenario/load_plan.ts';
 import { operationsOf, totalOf } from '../verdict/load_seen.ts';
 import type { LoadChainParts } from './load_chain.ts';
 import { spawnK6 } from './load_spawn.ts';
+import type { SpeedMeter } from './speed_meter.ts';
 import { toolPaths } from './systems.ts';
 
 /** Long against what a system can take into its queues. */
@@ -24,7 +25,7 @@ const OVERTIME_MS = 60_000;
 const FIRST_SEGMENT = 1_000_000;
 
 /** Writes the peak into the record, and the rate that follows from it into the record's scenario. @throws LoadError */
-export async function measurePeak(parts: LoadChainParts, ofPeak: number): Promise<void> {
+export async function measurePeak(parts: LoadChainParts, ofPeak: number, meter: SpeedMeter): Promise<void> {
   const { journal, options } = parts;
   const { scenario } = journal.record;
   const { load } = scenario;
@@ -32,7 +33,7 @@ export async function measurePeak(parts: LoadChainParts, ofPeak: number): Promis
   const offer = async (rate: number) => {
     const step = await runStep(parts, rate, segment++);
     options.emit({ type: 'peak', text: `${Math.round(step.succeeded / step.seconds)}/s served of ${rate}/s` });
-    return step;
+    return { ...step, speed: meter.recent(step.seconds) };
   };
   // Cold code is slow.
   await runStep(parts, load.ratePerSecond, segment++);

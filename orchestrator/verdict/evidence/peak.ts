@@ -1,5 +1,6 @@
 /** A load with `of_peak` went as far beyond the measured peak as the scenario says. */
 import type { Finding } from '../../model/evidence.ts';
+import { speedRatio } from '../../model/peak.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { percent } from '../../model/scenario.ts';
 import { totalOf } from '../load_seen.ts';
@@ -7,8 +8,8 @@ import { counted, type Load, missing, shown } from './inputs.ts';
 
 /** Of the operations that are planned. */
 const STARTED_MIN = 0.95;
-/** Of the peak. If the load is served faster on average, what was measured was no peak. */
-const SERVED_MAX = 1.25;
+/** Of the peak, at the speed that the machine had during the load. If the load is served faster on average, what was measured was no peak. */
+const SERVED_MAX = 1.1;
 
 export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: Load): Finding[] {
   const { ofPeak } = scenario.load;
@@ -20,13 +21,16 @@ export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: L
   const [started, planned = 0] = [totalOf(summary, 'iterations'), load!.planned];
   const what = `${percent(ofPeak)} of the measured peak of ${peak.perSecond.toLocaleString('en')}/s`;
   const served = Math.round((1000 * totalOf(summary, 'operations_succeeded')) / scenario.load.durationMs);
-  if (served > SERVED_MAX * peak.perSecond)
+  const speed = speedRatio(peak.loadSpeed, peak.speed);
+  if (served > SERVED_MAX * speed * peak.perSecond)
     return [
       missing(
-        `the load went up to ${what}, but ${served.toLocaleString('en')}/s were served: the machine was slower while the peak was measured; repeat it on a quiet one`,
+        `the load went up to ${what}, but ${served.toLocaleString('en')}/s were served: that was not the peak; repeat the run on a quiet machine`,
       ),
     ];
-  if (started >= STARTED_MIN * planned) return [shown(`the load went up to ${what}`)];
+  const machine =
+    peak.loadSpeed === undefined ? '' : `, and the machine had ${Math.round(100 * speed)}% of its speed then`;
+  if (started >= STARTED_MIN * planned) return [shown(`the load went up to ${what}${machine}`)];
   return [
     missing(
       `k6 could not offer ${what}: it started ${started.toLocaleString('en')} of ${counted(planned, 'operation')}; give it a core of its own with \`own_core\``,
