@@ -1,5 +1,6 @@
 /** The program `avalanche_node`: reads the environment, handles signals and listens. */
 import { randomInt } from 'node:crypto';
+import { setFlagsFromString } from 'node:v8';
 import { createMetrics } from '../../kit/metrics.ts';
 import { Prng } from '../../kit/prng.ts';
 import { type Running, runProgram } from '../../kit/program.ts';
@@ -10,6 +11,9 @@ import { type AvalancheConfig, parseAvalancheConfig } from './config.ts';
 import { AvalancheFaults } from './faults/avalanche_faults.ts';
 import { AvalancheNode } from './node.ts';
 import { chooseTransport } from './transport/choice.ts';
+
+// With less room than the young generation takes, V8 begins the next full collection as soon as one ends, and clients wait for each.
+setFlagsFromString('--heap-growing-percent=200');
 
 await runProgram({
   command: 'avalanche_node',

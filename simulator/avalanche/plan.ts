@@ -155,6 +155,7 @@ function generateSetup(random: Prng, kind: Kind, nodes: number, adversary: Adver
       checkpointTicks: random.pick([5, 20]),
       viewTicks: random.pick([8, 25]),
       repeatTicks: random.pick([10, 20]),
+      spreadTicks: stakes.length % 3,
       ...(kind === 'absence' && { checkpointTicks: 5, viewTicks: 8 }),
     },
     tickUs: 10 * MS,

@@ -56,6 +56,8 @@ export class Round {
   /** For others: a vertex that was missing when they were last looked at. */
   readonly #blocking = new Map<Report, Id>();
   readonly #proposals = new Map<number, Proposal[]>();
+  /** Those whose missing reports are asked for after so many further ticks. */
+  readonly #unasked = new Map<Proposal, number>();
   readonly #checkpoints = new Map<Id, Checkpoint>();
   readonly #nodes: readonly NodeIndex[];
   /** By view. */
@@ -129,6 +131,7 @@ export class Round {
   }
 
   tick(tick: number, outbox: Outbox): void {
+    if (this.#unasked.size > 0) this.#askForLate(outbox);
     if (!this.#hasReported) {
       // It follows the others, or an issuer could crowd all but the leader and have it skipped.
       const isCrowded = this.#parts.conflicts.size >= CROWDED.transactions;
@@ -228,6 +231,15 @@ export class Round {
   #isOwn(signed: Report | Ballot): boolean {
     const [first, last] = [this.#nodes[0]!, this.#nodes.at(-1)!];
     return signersOf(signed).some((signer) => signer >= first && signer <= last && this.#nodes.includes(signer));
+  }
+
+  #askForLate(outbox: Outbox): void {
+    for (const [proposal, ticks] of this.#unasked) {
+      this.#unasked.set(proposal, ticks - 1);
+      if (ticks > 1) continue;
+      this.#unasked.delete(proposal);
+      this.ask(proposal.checkpoint, proposal.leader, outbox);
+    }
   }
 
   #askFor(report: Report | undefined, from: NodeIndex, outbox: Outbox): void {
@@ -386,7 +398,9 @@ export class Round {
     variants.push(proposal);
     this.#proposals.set(view, variants);
     this.#checkpoints.set(checkpoint.id, checkpoint);
-    this.ask(checkpoint, leader, outbox);
+    const { spreadTicks = 0 } = this.#parts.config;
+    if (spreadTicks === 0) this.ask(checkpoint, leader, outbox);
+    else this.#unasked.set(proposal, spreadTicks);
     if (variants.length > 1) outbox.accuse({ type: 'proposals', culprit: leader, pair: [variants[0]!, proposal] });
   }
 }

@@ -256,6 +256,8 @@ export interface ConsensusConfig {
   readonly viewTicks: number;
   /** Between two looks at what has not moved since: missing content is asked for again, statements are repeated. */
   readonly repeatTicks: number;
+  /** For so long the reports that a proposal names may still be on their way. Were they asked for at once, the leader would have to send them to all. */
+  readonly spreadTicks?: number;
 }
 
 /** What a node that starts again knows; all of it was durable. */

@@ -55,6 +55,11 @@ export class Delivery {
     this.relay.tick();
   }
 
+  /** The core has had a vertex, of any process. */
+  took({ transactions }: Vertex): void {
+    this.#pacer.yieldTo(transactions.length);
+  }
+
   /** @param vertex a new one of this process that the core has just had; it goes out with the query about it */
   send(messages: readonly Sent[], vertex: Vertex | null): void {
     const { post, deliver } = this.#parts;
@@ -91,7 +96,8 @@ export class Delivery {
     }
     const first = this.#public.get(idOf(statement)) ?? statement;
     this.#public.set(idOf(first), first);
-    this.#pacer.add(first);
+    if (first.type === 'proposal') this.#pacer.sendAtOnce(first);
+    else this.#pacer.add(first);
   }
 
   /** A process is connected again: sends it what it has missed, instead of waiting until nodes repeat it. */

@@ -111,6 +111,7 @@ export class Host {
       pollTimeoutTicks: parameters.pollTimeoutTicks,
       standing: core,
       isBusy: () => this.#batches.isBusy,
+      pauseTicks: () => this.#batches.pauseMs / TICK_MS,
       seals,
       isConnected: (process) => this.#connected.has(process),
       post: (envelope, to) => outbox.post(envelope, to),
@@ -238,6 +239,7 @@ export class Host {
     }
     const output = this.nodes.step(input);
     const vertex = input.type === 'statement' && input.statement.type === 'vertex' ? input.statement.vertex : null;
+    if (vertex !== null) this.#delivery.took(vertex);
     const isNew = vertex !== null && this.#unsent.delete(vertex.id);
     if (isNew) this.#batches.stored(vertex.transactions);
     this.#handle(output);

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { PACE, Pacer } from './pacer.ts';
+import { PACE, PACE_MIN, Pacer } from './pacer.ts';
 
 function create(processes: number) {
   const sent: string[] = [];
@@ -23,4 +23,15 @@ test('among many, each other process gets each statement once and in order, a fe
   for (let tick = 0; tick < 20; tick++) pacer.tick();
   const others = Array.from({ length: 99 }, (_, i) => (3 + i) % 100);
   expect(sent).toEqual(['a', 'b'].flatMap((item) => others.map((each) => `${item}${each}`)));
+});
+
+test('vertices leave less room in the next tick, but always some', () => {
+  const lengths: number[] = [];
+  const pacer = new Pacer<string>(0, 500, (_, to) => lengths.push(to.length));
+  pacer.add('report');
+  for (const vertices of [2, 100, 0]) {
+    for (let vertex = 0; vertex < vertices; vertex++) pacer.yieldTo(5);
+    pacer.tick();
+  }
+  expect(lengths).toEqual([PACE, PACE - 6, PACE_MIN, PACE]);
 });

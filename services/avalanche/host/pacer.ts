@@ -1,7 +1,11 @@
 import { Queue } from '../../../kit/queue.ts';
 
-/** Messages in a tick. With 500 processes a statement takes a fifth of a second, and a fifth of a main thread meanwhile. */
-export const PACE = 25;
+/** Messages in a tick. With 500 processes a statement takes a third of a second, and a third of a main thread meanwhile. */
+export const PACE = 16;
+/** However much else there is to do. */
+export const PACE_MIN = 8;
+/** What they cost the main thread, in such messages. */
+const WEIGHTS = { vertex: 2, transaction: 0.2 };
 
 interface Job<Item> {
   readonly item: Item;
@@ -20,6 +24,8 @@ export class Pacer<Item> {
   readonly #jobs = new Queue<Job<Item>>();
   readonly #waiting = new Set<Item>();
   #left = PACE;
+  /** Other work since the last tick. */
+  #taken = 0;
 
   constructor(process: number, processes: number, send: (item: Item, to: readonly number[]) => void) {
     this.#process = process;
@@ -35,8 +41,19 @@ export class Pacer<Item> {
     this.#work();
   }
 
+  /** For what only one process says, and all wait for. */
+  sendAtOnce(item: Item): void {
+    if (this.#processes > 1) this.#sendPart(item, 0, this.#processes - 1);
+  }
+
+  /** The core has had a vertex with so many transactions, which leaves less room in the next tick. */
+  yieldTo(transactions: number): void {
+    this.#taken += WEIGHTS.vertex + transactions * WEIGHTS.transaction;
+  }
+
   tick(): void {
-    this.#left = PACE;
+    this.#left = Math.max(PACE_MIN, Math.round(PACE - this.#taken));
+    this.#taken = 0;
     this.#work();
   }
 
@@ -47,10 +64,12 @@ export class Pacer<Item> {
       this.#left -= length;
       job.sent += length;
       if (job.sent === this.#processes - 1) this.#waiting.delete(this.#jobs.shift()!.item);
-      this.#send(
-        item,
-        Array.from({ length }, (_, i) => (this.#process + 1 + sent + i) % this.#processes),
-      );
+      this.#sendPart(item, sent, length);
     }
+  }
+
+  #sendPart(item: Item, sent: number, length: number): void {
+    const to = Array.from({ length }, (_, i) => (this.#process + 1 + sent + i) % this.#processes);
+    this.#send(item, to);
   }
 }

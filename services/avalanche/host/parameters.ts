@@ -1,5 +1,6 @@
 import { pollParameters } from '../core/parameters.ts';
 import type { ConsensusConfig } from '../core/types.ts';
+import { PACE_MIN } from './pacer.ts';
 
 export const TICK_MS = 10;
 /** A start goes through all certificates since the last snapshot. */
@@ -43,5 +44,7 @@ export function parametersFor({ stakes, own }: Size): Parameters {
     pollTimeoutTicks: 100 + 2 * pollTicks,
     vertexTicks: 5,
     repeatTicks: ticksOf(TICKS.repeat),
+    // A leader proposes when two thirds of the reports have reached it. The rest takes half as long again.
+    spreadTicks: Math.floor(processes / (2 * PACE_MIN)),
   };
 }

@@ -3,13 +3,21 @@ import type { Id } from '../core/types.ts';
 
 /** With no more processes than this, a vertex reaches all sooner if its issuer sends it to each. */
 export const DIRECT_MAX = 32;
-/** After so many ticks the issuer sends its vertex to all from which it has no votes. */
+/** After so many ticks the issuer sends its vertex to all from which it has no votes, unless it is busy. */
 export const PATIENCE_TICKS = 15;
 /** For how long a group is sent to directly after its relay has failed. It doubles with each failure in a row. */
 const DIRECT_TICKS = { first: 1000, most: 16_000 };
 
 /** Members of a group that may be the relay for a vertex. No other passes it on, so a hostile issuer cannot make all send it to all. */
 const CANDIDATES = 3;
+
+/**
+ * When all are busy, relays are late without a fault, and going around them adds to the load, the more so for a full vertex.
+ * @param pauseTicks between the issuer's batches
+ */
+export function patienceTicks(pauseTicks: number, transactions: number): number {
+  return PATIENCE_TICKS + 3 * pauseTicks + 2 * (transactions - 1);
+}
 
 /** How a vertex gets to the processes of a group. */
 export interface Route {

@@ -10,6 +10,8 @@ export interface RelayParts {
   readonly hostNodes: number;
   /** For so long votes on a vertex count. */
   readonly pollTimeoutTicks: number;
+  /** Between two batches of this process; it grows when all are busy. */
+  readonly pauseTicks: () => number;
   readonly groups: Groups;
   readonly seals: Pick<Seals, 'keyFor' | 'keep' | 'seal' | 'isSealedBy'>;
   readonly isConnected: (process: number) => boolean;

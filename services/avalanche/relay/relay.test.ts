@@ -18,7 +18,12 @@ type Tamper = (envelope: Envelope, from: number) => Envelope | null;
 /** Process 0 issues, and all others prefer what they are shown. */
 function network(count = 49, isConnected = (_: number) => true) {
   const due: (() => void)[] = [];
-  const state = { tamper: ((envelope) => envelope) as Tamper, sent: [] as string[], yes: new Set<number>() };
+  const state = {
+    tamper: ((envelope) => envelope) as Tamper,
+    sent: [] as string[],
+    yes: new Set<number>(),
+    pauseTicks: 0,
+  };
   const nodesOf = (process: number) => [HOST_NODES * process, HOST_NODES * process + 1];
   const countVotes = (input: Input) => {
     if (input.type === 'message' && input.message.type === 'votes' && input.message.preferred[0] === 1)
@@ -35,7 +40,7 @@ function network(count = 49, isConnected = (_: number) => true) {
     };
     const [seals, groups] = [new Seals(), new Groups(process, count)];
     const parts = { process, hostNodes: HOST_NODES, pollTimeoutTicks: 100, groups, seals, isConnected, post };
-    const wired = { ...parts, deliver: countVotes };
+    const wired = { ...parts, deliver: countVotes, pauseTicks: () => state.pauseTicks };
     return { seals, spreader: new Spreader(wired), relay: new Relay(wired) };
   });
   function receive(process: number, from: number, envelope: Envelope): void {
@@ -63,7 +68,9 @@ function network(count = 49, isConnected = (_: number) => true) {
   for (let process = 1; process < count; process++) processes[0]!.spreader.greet(process);
   run(0);
   const issue = () => {
-    const vertex = decodeEnvelope(encodeEnvelope({ type: 'relay', vertex: samples.vertex({ issuer: 0 }) }));
+    const vertex = decodeEnvelope(
+      encodeEnvelope({ type: 'relay', vertex: samples.vertex({ issuer: 0, transactions: [samples.transaction()] }) }),
+    );
     if (vertex.type !== 'relay') throw new Error('another envelope');
     state.sent = [];
     state.yes = new Set();
@@ -134,6 +141,17 @@ test('the issuer goes around a relay that drops its vertex, and then does withou
   run(1000);
   issue();
   expect(sentByIssuer('relay')).toBe(7);
+});
+
+test('a busy issuer has more patience with a relay', () => {
+  const { state, run, issue, sentByIssuer } = network();
+  state.tamper = (envelope, from) => (isInGroup(from) ? null : envelope);
+  state.pauseTicks = 5;
+  issue();
+  run(PATIENCE_TICKS + 14);
+  expect(sentByIssuer('statement')).toBe(0);
+  run(1);
+  expect(sentByIssuer('statement')).toBe(7);
 });
 
 test.each<[string, (votes: Votes, earlier: Votes) => Envelope]>([

@@ -16,6 +16,7 @@ export class Seals {
   /** By the process that asks. */
   readonly #taken = new Map<number, Uint8Array>();
   readonly #writer = new BinaryWriter();
+  readonly #seal = Buffer.alloc(SEAL_BYTES);
 
   /** With which a process seals its votes for this one. */
   keyFor(voter: number): Uint8Array {
@@ -31,13 +32,14 @@ export class Seals {
   /** Null without a key of that process. */
   seal(asker: number, vertex: Id, votes: Votes): Uint8Array | null {
     const key = this.#taken.get(asker);
-    return key === undefined ? null : this.#sealOf(key, vertex, votes);
+    return key === undefined ? null : new Uint8Array(this.#sealOf(key, vertex, votes));
   }
 
   isSealedBy(voter: number, vertex: Id, votes: SealedVotes): boolean {
     return timingSafeEqual(votes.seal, this.#sealOf(this.keyFor(voter), vertex, votes));
   }
 
+  /** Valid until the next call. An issuer checks hundreds for a vertex, and a new buffer would cost as much as the hash. */
   #sealOf(key: Uint8Array, vertex: Id, { voters, preferred }: Votes): Uint8Array {
     const writer = this.#writer;
     writer.clear();
@@ -45,6 +47,7 @@ export class Seals {
     writeId(writer, vertex);
     writer.varint(preferred >>> 0);
     writeNodes(writer, voters);
-    return hash('sha3-256', writer.view(), 'buffer');
+    this.#seal.write(hash('sha3-256', writer.view(), 'binary'), 'binary');
+    return this.#seal;
   }
 }

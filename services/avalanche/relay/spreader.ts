@@ -2,7 +2,7 @@ import { groupBy } from '../../../kit/group_by.ts';
 import { Queue } from '../../../kit/queue.ts';
 import type { Id, Message, Vertex } from '../core/types.ts';
 import type { SealedVotes } from '../wire/envelope.ts';
-import { PATIENCE_TICKS, type Route } from './groups.ts';
+import { patienceTicks, type Route } from './groups.ts';
 import type { RelayParts } from './parts.ts';
 
 type Query = Message & { readonly type: 'query' };
@@ -73,8 +73,9 @@ export class Spreader {
 
   tick(): void {
     this.#tick += 1;
-    while ((this.#unchecked.first?.tick ?? this.#tick) <= this.#tick - PATIENCE_TICKS)
-      this.#repair(this.#unchecked.shift()!);
+    const isDue = ({ tick, vertex }: Spread) =>
+      this.#tick >= tick + patienceTicks(this.#parts.pauseTicks(), vertex.transactions.length);
+    while (this.#unchecked.first !== undefined && isDue(this.#unchecked.first)) this.#repair(this.#unchecked.shift()!);
     for (const [id, { tick }] of this.#open) {
       if (tick > this.#tick - this.#parts.pollTimeoutTicks) break;
       this.#open.delete(id);

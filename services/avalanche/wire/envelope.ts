@@ -146,7 +146,7 @@ function readEnvelope(r: BinaryReader): Envelope {
     case 'backlog':
       return { type, ms: r.varint() };
     case 'key':
-      return { type, key: readSeal(r) };
+      return { type, key: new Uint8Array(readSeal(r)) };
     case 'relay':
     case 'relayed':
       return { type, vertex: readVertex(r) };
@@ -168,11 +168,12 @@ function readSealedVotes(r: BinaryReader): SealedVotes {
   return { voters, preferred: readBits(r), seal: readSeal(r) };
 }
 
+/** Not a copy. */
 function readSeal(r: BinaryReader): Uint8Array {
-  const seal = r.bytes();
+  const seal = r.view();
   if (seal.length !== SEAL_BYTES)
     throw new MalformedError(`a seal or its key has ${seal.length} bytes, not ${SEAL_BYTES}`);
-  return seal;
+  return new Uint8Array(seal.buffer, seal.byteOffset, SEAL_BYTES);
 }
 
 function writeMessage(w: BinaryWriter, message: Message): void {

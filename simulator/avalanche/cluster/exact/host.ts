@@ -83,6 +83,7 @@ export class Host {
       pollTimeoutTicks: parameters.pollTimeoutTicks,
       standing: this.nodes.core,
       isBusy: () => this.#batches.isBusy,
+      pauseTicks: () => this.#batches.pauseMs / TICK_MS,
       seals: SEALS,
       isConnected: (peer) => machines.reaches(index, peer),
       post,
@@ -157,6 +158,7 @@ export class Host {
     this.#charge(input);
     const output = this.nodes.step(input);
     const vertex = input.type === 'statement' && input.statement.type === 'vertex' ? input.statement.vertex : null;
+    if (vertex !== null) this.#delivery.took(vertex);
     this.#handle(output);
     // Votes wait for the certificates so far.
     const waiting = this.#storing > 0 ? output.messages.filter(({ message }) => message.type === 'votes') : [];

@@ -101,6 +101,11 @@ export class Checkpoints {
     this.#accomplices = new Accomplices(parts, nodes.filter(isHostile), { checkpoints }, this.#accomplices);
   }
 
+  /** The core has had a vertex with so many transactions. */
+  yieldTo(transactions: number): void {
+    this.#pacer.yieldTo(transactions);
+  }
+
   /** A poll was repeated. */
   hurry(): void {
     this.#round.hurry();
@@ -205,8 +210,9 @@ export class Checkpoints {
     const known = this.#said.get(idOf(statement));
     const said = known ?? this.#signed(statement as RepeatableStatement, isLie ? undefined : this.#shown);
     machines.at(index, known === undefined ? costs.sign() : machines.resources.freeAt(index), () => {
-      if (to === undefined) this.#pacer.add(said);
-      else this.#send(said, new Set(to.map((node) => Math.floor(node / this.#validators.length))));
+      if (to !== undefined) this.#send(said, new Set(to.map((node) => Math.floor(node / this.#validators.length))));
+      else if (statement.type === 'proposal') this.#pacer.sendAtOnce(said);
+      else this.#pacer.add(said);
       if (!isLie) this.take(said);
     });
   }

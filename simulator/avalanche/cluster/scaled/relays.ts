@@ -1,5 +1,6 @@
 import { Queue } from '../../../../kit/queue.ts';
-import { Groups, PATIENCE_TICKS, type Route } from '../../../../services/avalanche/relay/groups.ts';
+import { TICK_MS } from '../../../../services/avalanche/host/parameters.ts';
+import { Groups, patienceTicks, type Route } from '../../../../services/avalanche/relay/groups.ts';
 import { BYTES } from '../costs.ts';
 import { BROUGHT, GATHERED, VERTEX } from './events.ts';
 import type { SharedVertex } from './ledger.ts';
@@ -99,9 +100,11 @@ export class Relays {
   }
 
   onTick(): void {
-    const { tick } = this.#process;
+    const { tick, pauseMs } = this.#process;
+    const isDue = (spread: Spread) =>
+      tick >= spread.tick + patienceTicks(pauseMs / TICK_MS, spread.direct.vertex.transactions.length);
     if (this.#gathering.length > 0) for (const visit of this.#gathering.splice(0)) this.#bring(visit);
-    while ((this.#unchecked.first?.tick ?? tick) <= tick - PATIENCE_TICKS) {
+    while (this.#unchecked.first !== undefined && isDue(this.#unchecked.first)) {
       const { direct, routes } = this.#unchecked.shift()!;
       for (const route of routes) {
         const silent = route.members.filter((member) => direct.poll.heard[member] === 0);

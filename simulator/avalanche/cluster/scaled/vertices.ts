@@ -129,6 +129,7 @@ export class Vertices {
     if (this.has(vertex)) return;
     vertex.states[index] = KNOWN;
     costs.takeVertex(vertex.transactions.length);
+    this.#process.checkpoints.yieldTo(vertex.transactions.length);
     if (vertex.settledAt <= height) return;
     this.known.push(vertex);
     this.transactions += vertex.transactions.length;
