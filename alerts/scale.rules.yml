@@ -17,7 +17,8 @@ groups:
           drill: orchestrator/scale/rules.integration.test.ts
 
       - alert: ScaleFitPoor
-        expr: gameday_scale_fit_ratio < 0.95
+        # A latency that grows more slowly than log N needs no straight line.
+        expr: gameday_scale_fit_ratio < 0.95 unless gameday_scale_growth_ratio < 1
         labels: { severity: warning, route: ci, system: avalanche }
         annotations:
           summary: A straight line does not explain the {{ $labels.figure }}.

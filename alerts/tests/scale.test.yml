@@ -7,6 +7,8 @@ tests:
       - { series: 'gameday_scale_network_ratio{figure="bandwidth", run="a", nodes="10000"}', values: "0.5" }
       - { series: 'gameday_scale_recovery_seconds{figure="recovery", run="a", nodes="10000"}', values: "29" }
       - { series: 'gameday_scale_fit_ratio{figure="throughput"}', values: "0.95" }
+      - { series: 'gameday_scale_fit_ratio{figure="latency"}', values: "0.5" }
+      - { series: 'gameday_scale_growth_ratio{figure="latency"}', values: "0.99" }
     alert_rule_test:
       - { eval_time: 0s, alertname: ScaleLimitExceeded, exp_alerts: [] }
       - { eval_time: 0s, alertname: ScaleFitPoor, exp_alerts: [] }
@@ -15,6 +17,7 @@ tests:
     input_series:
       - { series: 'gameday_scale_memory_bytes_per_node{figure="memory", run="a", nodes="5000"}', values: "700000000" }
       - { series: 'gameday_scale_fit_ratio{figure="throughput"}', values: "0.9" }
+      - { series: 'gameday_scale_growth_ratio{figure="latency"}', values: "0.99" }
     alert_rule_test:
       - eval_time: 0s
         alertname: ScaleLimitExceeded

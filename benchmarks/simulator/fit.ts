@@ -1,21 +1,20 @@
 /** Fits the simulator's costs to what real nodes did on this machine. */
 import { availableParallelism } from 'node:os';
-import { Prng } from '../../kit/prng.ts';
 import { COSTS, type CostTable } from '../../simulator/avalanche/cluster/costs.ts';
 import { HARDWARE, type Hardware } from '../../simulator/cluster/hardware.ts';
+import { leastSquares } from './least_squares.ts';
 import { simulate } from './run.ts';
 
-/** For the peak. */
-export const CLIENTS = 256;
 /** Simulated for one figure, within these bounds of time. */
 const SIMULATED = { transactions: 6000, secondsMin: 8, secondsMax: 40 };
 /** Of a peak, and as many before it: a second for each process, within these bounds. */
 const PEAK_SECONDS = { least: 3, most: 12 };
-/** Each try changes a few factors at random, by about this much at first and at last. */
-const SEARCH = { tries: 150, first: 0.3, last: 0.05 };
 
-/** The weight of a cost that differs from the last fit, beside a figure that is as far off. Twenty noisy figures do not decide nine factors. */
-const PRIOR = 0.25;
+/**
+ * How much it counts that a factor differs from the last fit, beside a figure that is as far off. Thirty noisy figures do not decide twelve factors,
+ * so those that a profile shows stay close to it.
+ */
+const PRIOR = { profiled: 1, other: 0.12 };
 
 export interface Setting {
   readonly processes: number;
@@ -23,11 +22,19 @@ export interface Setting {
   /** Transactions a second. */
   readonly low: number;
   readonly high: number;
+  /** At the peak; each sends a transaction when its last one is accepted. */
+  readonly clients: number;
 }
 
 /** Times to accepted in seconds, and transactions a second. */
 export type Figures = Readonly<Record<(typeof FIGURES)[number], number>>;
 export const FIGURES = ['low_p50', 'low_p95', 'high_p50', 'high_p95', 'peak'] as const;
+
+export interface Result {
+  readonly figures: Figures;
+  /** In use by the nodes at the low rate. */
+  readonly lowCores: number;
+}
 
 export interface Model {
   readonly hardware: Hardware;
@@ -35,25 +42,31 @@ export interface Model {
 }
 
 /** What is fitted: each factor scales costs that were measured in proportion to each other. */
-const FACTORS = {
-  signatures: ['attempt', 'verify'],
-  vertices: ['commit', 'vertex', 'step', 'seal'],
-  transactions: ['request', 'transaction', 'job', 'committed', 'intake', 'final'],
-  cleaning: ['cleanUp'],
-  statements: ['statement', 'report'],
-  bursts: ['burst'],
-  messages: ['messageUs'],
-  wakeUps: ['wakeUs'],
-  client: ['clientUs'],
-  disk: ['syncUs'],
-} satisfies Record<string, readonly (keyof CostTable | keyof Hardware)[]>;
+const FACTORS: readonly (readonly [prior: number, ...names: (keyof CostTable | keyof Hardware)[]])[] = [
+  [PRIOR.profiled, 'attempt', 'verify'],
+  [PRIOR.profiled, 'vertex', 'step'],
+  [PRIOR.profiled, 'commit', 'committed'],
+  [PRIOR.profiled, 'request', 'transaction', 'job', 'intake', 'final'],
+  [PRIOR.profiled, 'messageUs'],
+  [PRIOR.other, 'statement', 'report'],
+  [PRIOR.other, 'cleanUp'],
+  [PRIOR.other, 'burst'],
+  [PRIOR.other, 'wakeUs'],
+  [PRIOR.other, 'clientUs'],
+  [PRIOR.other, 'syncUs'],
+  [PRIOR.other, 'crowding'],
+];
 
 /** The processes and k6 share its cores. */
 export function onThisMachine(hardware: Hardware): Hardware {
   return { ...hardware, cores: availableParallelism(), isShared: true };
 }
 
-export async function predict({ processes, hostNodes, low, high }: Setting, model: Model, signal: AbortSignal) {
+export async function predict(
+  { processes, hostNodes, low, high, clients }: Setting,
+  model: Model,
+  signal: AbortSignal,
+) {
   const setup = { ...model, mode: 'scaled', nodes: processes * hostNodes, hostNodes, network: 'zone' } as const;
   const steady = (perSecond: number) => {
     const { transactions, secondsMin, secondsMax } = SIMULATED;
@@ -63,7 +76,7 @@ export async function predict({ processes, hostNodes, low, high }: Setting, mode
   const [slow, fast] = [await steady(low), await steady(high)];
   const seconds = Math.max(PEAK_SECONDS.least, Math.min(PEAK_SECONDS.most, processes));
   const busy = await simulate(
-    { ...setup, perSecond: 0, clients: CLIENTS, warmUpSeconds: seconds, seconds, drainSeconds: 0 },
+    { ...setup, perSecond: 0, clients, warmUpSeconds: seconds, seconds, drainSeconds: 0 },
     signal,
   );
   const figures: Figures = {
@@ -76,38 +89,30 @@ export async function predict({ processes, hostNodes, low, high }: Setting, mode
   return { figures, lowCores: slow.cores };
 }
 
-/** Least squares of the logarithms, by a random search from the costs of the last fit. */
-export async function fitModel(
-  measured: readonly (readonly [Setting, Figures])[],
-  signal: AbortSignal,
-): Promise<Model> {
-  const errorOf = async (model: Model) => {
-    const [costs, before] = [
-      { ...model.hardware, ...model.costs },
-      { ...HARDWARE, ...COSTS },
-    ];
-    let sum = 0;
-    for (const [name] of Object.values(FACTORS)) sum += PRIOR * Math.log(costs[name!] / before[name!]) ** 2;
+/** Least squares of the logarithms, from the costs of the last fit. */
+export async function fitModel(measured: readonly (readonly [Setting, Result])[], signal: AbortSignal): Promise<Model> {
+  const found = await leastSquares(FACTORS.length, async (logarithms) => {
+    const errors = logarithms.map((each, place) => FACTORS[place]![0] * each);
     for (const [setting, real] of measured) {
-      const { figures } = await predict(setting, model, signal);
-      for (const name of FIGURES) sum += Math.log(figures[name] / real[name]) ** 2;
+      const { figures, lowCores } = await predict(setting, modelWith(logarithms), signal);
+      errors.push(
+        ...FIGURES.map((name) => Math.log(figures[name] / real.figures[name])),
+        Math.log(lowCores / real.lowCores),
+      );
     }
-    return sum;
-  };
-  let best: Model = { hardware: onThisMachine(HARDWARE), costs: COSTS };
-  let least = await errorOf(best);
-  const random = new Prng(1);
-  for (let tried = 0; tried < SEARCH.tries; tried++) {
-    const width = SEARCH.first * (SEARCH.last / SEARCH.first) ** (tried / SEARCH.tries);
-    let model = best;
-    for (let changed = random.integer(1, 4); changed > 0; changed--) {
-      const [names, factor] = [random.pick(Object.values(FACTORS)), Math.exp(2 * width * (2 * random.float() - 1))];
-      model = { hardware: scaled(model.hardware, names, factor), costs: scaled(model.costs, names, factor) };
-    }
-    const error = await errorOf(model);
-    if (error < least) [best, least] = [model, error];
+    return errors;
+  });
+  return modelWith(found);
+}
+
+/** @param logarithms of the factors */
+function modelWith(logarithms: readonly number[]): Model {
+  let [hardware, costs] = [onThisMachine(HARDWARE), COSTS];
+  for (const [place, [, ...names]] of FACTORS.entries()) {
+    const factor = Math.exp(logarithms[place]!);
+    [hardware, costs] = [scaled(hardware, names, factor), scaled(costs, names, factor)];
   }
-  return best;
+  return { hardware, costs };
 }
 
 function scaled<Table extends object>(table: Table, names: readonly string[], factor: number): Table {

@@ -2,22 +2,34 @@
 import { onNetwork, sign } from '../avalanche/start.ts';
 import type { Findings } from '../avalanche.ts';
 import { type BenchContext, beside } from '../bench.ts';
-import { CLIENTS, FIGURES, type Figures, fitModel, predict, type Setting } from './fit.ts';
+import { FIGURES, fitModel, predict, type Result, type Setting } from './fit.ts';
 
 const SECONDS = 20;
+const CLIENTS = 256;
 const WARM_UP_SECONDS = 6;
 /** Transactions of a peak, for one second of `--seconds` and one process. */
 const PEAK_OPERATIONS = 1500;
+/** The same for one client, at most. */
+const CLIENT_OPERATIONS = 100;
 
 /** At the high rate two cores are more than half busy. Closer to the knee, two real runs of the same work differ threefold. */
-const setting = (processes: number, hostNodes: number): Setting => ({
+const setting = (processes: number, hostNodes: number, clients = CLIENTS): Setting => ({
+  clients,
   processes,
   hostNodes,
   low: Math.max(8, Math.round(168 / processes)),
   high: Math.max(16, Math.round(1800 / processes ** 1.5)),
 });
 
-export const FITTED = [setting(2, 40), setting(4, 30), setting(8, 25), setting(16, 20)];
+/** With two clients each vertex has one transaction, as among hundreds of processes, and the main threads are as busy. */
+export const FITTED = [
+  setting(2, 20, 2),
+  setting(2, 40),
+  setting(4, 30),
+  setting(8, 25),
+  setting(16, 20),
+  setting(22, 10),
+];
 /** 500 nodes do not fit into three processes. */
 export const PREDICTED = [
   setting(3, 50),
@@ -40,7 +52,7 @@ export async function measurePrediction(context: BenchContext): Promise<Findings
   const real = await measureAll(context, [...FITTED, ...predicted]);
   onProgress('fitting');
   const model = await fitModel(
-    FITTED.map((each) => [each, real.get(each)!.figures]),
+    FITTED.map((each) => [each, real.get(each)!]),
     signal,
   );
   const findings = [];
@@ -63,19 +75,19 @@ export async function measurePrediction(context: BenchContext): Promise<Findings
       ...findings.map(({ note }) => note),
       ...FITTED.map((each) => {
         const figures = FIGURES.map((figure) => `${figure} ${real.get(each)!.figures[figure].toPrecision(3)}`);
-        return `for the fit, ${each.processes} processes at ${each.low} and ${each.high} a second: ${figures.join(', ')}`;
+        return `for the fit, ${each.processes} processes and ${each.clients} clients at ${each.low} and ${each.high} a second: ${figures.join(', ')}, cores ${real.get(each)!.lowCores.toFixed(2)}`;
       }),
-      `fitted to ${FITTED.map(({ processes }) => processes).join(', ')} processes: ${fitted.join(', ')}`,
+      `fitted to ${[...new Set(FITTED.map(({ processes }) => processes))].join(', ')} processes: ${fitted.join(', ')}`,
     ],
   };
 }
 
 export async function measureAll(context: BenchContext, all: readonly Setting[]) {
   const { seconds = SECONDS } = context.settings;
-  const loadsOf = ({ processes, low, high }: Setting) => {
+  const loadsOf = ({ processes, low, high, clients }: Setting) => {
     const load = (rate: number, count: number, warmUp: number) =>
-      ({ wait: 'accepted', rate, count, warmUp, clients: rate === 0 ? CLIENTS : rate + 64 }) as const;
-    const peak = Math.ceil((PEAK_OPERATIONS * seconds) / processes);
+      ({ wait: 'accepted', rate, count, warmUp, clients: rate === 0 ? clients : rate + 64 }) as const;
+    const peak = Math.ceil(Math.min(PEAK_OPERATIONS / processes, CLIENT_OPERATIONS * clients) * seconds);
     // The peak comes first, and its first half lets V8 compile. RocksDB cleans up after it, which the low rate has room for.
     return [
       load(0, peak, peak),
@@ -85,7 +97,7 @@ export async function measureAll(context: BenchContext, all: readonly Setting[])
   };
   const needed = (each: Setting) => loadsOf(each).reduce((sum, { count, warmUp }) => sum + count + warmUp, 0);
   const bodies = await sign(context, Math.max(...all.map(needed)));
-  const measured = new Map<Setting, { readonly figures: Figures; readonly lowCores: number }>();
+  const measured = new Map<Setting, Result>();
   for (const each of all.toSorted((a, b) => a.processes - b.processes)) {
     context.onProgress(`${each.processes * each.hostNodes} real nodes in ${each.processes} processes`);
     await onNetwork(context, each, bodies, async (network) => {

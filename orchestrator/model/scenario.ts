@@ -50,6 +50,8 @@ export interface SimulatorPlan {
   readonly cores?: number;
   readonly isShared?: boolean;
   readonly costFactor?: number;
+  /** Clients talk to so many processes; to all unless given. */
+  readonly entries?: number;
   /** Of the time without faults, so much is simulated; the load and the faults are the shortened ones. `fullMs` is the length of the whole load. */
   readonly sampled?: { readonly share: number; readonly fullMs: number };
 }

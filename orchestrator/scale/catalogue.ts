@@ -45,6 +45,7 @@ export const CATALOGUE: readonly Planned[] = [
   ),
   planned('target', 1000, '1000 processes', own('target-1000-processes')),
   planned('target', 10_000, '10000 slower', own('target-10000-slower')),
+  planned('target', 10_000, '10000 rate', own('target-10000-rate')),
   planned('LT-001', 1000, '', own('LT-001')),
   ...['1-core', '2-cores', '3-cores'].map((file) =>
     planned('LT-002', 1000, file.replace('-', ' '), own(`LT-002-${file}`), true),

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { SimulationFigures } from '../model/simulation.ts';
-import { fitLine, peakOf } from './findings.ts';
+import { fitLine, growthOf, peakOf } from './findings.ts';
 
 test('a line by least squares, of three points or more', () => {
   expect(
@@ -29,4 +29,12 @@ test('the peak is the best ten seconds, not the best one', () => {
   const served = [900, ...Array(10).fill(0), ...Array(10).fill(100), 0];
   const timeline = served.map((each) => ({ served: each, used: { network: each / 200 } }));
   expect(peakOf({ timeline } as unknown as SimulationFigures)).toEqual({ perSecond: 100, used: { network: 0.5 } });
+});
+
+test.each([
+  [[8, 8, 12], 0.75],
+  [[8, 12, 16], 1],
+  [[8, 15, 12], 1.25],
+])('latencies of %j at 100, 1,000 and 10,000 nodes have the growth %d', (latencies, growth) => {
+  expect(growthOf(fitLine(latencies.map((y, i) => [2 + i, y]))!)).toBe(growth);
 });

@@ -54,6 +54,12 @@ export function fitLine(points: readonly Point[]): Fit | undefined {
   return { points, slope: xy / xx, intercept: meanY - (xy / xx) * meanX, r2: yy === 0 ? 1 : xy ** 2 / (xx * yy) };
 }
 
+/** The largest y / x of the further points, compared with that of the first. Below 1, y grows more slowly than x at every size. */
+export function growthOf({ points }: Fit): number {
+  const [first, ...others] = points.toSorted(([a], [b]) => a - b).map(([x, y]) => y / x);
+  return Math.max(...others) / first!;
+}
+
 export function coresOf({ made }: MadeRun): number {
   return made.record.scenario.simulator?.cores ?? HARDWARE.cores;
 }
@@ -102,5 +108,6 @@ export function seriesOf(runs: readonly ScaleRun[], fits: Fits, timeMs: number):
       throughput && (throughput.slope > 0 ? throughput.r2 : 0),
     ),
     ...gauge('gameday_scale_fit_ratio', { figure: 'latency' }, latency?.r2),
+    ...gauge('gameday_scale_growth_ratio', { figure: 'latency' }, latency && growthOf(latency)),
   ];
 }

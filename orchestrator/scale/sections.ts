@@ -4,7 +4,7 @@ import { processesOf } from '../hosting.ts';
 import { RUN_FILES, sampledText } from '../model/record.ts';
 import { formatValue } from '../report/format.ts';
 import { OUTCOMES } from '../report/input.ts';
-import { coresOf, type Fits, madeOf, peakOf } from './findings.ts';
+import { coresOf, type Fit, type Fits, growthOf, madeOf, peakOf } from './findings.ts';
 import {
   acceptedOverTime,
   latencyFit,
@@ -55,8 +55,13 @@ const processes = ({ made }: MadeRun) => count(processesOf(made.record.scenario)
 const sizeOf = (run: MadeRun) => `${count(run.nodes)} nodes in ${processes(run)} processes`;
 /** With what sets it apart from the usual machines. */
 const setupOf = (run: MadeRun) => {
-  const { cores, costFactor } = run.made.record.scenario.simulator!;
-  return [networkOf(run), cores && `${cores} cores`, costFactor && `costs × ${costFactor}`].filter(Boolean).join(', ');
+  const { cores, costFactor, entries } = run.made.record.scenario.simulator!;
+  const parts = [
+    cores && `${cores} cores`,
+    costFactor && `costs × ${costFactor}`,
+    entries && `clients at ${entries} processes`,
+  ];
+  return [networkOf(run), ...parts.filter(Boolean)].join(', ');
 };
 const byShare = (shares: Readonly<Record<string, number>>) => Object.entries(shares).sort(([, a], [, b]) => b - a);
 
@@ -74,9 +79,12 @@ export function sectionsOf(runs: readonly ScaleRun[], fits: Fits, directory: str
     Scaling: [
       ...(fits.throughput ? [throughputFit(fits.throughput)] : []),
       ...rampBlocks(madeOf(runs, 'LT-002')),
-      ...(fits.latency ? [latencyFit(fits.latency)] : []),
+      ...(fits.latency ? [latencyFit(fits.latency), growthSentence(fits.latency)] : []),
     ],
-    [`The way to ${count(GOAL_PER_SECOND)} a second`]: ramps.length > 0 && peakBlocks(ramps),
+    [`The way to ${count(GOAL_PER_SECOND)} a second`]: [
+      ...(ramps.length > 0 ? peakBlocks(ramps) : []),
+      ...goalBlocks(judged),
+    ],
     'Under faults': [
       ...(cutOff ? [acceptedOverTime(cutOff)] : []),
       ...(attacked ? [latencyHeatMap(attacked)] : []),
@@ -170,6 +178,12 @@ function bottleneckBlocks(runs: readonly MadeRun[]): Block[] {
   ];
 }
 
+function growthSentence(fit: Fit): string {
+  const growth = growthOf(fit);
+  const [fewest] = fit.points.map(([x]) => 10 ** x).sort((a, b) => a - b);
+  return `From ${count(fewest!)} nodes on, the p95 grows ${growth < 1 ? 'more slowly than' : 'at least as fast as'} log N: it reaches at most ${percent(growth)} of what would be in proportion to it.`;
+}
+
 function rampBlocks(ramps: readonly MadeRun[]): Block[] {
   if (ramps.length === 0) return [];
   const rows = ramps.map((run) => [
@@ -200,7 +214,7 @@ function peakBlocks(ramps: readonly MadeRun[]): Block[] {
     return `${count(peak.nodes)} nodes in ${count(peak.processes)} processes: ${factors.join(', and ') || 'no resource is in the way'}.`;
   });
   return [
-    'The peak is the best ten seconds of a ramp in the network "region". The further columns are the rates at which each resource would be used up, if its use grew in proportion.',
+    'The peak is the best ten seconds of a ramp in the network "region", with clients at all processes. The further columns are the rates at which each resource would be used up, if its use grew in proportion.',
     {
       head: ['Nodes', 'Processes', 'Peak', ...ceilings(peaks[0]!).map(([name]) => name)],
       rows: peaks.map((peak) => [
@@ -211,8 +225,16 @@ function peakBlocks(ramps: readonly MadeRun[]): Block[] {
       ]),
     },
     ...needs,
-    'Every process verifies and stores every transaction, so more processes do not raise these rates. Fewer processes make fuller vertices, and more cores verify more signatures; after that the main thread is the limit.',
+    'Every process verifies and stores every transaction, so more processes do not raise these rates. Clients at fewer processes make fuller vertices, and more cores verify more signatures; after that the main thread is the limit.',
   ];
+}
+
+function goalBlocks(targets: readonly MadeRun[]): Block[] {
+  const runs = targets.filter(({ made }) => made.record.scenario.load.ratePerSecond >= GOAL_PER_SECOND);
+  return runs.map((run) => {
+    const { served, seconds, accepted } = run.made.figures;
+    return `${sizeOf(run)} (${setupOf(run)}) served ${rate(served / seconds)}, with a p95 of ${time(accepted.p95)} to accepted.`;
+  });
 }
 
 function peerBlocks(targets: readonly MadeRun[]): Block[] {

@@ -27,6 +27,7 @@ export interface ScenarioSource {
     readonly cores?: number;
     readonly one_machine?: boolean;
     readonly cost_factor?: number;
+    readonly entries?: number;
   };
   readonly load: LoadSource;
   readonly settle: string;

@@ -65,6 +65,7 @@ export function resolveScenario(
     cores: own.cores,
     isShared: own.one_machine,
     costFactor: own.cost_factor,
+    entries: own.entries,
   });
 }
 

@@ -85,6 +85,7 @@ class SimulatedRun {
       mode: scenario.simulator!.mode,
       hostNodes,
       script: load.script,
+      entries: scenario.simulator!.entries,
       deadlineUs: 1000 * load.deadlineMs,
       misbehaviours: scenario.faults.flatMap(({ parameters }) => parameters.as ?? []),
     });
@@ -261,12 +262,14 @@ function hardwareOf({ simulator }: Scenario): Hardware {
 }
 
 function assumptionsOf(scenario: Scenario, network: NetworkProfile): string {
-  const { mode, sampled } = scenario.simulator!;
+  const { mode, sampled, entries } = scenario.simulator!;
   const { cores, isShared, costFactor } = hardwareOf(scenario);
   const machines = `${isShared ? 'all on one machine' : 'each on its own machine'} with ${cores} core${cores === 1 ? '' : 's'}`;
   const costs = costFactor === 1 ? '' : ` All work takes ${costFactor} times as long.`;
+  const clients =
+    entries === undefined ? '' : ` Clients talk to ${Math.min(entries, processesOf(scenario))} of the processes.`;
   const part =
     sampled &&
     ` Of a load of ${formatSeconds(sampled.fullMs / 1000)}, ${formatSeconds(scenario.load.durationMs / 1000)} with all faults: ${sampledText(scenario)}.`;
-  return `Simulated in virtual time, ${mode} mode: ${describeNodes(scenario)}, ${machines}, in the network ${describeNetwork(network, processesOf(scenario))}.${costs}${part ?? ''}`;
+  return `Simulated in virtual time, ${mode} mode: ${describeNodes(scenario)}, ${machines}, in the network ${describeNetwork(network, processesOf(scenario))}.${costs}${clients}${part ?? ''}`;
 }

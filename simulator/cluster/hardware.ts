@@ -8,7 +8,9 @@ export interface Hardware {
   readonly isShared: boolean;
   /** All work takes so many times as long. */
   readonly costFactor: number;
-  /** Added to work that finds its thread asleep: system calls, the scheduler, and caches that are cold. */
+  /** On a shared machine all work takes longer by this share, for each further process on a core: each finds the caches cold. */
+  readonly crowding: number;
+  /** Added to work that finds its thread asleep: system calls, and the scheduler. */
   readonly wakeUs: Micros;
   /** Main thread, on each side: a write or a read of a TLS socket, and the envelope. */
   readonly messageUs: Micros;
@@ -24,9 +26,10 @@ export const HARDWARE: Hardware = {
   cores: 4,
   isShared: false,
   costFactor: 1,
-  wakeUs: 80,
-  messageUs: 40,
+  crowding: 0.0143,
+  wakeUs: 85.4,
+  messageUs: 39.9,
   bytesPerUs: 700,
-  clientUs: 215,
-  syncUs: 227,
+  clientUs: 81.2,
+  syncUs: 1040,
 };

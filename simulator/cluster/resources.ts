@@ -16,8 +16,13 @@ export class Resources {
   readonly #clock: { readonly now: Micros };
   readonly #random: Prng;
   readonly #hardware: Hardware;
+  readonly #costFactor: number;
   readonly #mainFreeUs: Float64Array;
+  /** The share of the next burst that has come together. */
+  readonly #burstDue: Float64Array;
   readonly #threadsFreeUs: Float64Array;
+  /** For how long an urgent job waits at most. */
+  readonly #pooledUs: Micros;
   /** Of all cores of a machine; null when each thread has one to itself. */
   readonly #coresFreeUs: Float64Array | null;
   /** Of the last sync that was planned. */
@@ -31,12 +36,15 @@ export class Resources {
   threadsUs = 0;
 
   constructor(count: number, hardware: Hardware, clock: { readonly now: Micros }, random: Prng) {
-    const { cores, isShared } = hardware;
+    const { cores, isShared, costFactor, crowding } = hardware;
+    this.#costFactor = costFactor * (isShared ? 1 + crowding * Math.max(0, count / cores - 1) : 1);
     this.#clock = clock;
     this.#random = random;
     this.#hardware = hardware;
     this.threads = Math.min(THREADS, cores);
     this.#mainFreeUs = new Float64Array(count);
+    this.#burstDue = Float64Array.from({ length: count }, () => random.float());
+    this.#pooledUs = POOLED_US / Math.min(this.threads, isShared ? cores / count : cores);
     this.#threadsFreeUs = new Float64Array(count);
     this.#coresFreeUs = isShared || cores <= THREADS ? new Float64Array(count) : null;
     this.#syncBeginUs = new Float64Array(count);
@@ -55,10 +63,10 @@ export class Resources {
 
   /** @param wakeUps how often an idle main thread wakes up for it; a busy one finds each step waiting */
   work(machine: number, part: number, us: number, wakeUps = 1): Micros {
-    const { wakeUs, costFactor } = this.#hardware;
+    const { wakeUs } = this.#hardware;
     const { now } = this.#clock;
     const freeUs = this.#mainFreeUs[machine]!;
-    const spentUs = costFactor * (freeUs < now ? us + wakeUps * wakeUs : us);
+    const spentUs = this.#costFactor * (freeUs < now ? us + wakeUps * wakeUs : us);
     const doneUs = this.#onCores(machine, spentUs, Math.max(freeUs, now) + spentUs);
     this.#mainFreeUs[machine] = doneUs;
     this.partUs[part]! += spentUs;
@@ -72,14 +80,23 @@ export class Resources {
 
   /** Jobs for the further threads. @param isUrgent they go before those that wait */
   compute(machine: number, atUs: Micros, jobs: number, us: number, isUrgent = false): Micros {
-    const { wakeUs, costFactor } = this.#hardware;
+    const { wakeUs } = this.#hardware;
     const freeUs = this.#threadsFreeUs[machine]!;
-    const eachUs = costFactor * (freeUs < atUs ? us + wakeUs / jobs : us);
+    const eachUs = this.#costFactor * (freeUs < atUs ? us + wakeUs / jobs : us);
     const beginUs = Math.max(atUs, freeUs);
     this.#threadsFreeUs[machine] = beginUs + (jobs * eachUs) / this.threads;
     this.threadsUs += jobs * eachUs;
-    const startUs = isUrgent ? Math.min(beginUs, atUs + POOLED_US / this.threads) : beginUs;
+    const startUs = isUrgent ? Math.min(beginUs, atUs + this.#pooledUs) : beginUs;
     return this.#onCores(machine, jobs * eachUs, startUs + Math.ceil(jobs / this.threads) * eachUs);
+  }
+
+  /** Work of threads outside the pool, which nothing waits for. It is done in bursts, whenever there is enough for one. */
+  background(machine: number, us: number, burstUs: number): void {
+    this.#burstDue[machine]! += us / burstUs;
+    if (this.#burstDue[machine]! < 1) return;
+    this.#burstDue[machine]! -= 1;
+    this.threadsUs += this.#costFactor * burstUs;
+    this.#onCores(machine, this.#costFactor * burstUs, 0);
   }
 
   /** When a client has sent a request. Its time for the answer is counted here as well. */
@@ -98,10 +115,12 @@ export class Resources {
   sync(machine: number, atUs: Micros): Micros {
     const { syncUs } = this.#hardware;
     const endUs = this.#syncEndUs[machine]!;
-    if (this.joinsSync(machine, atUs)) return Math.min(endUs, atUs + 3 * syncUs);
+    // The sync is a job of the pool, too. Once that is full, the sync waits, and more writes share the next one.
+    const queuedUs = Math.max(0, Math.min(this.#pooledUs, this.#poolFreeUs(machine) - this.#clock.now - POOLED_US));
+    if (this.joinsSync(machine, atUs)) return Math.min(endUs, atUs + 3 * syncUs + 2 * queuedUs);
     const beginUs = Math.max(atUs, endUs);
     this.#syncBeginUs[machine] = beginUs;
-    this.#syncEndUs[machine] = beginUs + syncUs * (0.5 + (this.#random.nextUint32() & 1023) / 1024);
+    this.#syncEndUs[machine] = beginUs + queuedUs + syncUs * (0.5 + (this.#random.nextUint32() & 1023) / 1024);
     return this.#syncEndUs[machine]!;
   }
 
@@ -109,6 +128,10 @@ export class Resources {
   clear(machine: number): void {
     this.#mainFreeUs[machine] = this.#threadsFreeUs[machine] = 0;
     this.#syncBeginUs[machine] = this.#syncEndUs[machine] = 0;
+  }
+
+  #poolFreeUs(machine: number): Micros {
+    return Math.max(this.#threadsFreeUs[machine]!, this.#coresFreeUs?.[this.#hardware.isShared ? 0 : machine] ?? 0);
   }
 
   /** Work is done no sooner than the cores have done all that came before it. @param doneUs when its thread would have done it */

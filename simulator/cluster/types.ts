@@ -31,6 +31,8 @@ export interface ModelOptions {
   readonly hostNodes: number;
   readonly script: string;
   readonly deadlineUs: Micros;
+  /** Clients talk to so many processes; to all unless given. */
+  readonly entries?: number;
   /** All that `obey` will be told. */
   readonly misbehaviours: readonly string[];
 }

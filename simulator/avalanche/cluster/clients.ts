@@ -2,7 +2,7 @@ import type { Prng } from '../../../kit/prng.ts';
 import { backoffSeconds } from '../../../loadtests/lib/operation.ts';
 import { inputsOf } from '../../../services/avalanche/core/conflicts.ts';
 import { SEQUENCE_WINDOW, type Transaction } from '../../../services/avalanche/core/types.ts';
-import type { ModelClients } from '../../cluster/types.ts';
+import type { ModelClients, ModelOptions } from '../../cluster/types.ts';
 import type { Micros } from '../../types.ts';
 import { transactionOf } from '../digest.ts';
 import { Costs } from './costs.ts';
@@ -23,13 +23,18 @@ type OnEnd = Parameters<ModelClients['iterate']>[0];
 export class Clients implements ModelClients {
   readonly #network: Network;
   readonly #processes: readonly Process[];
+  /** The processes that clients know. */
+  readonly #entries: readonly number[];
   readonly #random: Prng;
   readonly #deadlineUs: Micros;
   #iterations = 0;
   readonly counts: Record<string, number> = {};
   readonly iterate: ModelClients['iterate'];
 
-  constructor(network: Network, processes: readonly Process[], script: string, deadlineUs: Micros) {
+  constructor(network: Network, processes: readonly Process[], { script, deadlineUs, entries }: ModelOptions) {
+    const { count } = network.machines;
+    const length = Math.min(entries ?? count, count);
+    this.#entries = Array.from({ length }, (_, place) => Math.floor((place * count) / length));
     this.#network = network;
     this.#processes = processes;
     this.#random = network.machines.fork('clients');
@@ -41,21 +46,22 @@ export class Clients implements ModelClients {
     const { machines } = this.#network;
     const [transaction] = this.#next(1) as [Transaction];
     const endUs = machines.now + this.#deadlineUs;
-    const attempt = (node: number, number: number) => {
+    const attempt = (place: number, number: number) => {
+      const node = this.#entryAt(place);
       const timeoutUs = Math.min(Math.round(ATTEMPT_SHARE * this.#deadlineUs), endUs - machines.now);
       this.#ask(node, transaction, 'accepted', timeoutUs, (answer) => {
         if (answer === 'accepted' || answer === 'final') return onEnd(true, [entryOf(transaction, node)]);
         const waitUs = Math.round(1e6 * backoffSeconds(number, this.#random));
         if (answer === 'rejected' || machines.now + waitUs >= endUs) return onEnd(false, []);
-        machines.after(waitUs, () => attempt((node + 1) % machines.count, number + 1));
+        machines.after(waitUs, () => attempt(place + 1, number + 1));
       });
     };
-    attempt(this.#random.integer(0, machines.count), 1);
+    attempt(this.#anyPlace(), 1);
   }
 
   spendOnce(onEnd: OnEnd): void {
     const [transaction] = this.#next(1) as [Transaction];
-    const node = this.#random.integer(0, this.#network.machines.count);
+    const node = this.#entryAt(this.#anyPlace());
     this.#ask(node, transaction, 'accepted', this.#deadlineUs, (answer) => {
       const ok = answer === 'accepted' || answer === 'final';
       onEnd(ok, ok ? [entryOf(transaction, node)] : []);
@@ -63,12 +69,11 @@ export class Clients implements ModelClients {
   }
 
   spendTwice(onEnd: OnEnd): void {
-    const { count } = this.#network.machines;
-    const first = this.#random.integer(0, count);
+    const first = this.#anyPlace();
     const answers: Answer[] = [];
     const final: ReturnType<typeof entryOf>[] = [];
     for (const [place, transaction] of this.#next(2).entries()) {
-      const node = (first + place) % count;
+      const node = this.#entryAt(first + place);
       this.#ask(node, transaction, 'final', this.#deadlineUs, (answer) => {
         if (answer === 'final') final.push(entryOf(transaction, node));
         if (answers.push(answer) < 2) return;
@@ -76,6 +81,14 @@ export class Clients implements ModelClients {
         onEnd(final.length === 1 && answers.includes('rejected'), final);
       });
     }
+  }
+
+  #anyPlace(): number {
+    return this.#random.integer(0, this.#entries.length);
+  }
+
+  #entryAt(place: number): number {
+    return this.#entries[place % this.#entries.length]!;
   }
 
   /** Transactions that spend the same new input. */

@@ -24,25 +24,26 @@ const [REQUESTS, STORING, INTAKE, POLLS, AGREEMENT, APPLYING, TICKS] = [1, 2, 3,
 /** In microseconds. */
 export const COSTS = {
   /** Of a further thread: one attempt to sign with ML-DSA-65, a verification, and a commit with each transaction in it. */
-  attempt: 222,
-  verify: 240,
-  commit: 250,
-  committed: 12.6,
-  /** Of several at once: the garbage collector and RocksDB, for each transaction, and in one burst. */
-  cleanUp: 78,
-  burst: 120_000,
+  attempt: 231,
+  verify: 251,
+  commit: 215,
+  committed: 4.9,
+  /** Of other threads: the garbage collector and RocksDB, for each transaction, and in one burst. */
+  cleanUp: 79.7,
+  burst: 186_000,
   /** All others are of the main thread. To hand a job to a further thread, and to take its result. */
-  job: 12.6,
-  request: 84,
-  vertex: 130,
-  transaction: 12.6,
-  statement: 17,
+  job: 12.9,
+  request: 86.2,
+  vertex: 129,
+  transaction: 12.9,
+  statement: 36.5,
   /** Of the core: an input, each transaction of a vertex, and each transaction and report of a checkpoint. */
-  step: 13,
-  intake: 3.4,
-  final: 5,
-  report: 11,
-  seal: 10,
+  step: 12.9,
+  intake: 3.49,
+  final: 5.13,
+  report: 23.5,
+  /** Timed on its own, since networks that fit on one machine have no relays. */
+  seal: 5,
 };
 
 export type CostTable = typeof COSTS;
@@ -129,10 +130,8 @@ export class Costs {
 
   takeVertex(transactions: number): Micros {
     const { step, intake, cleanUp, burst } = this.#us;
-    const { threads } = this.#resources;
     const doneUs = this.#work(INTAKE, step + transactions * intake);
-    if (this.#random.float() * burst < transactions * cleanUp)
-      this.#resources.compute(this.#process, doneUs, threads, burst / threads);
+    this.#resources.background(this.#process, transactions * cleanUp, burst);
     return doneUs;
   }
 

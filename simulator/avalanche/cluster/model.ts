@@ -24,7 +24,7 @@ export const avalancheCluster: ClusterModel = {
 };
 
 export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem {
-  const { machines, mode, hostNodes, script, deadlineUs } = options;
+  const { machines, mode, hostNodes, script } = options;
   const stakes = Array.from({ length: machines.count * hostNodes }, () => 1);
   const metrics = createMetrics({
     info: { system: 'avalanche', node: 'all', version: 'simulated' },
@@ -46,7 +46,7 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
   const { latencies, issued } = network;
   return {
     processes: processes.map((host, index) => modelOf(network, host, index, hostile)),
-    clients: new Clients(network, processes, script, deadlineUs),
+    clients: new Clients(network, processes, options),
     metrics,
     unmodelled:
       /^http_|_(frames|records|signatures|received_bytes|disk_free|flush|queries|polls)_|_checkpoint_(seconds|height)|_peers|_objective_refusal_/,
