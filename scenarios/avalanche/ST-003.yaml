@@ -1,19 +1,25 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# A machine that is fast enough serves the whole burst. A slower one has to refuse quickly, and keep its goodput.
+# The run measures its peak first. A fixed rate would be an overload on one machine, and none on the next.
 version: 2
 id: ST-003
-title: "A burst of 1,000 transactions a second"
+title: "A burst of twice the peak"
 system: avalanche
 nodes: 150
 host_nodes: 50
 
-load: { script: avalanche/overload.ts, profile: spike, rate: 200/s, duration: 3m, deadline: 2s }
+load:
+  {
+    script: avalanche/overload.ts,
+    profile: spike,
+    rate: 300/s,
+    of_peak: 200%,
+    own_core: true,
+    duration: 60s,
+    deadline: 2s,
+  }
 settle: 10s
 
 objectives: { goodput: 80%, refusal_p95: 500ms }
 
 criteria:
-  - { alert: AvalancheOverloaded, not_judged: whether the burst is beyond the peak depends on the machine }
-
-ci:
-  load: { duration: 60s }
+  - { alert: AvalancheOverloaded, expect: firing }
