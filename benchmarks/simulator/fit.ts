@@ -12,7 +12,7 @@ const PEAK_SECONDS = { least: 3, most: 12 };
 
 /**
  * How much it counts that a factor differs from the last fit, beside a figure that is as far off. Thirty noisy figures do not decide twelve factors,
- * so those that a profile shows stay close to it.
+ * so those that a profile shows are held more tightly.
  */
 const PRIOR = { profiled: 1, other: 0.12 };
 

@@ -14,7 +14,6 @@ export interface Setup extends Size {
   readonly perSecond: number;
   /** Beside that rate: so many clients, each of which sends a transaction when its last one is answered. */
   readonly clients?: number;
-  readonly entries?: number;
   readonly seconds: number;
   /** Of the same load before these; only its latencies count. */
   readonly warmUpSeconds?: number;
@@ -28,15 +27,7 @@ export async function simulate(setup: Setup, signal: AbortSignal) {
   const { mode, nodes, hostNodes, network, perSecond, seconds, warmUpSeconds = 0 } = setup;
   const machines = new Machines(nodes / hostNodes, PROFILES.get(network)!, 1, setup.hardware);
   const system = createSystem(
-    {
-      machines,
-      mode,
-      hostNodes,
-      script: 'avalanche/overload.ts',
-      deadlineUs: 30e6,
-      misbehaviours: [],
-      entries: setup.entries,
-    },
+    { machines, mode, hostNodes, script: 'avalanche/overload.ts', deadlineUs: 30e6, misbehaviours: [] },
     setup.costs,
   );
   const { links, resources } = machines;

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { programCommand } from '../../kit/node_command.ts';
 import { Child } from '../cluster/child.ts';
 import type { ProcessRegistry } from '../cluster/registry.ts';
+import { mean } from '../regression/statistics.ts';
 
 export class SpeedMeter {
   readonly #child: Child;
@@ -26,7 +27,7 @@ export class SpeedMeter {
     if (this.#child.status !== undefined) return undefined;
     const lines = this.#child.logTail(Math.round(seconds)).split('\n');
     const speeds = lines.map(Number).filter((speed) => speed > 0);
-    return speeds.length === 0 ? undefined : speeds.reduce((sum, speed) => sum + speed) / speeds.length;
+    return speeds.length === 0 ? undefined : mean(speeds);
   }
 
   async stop(): Promise<void> {

@@ -235,10 +235,11 @@ export class Round {
 
   #askForLate(outbox: Outbox): void {
     for (const [proposal, ticks] of this.#unasked) {
-      this.#unasked.set(proposal, ticks - 1);
-      if (ticks > 1) continue;
-      this.#unasked.delete(proposal);
-      this.ask(proposal.checkpoint, proposal.leader, outbox);
+      if (ticks > 1) this.#unasked.set(proposal, ticks - 1);
+      else {
+        this.#unasked.delete(proposal);
+        this.ask(proposal.checkpoint, proposal.leader, outbox);
+      }
     }
   }
 
