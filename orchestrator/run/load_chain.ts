@@ -76,15 +76,14 @@ export class LoadChain {
     await measurePeak(this.#parts, ofPeak, this.#meter);
   }
 
-  /** Of the machine in the last so many seconds; it is followed only for a load with `of_peak`. */
-  speed(seconds: number): number | undefined {
-    return this.#meter?.recent(seconds);
+  /** Only for a load with `of_peak`. */
+  get meter(): SpeedMeter | undefined {
+    return this.#meter;
   }
 
   /** Ends what is being prepared for a process that will not start. */
   close(): void {
     this.#files.close();
-    void this.#meter?.stop();
   }
 
   /** The last one that was started. */
@@ -172,7 +171,8 @@ export class LoadChain {
     const segmentEnds = [...(before.segmentEnds ?? []).slice(0, number), to];
     journal.update({ load: { ...before, ...loadFiles(number), to, segmentEnds, planned, exitCode } });
     const { peak } = journal.record;
-    if (peak !== undefined) journal.update({ peak: { ...peak, loadSpeed: this.speed((to - before.from) / 1000) } });
+    const loadSpeed = this.#meter?.recent((to - before.from) / 1000);
+    if (peak !== undefined) journal.update({ peak: { ...peak, loadSpeed } });
     foundWanting(status, k6.logTail());
   }
 

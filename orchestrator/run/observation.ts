@@ -118,7 +118,7 @@ class Observation {
       probed: options.loaded.manifest.paths?.probe !== undefined,
       now: systemClock.now,
       peak: () => journal.record.peak,
-      speed: (seconds) => this.#load?.speed(seconds),
+      speed: (seconds) => this.#load?.meter?.recent(seconds),
     });
     const cores = scenario.load.hasOwnCore ? splitCores()?.others : undefined;
     this.#machine = new MachineWatch({
@@ -344,7 +344,9 @@ class Observation {
       () => this.#noteChanges(),
       () =>
         Promise.all(
-          [this.#load?.k6, this.#cluster, this.#prometheus, this.#rehearsal].map((part) => part?.stop(graceMs)),
+          [this.#load?.k6, this.#load?.meter, this.#cluster, this.#prometheus, this.#rehearsal].map((part) =>
+            part?.stop(graceMs),
+          ),
         ),
       () => this.#faults.stop(graceMs),
       () => this.#server?.stop(),
