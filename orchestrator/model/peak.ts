@@ -22,6 +22,11 @@ export interface PeakStep {
   readonly speed?: number;
 }
 
+/** The peak at the speed of the fastest step. The load is a multiple of this one, so that a machine which gets faster is still beyond its peak. */
+export function fastestPeak({ perSecond, speed, steps }: PeakRecord): number {
+  return perSecond * Math.max(1, ...steps.map((step) => speedRatio(step.speed, speed)));
+}
+
 /** 1 if one of them is not known. */
 export function speedRatio(speed: number | undefined, usual: number | undefined): number {
   return speed === undefined || usual === undefined ? 1 : speed / usual;

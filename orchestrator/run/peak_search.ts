@@ -8,7 +8,7 @@ import { type LoadInput, loadInput } from '../load/environment.ts';
 import { foundWanting, K6, LoadError } from '../load/k6.ts';
 import { findPeak } from '../load/peak.ts';
 import { parseLoadSummary } from '../load_summary.ts';
-import type { PeakStep } from '../model/peak.ts';
+import { fastestPeak, type PeakStep } from '../model/peak.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { loadTimeMaxMs } from '../scenario/load_plan.ts';
 import { operationsOf, totalOf } from '../verdict/load_seen.ts';
@@ -39,7 +39,7 @@ export async function measurePeak(parts: LoadChainParts, ofPeak: number, meter: 
   await runStep(parts, load.ratePerSecond, segment++);
   const peak = await findPeak(load.ratePerSecond, offer);
   const highest = highestRate({ profile: load.profile, ratePerSecond: 1, durationSeconds: load.durationMs / 1000 });
-  const ratePerSecond = Math.ceil((ofPeak * peak.perSecond) / highest);
+  const ratePerSecond = Math.ceil((ofPeak * fastestPeak(peak)) / highest);
   journal.update({ peak, scenario: { ...scenario, load: { ...load, ratePerSecond } } });
   options.emit({
     type: 'peak',

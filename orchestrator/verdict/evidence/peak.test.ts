@@ -4,19 +4,26 @@ import { loadFindings } from './load.ts';
 
 const scenario = { load: { durationMs: 6000, ofPeak: 2 } };
 const record = { peak: { perSecond: 10, steps: [] } };
+const measured = { ...record.peak, speed: 100 };
 const metrics = { operations_succeeded: { count: 120 } };
 
 test.each<[Given, unknown[]]>([
   [{ record }, []],
   [
     { record, metrics: { iterations: { count: 110 } } },
+    ['k6 could not offer 20/s: it started 110 of 120 operations; give it a core of its own with `own_core`'],
+  ],
+  [{ record, metrics }, [expect.stringContaining('100% of the 20/s that were served, and not 200%')]],
+  [{ record: { peak: { perSecond: 18, steps: [] } }, metrics: { operations_succeeded: { count: 118 } } }, []],
+  [{ record: { peak: { perSecond: 17, steps: [] } }, metrics }, [expect.stringContaining('170% of the 20/s')]],
+  [{ record: { peak: { ...measured, loadSpeed: 105 } } }, []],
+  [
+    { record: { peak: { ...measured, loadSpeed: 146 } } },
     [
-      'k6 could not offer 200% of the measured peak of 10/s: it started 110 of 120 operations; give it a core of its own with `own_core`',
+      'the load went up to 20/s, 137% of the peak of 15/s at the speed that the machine had then, and not 200%; repeat the run on a quiet machine',
     ],
   ],
-  [{ record, metrics }, [expect.stringContaining('but 20/s were served')]],
-  [{ record: { peak: { perSecond: 18, steps: [] } }, metrics }, [expect.stringContaining('but 20/s were served')]],
-  [{ record: { peak: { perSecond: 18, steps: [], speed: 100, loadSpeed: 110 } }, metrics }, []],
+  [{ record: { peak: { ...measured, steps: [{ speed: 60 }, { speed: 140 }], loadSpeed: 146 } } }, []],
   [{}, ['no peak was measured, so the load had its `rate` as written: `of_peak` needs real processes and k6']],
 ])('a load beyond the peak, with %j', (given, expected) => {
   expect(objections(loadFindings(inputOf({ scenario, ...given })))).toEqual(expected);

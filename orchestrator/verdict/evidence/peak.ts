@@ -1,6 +1,6 @@
 /** A load with `of_peak` went as far beyond the measured peak as the scenario says. */
 import type { Finding } from '../../model/evidence.ts';
-import { speedRatio } from '../../model/peak.ts';
+import { fastestPeak, speedRatio } from '../../model/peak.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { percent } from '../../model/scenario.ts';
 import { totalOf } from '../load_seen.ts';
@@ -8,32 +8,37 @@ import { counted, type Load, missing, shown } from './inputs.ts';
 
 /** Of the operations that are planned. */
 const STARTED_MIN = 0.95;
-/** Of the peak, at the speed that the machine had during the load. If the load is served faster on average, what was measured was no peak. */
-const SERVED_MAX = 1.1;
+/** Of the multiple of the peak that the scenario asks for. */
+const REACHED_MIN = 0.9;
 
 export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: Load): Finding[] {
-  const { ofPeak } = scenario.load;
+  const { ofPeak, durationMs } = scenario.load;
   if (ofPeak === undefined) return [];
   if (peak === undefined)
     return [
       missing('no peak was measured, so the load had its `rate` as written: `of_peak` needs real processes and k6'),
     ];
+  const offered = ofPeak * fastestPeak(peak);
   const [started, planned = 0] = [totalOf(summary, 'iterations'), load!.planned];
-  const what = `${percent(ofPeak)} of the measured peak of ${peak.perSecond.toLocaleString('en')}/s`;
-  const served = Math.round((1000 * totalOf(summary, 'operations_succeeded')) / scenario.load.durationMs);
-  const speed = speedRatio(peak.loadSpeed, peak.speed);
-  if (served > SERVED_MAX * speed * peak.perSecond)
+  if (started < STARTED_MIN * planned)
     return [
       missing(
-        `the load went up to ${what}, but ${served.toLocaleString('en')}/s were served: that was not the peak; repeat the run on a quiet machine`,
+        `k6 could not offer ${rate(offered)}: it started ${started.toLocaleString('en')} of ${counted(planned, 'operation')}; give it a core of its own with \`own_core\``,
       ),
     ];
-  const machine =
-    peak.loadSpeed === undefined ? '' : `, and the machine had ${Math.round(100 * speed)}% of its speed then`;
-  if (started >= STARTED_MIN * planned) return [shown(`the load went up to ${what}${machine}`)];
-  return [
-    missing(
-      `k6 could not offer ${what}: it started ${started.toLocaleString('en')} of ${counted(planned, 'operation')}; give it a core of its own with \`own_core\``,
-    ),
-  ];
+  // The peak during the load follows the speed of the machine, and is at least what was served.
+  const expected = peak.perSecond * speedRatio(peak.loadSpeed, peak.speed);
+  const served = (1000 * totalOf(summary, 'operations_succeeded')) / durationMs;
+  const reached = offered / Math.max(expected, served);
+  const ofWhat =
+    served > expected
+      ? `the ${rate(served)} that were served`
+      : `the peak of ${rate(expected)} at the speed that the machine had then`;
+  const what = `the load went up to ${rate(offered)}, ${Math.round(100 * reached)}% of ${ofWhat}`;
+  if (reached >= REACHED_MIN * ofPeak) return [shown(what)];
+  return [missing(`${what}, and not ${percent(ofPeak)}; repeat the run on a quiet machine`)];
+}
+
+function rate(perSecond: number): string {
+  return `${Math.round(perSecond).toLocaleString('en')}/s`;
 }
