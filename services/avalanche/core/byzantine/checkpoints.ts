@@ -52,6 +52,8 @@ export class Equivocator implements ConsensusNode {
   readonly #proposed = new Map<string, Id[]>();
   /** By view: its own vote. */
   readonly #notarized = new Map<string, Ballot>();
+  /** Its last proposal and the second face of that, until the first is stored. */
+  #proposals: readonly [Statement, Statement] | null = null;
   #report: readonly [Report, Report] | null = null;
 
   /** @param index of its first node @param nodes how many validators there are @param hostNodes in each process */
@@ -69,6 +71,7 @@ export class Equivocator implements ConsensusNode {
       if (this.#lies.has(idOf(input.statement))) return NOTHING;
       if (input.statement.type === 'proposal') this.#note(input.statement.proposal);
     }
+    const crossed = input.type === 'statement' ? this.#crossed(input.statement) : [];
     const output = this.#node.step(input);
     const late =
       input.type === 'statement' && input.statement.type === 'proposal' ? this.#late(input.statement.proposal) : [];
@@ -83,10 +86,26 @@ export class Equivocator implements ConsensusNode {
         { statement, to: half },
         { statement: lie, to: others },
       ];
-      // An accomplice needs both proposals and their reports, whichever half it is in. An honest node takes the first that it sees.
-      return statement.type === 'ballot' ? pair : [...pair, { statement, to: others }, { statement: lie, to: half }];
+      if (statement.type === 'proposal') this.#proposals = [statement, lie];
+      // Both halves need the reports of both proposals.
+      return statement.type === 'report' ? [...pair, { statement, to: others }, { statement: lie, to: half }] : pair;
     });
-    return { ...output, statements: [...statements, ...late] };
+    return { ...output, statements: [...crossed, ...statements, ...late] };
+  }
+
+  /**
+   * Shows each half the proposal of the other, which its accomplices need. A node votes for the first that it sees, and a lie is not stored before it is
+   * sent, so this waits until the true proposal is stored and on its way.
+   */
+  #crossed(stored: Statement): Output['statements'] {
+    if (this.#proposals === null || idOf(stored) !== idOf(this.#proposals[0])) return [];
+    const [, lie] = this.#proposals;
+    const [half, others] = this.#sides;
+    this.#proposals = null;
+    return [
+      { statement: stored, to: others },
+      { statement: lie, to: half },
+    ];
   }
 
   /** The vote for a proposal that came after this node had voted for another one of the view. */
