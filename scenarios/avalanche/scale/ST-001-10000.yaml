@@ -7,7 +7,7 @@ nodes: 10000
 host_nodes: 20
 simulator: { network: region }
 
-load: { script: avalanche/overload.ts, profile: breakpoint, rate: 200/s, duration: 50s, deadline: 5s, history: false }
+load: { script: avalanche/overload.ts, profile: breakpoint, rate: 700/s, duration: 50s, deadline: 5s, history: false }
 settle: 10s
 
 objectives: { processors: 90%, goodput: 80% }
