@@ -179,9 +179,15 @@ function bottleneckBlocks(runs: readonly MadeRun[]): Block[] {
 }
 
 function growthSentence(fit: Fit): string {
-  const growth = growthOf(fit);
-  const [fewest] = fit.points.map(([x]) => 10 ** x).sort((a, b) => a - b);
-  return `From ${count(fewest!)} nodes on, the p95 grows ${growth < 1 ? 'more slowly than' : 'at least as fast as'} log N: it reaches at most ${percent(growth)} of what would be in proportion to it.`;
+  const points = fit.points.toSorted(([a], [b]) => a - b);
+  const [[firstLog, firstP95], [lastLog, lastP95]] = [points[0]!, points.at(-1)!];
+  const sizes = `From ${count(10 ** firstLog)} to ${count(10 ** lastLog)} nodes`;
+  const factors = `log N grows ${(lastLog / firstLog).toFixed(2)} times, and the p95 ${(lastP95 / firstP95).toFixed(2)} times`;
+  const finding =
+    growthOf(fit) < 1
+      ? 'At every size the p95 has grown less than log N.'
+      : 'At some size the p95 has grown at least as much as log N.';
+  return `${sizes} ${factors}. ${finding}`;
 }
 
 function rampBlocks(ramps: readonly MadeRun[]): Block[] {
