@@ -7,7 +7,7 @@ nodes: 5000
 host_nodes: 20
 simulator: { network: region }
 
-load: { script: avalanche/overload.ts, profile: breakpoint, rate: 1300/s, duration: 60s, deadline: 5s, history: false }
+load: { script: avalanche/overload.ts, profile: breakpoint, rate: 1700/s, duration: 60s, deadline: 5s, history: false }
 settle: 10s
 
 objectives: { processors: 90%, goodput: 80% }
