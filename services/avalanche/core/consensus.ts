@@ -39,6 +39,8 @@ const ASKED_AGAIN = 8;
 const POLL_NUMBERS = 2 ** 20;
 /** Of one node for the next height; what is left out comes again. */
 const EARLY_MAX = 8;
+/** With so many orphans a node takes no old vertex that it has not asked for, which could leave more. */
+const ORPHANS_MAX = 4096;
 
 /** A transaction that was stored before the last start, and is undecided. */
 export interface Resumed {
@@ -321,7 +323,8 @@ export class Consensus implements ConsensusNode {
     const from = this.#requests.take(vertex.id);
     const isWelcome =
       from === null
-        ? this.#graph.countOf(vertex.issuer) < VERTICES_OF_ISSUER_MAX
+        ? this.#graph.countOf(vertex.issuer) < VERTICES_OF_ISSUER_MAX &&
+          (this.#graph.isRecent(vertex) || this.#issuer.orphans < ORPHANS_MAX)
         : !this.#graph.isCrowdedBy(vertex.issuer) || this.#isAgreeing();
     if (isWelcome) this.#addVertex(vertex, from ?? vertex.issuer, outbox);
     else this.#conflicts.leftOut();

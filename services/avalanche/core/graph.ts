@@ -77,7 +77,7 @@ export class Graph {
    */
   votes(id: Id): number {
     const attached = this.#attached.get(id);
-    if (attached === undefined || !this.#isRecent(attached.vertex)) return 0;
+    if (attached === undefined || !this.isRecent(attached.vertex)) return 0;
     if (attached.votesOf !== this.#conflicts.changes) {
       attached.votesOf = this.#conflicts.changes;
       attached.votes = 0;
@@ -286,7 +286,7 @@ export class Graph {
   }
 
   /** Whether votes on it count, and others may build on it. */
-  #isRecent({ height }: Vertex): boolean {
+  isRecent({ height }: Vertex): boolean {
     return height > this.#chain.height - VOTING_HEIGHTS_MAX;
   }
 
@@ -302,7 +302,7 @@ export class Graph {
     const { id, parents, transactions } = attached.vertex;
     attached.isVirtuous =
       !this.#guests.has(id) &&
-      this.#isRecent(attached.vertex) &&
+      this.isRecent(attached.vertex) &&
       // One that is no candidate has been decided and blocks no vertex.
       transactions.every((transaction) => this.#conflicts.get(transaction.id)?.isPreferred !== false) &&
       parents.every((parent) => this.#attached.get(parent)?.isVirtuous !== false);

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { transaction, vertex } from './testing/content.ts';
 import { Network } from './testing/network.ts';
-import { VERTEX_HEIGHTS_MAX } from './types.ts';
+import { type Input, VERTEX_HEIGHTS_MAX } from './types.ts';
 
 const ALL = [0, 1, 2, 3];
 const alone = transaction('alone', 'x', 0);
@@ -86,4 +86,32 @@ test('rivals that are submitted together go into different vertices', () => {
       .statements.flatMap(({ statement }) => (statement.type === 'vertex' ? statement.vertex.transactions : []))
       .map(({ id }) => id);
   expect([issue(), issue(), issue()]).toEqual([['alone', 'other'], ['rival'], []]);
+});
+
+test('thousands of orphans of a hostile issuer do not keep clients waiting, and do not grow further', () => {
+  const network = new Network(4);
+  network.isWatched = false;
+  goOnWithout(network, VERTEX_HEIGHTS_MAX - 1);
+  const victim = network.nodes[3]!;
+  const leave = (name: string, vertices: number) => {
+    for (let i = 0; i < vertices; i++) {
+      const transactions = Array.from({ length: 32 }, (_, k) =>
+        transaction(`${name} ${i} ${k}`, `${name}${i}/${k}`, 0),
+      );
+      const old = vertex(`${name} ${i}`, transactions, [], victim.height - VERTEX_HEIGHTS_MAX + 2);
+      network.tell({ type: 'vertex', vertex: { ...old, issuer: 2 } }, [3]);
+    }
+  };
+  leave('first', 200);
+  goOnWithout(network, VERTEX_HEIGHTS_MAX);
+  const { vertices } = victim.underWay;
+  leave('second', 10);
+  expect(victim.underWay.vertices).toBe(vertices);
+
+  const issuedBy = (input: Input) =>
+    victim.step(input).statements.flatMap(({ statement }) => (statement.type === 'vertex' ? statement.vertex : []));
+  for (let tick = 0; tick < 10_000 && issuedBy({ type: 'tick' }).length === 0; tick++);
+  victim.step({ type: 'submit', transaction: alone });
+  const { transactions } = issuedBy({ type: 'issue' })[0]!;
+  expect([transactions[0]!.id, transactions.length]).toEqual(['alone', 32]);
 });

@@ -137,7 +137,7 @@ export class Issuer {
   #take(tick: number): Transaction[] {
     const taken: Transaction[] = [];
     const inputs = new Set<string>();
-    for (const [id, transaction] of this.#pending) {
+    for (const [id, transaction] of this.#pendingInOrder()) {
       if (taken.length === TRANSACTIONS_MAX) break;
       const own = inputsOf(transaction);
       if (own.some((input) => inputs.has(input))) continue;
@@ -148,6 +148,12 @@ export class Issuer {
       taken.push(transaction);
     }
     return taken;
+  }
+
+  /** Clients go first: a hostile issuer can leave thousands of orphans. */
+  *#pendingInOrder(): Generator<[Id, Transaction]> {
+    for (const isOwn of [true, false])
+      for (const entry of this.#pending) if (this.#submitted.has(entry[0]) === isOwn) yield entry;
   }
 
   #findLost(tick: number): void {

@@ -34,3 +34,9 @@ test('among many it is asked for only when it has had the time to come', () => {
   expect(late(TICK)).toEqual(content.reports);
   expect(timely(...proposals, TICK, { type: 'statement', statement: report }, TICK, TICK, TICK)).toEqual([]);
 });
+
+test('the regular requests for what is missing wait for that time too', () => {
+  const step = start(200);
+  expect(step(...proposals, ...Array(199).fill(TICK))).toEqual([]);
+  expect(step(TICK)).toEqual(content.reports);
+});

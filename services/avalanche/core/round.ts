@@ -219,7 +219,8 @@ export class Round {
 
   /** Asks for what is missing of all that was said of this height. */
   askAll(outbox: Outbox): void {
-    for (const { checkpoint, leader } of this.#proposals.get(this.#view) ?? []) this.ask(checkpoint, leader, outbox);
+    for (const proposal of this.#proposals.get(this.#view) ?? [])
+      if (!this.#unasked.has(proposal)) this.ask(proposal.checkpoint, proposal.leader, outbox);
     for (const report of this.#reports) this.#askFor(report, report.reporter, outbox);
   }
 

@@ -63,7 +63,8 @@ export class Answers {
 
   #send({ vertices, reports }: Content, process: number): void {
     const { outbox } = this.#parts;
-    if (reports.length > 0) outbox.post({ type: 'found', vertices: [], reports }, [process]);
+    // A hostile report can fill a frame.
+    for (const report of reports) outbox.post({ type: 'found', vertices: [], reports: [report] }, [process]);
     for (let i = 0; i < vertices.length; i += VERTICES_IN_ENVELOPE)
       outbox.post({ type: 'found', vertices: vertices.slice(i, i + VERTICES_IN_ENVELOPE), reports: [] }, [process]);
   }

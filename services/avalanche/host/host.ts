@@ -162,6 +162,7 @@ export class Host {
       ...{ validators, checks, archive, cache, peerRequests, vertices, certificates, scheduler, seals, onFailure },
       answers: new Answers({ cache, tolerantArchive, certificates, outbox }),
       delivery: this.#delivery,
+      standing: core,
       deliver: parts.deliver,
       onRefused: parts.onMessageRefused,
     });

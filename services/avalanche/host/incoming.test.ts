@@ -1,10 +1,12 @@
 import { expect, test } from '@jest/globals';
 import { BinaryWriter } from '../../../kit/binary.ts';
 import { idOf } from '../core/statements.ts';
-import type { Input, Statement } from '../core/types.ts';
-import { type Envelope, encodeEnvelope } from '../wire/envelope.ts';
+import type { Input, Report, Statement } from '../core/types.ts';
+import { decodeEnvelope, type Envelope, encodeEnvelope } from '../wire/envelope.ts';
 import { Samples } from '../wire/testing/samples.ts';
 import { Incoming, type IncomingParts } from './incoming.ts';
+
+type Found = Envelope & { type: 'found' };
 
 const samples = new Samples(5);
 
@@ -25,19 +27,27 @@ function create(isSigned = true) {
   const steps: { readonly input: Input; readonly done: () => void }[] = [];
   const refused: string[] = [];
   const stored: string[] = [];
+  const standing = { height: 0 };
+  const requested = new Set<string>();
   const incoming = new Incoming({
+    standing,
+    cache: { has: () => false, keepReport: () => {} },
+    peerRequests: { found: () => {}, isRequested: (id: string) => requested.has(id) },
     validators: { stakes: [1, 1, 1], processOf: (index: number) => index },
     scheduler: { deliver: (input: Input, done: () => void) => steps.push({ input, done }) },
     delivery: { recall: () => undefined, deliver: () => true },
-    archive: { putStatements: async (all: readonly Statement[]) => stored.push(...all.map(idOf)) },
+    archive: {
+      putStatements: async (all: readonly Statement[]) => stored.push(...all.map(idOf)),
+      putReports: async ([report]: Report[]) => stored.push(report!.id),
+    },
     backlogs: { hold: () => {} },
-    checks: { statement: async () => isSigned },
+    checks: { statement: async () => isSigned, report: async () => isSigned },
     onRefused: (process: number, reason: string) => refused.push(`${process} ${reason}`),
     onFailure: (error: Error) => {
       throw error;
     },
   } as unknown as IncomingParts);
-  return { incoming, steps, refused, stored };
+  return { incoming, steps, refused, stored, standing, requested };
 }
 
 test('a process that sends more than is worked on is not read from, and keeps nobody else out', async () => {
@@ -95,9 +105,31 @@ test('nobody speaks for others, and what is malformed or not signed reaches no n
 });
 
 test('what others propose is kept: after a start nobody else may know what was certified', async () => {
-  const { incoming, stored } = create();
+  const { incoming, stored, standing } = create();
   const proposal = samples.proposal();
+  standing.height = proposal.checkpoint.height - 1;
   incoming.receive(1, frameOf([{ type: 'statement', statement: { type: 'proposal', proposal } }]));
   await new Promise(setImmediate);
   expect(stored).toEqual([proposal.id]);
+});
+
+test('reports that nobody has asked for are kept only for the next checkpoints, and only so many from one process', async () => {
+  const { incoming, stored, standing, requested } = create();
+  const found = (height: number, tips: number) => {
+    const report = { ...samples.report(), height, tips: Array(tips).fill(samples.id()) };
+    return decodeEnvelope(encodeEnvelope({ type: 'found', vertices: [], reports: [report] })) as Found;
+  };
+  const isKept = async (process: number, envelope: Found) => {
+    await incoming.receive(process, frameOf([envelope]));
+    await new Promise(setImmediate);
+    return stored.includes(envelope.reports[0]!.id);
+  };
+  expect(await isKept(1, found(1e9, 1))).toBe(false);
+  for (let i = 0; i < 3; i++) expect(await isKept(1, found(1, 180_000))).toBe(true);
+  expect([await isKept(1, found(1, 1)), await isKept(2, found(1, 1))]).toEqual([false, true]);
+  const wanted = found(1, 1);
+  requested.add(wanted.reports[0]!.id);
+  expect(await isKept(1, wanted)).toBe(true);
+  standing.height = 1;
+  expect(await isKept(1, found(2, 1))).toBe(true);
 });

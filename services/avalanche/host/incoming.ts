@@ -1,5 +1,6 @@
 import { MalformedError } from '../../../kit/binary.ts';
-import type { Message, NodeIndex, Report, Statement, Vertex } from '../core/types.ts';
+import { heightOf } from '../core/statements.ts';
+import type { Height, Message, NodeIndex, Report, Statement, Vertex } from '../core/types.ts';
 import type { NodeDecorators } from '../faults/avalanche_faults.ts';
 import type { MessageRefusal } from '../metrics.ts';
 import type { Seals } from '../relay/seals.ts';
@@ -13,6 +14,7 @@ import type { Checks } from './checks.ts';
 import type { ContentCache } from './content_cache.ts';
 import type { Delivery } from './delivery.ts';
 import type { InputScheduler } from './input_scheduler.ts';
+import { Offers } from './offers.ts';
 import { envelopesIn } from './outbox.ts';
 import type { PeerRequests } from './peer_requests.ts';
 import { Quotas } from './quotas.ts';
@@ -34,7 +36,9 @@ export interface IncomingParts {
   readonly checks: Checks;
   readonly archive: Pick<Archive, 'putReports' | 'putStatements'>;
   readonly cache: ContentCache;
-  readonly peerRequests: Pick<PeerRequests, 'found'>;
+  readonly peerRequests: Pick<PeerRequests, 'found' | 'isRequested'>;
+  /** Progress of the core. */
+  readonly standing: { readonly height: Height };
   readonly vertices: Pick<Vertices, 'take' | 'arrived' | 'has' | 'isWaiting'>;
   readonly certificates: Pick<Certificates, 'take'>;
   readonly answers: Answers;
@@ -52,9 +56,11 @@ export interface IncomingParts {
 export class Incoming {
   readonly #parts: IncomingParts;
   readonly #underWay = new Quotas(UNDER_WAY_MAX);
+  readonly #offers: Offers;
 
   constructor(parts: IncomingParts) {
     this.#parts = parts;
+    this.#offers = new Offers(parts.standing);
   }
 
   /** @param process the authenticated sender @returns null, or a promise to wait for before more of its frames are read */
@@ -104,7 +110,7 @@ export class Incoming {
   async #work(process: number, envelope: Envelope, cost: number): Promise<void> {
     this.#underWay.add(process, cost);
     try {
-      await this.#take(process, envelope);
+      await this.#take(process, envelope, cost);
     } catch (error) {
       this.#parts.onFailure(error as Error);
     }
@@ -112,13 +118,13 @@ export class Incoming {
   }
 
   /** Resolves when all work on it is done. */
-  async #take(process: number, envelope: Envelope): Promise<void> {
+  async #take(process: number, envelope: Envelope, bytes: number): Promise<void> {
     const { certificates, vertices, answers, delivery, seals, backlogs } = this.#parts;
     switch (envelope.type) {
       case 'messages':
         return this.#takeMessage(process, envelope);
       case 'statement':
-        return this.#takeStatement(process, envelope.statement);
+        return this.#takeStatement(process, envelope.statement, bytes);
       case 'backlog':
         return backlogs.heard(process, envelope.ms);
       case 'key':
@@ -138,7 +144,7 @@ export class Incoming {
       case 'found':
         await Promise.all([
           ...envelope.vertices.map((vertex) => vertices.take(vertex, process)),
-          ...envelope.reports.map((report) => this.#takeReport(process, report)),
+          ...envelope.reports.map((report) => this.#takeReport(process, report, bytes / envelope.reports.length)),
         ]);
         return;
       case 'wantCertificates':
@@ -201,12 +207,14 @@ export class Incoming {
     return { type: 'ballots', ballots: ballots.filter((_, i) => answers[i]) };
   }
 
-  async #takeStatement(process: number, statement: Statement): Promise<void> {
+  async #takeStatement(process: number, statement: Statement, bytes: number): Promise<void> {
     const { vertices, checks, delivery, backlogs } = this.#parts;
     if (statement.type === 'vertex') return backlogs.during(process, vertices.take(statement.vertex, process));
     if (statement.type === 'preference')
       return this.#refuse(process, 'malformed', 'a preference, which no node may send');
     const known = delivery.recall(statement);
+    const isOffer = known === undefined && statement.type !== 'ballot';
+    if (isOffer && !this.#offers.take(process, heightOf(statement), bytes)) return;
     if (known === undefined && !(await checks.statement(statement))) return this.#refuse(process, 'signature');
     const isUseful = delivery.deliver(known ?? statement);
     // Statements for heights far ahead are not kept: there could be any number of them.
@@ -220,8 +228,10 @@ export class Incoming {
     if (statement.type === 'proposal') await this.#parts.archive.putStatements([statement]);
   }
 
-  async #takeReport(process: number, report: Report): Promise<void> {
-    const { checks, scheduler } = this.#parts;
+  async #takeReport(process: number, report: Report, bytes: number): Promise<void> {
+    const { checks, scheduler, cache, peerRequests } = this.#parts;
+    const isOffer = !cache.has(report.id) && !peerRequests.isRequested(report.id);
+    if (isOffer && !this.#offers.take(process, report.height, bytes)) return;
     if (!(await checks.report(report))) return this.#refuse(process, 'signature');
     const kept = this.#keep(report);
     scheduler.deliver({ type: 'found', vertices: [], reports: [report] });

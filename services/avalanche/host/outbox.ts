@@ -48,6 +48,8 @@ export class Outbox {
     const bytes = encodeEnvelope(envelope);
     for (const process of to) {
       const waiting = this.#waiting.get(process)!;
+      // Together they could be more than a frame may have.
+      if (bytes.length >= FRAME_BYTES && waiting.count > 0) this.#send(process, waiting);
       waiting.writer.bytes(bytes);
       waiting.count += 1;
       if (waiting.writer.length >= FRAME_BYTES || waiting.count === ENVELOPES_MAX) this.#send(process, waiting);
@@ -64,10 +66,11 @@ export class Outbox {
     for (const [process, waiting] of this.#waiting) if (waiting.count > 0) this.#send(process, waiting);
   }
 
-  #send(process: number, { writer }: Waiting): void {
+  #send(process: number, waiting: Waiting): void {
+    const { writer } = waiting;
     // The transport may keep the frame until the socket takes it.
     const frame = this.#spoil(Buffer.from(writer.view()));
-    this.#waiting.set(process, { writer, count: 0 });
+    waiting.count = 0;
     writer.clear();
     if (this.#transport.send(process, frame)) this.counts.bytes += frame.length;
     else this.counts.droppedFrames += 1;

@@ -40,14 +40,15 @@ interface Group {
  */
 export class Groups {
   readonly #process: number;
-  readonly #size: number;
   readonly #groups: readonly Group[];
   readonly #hasRelays: boolean;
+  /** Processes in a full group. */
+  readonly size: number;
 
   constructor(process: number, processes: number) {
     const size = processes <= DIRECT_MAX ? processes : Math.ceil(Math.sqrt(processes));
     this.#process = process;
-    this.#size = size;
+    this.size = size;
     this.#hasRelays = processes > DIRECT_MAX;
     this.#groups = Array.from({ length: Math.ceil(processes / size) }, (_, group) => ({
       processes: Array.from({ length: Math.min(size, processes - group * size) }, (_, i) => group * size + i),
@@ -69,13 +70,13 @@ export class Groups {
 
   /** Whether a process may be the relay of this one's group for a vertex. */
   mayRelay(relay: number, vertex: Id): boolean {
-    const { processes } = this.#groups[Math.floor(this.#process / this.#size)]!;
+    const { processes } = this.#groups[Math.floor(this.#process / this.size)]!;
     return this.#hasRelays && candidatesAmong(processes, hash64(vertex).lo).includes(relay);
   }
 
   /** To whom this process passes on a vertex of another one. */
   othersFor(issuer: number, isConnected: (process: number) => boolean): number[] {
-    const { processes } = this.#groups[Math.floor(this.#process / this.#size)]!;
+    const { processes } = this.#groups[Math.floor(this.#process / this.size)]!;
     return processes.filter((each) => each !== this.#process && each !== issuer && isConnected(each));
   }
 

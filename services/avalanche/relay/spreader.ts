@@ -54,10 +54,11 @@ export class Spreader {
 
   /** Counts votes that a relay has brought. Those with a wrong seal are left out: the voter or the relay may be at fault. */
   count(relay: number, vertex: Id, votes: readonly SealedVotes[]): void {
-    const { hostNodes, seals, deliver } = this.#parts;
+    const { groups, hostNodes, seals, deliver } = this.#parts;
     const spread = this.#open.get(vertex);
     const members = spread?.routes.find((route) => route.relay === relay)?.members ?? [];
-    if (spread === undefined || votes.length > members.length * hostNodes) return;
+    // The relay may hear members that this process is cut off from.
+    if (spread === undefined || votes.length > groups.size * hostNodes) return;
     const valid = votes.filter((each) => {
       const process = Math.floor(each.voters[0]! / hostNodes);
       const isOwn = each.voters.every((voter) => Math.floor(voter / hostNodes) === process);

@@ -86,6 +86,14 @@ test('a share of the threads is not exceeded; what is urgent goes first', async 
   expect(order).toHaveLength(8);
 });
 
+test('peers that keep the threads busy do not keep clients out', async () => {
+  const share = new ThreadShare({ jobsMax: 1 });
+  const order: string[] = [];
+  const runs = Array.from({ length: 100 }, () => share.run(async () => order.push('peer')));
+  await Promise.all([...runs, share.run(async () => order.push('client'), 'last')]);
+  expect(order.indexOf('client')).toBe(8);
+});
+
 describe('validators', () => {
   let base: string;
   beforeAll(async () => {

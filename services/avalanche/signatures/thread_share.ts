@@ -1,10 +1,16 @@
+import { availableParallelism } from 'node:os';
 import { Queue } from '../../../kit/queue.ts';
 
 /**
  * The next job starts only when the event loop comes round, which takes a busy process several milliseconds. So the pool needs work for that long, and
- * more would only delay writes.
+ * more would only delay writes. More cores finish it sooner, and let the main thread take longer turns.
  */
-const JOBS_MAX = 24;
+export function jobsMaxOf(cores: number): number {
+  return 12 * Math.min(8, Math.max(2, cores));
+}
+
+/** While others wait too, clients get one of so many turns: a peer can send valid signatures without end. */
+const TURNS = 8;
 
 /** Own signatures, for which others wait; what peers have signed; what clients have, of whom there may be any number. */
 export type Urgency = 'first' | 'second' | 'last';
@@ -28,8 +34,9 @@ export class ThreadShare {
     last: new Queue(),
   };
   #busy = 0;
+  #turn = 0;
 
-  constructor({ jobsMax = JOBS_MAX, defer = (start) => start() }: ThreadShareOptions = {}) {
+  constructor({ jobsMax = jobsMaxOf(availableParallelism()), defer = (start) => start() }: ThreadShareOptions = {}) {
     this.#defer = defer;
     this.#jobsMax = jobsMax;
   }
@@ -42,7 +49,9 @@ export class ThreadShare {
     } finally {
       // The next one takes its place.
       const { first, second, last } = this.#lines;
-      const next = first.shift() ?? second.shift() ?? last.shift();
+      this.#turn = (this.#turn + 1) % TURNS;
+      const [sooner, later] = this.#turn === 0 ? [last, second] : [second, last];
+      const next = first.shift() ?? sooner.shift() ?? later.shift();
       if (next === undefined) this.#busy -= 1;
       else this.#defer(next);
     }

@@ -149,11 +149,16 @@ export function writeReport(w: BinaryWriter, report: Report): void {
   writeSigned(w, report);
 }
 
+/** In one report, so that it fits into a frame in any envelope. */
+const SHOWN_MAX = 250_000;
+
 export function readReport(r: BinaryReader): Report {
   const reporter = r.varint();
   const height = readHeight(r);
   const tips = readIds(r);
   const loose = readArray(r, ID_BYTES + 1, readPlace);
+  if (tips.length + loose.length > SHOWN_MAX)
+    throw new MalformedError(`a report shows more than ${SHOWN_MAX} vertices and transactions`);
   const content = { reporter, height, tips, loose, ...readSigned(r, reporter) };
   return { id: digest.report(content), ...content };
 }
