@@ -5,8 +5,10 @@ import type { Hardware } from './hardware.ts';
 const PARTS_MAX = 16;
 /** Of Node's pool. */
 const THREADS = 4;
-/** Work that is in the thread pool already when an urgent job comes: 24 verifications, as `signatures/thread_share.ts` allows. */
-const POOLED_US = 5000;
+/** Work that is in the thread pool already when an urgent job comes, for each of 2 to 8 cores: 12 verifications, as `signatures/thread_share.ts` allows. */
+const POOLED_US = 2500;
+/** Once the pool is so far behind, a sync waits in it. */
+const POOL_FULL_US = 5000;
 
 /**
  * The main thread, the further threads and the disk of each process, and the cores that they run on. Each does its work in the order in which it comes.
@@ -44,7 +46,8 @@ export class Resources {
     this.threads = Math.min(THREADS, cores);
     this.#mainFreeUs = new Float64Array(count);
     this.#burstDue = Float64Array.from({ length: count }, () => random.float());
-    this.#pooledUs = POOLED_US / Math.min(this.threads, isShared ? cores / count : cores);
+    const pooledUs = costFactor * POOLED_US * Math.min(8, Math.max(2, cores));
+    this.#pooledUs = pooledUs / Math.min(this.threads, isShared ? cores / count : cores);
     this.#threadsFreeUs = new Float64Array(count);
     this.#coresFreeUs = isShared || cores <= THREADS ? new Float64Array(count) : null;
     this.#syncBeginUs = new Float64Array(count);
@@ -113,10 +116,10 @@ export class Resources {
 
   /** When a write is durable. Those that come during one sync share the next. */
   sync(machine: number, atUs: Micros): Micros {
-    const { syncUs } = this.#hardware;
+    const syncUs = this.#hardware.costFactor * this.#hardware.syncUs;
     const endUs = this.#syncEndUs[machine]!;
     // The sync is a job of the pool, too. Once that is full, the sync waits, and more writes share the next one.
-    const queuedUs = Math.max(0, Math.min(this.#pooledUs, this.#poolFreeUs(machine) - this.#clock.now - POOLED_US));
+    const queuedUs = Math.max(0, Math.min(this.#pooledUs, this.#poolFreeUs(machine) - this.#clock.now - POOL_FULL_US));
     if (this.joinsSync(machine, atUs)) return Math.min(endUs, atUs + 3 * syncUs + 2 * queuedUs);
     const beginUs = Math.max(atUs, endUs);
     this.#syncBeginUs[machine] = beginUs;
