@@ -182,20 +182,30 @@ groups:
       - record: run:avalanche_goodput:rate10s
         expr: sum by (run_id) (rate(k6_operations_total{outcome="ok"}[10s]))
 
-      # A load with `of_peak` follows the speed of the machine. This is the goodput at the speed that it had when the peak was measured.
-      - record: run:avalanche_goodput:at_usual_speed
-        expr: |
-          run:avalanche_goodput:rate10s / on () group_left () (gameday_machine_speed_ratio or on () vector(1))
+      # A load with `of_peak` follows the speed of the machine, but a slow one excuses only so much.
+      - record: run:avalanche_speed:ratio
+        expr: 0 * run:avalanche_goodput:rate10s + on () group_left () (clamp_min(gameday_machine_speed_ratio, 0.6) or on () vector(1))
 
-      # The best rate of the last 45 s, or the peak that was measured before the load if that is higher, at the present speed. The second counts once
-      # nearly twice as much has been offered for 10 s: earlier, the range of the goodput still holds the start of the load.
+      # The goodput at the speed that the machine had when the peak was measured.
+      - record: run:avalanche_goodput:at_usual_speed
+        expr: run:avalanche_goodput:rate10s / run:avalanche_speed:ratio
+
+      # The part of the measured peak that clients ask for right now.
+      - record: run:avalanche_offered:of_peak
+        expr: |
+          clamp_max(
+            sum by (run_id) (irate(k6_operations_total[5s])) / run:avalanche_speed:ratio / on () group_left () gameday_load_peak_per_second, 1
+          )
+
+      # The best rate of the last 45 s, or what the measured peak would have served in the last 10 s if that is more, at the present speed. The second
+      # counts once the load has run for that long.
       - record: run:avalanche_goodput:peak
         expr: |
           (
-            (0 * run:avalanche_goodput:rate10s + on () group_left () gameday_load_peak_per_second > max_over_time(run:avalanche_goodput:at_usual_speed[45s])
-              and sum by (run_id) (rate(k6_operations_total[10s])) > on () group_left () 1.8 * gameday_load_peak_per_second)
+            (avg_over_time(run:avalanche_offered:of_peak[10s]) * on () group_left () gameday_load_peak_per_second
+              > max_over_time(run:avalanche_goodput:at_usual_speed[45s]) and run:avalanche_goodput:rate10s offset 10s)
             or max_over_time(run:avalanche_goodput:at_usual_speed[45s])
-          ) * on () group_left () (gameday_machine_speed_ratio or on () vector(1))
+          ) * run:avalanche_speed:ratio
 
       - alert: AvalancheOverloaded
         expr: |

@@ -17,8 +17,10 @@ groups:
           drill: orchestrator/scale/rules.integration.test.ts
 
       - alert: ScaleFitPoor
-        # A latency that grows more slowly than log N needs no straight line.
-        expr: gameday_scale_fit_ratio < 0.95 unless gameday_scale_growth_ratio < 1
+        # A latency that grows more slowly than log N needs no straight line, unless one against N itself fits better.
+        expr: |
+          gameday_scale_fit_ratio < 0.95
+            unless (gameday_scale_growth_ratio < 1 and gameday_scale_fit_ratio >= gameday_scale_linear_fit_ratio)
         labels: { severity: warning, route: ci, system: avalanche }
         annotations:
           summary: A straight line does not explain the {{ $labels.figure }}.

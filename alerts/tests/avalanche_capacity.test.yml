@@ -143,6 +143,73 @@ tests:
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
               summary: Under overload, fewer transactions succeed than the objective allows.
+  - name: AvalancheGoodputLow, half the peak succeeds in a burst of 6 s
+    interval: 1s
+    input_series:
+      - series: gameday_phase{phase="loading"}
+        values: "1x40"
+      - series: gameday_objective_goodput_ratio
+        values: "0.8x40"
+      - series: gameday_load_peak_per_second
+        values: "100x40"
+      - series: k6_operations_total{run_id="r", outcome="ok"}
+        values: "0+40x20 850+50x5 1140+40x14"
+      - series: k6_operations_total{run_id="r", outcome="failed"}
+        values: "0x20 150+150x5 900x14"
+    alert_rule_test:
+      - alertname: AvalancheGoodputLow
+        eval_time: 28s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "Clients get 61.4% of the peak rate, although they offer more. Look at what else uses the processors."
+              drill: avalanche/drills/overload
+              runbook_url: docs/runbooks/AvalancheGoodputLow.md
+              summary: Under overload, fewer transactions succeed than the objective allows.
+  - name: AvalancheGoodputLow, 90 % of the peak succeeds in a burst of 6 s
+    interval: 1s
+    input_series:
+      - series: gameday_phase{phase="loading"}
+        values: "1x40"
+      - series: gameday_objective_goodput_ratio
+        values: "0.8x40"
+      - series: gameday_load_peak_per_second
+        values: "100x40"
+      - series: k6_operations_total{run_id="r", outcome="ok"}
+        values: "0+40x20 890+90x5 1380+40x14"
+      - series: k6_operations_total{run_id="r", outcome="failed"}
+        values: "0x20 110+110x5 660x14"
+    alert_rule_test:
+      - alertname: AvalancheGoodputLow
+        eval_time: 28s
+        exp_alerts: []
+  - name: AvalancheGoodputLow, 42 % of the peak succeeds on a machine that seems to have half its speed
+    interval: 1s
+    input_series:
+      - series: gameday_phase{phase="loading"}
+        values: "1x40"
+      - series: gameday_objective_goodput_ratio
+        values: "0.8x40"
+      - series: gameday_load_peak_per_second
+        values: "100x40"
+      - series: gameday_machine_speed_ratio
+        values: "0.5x40"
+      - series: k6_operations_total{run_id="r", outcome="ok"}
+        values: "0+42x40"
+      - series: k6_operations_total{run_id="r", outcome="failed"}
+        values: "0+158x40"
+    alert_rule_test:
+      - alertname: AvalancheGoodputLow
+        eval_time: 20s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "Clients get 70% of the peak rate, although they offer more. Look at what else uses the processors."
+              drill: avalanche/drills/overload
+              runbook_url: docs/runbooks/AvalancheGoodputLow.md
+              summary: Under overload, fewer transactions succeed than the objective allows.
   - name: AvalancheRefusalSlow, refusals take 1 to 2 s
     interval: 1s
     input_series:

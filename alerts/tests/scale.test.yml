@@ -9,6 +9,7 @@ tests:
       - { series: 'gameday_scale_fit_ratio{figure="throughput"}', values: "0.95" }
       - { series: 'gameday_scale_fit_ratio{figure="latency"}', values: "0.5" }
       - { series: 'gameday_scale_growth_ratio{figure="latency"}', values: "0.99" }
+      - { series: 'gameday_scale_linear_fit_ratio{figure="latency"}', values: "0.4" }
     alert_rule_test:
       - { eval_time: 0s, alertname: ScaleLimitExceeded, exp_alerts: [] }
       - { eval_time: 0s, alertname: ScaleFitPoor, exp_alerts: [] }
@@ -36,6 +37,23 @@ tests:
             exp_annotations:
               summary: A straight line does not explain the throughput.
               description: R² is 0.90.
+              runbook_url: docs/runbooks/ScaleFitPoor.md
+              dashboard_url: d/gameday-avalanche
+              drill: orchestrator/scale/rules.integration.test.ts
+
+  - name: a latency that grows little, but in proportion to N
+    input_series:
+      - { series: 'gameday_scale_fit_ratio{figure="latency"}', values: "0.8" }
+      - { series: 'gameday_scale_growth_ratio{figure="latency"}', values: "0.91" }
+      - { series: 'gameday_scale_linear_fit_ratio{figure="latency"}', values: "1" }
+    alert_rule_test:
+      - eval_time: 0s
+        alertname: ScaleFitPoor
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, figure: latency }
+            exp_annotations:
+              summary: A straight line does not explain the latency.
+              description: R² is 0.80.
               runbook_url: docs/runbooks/ScaleFitPoor.md
               dashboard_url: d/gameday-avalanche
               drill: orchestrator/scale/rules.integration.test.ts

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { SimulationFigures } from '../model/simulation.ts';
-import { fitLine, growthOf, peakOf } from './findings.ts';
+import { fitLine, growthOf, linearFitOf, peakOf } from './findings.ts';
 
 test('a line by least squares, of three points or more', () => {
   expect(
@@ -37,4 +37,10 @@ test.each([
   [[8, 15, 12], 1.25],
 ])('latencies of %j at 100, 1,000 and 10,000 nodes have the growth %d', (latencies, growth) => {
   expect(growthOf(fitLine(latencies.map((y, i) => [2 + i, y]))!)).toBe(growth);
+});
+
+test('a latency that is mostly constant grows less than log N, and is still seen to grow with N', () => {
+  const fit = fitLine([100, 500, 1000, 5000, 10_000].map((nodes) => [Math.log10(nodes), 12 + nodes / 1000]))!;
+  expect(growthOf(fit)).toBeLessThan(1);
+  expect(linearFitOf(fit)).toBeGreaterThan(fit.r2);
 });

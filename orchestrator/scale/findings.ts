@@ -16,8 +16,10 @@ export interface Fit {
 }
 
 export interface Fits {
-  /** Peak throughput against the cores of each process. */
+  /** Peak throughput against the number of processes. It is not judged: every process works on every transaction. */
   readonly throughput?: Fit;
+  /** Peak throughput against the cores of each process. */
+  readonly throughputByCores?: Fit;
   /** p95 to accepted against the decimal logarithm of the number of nodes. */
   readonly latency?: Fit;
 }
@@ -60,6 +62,11 @@ export function growthOf({ points }: Fit): number {
   return Math.max(...others) / first!;
 }
 
+/** R² of a line against N itself, for a fit against log N. If it is higher, the growth is not that of a logarithm, however small it is. */
+export function linearFitOf({ points }: Fit): number {
+  return fitLine(points.map(([x, y]) => [10 ** x, y]))!.r2;
+}
+
 export function coresOf({ made }: MadeRun): number {
   return made.record.scenario.simulator?.cores ?? HARDWARE.cores;
 }
@@ -69,7 +76,12 @@ export function fitsOf(runs: readonly ScaleRun[]): Fits {
   const processes = ramps.map(({ made }) => processesOf(made.record.scenario));
   const fewest = ramps.filter((_, i) => processes[i] === Math.min(...processes));
   return {
-    throughput: fitLine(fewest.map((run) => [coresOf(run), peakOf(run.made.figures).perSecond])),
+    throughput: fitLine(
+      ramps
+        .filter((run) => coresOf(run) === HARDWARE.cores)
+        .map(({ made }) => [processesOf(made.record.scenario), peakOf(made.figures).perSecond]),
+    ),
+    throughputByCores: fitLine(fewest.map((run) => [coresOf(run), peakOf(run.made.figures).perSecond])),
     latency: fitLine(
       madeOf(runs, 'LT-003').flatMap(({ nodes, made: { figures } }): Point[] =>
         figures.accepted.p95 === null ? [] : [[Math.log10(nodes), figures.accepted.p95]],
@@ -98,7 +110,7 @@ export function seriesOf(runs: readonly ScaleRun[], fits: Fits, timeMs: number):
           ...gauge('gameday_scale_recovery_seconds', labels('recovery'), figures.recoverySeconds),
         ];
   });
-  const { throughput, latency } = fits;
+  const { throughputByCores: throughput, latency } = fits;
   return [
     ...ofRuns,
     // A throughput that does not rise has not scaled, however straight it is.
@@ -109,5 +121,6 @@ export function seriesOf(runs: readonly ScaleRun[], fits: Fits, timeMs: number):
     ),
     ...gauge('gameday_scale_fit_ratio', { figure: 'latency' }, latency?.r2),
     ...gauge('gameday_scale_growth_ratio', { figure: 'latency' }, latency && growthOf(latency)),
+    ...gauge('gameday_scale_linear_fit_ratio', { figure: 'latency' }, latency && linearFitOf(latency)),
   ];
 }

@@ -20,7 +20,7 @@ test('Prometheus finds the figures that are beyond their limits, and the fit tha
     run('compared', { recovery: 31, isComparison: true }),
   ];
   const fits = {
-    throughput: fitLine([
+    throughputByCores: fitLine([
       [1, 1],
       [2, 3],
       [3, 2],

@@ -4,7 +4,7 @@ import { processesOf } from '../hosting.ts';
 import { RUN_FILES, sampledText } from '../model/record.ts';
 import { formatValue } from '../report/format.ts';
 import { OUTCOMES } from '../report/input.ts';
-import { coresOf, type Fit, type Fits, growthOf, madeOf, peakOf } from './findings.ts';
+import { coresOf, type Fit, type Fits, growthOf, linearFitOf, madeOf, peakOf } from './findings.ts';
 import {
   acceptedOverTime,
   latencyFit,
@@ -77,7 +77,7 @@ export function sectionsOf(runs: readonly ScaleRun[], fits: Fits, directory: str
     'Where the time goes': targets.length > 0 && termBlocks(targets),
     'Bottlenecks, and what to tune': judged.length > 0 && bottleneckBlocks(judged),
     Scaling: [
-      ...(fits.throughput ? [throughputFit(fits.throughput)] : []),
+      ...(fits.throughputByCores ? [throughputFit(fits.throughputByCores)] : []),
       ...rampBlocks(madeOf(runs, 'LT-002')),
       ...(fits.latency ? [latencyFit(fits.latency), growthSentence(fits.latency)] : []),
     ],
@@ -187,7 +187,7 @@ function growthSentence(fit: Fit): string {
     growthOf(fit) < 1
       ? 'At every size the p95 has grown less than log N.'
       : 'At some size the p95 has grown at least as much as log N.';
-  return `${sizes} ${factors}. ${finding}`;
+  return `${sizes} ${factors}. ${finding} A line against N itself has an R² of ${linearFitOf(fit).toFixed(2)}.`;
 }
 
 function rampBlocks(ramps: readonly MadeRun[]): Block[] {
@@ -199,7 +199,7 @@ function rampBlocks(ramps: readonly MadeRun[]): Block[] {
     rate(peakOf(run.made.figures).perSecond),
   ]);
   return [
-    'Every process works on every transaction, so the peak grows with the cores of each, and not with their number.',
+    'Every process works on every transaction, so the peak grows with the cores of each, and not with their number. Signatures use at most four threads, and no real node with more than two cores was measured.',
     { head: ['Nodes', 'Processes', 'Cores of each', 'Peak'], rows },
   ];
 }

@@ -16,6 +16,7 @@ test.each<[Given, unknown[]]>([
   [{ record, metrics }, [expect.stringContaining('100% of the 20/s that were served, and not 200%')]],
   [{ record: { peak: { perSecond: 18, steps: [] } }, metrics: { operations_succeeded: { count: 118 } } }, []],
   [{ record: { peak: { perSecond: 17, steps: [] } }, metrics }, [expect.stringContaining('170% of the 20/s')]],
+  [{ record: { peak: { ...measured, loadSpeed: 55 } } }, [expect.stringContaining('the machine had 55% of the speed')]],
   [{ record: { peak: { ...measured, loadSpeed: 105 } } }, []],
   [
     { record: { peak: { ...measured, loadSpeed: 146 } } },

@@ -10,6 +10,8 @@ import { counted, type Load, missing, shown } from './inputs.ts';
 const STARTED_MIN = 0.95;
 /** Of the multiple of the peak that the scenario asks for. */
 const REACHED_MIN = 0.9;
+/** Of the machine's speed when the peak was measured. On a slower one that peak says too little. */
+const SPEED_MIN = 0.6;
 
 export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: Load): Finding[] {
   const { ofPeak, durationMs } = scenario.load;
@@ -26,8 +28,15 @@ export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: L
         `k6 could not offer ${rate(offered)}: it started ${started.toLocaleString('en')} of ${counted(planned, 'operation')}; give it a core of its own with \`own_core\``,
       ),
     ];
+  const speed = speedRatio(peak.loadSpeed, peak.speed);
+  if (speed < SPEED_MIN)
+    return [
+      missing(
+        `during the load the machine had ${Math.round(100 * speed)}% of the speed at which the peak was measured; repeat the run on a quiet machine`,
+      ),
+    ];
   // The peak during the load follows the speed of the machine, and is at least what was served.
-  const expected = peak.perSecond * speedRatio(peak.loadSpeed, peak.speed);
+  const expected = peak.perSecond * speed;
   const served = (1000 * totalOf(summary, 'operations_succeeded')) / durationMs;
   const reached = offered / Math.max(expected, served);
   const ofWhat =

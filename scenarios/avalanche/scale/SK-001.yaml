@@ -10,4 +10,4 @@ simulator: { network: region, sample: 1% }
 load: { script: avalanche/transactions.ts, rate: 150/s, duration: 24h }
 settle: 10s
 
-objectives: { availability: 99.9%, acceptance_p95: 100ms, finality_p95: 10s }
+objectives: { availability: 99.9%, acceptance_p95: 50ms, finality_p95: 10s }

@@ -10,4 +10,4 @@ simulator: { network: region, sample: 0.025% }
 load: { script: avalanche/transactions.ts, profile: load, rate: 500/s, duration: 7d }
 settle: 10s
 
-objectives: { availability: 99.9%, acceptance_p95: 200ms, finality_p95: 10s }
+objectives: { availability: 99.9%, acceptance_p95: 100ms, finality_p95: 10s }

@@ -10,4 +10,4 @@ simulator: { network: region, sample: 0.5% }
 load: { script: avalanche/transactions.ts, rate: 1000/s, duration: 4h, deadline: 15s }
 settle: 10s
 
-objectives: { availability: 99.9%, acceptance_p95: 500ms, finality_p95: 15s }
+objectives: { availability: 99.9%, acceptance_p95: 250ms, finality_p95: 15s }
