@@ -16,7 +16,7 @@ type Votes = Extract<Envelope, { votes: unknown }>;
 type Tamper = (envelope: Envelope, from: number) => Envelope | null;
 
 /** Process 0 issues, and all others prefer what they are shown. */
-function network(count = 49, isConnected = (_: number) => true) {
+function network(count = 49, reaches = (_to: number, _from: number) => true) {
   const due: (() => void)[] = [];
   const state = {
     tamper: ((envelope) => envelope) as Tamper,
@@ -39,6 +39,7 @@ function network(count = 49, isConnected = (_: number) => true) {
       }
     };
     const [seals, groups] = [new Seals(), new Groups(process, count)];
+    const isConnected = (other: number) => reaches(other, process);
     const parts = { process, hostNodes: HOST_NODES, pollTimeoutTicks: 100, groups, seals, isConnected, post };
     const wired = { ...parts, deliver: countVotes, pauseTicks: () => state.pauseTicks };
     return { seals, spreader: new Spreader(wired), relay: new Relay(wired) };
@@ -103,6 +104,15 @@ test('a process that is away is neither a relay nor waited for', () => {
   const { state, issue } = network(49, (process) => process % 7 !== 1);
   issue();
   expect(state.yes.size).toBe(41 * HOST_NODES);
+});
+
+test('votes of members that only the relay reaches do not void those of the others', () => {
+  // The issuer reaches three of this group, which its relay is among sooner or later.
+  const { state, issue } = network(49, (to, from) => from !== 0 || !isInGroup(to) || to < 10);
+  for (let vertex = 0; vertex < 10; vertex++) {
+    issue();
+    expect(state.yes.size).toBe(44 * HOST_NODES);
+  }
 });
 
 test('only three members of a group may pass a vertex on, nobody among few processes, and nobody to its issuer', () => {
