@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The run measures its peak first, and holds twice that for 20 s. Goodput is compared with that peak, at the present speed of the machine.
 # k6 has a core of its own, since on two cores it needs most of one.
-# One k6 process holds the transactions for a peak of 2,190 a second; beyond that, shorten the load.
+# With 16 GB of memory, one k6 process holds the transactions for a peak of 5,300 a second; beyond that, shorten the load.
 version: 2
 id: ST-001
 title: "Twice the peak, with 95 % of the processors in use"

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from '@jest/globals';
 import type { TransactionBody } from './api.ts';
 import { SEQUENCE_WINDOW } from './core/types.ts';
 import { prepareLoad } from './load.ts';
-import { prepareLoad as prepareElsewhere } from './load_command.ts';
+import { operationsMaxOf, prepareLoad as prepareElsewhere } from './load_command.ts';
 import { Verifier } from './signatures/verifier.ts';
 import { transactionId } from './wire/digest.ts';
 
@@ -42,6 +42,10 @@ test('a double spend has a rival: the same input, another payload', async () => 
 });
 
 test('more transactions than one k6 process holds are refused before any is signed', async () => {
-  const load = { script: 'avalanche/transactions.ts', operations: 100_001, seed: 3, directory };
-  await expect(prepareElsewhere(load)).rejects.toThrow('the limit is 100,000: set a shorter `segment`');
+  const load = { script: 'avalanche/transactions.ts', operations: 1e9, seed: 3, directory };
+  await expect(prepareElsewhere(load)).rejects.toThrow(/the limit on this machine is [\d,]+: set a shorter `segment`/);
+});
+
+test('a machine with more memory takes more transactions, since its peak is higher too', () => {
+  expect([2e9, 6.6e9, 33e9].map(operationsMaxOf)).toEqual([100_000, 100_000, 500_000]);
 });

@@ -1,17 +1,24 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { memoryLimitBytes } from '../../kit/memory_limit.ts';
 import { programCommand } from '../../kit/node_command.ts';
 import type { LoadRequest } from '../../kit/system.ts';
 
-/** Of 7.4 KB each, which k6 holds about three times while it starts. */
-const OPERATIONS_MAX = 100_000;
+/** A signed transaction has 7.4 KB, and k6 holds it about three times while it starts. */
+const BYTES_EACH = 22_000;
+
+/** How many transactions one k6 process takes: what fits a third of the memory, and 100,000 on any machine. */
+export function operationsMaxOf(memoryBytes: number): number {
+  return Math.max(100_000, Math.floor(memoryBytes / 3 / BYTES_EACH));
+}
 
 /** `prepareLoad` of `load.ts` in a process of its own: the Node that runs the orchestrator may be too old to sign with ML-DSA. */
 export async function prepareLoad({ tools = {}, signal, ...load }: LoadRequest): Promise<Record<string, string>> {
-  if (load.operations > OPERATIONS_MAX)
+  const operationsMax = operationsMaxOf(memoryLimitBytes());
+  if (load.operations > operationsMax)
     throw new Error(
-      `one k6 process would hold ${load.operations.toLocaleString('en')} signed transactions, and the limit is ${OPERATIONS_MAX.toLocaleString('en')}: set a shorter \`segment\` in \`load\`, or lower the rate or the duration`,
+      `one k6 process would hold ${load.operations.toLocaleString('en')} signed transactions, and the limit on this machine is ${operationsMax.toLocaleString('en')}: set a shorter \`segment\` in \`load\`, or lower the rate or the duration`,
     );
   const program = join(import.meta.dirname, 'load_program.ts');
   const { command, arguments: words, environment } = programCommand(program, { load: JSON.stringify(load) }, { tools });
