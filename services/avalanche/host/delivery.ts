@@ -48,9 +48,9 @@ export class Delivery {
     this.relay = new Relay(relayParts);
   }
 
-  tick(): void {
+  tick(nowMs: number): void {
     this.#tick += 1;
-    this.#pacer.tick();
+    this.#pacer.tick(nowMs);
     this.spreader.tick();
     this.relay.tick();
   }

@@ -232,7 +232,7 @@ export class Host {
 
   #step(input: Input): void {
     this.#parts.hinder?.(this.nodes.all.length);
-    if (input.type === 'tick') this.#delivery.tick();
+    if (input.type === 'tick') this.#delivery.tick(performance.now());
     // A rival became final while it waited. The core does not report that.
     if (input.type === 'submit' && this.nodes.core.stateOf(input.transaction) === 'spent') {
       this.#show([{ type: 'rejected', transaction: input.transaction.id, wasAccepted: false }]);

@@ -18,9 +18,9 @@ test('among many, each other process gets each statement once and in order, a fe
   const { pacer, sent } = create(100);
   for (const item of ['a', 'b', 'a']) pacer.add(item);
   expect(sent).toHaveLength(PACE);
-  pacer.tick();
+  pacer.tick(0);
   expect(sent).toHaveLength(2 * PACE);
-  for (let tick = 0; tick < 20; tick++) pacer.tick();
+  for (let tick = 1; tick <= 20; tick++) pacer.tick(10 * tick);
   const others = Array.from({ length: 99 }, (_, i) => (3 + i) % 100);
   expect(sent).toEqual(['a', 'b'].flatMap((item) => others.map((each) => `${item}${each}`)));
 });
@@ -29,9 +29,19 @@ test('vertices leave less room in the next tick, but always some', () => {
   const lengths: number[] = [];
   const pacer = new Pacer<string>(0, 500, (_, to) => lengths.push(to.length));
   pacer.add('report');
-  for (const vertices of [2, 100, 0]) {
+  for (const [tick, vertices] of [2, 100, 0].entries()) {
     for (let vertex = 0; vertex < vertices; vertex++) pacer.yieldTo(5);
-    pacer.tick();
+    pacer.tick(10 * tick);
   }
   expect(lengths).toEqual([PACE, PACE - 6, PACE_MIN, PACE]);
+});
+
+test('a statement reaches all within two seconds, however slow the ticks of an overloaded process are', () => {
+  const { pacer, sent } = create(500);
+  pacer.add('report');
+  for (let nowMs = 0; nowMs <= 2000; nowMs += 400) {
+    pacer.yieldTo(1000);
+    pacer.tick(nowMs);
+  }
+  expect(sent).toHaveLength(499);
 });

@@ -4,6 +4,8 @@ import { Queue } from '../../../kit/queue.ts';
 export const PACE = 16;
 /** However much else there is to do. */
 export const PACE_MIN = 8;
+/** The ticks of an overloaded process are slow. A statement still reaches all within this time, or nothing would become final. */
+const SPREAD_MS_MAX = 2000;
 /** What they cost the main thread, in such messages. */
 const WEIGHTS = { vertex: 2, transaction: 0.2 };
 
@@ -26,6 +28,7 @@ export class Pacer<Item> {
   #left = PACE;
   /** Other work since the last tick. */
   #taken = 0;
+  #tickedMs = Number.POSITIVE_INFINITY;
 
   constructor(process: number, processes: number, send: (item: Item, to: readonly number[]) => void) {
     this.#process = process;
@@ -51,8 +54,10 @@ export class Pacer<Item> {
     this.#taken += WEIGHTS.vertex + transactions * WEIGHTS.transaction;
   }
 
-  tick(): void {
-    this.#left = Math.max(PACE_MIN, Math.round(PACE - this.#taken));
+  tick(nowMs: number): void {
+    const due = Math.floor((this.#processes * (nowMs - this.#tickedMs)) / SPREAD_MS_MAX);
+    this.#left = Math.max(PACE_MIN, Math.round(PACE - this.#taken), due);
+    this.#tickedMs = nowMs;
     this.#taken = 0;
     this.#work();
   }

@@ -137,7 +137,7 @@ export class Host {
   /** Time passes no faster than the work is done. */
   #tick(): void {
     const { now, resources } = this.#network.machines;
-    this.#delivery.tick();
+    this.#delivery.tick(now / 1000);
     this.#turn({ type: 'tick' });
     this.#at(Math.max(now + 1000 * TICK_MS, resources.freeAt(this.#index)), () => this.#tick());
   }

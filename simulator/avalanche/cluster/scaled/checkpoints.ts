@@ -112,7 +112,7 @@ export class Checkpoints {
   }
 
   onTick(): void {
-    this.#pacer.tick();
+    this.#pacer.tick(this.#process.machines.now / 1000);
     this.#step(TICK);
     if (this.#process.tick % this.#parts.config.repeatTicks === 0) this.#tellProgress();
   }
