@@ -66,6 +66,19 @@ describe('Conflicts', () => {
     expect(conflicts.get('later')!.isStored).toBe(true);
   });
 
+  test('an orphan is a rival until it returns: who is preferred on its inputs is made durable', () => {
+    const conflicts = new Conflicts(thresholds);
+    const orphan = conflicts.add(transaction('orphan', 'x', 0, 1));
+    const heir = conflicts.add(transaction('heir', 'x', 0));
+    conflicts.remove(orphan);
+    conflicts.fix();
+    conflicts.expect([orphan.transaction]);
+    const later = conflicts.add(transaction('later', 'x', 1));
+    expect([heir.isStored, later.isStored]).toEqual([false, false]);
+    expect(conflicts.takeRemembered()).toEqual(['heir', 'later']);
+    expect(conflicts.add(transaction('unrelated', 'x', 2)).isStored).toBe(true);
+  });
+
   test('what is not preferred any more is not made durable, so that a start finds the last word', () => {
     const conflicts = new Conflicts(thresholds);
     for (const each of [transaction('a', 'x', 0), transaction('both', 'x', 0, 1), transaction('c', 'x', 1)])

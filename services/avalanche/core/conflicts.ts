@@ -54,6 +54,8 @@ export class Conflicts {
   readonly #inputs = new Map<string, Input>();
   /** Inputs that the last checkpoint left contested. Preferences there do not change until the next checkpoint decides. */
   #contested: ReadonlySet<string> = new Set();
+  /** Inputs that orphans spend. */
+  #orphaned: ReadonlySet<string> = new Set();
   /** Checkpoints until every vertex is void that `leftOut` was called for. */
   #doubtful = 0;
   /** Transactions whose preference is to be made durable, in this order: of rivals the last one counts. */
@@ -110,6 +112,20 @@ export class Conflicts {
   leftOut(): void {
     // It may be so many heights ahead, and then lasts as many.
     this.#doubtful = 2 * VERTEX_HEIGHTS_MAX;
+  }
+
+  /**
+   * An orphan returns in a new vertex, and a restart may take it for the first of its rivals. So it counts as a rival meanwhile.
+   * @param orphans all that there are now
+   */
+  expect(orphans: readonly Spending[]): void {
+    this.#orphaned = new Set(orphans.flatMap(inputsOf));
+    for (const name of this.#orphaned) {
+      const preferred = this.#inputs.get(name)?.preferred ?? null;
+      if (preferred === null) continue;
+      this.#store(preferred);
+      this.changes += 1;
+    }
   }
 
   /**
@@ -227,7 +243,7 @@ export class Conflicts {
   }
 
   #hasRivals({ inputs }: Candidate): boolean {
-    return inputs.some(({ open }) => open > 1);
+    return inputs.some(({ name, open }) => open > 1 || this.#orphaned.has(name));
   }
 
   /** The preference counts once it is durable. */

@@ -133,6 +133,7 @@ export class Consensus implements ConsensusNode {
       );
     this.#round = this.#nextRound(outbox);
     this.resumed = this.#resume(restored?.vertices ?? []);
+    this.#conflicts.expect(this.#issuer.orphaned);
   }
 
   /** Of the last final checkpoint. */
@@ -446,6 +447,7 @@ export class Consensus implements ConsensusNode {
     this.#remember(certificate);
     outbox.certify(certificate);
     this.#round = this.#nextRound(outbox);
+    this.#conflicts.expect(this.#issuer.orphaned);
     const early = this.#early;
     this.#early = new Map();
     for (const statement of [...early.values()].flat()) this.#onStatement(statement, outbox);

@@ -57,6 +57,10 @@ export class Issuer {
     return this.#orphans.size;
   }
 
+  get orphaned(): Transaction[] {
+    return Array.from(this.#orphans.values(), ({ transaction }) => transaction);
+  }
+
   /** A start from a later snapshot would not read the only vertex that holds an orphan. */
   get snapshotHeightMax(): Height {
     let lowest = Number.POSITIVE_INFINITY;
