@@ -59,7 +59,7 @@ criteria:
   - { alert: TargetMissing, expect: silent, outside: faults }
   - { alert: AvalanchePeersAway, expect: silent, outside: faults }
   - { alert: AvalancheLagging, expect: silent, outside: faults }
-  # A process that catches up refuses clients.
+  # A process that catches up is busy, too.
   - { alert: AvalancheOverloaded, expect: silent, outside: faults }
 
 ci:

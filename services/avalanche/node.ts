@@ -240,6 +240,8 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
   }
 
   ready(): Readiness {
+    const { lag } = this.#host;
+    if (lag > 0) return { ready: false, reason: `catching up with ${lag} checkpoints` };
     const { stakes, processOf } = this.#opened.validators;
     const reached = new Set([this.#config.process]);
     for (const { process, connected } of this.peers()) if (connected) reached.add(process);

@@ -15,7 +15,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true });
 });
 
-test('a transaction that only its process had stored when it ended becomes final, long after its vertex is void', async () => {
+test('a process that was away for long takes no clients until it has caught up, and what only it had stored becomes final', async () => {
   const open = inProcessNetwork();
   let isMute = false;
   const openTransport: OpenTransport = async (options) => {
@@ -36,9 +36,14 @@ test('a transaction that only its process had stored when it ended becomes final
     await until(async () => (await statusAt(members[0]!, other)) === 'final');
   }
   expect(await statusAt(members[0]!, id)).toBeUndefined();
-  isMute = false;
   members.push(await startMember(3, network));
+  await until(() => JSON.stringify(members[3]!.node.ready()).includes('catching up'), { what: 'hearing the others' });
+  const payload = await new Account().transaction([0], new Uint8Array(1));
+  const refused = await members[3]!.app.inject({ method: 'POST', url: '/transactions', payload });
+  expect([refused.statusCode, refused.json().error.details]).toEqual([503, { reason: 'behind' }]);
   expect(members[3]!.node.status()).toMatchObject({ unfinalTransactions: 1, undecidedTransactions: 1 });
+  isMute = false;
   await until(() => members[3]!.node.status().height > VERTEX_HEIGHTS_MAX, { what: 'catching up' });
   for (const member of members) await until(async () => (await statusAt(member, id)) === 'final', { what: 'finality' });
+  expect(members[3]!.node.ready()).toEqual({ ready: true });
 }, 120_000);

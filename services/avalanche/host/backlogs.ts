@@ -1,4 +1,5 @@
 import { SHORT_WAITING_MS_MAX, WAITING_MS_MAX } from './crowd.ts';
+import { ofAThird } from './third.ts';
 
 /** How often `tell` is to be called. */
 export const TELL_MS = 25;
@@ -12,9 +13,9 @@ export interface BacklogsParts {
   readonly now?: () => number;
 }
 
-interface Backlog {
-  readonly process: number;
+interface Heard {
   readonly ms: number;
+  readonly atMs: number;
 }
 
 interface Arrival {
@@ -34,7 +35,7 @@ export class Backlogs {
   readonly #held = new Set<number>();
   /** Those that were last told of a backlog. */
   readonly #told = new Set<number>();
-  readonly #heard = new Map<number, Backlog & { readonly atMs: number }>();
+  readonly #heard = new Map<number, Heard>();
   #overloadedMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: BacklogsParts) {
@@ -47,7 +48,8 @@ export class Backlogs {
     if (this.#heard.size === 0) return 0;
     const nowMs = this.#now();
     for (const [process, { atMs }] of this.#heard) if (nowMs > atMs + HEARD_MS_MAX) this.#heard.delete(process);
-    return ofAThird(this.#heard.values(), this.#parts.stakes);
+    const backlogs = Array.from(this.#heard, ([process, { ms }]) => [process, ms] as const);
+    return ofAThird(backlogs, this.#parts.stakes);
   }
 
   /** Times the work on a vertex that a process has sent. */
@@ -89,16 +91,6 @@ export class Backlogs {
 
   heard(process: number, ms: number): void {
     if (ms === 0) this.#heard.delete(process);
-    else this.#heard.set(process, { process, ms, atMs: this.#now() });
+    else this.#heard.set(process, { ms, atMs: this.#now() });
   }
-}
-
-/** The longest of these times that a third of the stake has. Less may be hostile, and no checkpoint waits for it. @param stakes of each process */
-export function ofAThird(backlogs: Iterable<Backlog>, stakes: readonly number[]): number {
-  let left = stakes.reduce((sum, stake) => sum + stake) / 3;
-  for (const { process, ms } of [...backlogs].sort((a, b) => b.ms - a.ms)) {
-    left -= stakes[process]!;
-    if (left <= 0) return ms;
-  }
-  return 0;
 }

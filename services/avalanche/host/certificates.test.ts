@@ -39,6 +39,16 @@ test('a process that was away asks on and on, without waiting to be told that it
   expect(asked.slice(1)).toEqual([question(9, 2)]);
 });
 
+test('those that have answered are asked in turn', async () => {
+  const all = certificatesOf('a');
+  const { certificates, asked, question } = create();
+  for (const process of [2, 3]) await certificates.take(all.slice(0, 8), process);
+  for (const certificate of all.slice(0, 8)) certificates.reached(certificate);
+  await certificates.take(all.slice(8, 16), 2);
+  for (const certificate of all.slice(8, 16)) certificates.reached(certificate);
+  expect(asked).toEqual([question(9, 2), question(17, 3)]);
+});
+
 test('whose chain is another one is asked for it: the pair of certificates is evidence', async () => {
   const [own, others] = [certificatesOf('a'), certificatesOf('b')];
   const { certificates, asked, delivered, question } = create(own.slice(0, 3));

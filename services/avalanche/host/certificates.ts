@@ -17,20 +17,16 @@ export interface CertificatesParts {
   readonly deliver: (certificates: readonly Certificate[]) => void;
 }
 
-interface Question {
-  /** The first height that is needed. */
-  readonly height: Height;
-  readonly process: number;
-}
-
 /** The certificates of this process, for others that are behind; and those of others, when this one is. */
 export class Certificates {
   readonly #parts: CertificatesParts;
   readonly #recent = new Map<Height, Certificate>();
   #highest: Height;
   #asked = { process: -1, sinceMs: Number.NEGATIVE_INFINITY };
-  /** Process to ask once everything that this process has was passed on. */
-  #next: Question | null = null;
+  /** Those that have sent several since they were last asked, in that order. */
+  readonly #answered = new Set<number>();
+  /** The height to ask for once the core has all before it. */
+  #next: Height | null = null;
 
   /** @param height of the last one */
   constructor(parts: CertificatesParts, height: Height = 0) {
@@ -44,7 +40,9 @@ export class Certificates {
     this.#highest = height;
     this.#recent.set(height, certificate);
     this.#recent.delete(height - REMEMBERED);
-    if (this.#next?.height === height + 1) this.#ask(this.#next);
+    // They are asked in turn, because each makes a pause after its answer.
+    const [process] = this.#answered;
+    if (this.#next === height + 1 && process !== undefined) this.#ask(this.#next, process);
   }
 
   /**
@@ -55,7 +53,7 @@ export class Certificates {
   wanted(from: Height, process: number): void {
     // The claim may be false, so other processes are asked first the next time.
     const patienceMs = process === this.#asked.process ? 4 * AGAIN_MS : AGAIN_MS;
-    if (performance.now() - this.#asked.sinceMs > patienceMs) this.#ask({ height: from, process });
+    if (performance.now() - this.#asked.sinceMs > patienceMs) this.#ask(from, process);
   }
 
   /** Another process has answered. @returns whether all signatures are valid */
@@ -65,7 +63,8 @@ export class Certificates {
     if (last > this.#highest + CERTIFICATES_MAX) return true;
     const valid = await Promise.all(certificates.map((certificate) => this.#parts.checks.certificate(certificate)));
     if (!valid.every(Boolean)) return false;
-    this.#next = certificates.length > 1 ? { height: last + 1, process } : null;
+    this.#next = certificates.length > 1 ? last + 1 : null;
+    if (this.#next !== null) this.#answered.add(process);
     this.#parts.deliver(certificates);
     return true;
   }
@@ -81,7 +80,8 @@ export class Certificates {
     return near.length > 0 ? near : this.#parts.tolerantArchive.certificates(height, CERTIFICATES_MAX);
   }
 
-  #ask({ height, process }: Question): void {
+  #ask(height: Height, process: number): void {
+    this.#answered.delete(process);
     this.#next = null;
     this.#asked = { process, sinceMs: performance.now() };
     this.#parts.outbox.post({ type: 'wantCertificates', height }, [process]);

@@ -13,7 +13,10 @@ import type { Transactions } from './transactions.ts';
 const CHECKED_MAX = 1000;
 
 export interface ClientsParts {
-  readonly host: Pick<Host, 'nodes' | 'submit' | 'watch' | 'backlogMs' | 'elsewhereMs' | 'overloaded' | 'pauseMs'>;
+  readonly host: Pick<
+    Host,
+    'nodes' | 'submit' | 'watch' | 'backlogMs' | 'elsewhereMs' | 'overloaded' | 'pauseMs' | 'lag'
+  >;
   readonly transactions: Transactions;
   readonly verifier: Pick<Verifier, 'verify'>;
   readonly metrics: AvalancheMetrics;
@@ -36,6 +39,7 @@ export class Clients {
   /** To be called before a request is parsed, because that takes most of the time of one that is refused. @throws RefusedError */
   admit(): void {
     try {
+      this.#refuseWhileBehind();
       this.#refuseOverload();
       this.#refuseCrowd();
     } catch (error) {
@@ -116,6 +120,12 @@ export class Clients {
     } finally {
       this.#checked.delete(check);
     }
+  }
+
+  #refuseWhileBehind(): void {
+    const { lag } = this.#parts.host;
+    if (lag > 0)
+      throw new RefusedError('behind', `this process is catching up with ${lag} checkpoints: try another one`);
   }
 
   #refuseCrowd(): void {

@@ -30,6 +30,7 @@ import { Checks } from './checks.ts';
 import { ContentCache } from './content_cache.ts';
 import { Delivery } from './delivery.ts';
 import { EvidenceFilter } from './evidence_filter.ts';
+import { Heights } from './heights.ts';
 import { Incoming } from './incoming.ts';
 import { InputScheduler } from './input_scheduler.ts';
 import { Nodes, type NodesParts } from './nodes.ts';
@@ -85,6 +86,7 @@ export class Host {
   readonly #timers: readonly NodeJS.Timeout[];
   readonly #batches: Batches<Transaction>;
   readonly #backlogs: Backlogs;
+  readonly #heights: Heights;
   readonly #connected = new Set<number>();
   /** New vertices of this process. Each is sent when the core has had it. */
   readonly #unsent = new Set<Id>();
@@ -157,8 +159,10 @@ export class Host {
     for (const [node, stake] of validators.stakes.entries()) stakes[validators.processOf(node)]! += stake;
     const backlogs = new Backlogs({ stakes, post: (ms, to) => outbox.post({ type: 'backlog', ms }, [to]) });
     this.#backlogs = backlogs;
+    this.#heights = new Heights(stakes);
     this.incoming = new Incoming({
       backlogs,
+      heights: this.#heights,
       ...{ validators, checks, archive, cache, peerRequests, vertices, certificates, scheduler, seals, onFailure },
       answers: new Answers({ cache, tolerantArchive, certificates, outbox }),
       delivery: this.#delivery,
@@ -188,6 +192,11 @@ export class Host {
     return this.#backlogs.elsewhereMs;
   }
 
+  /** Checkpoints that this process must catch up with before it can take transactions. */
+  get lag(): number {
+    return this.#heights.lagOf(this.nodes.core.height);
+  }
+
   /** For how long a transaction may wait for its batch. */
   get pauseMs(): number {
     return this.#batches.pauseMs;
@@ -212,6 +221,10 @@ export class Host {
   onPeer(process: number, isConnected: boolean): void {
     if (!isConnected) return void this.#connected.delete(process);
     this.#connected.add(process);
+    const { outbox, validators } = this.#parts;
+    const { height, view, last } = this.nodes.core;
+    const message = { type: 'progress', height, view, last } as const;
+    outbox.post({ type: 'messages', from: [validators.first], message }, [process]);
     this.#delivery.greet(process);
   }
 

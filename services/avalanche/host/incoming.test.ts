@@ -41,6 +41,7 @@ function create(isSigned = true) {
       putReports: async ([report]: Report[]) => stored.push(report!.id),
     },
     backlogs: { hold: () => {} },
+    heights: { heard() {} },
     checks: { statement: async () => isSigned, report: async () => isSigned },
     onRefused: (process: number, reason: string) => refused.push(`${process} ${reason}`),
     onFailure: (error: Error) => {

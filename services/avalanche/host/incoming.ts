@@ -13,6 +13,7 @@ import type { Certificates } from './certificates.ts';
 import type { Checks } from './checks.ts';
 import type { ContentCache } from './content_cache.ts';
 import type { Delivery } from './delivery.ts';
+import type { Heights } from './heights.ts';
 import type { InputScheduler } from './input_scheduler.ts';
 import { Offers } from './offers.ts';
 import { envelopesIn } from './outbox.ts';
@@ -45,6 +46,7 @@ export interface IncomingParts {
   readonly scheduler: Pick<InputScheduler, 'deliver'>;
   readonly delivery: Pick<Delivery, 'deliver' | 'recall' | 'relay' | 'spreader'>;
   readonly backlogs: Pick<Backlogs, 'during' | 'hold' | 'heard'>;
+  readonly heights: Pick<Heights, 'heard'>;
   readonly seals: Pick<Seals, 'keep'>;
   /** Only with `--faults`. */
   readonly deliver?: NodeDecorators['deliver'];
@@ -165,8 +167,9 @@ export class Incoming {
   }
 
   async #takeMessage(process: number, { from, message }: Envelope & { type: 'messages' }): Promise<void> {
-    const { scheduler, vertices } = this.#parts;
+    const { scheduler, vertices, heights } = this.#parts;
     if (!this.#speaksFor(process, from)) return;
+    if (message.type === 'progress') heights.heard(process, message.height);
     // A query follows its vertex at once. Before that is durable here, the core would ask for it.
     if (message.type === 'query') await vertices.arrived(message.vertices);
     const checked = message.type === 'ballots' ? await this.#checkedBallots(process, message) : message;

@@ -13,6 +13,7 @@ const CODES = {
   spent: 'CONFLICT',
   premature: 'CONFLICT',
   overload: 'OVERLOADED',
+  behind: 'UNAVAILABLE',
 } as const satisfies Readonly<Record<Refusal, ServiceError['code']>>;
 
 /** A transaction that is not taken: it has had no effect, and will have none. */

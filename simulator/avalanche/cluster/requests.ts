@@ -1,7 +1,7 @@
 import type { Id, Transaction, TransactionEvent } from '../../../services/avalanche/core/types.ts';
-import { ofAThird } from '../../../services/avalanche/host/backlogs.ts';
 import { Crowd } from '../../../services/avalanche/host/crowd.ts';
 import { UNFINISHED_MAX } from '../../../services/avalanche/host/parameters.ts';
+import { ofAThird } from '../../../services/avalanche/host/third.ts';
 import { DIRECT_MAX } from '../../../services/avalanche/relay/groups.ts';
 import type { Micros } from '../../types.ts';
 import type { Client, Network } from './network.ts';
@@ -67,8 +67,8 @@ export class Requests {
     if (machines.count > DIRECT_MAX) return 0;
     const stakes = Array<number>(machines.count).fill(1);
     const others = [...stakes.keys()].filter((each) => each !== this.#process && machines.reaches(this.#process, each));
-    const backlogs = others.map((each) => ({ process: each, ms: machines.resources.backlogOf(each) / 1000 }));
-    return 1000 * ofAThird(backlogs, stakes);
+    const backlogs = others.map((each) => [each, machines.resources.backlogOf(each)] as const);
+    return ofAThird(backlogs, stakes);
   }
 
   /** @returns whether it is new */
