@@ -94,10 +94,11 @@ export class Delivery {
       this.#parts.post({ type: 'statement', statement }, this.#split(to).elsewhere);
       return;
     }
-    const first = this.#public.get(idOf(statement)) ?? statement;
+    const known = this.#public.get(idOf(statement));
+    const first = known ?? statement;
     this.#public.set(idOf(first), first);
     if (first.type === 'proposal') this.#pacer.sendAtOnce(first);
-    else this.#pacer.add(first);
+    else this.#pacer.add(first, known !== undefined);
   }
 
   /** A process is connected again: sends it what it has missed, instead of waiting until nodes repeat it. */

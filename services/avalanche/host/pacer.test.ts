@@ -45,3 +45,12 @@ test('a statement reaches all within two seconds, however slow the ticks of an o
   }
   expect(sent).toHaveLength(499);
 });
+
+test('a new statement goes before the rest of a repeat', () => {
+  const { pacer, sent } = create(2 * PACE + 1);
+  pacer.add('old', true);
+  pacer.add('new');
+  for (let tick = 0; tick < 3; tick++) pacer.tick(10 * tick);
+  const items = sent.filter((_, index) => index % PACE === 0).map((each) => each.slice(0, 3));
+  expect(items).toEqual(['old', 'new', 'new', 'old']);
+});

@@ -23,7 +23,9 @@ export class Pacer<Item> {
   readonly #process: number;
   readonly #processes: number;
   readonly #send: (item: Item, to: readonly number[]) => void;
-  readonly #jobs = new Queue<Job<Item>>();
+  readonly #news = new Queue<Job<Item>>();
+  /** They wait for the news: most processes have them already. */
+  readonly #repeats = new Queue<Job<Item>>();
   readonly #waiting = new Set<Item>();
   #left = PACE;
   /** Other work since the last tick. */
@@ -37,10 +39,10 @@ export class Pacer<Item> {
   }
 
   /** A repeat of what is still being sent is left out. */
-  add(item: Item): void {
+  add(item: Item, isRepeat = false): void {
     if (this.#processes === 1 || this.#waiting.has(item)) return;
     this.#waiting.add(item);
-    this.#jobs.push({ item, sent: 0 });
+    (isRepeat ? this.#repeats : this.#news).push({ item, sent: 0 });
     this.#work();
   }
 
@@ -63,12 +65,17 @@ export class Pacer<Item> {
   }
 
   #work(): void {
-    for (let job = this.#jobs.first; job !== undefined && this.#left > 0; job = this.#jobs.first) {
+    this.#workOn(this.#news);
+    this.#workOn(this.#repeats);
+  }
+
+  #workOn(jobs: Queue<Job<Item>>): void {
+    for (let job = jobs.first; job !== undefined && this.#left > 0; job = jobs.first) {
       const { item, sent } = job;
       const length = Math.min(this.#left, this.#processes - 1 - sent);
       this.#left -= length;
       job.sent += length;
-      if (job.sent === this.#processes - 1) this.#waiting.delete(this.#jobs.shift()!.item);
+      if (job.sent === this.#processes - 1) this.#waiting.delete(jobs.shift()!.item);
       this.#sendPart(item, sent, length);
     }
   }

@@ -212,7 +212,7 @@ export class Checkpoints {
     machines.at(index, known === undefined ? costs.sign() : machines.resources.freeAt(index), () => {
       if (to !== undefined) this.#send(said, new Set(to.map((node) => Math.floor(node / this.#validators.length))));
       else if (statement.type === 'proposal') this.#pacer.sendAtOnce(said);
-      else this.#pacer.add(said);
+      else this.#pacer.add(said, known !== undefined);
       if (!isLie) this.take(said);
     });
   }
