@@ -235,10 +235,13 @@ function sum<Item>(items: readonly Item[], of: (item: Item) => number): number {
 
 /** A real process after its peak load: code, caches that are full, and room for the garbage collector. */
 const PROCESS_BYTES = 600e6;
+/** The two TLS connections with each other process, nearly all of it in Node and OpenSSL. */
+const PEER_BYTES = 350e3;
 /** What its core holds for each transaction that is not final, and for each node of the network. */
 const CORE_BYTES = { transaction: 800, peer: 40 };
 
 /** An estimate for one process. @param open transactions of the whole network that are not final */
-export function memoryBytes(nodes: number, open: number): number {
-  return PROCESS_BYTES + open * (BYTES.vertex(1) + CORE_BYTES.transaction) + nodes * CORE_BYTES.peer;
+export function memoryBytes(nodes: number, processes: number, open: number): number {
+  const core = open * (BYTES.vertex(1) + CORE_BYTES.transaction) + nodes * CORE_BYTES.peer;
+  return PROCESS_BYTES + (processes - 1) * PEER_BYTES + core;
 }

@@ -95,7 +95,7 @@ function showTotals(network: Network, processes: readonly Process[], hostile: re
     const running = processes.filter((_, index) => machines.isUp(index));
     const worst = (of: (host: Process) => number) => Math.max(0, ...running.map(of));
     const unfinal = running.reduce((sum, { requests }) => sum + requests.size, 0);
-    const bytes = memoryBytes(stakes.length, unfinal);
+    const bytes = memoryBytes(stakes.length, machines.count, unfinal);
     if (running.length === 0) metrics.hostedNodes.remove();
     else metrics.hostedNodes.set(running.length * hostNodes);
     metrics.byzantineNodes.set(hostile.reduce((sum, count) => sum + count));

@@ -1,4 +1,4 @@
-import { connect, type TLSSocket } from 'node:tls';
+import { connect, type SecureContext, type TLSSocket } from 'node:tls';
 import type { NodeCertificates } from '../../../../kit/certificates.ts';
 import { FRAME_BYTES_MAX, QUEUE_BYTES_MAX, SILENT_CHECKS_MAX } from '../transport.ts';
 import { groupOf, NOTHING, processOf, tlsOptions } from './protocol.ts';
@@ -12,6 +12,8 @@ export interface PeerPlace {
 
 export interface PeerLinkOptions {
   readonly certificates: NodeCertificates;
+  /** Made of these, once for all links. */
+  readonly secureContext: SecureContext;
   /** Between two looks at whether the peer is still there. */
   readonly checkMs: number;
   /** Called on every transition; `reason` says why a connection was lost or could not be made. */
@@ -108,10 +110,11 @@ export class PeerLink {
 
   #dial(): void {
     this.#redial = null;
-    const { certificates, checkMs, onState } = this.#options;
+    const { certificates, secureContext, checkMs, onState } = this.#options;
     const { process: expected, host, port } = this.place;
     const socket = connect({
       ...tlsOptions(certificates),
+      secureContext,
       host,
       port,
       // Certificates name processes, not hosts.

@@ -1,12 +1,15 @@
+import { createSecureContext } from 'node:tls';
 import { obtainCertificates } from '../../../../kit/certificates.ts';
 import { CHECK_MS, type Transport, type TransportOptions } from '../transport.ts';
 import { PeerLink, type PeerPlace } from './peer_link.ts';
 import { PeerListener } from './peer_listener.ts';
+import { tlsOptions } from './protocol.ts';
 
 /** Mutual TLS 1.3, quantum-resistant in key exchange and certificates. @throws CertificateError, and when the port is taken */
 export async function openTlsTransport(options: TransportOptions): Promise<Transport> {
   const { process, host, port, peers, directory, logger, onFrame, onPeer, checkMs = CHECK_MS } = options;
   const certificates = await obtainCertificates(directory, process, 'ML-DSA-65');
+  const secureContext = createSecureContext(tlsOptions(certificates));
   const links = new Map<number, PeerLink>();
   const listener = new PeerListener(certificates, checkMs, {
     connected: (peer) => {
@@ -28,7 +31,7 @@ export async function openTlsTransport(options: TransportOptions): Promise<Trans
       if (isOpen !== wasOpen) onPeer?.(peer, isOpen);
       wasOpen = isOpen;
     };
-    links.set(peer, new PeerLink(placeOf(peer, address), { certificates, checkMs, onState }));
+    links.set(peer, new PeerLink(placeOf(peer, address), { certificates, secureContext, checkMs, onState }));
   }
   return {
     send: (peer, frame) => links.get(peer)?.send(frame) ?? false,
