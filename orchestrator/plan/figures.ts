@@ -3,13 +3,13 @@
  *
  * The figures are the simulator's, not those of real nodes; `docs/guides/simulation.md` says which of its costs were measured on real ones.
  * They are from the files `simulation.json` of `gameday scale` with seed 1, the network `region` and 20 nodes in a process: LT-003 at 100
- * transactions a second, the scenarios `target-*` at their rates, and ST-001 for the peaks. Threads are means over the load.
+ * transactions a second, the scenarios `target-*` at their rates, and the best ten seconds of ST-001 for the peaks. Threads are means over the load.
  */
 
 export interface Use {
   /** Cores; at most 1. */
   readonly mainThread: number;
-  /** Cores of the three threads together. */
+  /** Cores of the further threads together. */
   readonly signatureThreads: number;
   readonly memoryBytes: number;
   readonly sentBytesPerSecond: number;
@@ -35,33 +35,31 @@ const use = (mainThread: number, signatureThreads: number, memoryMB: number, sen
 });
 
 const SIZES: readonly Size[] = [
-  { nodes: 100, low: use(0.078, 0.072, 601, 0.81), ratePeak: 4100 },
-  { nodes: 500, low: use(0.094, 0.054, 606, 1.12), ratePeak: 4100 },
+  { nodes: 100, low: use(0.102, 0.136, 602, 0.8), ratePeak: 10_200 },
+  { nodes: 500, low: use(0.101, 0.12, 609, 1.02), ratePeak: 10_200 },
   {
     nodes: 1000,
-    low: use(0.129, 0.054, 610, 1.44),
-    high: { rate: 200, use: use(0.212, 0.096, 620, 2.42) },
-    ratePeak: 4100,
+    low: use(0.105, 0.12, 620, 1.05),
+    high: { rate: 200, use: use(0.186, 0.216, 623, 1.94) },
+    ratePeak: 10_200,
   },
   {
     nodes: 5000,
-    low: use(0.175, 0.075, 618, 2.12),
-    high: { rate: 500, use: use(0.514, 0.24, 679, 6.02) },
-    ratePeak: 1950,
+    low: use(0.12, 0.148, 692, 1.37),
+    high: { rate: 500, use: use(0.406, 0.528, 719, 4.97) },
+    ratePeak: 9000,
   },
   {
     nodes: 10_000,
-    low: use(0.18, 0.099, 622, 2.41),
-    high: { rate: 1000, use: use(0.849, 0.498, 724, 10.71) },
-    ratePeak: 1280,
+    low: use(0.143, 0.192, 781, 1.76),
+    high: { rate: 1000, use: use(0.68, 1.012, 831, 10.28) },
+    ratePeak: 7700,
   },
 ];
 
-/** The most of any size under the overload of ST-001. */
-const OVERLOADED = { signatureThreads: 0.7, memoryBytes: 1345e6 };
-/** Of the main thread's work with 10,000 nodes, the part that each node does for itself. */
-const MAIN_THREAD_SHARE_OF_NODES = 0.32;
-/** A real process with 50 nodes after its peak; the simulator adds what is open. */
+/** Under the overload of ST-001: the cores that the main thread leaves of four, and the most memory of any size. */
+const OVERLOADED = { signatureThreads: 3, memoryBytes: 1978e6 };
+/** A real process after its peak; the simulator adds its connections and what is open. */
 const PROCESS_BYTES = 600e6;
 
 /** Every process stores every transaction, in a vertex of its own. Near the peak, vertices hold several and this is up to a third less. */
@@ -75,25 +73,30 @@ export interface Demand {
 }
 
 /** Transactions a second that a network of this size takes at most. */
-export function ratePeakOf(nodes: number): number {
-  return betweenSizes(nodes, (size) => size.ratePeak);
+export function ratePeakOf(network: Omit<Demand, 'rate'>): number {
+  return betweenSizes(sizeLike(network), (size) => size.ratePeak);
 }
 
 /**
  * Of one process: linear in the rate up to the peak, and linear between the two nearest sizes. Near the peak this is too much, since
- * vertices hold several transactions: at 3,100 a second a process of 1,000 nodes sends 18 MB a second, and this says 31.
+ * vertices hold several transactions: at 9,300 a second a process of 1,000 nodes sends 53 MB a second, and this says 83.
  */
-export function useOf({ nodes, hostNodes, rate }: Demand): Use {
-  const peak = ratePeakOf(nodes);
-  const figure = (name: keyof Use) => betweenSizes(nodes, (size) => atRate(size, name, Math.min(rate, peak)));
-  const crowding = hostNodes / HOST_NODES;
-  const memoryBytes = rate > peak ? OVERLOADED.memoryBytes : figure('memoryBytes');
+export function useOf(demand: Demand): Use {
+  const { rate } = demand;
+  const peak = ratePeakOf(demand);
+  const figure = (name: keyof Use) =>
+    betweenSizes(sizeLike(demand), (size) => atRate(size, name, Math.min(rate, peak)));
   return {
-    mainThread: Math.min(1, figure('mainThread') * (1 + MAIN_THREAD_SHARE_OF_NODES * (crowding - 1))),
+    mainThread: Math.min(1, figure('mainThread')),
     signatureThreads: Math.min(OVERLOADED.signatureThreads, figure('signatureThreads')),
-    memoryBytes: PROCESS_BYTES + Math.max(0, memoryBytes - PROCESS_BYTES) * crowding,
+    memoryBytes: rate > peak ? OVERLOADED.memoryBytes : Math.max(PROCESS_BYTES, figure('memoryBytes')),
     sentBytesPerSecond: figure('sentBytesPerSecond'),
   };
+}
+
+/** The size that has as many processes. A process does the work of its nodes once, so only their number counts. */
+function sizeLike({ nodes, hostNodes }: Omit<Demand, 'rate'>): number {
+  return (nodes / hostNodes) * HOST_NODES;
 }
 
 /** Where the demand lies outside of what was simulated, in words. */

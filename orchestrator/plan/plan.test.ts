@@ -23,7 +23,7 @@ test('10,000 nodes under 100 minutes of load are paid for two hours', () => {
   const { run: sizing, clouds, warnings } = plan(run(10_000, 1000, 100));
   // 6 million transactions × 8,870 B × 4/3 are 66.1 GiB.
   expect(sizing).toMatchObject({ pods: 500, hours: 2, volumeGiB: 67, extrapolations: [] });
-  // 7.3 free cores hold four pods of 1.5.
+  // 7.3 free cores hold four pods of 1.75.
   expect(clouds[0]!.machines).toEqual({ count: 125, podsEach: 4, cores: 1000 });
   expect(clouds[0]!.run).toEqual({
     machines: expect.closeTo(100), // 125 × 2 h × $0.40
@@ -32,7 +32,7 @@ test('10,000 nodes under 100 minutes of load are paid for two hours', () => {
     onDemand: expect.closeTo(109.96),
     spot: expect.closeTo(34.96),
     spotSaves: expect.closeTo(75),
-    threeZonesAdd: expect.closeTo(598.47), // 500 × 10.71 MB/s × 6,000 s are 29,923.4 GiB; × 2/3 × $0.03
+    threeZonesAdd: expect.closeTo(574.44), // 500 × 10.28 MB/s × 6,000 s are 28,722 GiB; × 2/3 × $0.03
   });
   expect(warnings).toEqual([]);
 });
@@ -53,24 +53,24 @@ test.each([
   [150, 56, { hostNodes: 15, cores: 1, memoryGiB: 1 }],
   [1000, 200, { hostNodes: 20, cores: 1, memoryGiB: 1 }],
   [5000, 500, { hostNodes: 20, cores: 1.5, memoryGiB: 1.5 }],
-  [10_000, 1000, { hostNodes: 20, cores: 1.5, memoryGiB: 1.5 }],
+  [10_000, 1000, { hostNodes: 20, cores: 1.75, memoryGiB: 1.5 }],
 ])('the pod of %d nodes holds %d transactions a second', (nodes, rate, pod) => {
   expect(podOf(nodes)).toEqual(pod);
   expect(plan({ ...run(nodes, rate, 1), hostNodes: pod.hostNodes }).warnings).toEqual([]);
 });
 
 test('figures are linear between rates and between sizes', () => {
-  // At 300 a second: 1.44 + 2 × 0.98 with 1,000 nodes, and 2.12 + 3.9 / 2 with 5,000.
-  expect(useOf({ nodes: 3000, hostNodes: 20, rate: 300 }).sentBytesPerSecond).toBeCloseTo(3.735e6);
+  // At 300 a second: 1.05 + 2 × 0.89 with 1,000 nodes, and 1.37 + 3.6 / 2 with 5,000.
+  expect(useOf({ nodes: 3000, hostNodes: 20, rate: 300 }).sentBytesPerSecond).toBeCloseTo(3e6);
   // 500 nodes have one rate, and grow like 1,000.
-  expect(useOf({ nodes: 500, hostNodes: 20, rate: 200 }).sentBytesPerSecond).toBeCloseTo(2.1e6);
+  expect(useOf({ nodes: 500, hostNodes: 20, rate: 200 }).sentBytesPerSecond).toBeCloseTo(1.91e6);
   expect(useOf({ nodes: 100, hostNodes: 20, rate: 1 }).sentBytesPerSecond).toBeGreaterThan(0);
 });
 
-test('more nodes in a pod add their own part', () => {
-  expect(useOf({ nodes: 5000, hostNodes: 40, rate: 500 })).toMatchObject({
-    mainThread: expect.closeTo(0.514 * 1.32, 4),
-    memoryBytes: expect.closeTo(758e6),
+test('what a pod uses follows the number of pods, not that of its nodes', () => {
+  expect(useOf({ nodes: 10_000, hostNodes: 40, rate: 500 })).toMatchObject({
+    mainThread: expect.closeTo(0.406, 4),
+    memoryBytes: expect.closeTo(719e6),
   });
 });
 
@@ -89,21 +89,21 @@ test('what was not simulated is named', () => {
 test('a profile is sized by its highest rate, and stores what is not refused', () => {
   // 10 % up, 80 % level, 10 % down: 0.91 × 500 × 86,400 s × 8,870 B × 4/3 are just under 433 GiB.
   expect(sizingOf(run(5000, 500, 1440, 'load'))).toMatchObject({ rateOffered: 500, volumeGiB: 433 });
-  // 1,280 × 3,600 s × 8,870 B × 4/3 are 50.8 GiB.
-  expect(sizingOf(run(10_000, 5000, 60)).volumeGiB).toBe(51);
+  // 7,700 × 3,600 s × 8,870 B × 4/3 are 305.3 GiB.
+  expect(sizingOf(run(10_000, 20_000, 60)).volumeGiB).toBe(306);
   expect(sizingOf(run(10_000, 200, 1, 'breakpoint')).rateOffered).toBe(2000);
 });
 
 test('an overload is more than the pods request', () => {
-  expect(plan(run(1000, 9000, 1)).warnings.slice(0, 3)).toEqual([
-    'the load reaches 9,000 transactions a second, and this size takes about 4,100: the rest is refused',
-    'a pod uses 1.7 cores, and requests 1',
-    'a pod uses 1.35 GB, and requests 1 GiB',
+  expect(plan(run(1000, 12_000, 1)).warnings.slice(0, 3)).toEqual([
+    'the load reaches 12,000 transactions a second, and this size takes about 10,200: the rest is refused',
+    'a pod uses 4 cores, and requests 1',
+    'a pod uses 1.98 GB, and requests 1 GiB',
   ]);
 });
 
 test.each([
-  [{ network_mb_per_second: 42 }, 'a machine sends 42.8 MB/s, and the baseline of medium is 42 MB/s'],
+  [{ network_mb_per_second: 41 }, 'a machine sends 41.1 MB/s, and the baseline of medium is 41 MB/s'],
   [{ machine_disk_mb_per_second: 100 }, 'a machine writes 106 MB/s, and the baseline of medium is 100 MB/s'],
   [{ volume_mb_per_second: 25 }, 'a pod writes 26.6 MB/s, and the baseline of ssd is 25 MB/s'],
   [{ volume_gib: 66 }, 'a volume needs 67 GiB, and ssd has at most 66'],

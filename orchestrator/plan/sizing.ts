@@ -23,7 +23,8 @@ export interface Pod {
 
 /** The pod of a network of this size. Its requests hold what the size's target load uses. */
 export function podOf(nodes: number): Pod {
-  const requests = nodes <= 1000 ? { cores: 1, memoryGiB: 1 } : { cores: 1.5, memoryGiB: 1.5 };
+  const large = { cores: nodes <= 5000 ? 1.5 : 1.75, memoryGiB: 1.5 };
+  const requests = nodes <= 1000 ? { cores: 1, memoryGiB: 1 } : large;
   return { hostNodes: nodes === 150 ? 15 : HOST_NODES, ...requests };
 }
 
@@ -69,7 +70,7 @@ export function sizingOf(run: Run): Sizing {
   const seconds = load.durationMs / 1000;
   const shape = { ...load, durationSeconds: seconds };
   const rates = Array.from({ length: STEPS }, (_, step) => rateAt(shape, ((step + 0.5) * seconds) / STEPS));
-  const [rateOffered, ratePeak] = [Math.max(...rates, rateAt(shape, seconds)), ratePeakOf(nodes)];
+  const [rateOffered, ratePeak] = [Math.max(...rates, rateAt(shape, seconds)), ratePeakOf(run)];
   const total = (each: (rate: number) => number) =>
     (rates.reduce((sum, rate) => sum + each(rate), 0) * seconds) / STEPS;
   const refused = total((rate) => Math.max(0, rate - ratePeak));

@@ -10,5 +10,5 @@ configMapGenerator:
 patches:
   - target: { kind: StatefulSet }
     patch: |
-      - { op: replace, path: /spec/template/spec/containers/0/resources/requests, value: { cpu: 1500m, memory: 1536Mi } }
+      - { op: replace, path: /spec/template/spec/containers/0/resources/requests, value: { cpu: 1750m, memory: 1536Mi } }
       - { op: replace, path: /spec/volumeClaimTemplates/0/spec/resources/requests/storage, value: 10Gi }
