@@ -200,6 +200,24 @@ test('what is old is deleted, but nothing that the next start needs', async () =
   expect(await found(20, 30)).toEqual([40, 40, 20]);
 });
 
+test('vertices are written to blob files, which are removed with their checkpoints', async () => {
+  const archive = await open({ retentionCheckpoints: 20, writeBufferBytes: 256 * 1024, datasync: async () => {} });
+  const blobs = () => readdirSync(archive.database.directory).filter((name) => name.endsWith('.blob'));
+  const history = new History('blobs');
+  const putEras = async (count: number) => {
+    for (let left = count; left > 0; left--) {
+      const era = history.next();
+      await put(archive, era);
+      await archive.putSnapshot(era.chain);
+    }
+  };
+  await putEras(15);
+  const first = blobs();
+  expect(first).not.toEqual([]);
+  await putEras(60);
+  await until(() => !blobs().some((name) => first.includes(name)));
+});
+
 test('format 1 becomes 2 unless it is only read, and a later format is refused', async () => {
   const key = memoryKey('format');
   const reopened = async (format: string, options?: ArchiveOptions) => {

@@ -16,7 +16,7 @@ const eras = Array.from(
 );
 const OPTIONS = { datasync: async () => {} };
 
-/** `killed` has everything in its log, `closed` in a sorted file. */
+/** `killed` has everything in its log, `closed` in a sorted file and a blob file. */
 beforeAll(async () => {
   root = mkdtempSync(join(tmpdir(), 'avalanche-damage-'));
   const archive = await Archive.open(join(root, 'closed'), OPTIONS);
@@ -56,6 +56,8 @@ test.each([
   ['a bit of the log', 'killed', /\.log$/, flip(0.5), /\d+\.log at byte \d+/],
   ['half a sorted file', 'closed', /\.sst$/, half, /size mismatch/],
   ['a sorted file', 'closed', /\.sst$/, () => null, /\.sst/],
+  ['half the last blob file', 'closed', /\.blob$/, half, /blob log footer/],
+  ['the last blob file', 'closed', /\.blob$/, () => null, /\.blob/],
   ['the log', 'closed', /\.log$/, () => null, /log is missing/],
   ['the list of files', 'closed', /^CURRENT$/, () => null, /CURRENT|does not exist/],
   ['a bit of the manifest', 'closed', /^MANIFEST/, flip(0.5), /MANIFEST/],
@@ -68,13 +70,19 @@ test.each([
   },
 );
 
-test('a bit that is wrong in a sorted file is found when it is read', async () => {
-  const archive = await Archive.open(spoilt('closed', /\.sst$/, flip(0.5)), OPTIONS);
-  const { problems } = await checkArchive(archive, historySignatures, STAKES);
-  expect(problems).toContainEqual(expect.stringMatching(/checksum mismatch.*\.sst/));
-  const ids = eras.flatMap(({ vertices }) => vertices.map(({ id }) => id));
-  await expect(archive.find(ids)).rejects.toThrow(/is damaged .*\.sst/);
-  await archive.close();
+test.each([
+  ['a wrong bit in a sorted file', /\.sst$/, flip(0.5), /checksum mismatch.*\.sst/],
+  ['a wrong bit in a blob file', /\.blob$/, flip(0.4), /CRC mismatch/],
+] as const)('%s is found when it is read', async (_, name, spoil, what) => {
+  const archive = await Archive.open(spoilt('closed', name, spoil), OPTIONS);
+  try {
+    const { problems } = await checkArchive(archive, historySignatures, STAKES);
+    expect(problems).toContainEqual(expect.stringMatching(what));
+    const ids = eras.flatMap(({ vertices, reports }) => [...vertices, ...reports].map(({ id }) => id));
+    await expect(archive.find(ids)).rejects.toThrow(/is damaged /);
+  } finally {
+    await archive.close();
+  }
 });
 
 test('a last write that was not finished is forgotten', async () => {

@@ -32,6 +32,16 @@ export interface DatabaseOptions {
 const MEBIBYTE = 1024 * 1024;
 /** Beyond this RocksDB closes the files that were used least. */
 const OPEN_FILES_MAX = 512;
+/**
+ * Large values, above all vertices, are written once, to blob files. In sorted files every compaction would copy them again, which takes a busy
+ * process a third of its time for seconds. Values are deleted by age, so a blob file empties as a whole and needs no garbage collection.
+ */
+const BLOB_OPTIONS = {
+  enableBlobFiles: true,
+  minBlobSize: 8 * 1024,
+  blobFileSize: 64 * MEBIBYTE,
+  enableBlobGarbageCollection: false,
+};
 
 /** Read access to a database. */
 export type Reader = Pick<Database, 'directory' | 'get' | 'rows' | 'keys'>;
@@ -54,7 +64,7 @@ export class Database {
   static async open(directory: string, options: DatabaseOptions = {}): Promise<Database> {
     makeSyncedDirectory(directory);
     const names = await readdir(directory);
-    const hasFiles = names.some((name) => name.endsWith('.sst'));
+    const hasFiles = names.some((name) => name.endsWith('.sst') || name.endsWith('.blob'));
     const hasLog = names.some((name) => name.endsWith('.log'));
     const damage = hasFiles && !hasLog ? 'the log is missing' : await findLogDamage(directory);
     if (damage !== null) throw new ArchiveDamagedError(directory, damage);
@@ -64,6 +74,7 @@ export class Database {
       writeBufferSize: options.writeBufferBytes ?? 16 * MEBIBYTE,
       maxOpenFiles: OPEN_FILES_MAX,
       maxBackgroundJobs: 2,
+      ...BLOB_OPTIONS,
     });
     try {
       await rocks.ready();
