@@ -6,8 +6,8 @@ import type { TolerantArchive } from './tolerant_archive.ts';
 /** In one read. Nodes ignore vertices that are further ahead. */
 const CERTIFICATES_MAX = VERTEX_HEIGHTS_MAX;
 const AGAIN_MS = 500;
-/** Number of heights in memory, to serve processes that are a little behind. */
-const REMEMBERED = 64;
+/** What is kept in memory, to serve processes that are a little behind. A ballot has 3.3 KB, and a certificate one from most processes. */
+const REMEMBERED = { heights: 64, ballots: 4096 };
 
 export interface CertificatesParts {
   readonly tolerantArchive: Pick<TolerantArchive, 'certificates'>;
@@ -39,8 +39,8 @@ export class Certificates {
     const { height } = certificate.checkpoint;
     this.#highest = height;
     this.#recent.set(height, certificate);
-    this.#recent.delete(height - REMEMBERED);
-    // They are asked in turn, because each makes a pause after its answer.
+    this.#forgetOld();
+    // Processes are asked in turn, because each makes a pause after its answer.
     const [process] = this.#answered;
     if (this.#next === height + 1 && process !== undefined) this.#ask(this.#next, process);
   }
@@ -59,7 +59,7 @@ export class Certificates {
   /** Another process has answered. @returns whether all signatures are valid */
   async take(certificates: readonly Certificate[], process: number): Promise<boolean> {
     const last = certificates.at(-1)?.checkpoint.height ?? 0;
-    // They were not requested.
+    // Certificates so far ahead were not requested.
     if (last > this.#highest + CERTIFICATES_MAX) return true;
     const valid = await Promise.all(certificates.map((certificate) => this.#parts.checks.certificate(certificate)));
     if (!valid.every(Boolean)) return false;
@@ -78,6 +78,14 @@ export class Certificates {
       near.push(certificate);
     }
     return near.length > 0 ? near : this.#parts.tolerantArchive.certificates(height, CERTIFICATES_MAX);
+  }
+
+  #forgetOld(): void {
+    let ballots = 0;
+    for (const [height, certificate] of [...this.#recent].reverse()) {
+      if (height <= this.#highest - REMEMBERED.heights || ballots >= REMEMBERED.ballots) this.#recent.delete(height);
+      ballots += certificate.ballots.length;
+    }
   }
 
   #ask(height: Height, process: number): void {

@@ -24,7 +24,7 @@ export class Pacer<Item> {
   readonly #processes: number;
   readonly #send: (item: Item, to: readonly number[]) => void;
   readonly #news = new Queue<Job<Item>>();
-  /** They wait for the news: most processes have them already. */
+  /** Repeats wait for the news, since most processes have them already. */
   readonly #repeats = new Queue<Job<Item>>();
   readonly #waiting = new Set<Item>();
   #left = PACE;

@@ -196,7 +196,7 @@ export class Vertices {
     this.#parts.peerRequests.found(id);
     this.abandon(id);
     this.#far.set(id, height);
-    // They are only a hint, which saves requests.
+    // The ids of far vertices are only a hint, which saves requests.
     if (this.#far.size > FAR_MAX) this.#far.clear();
   }
 
