@@ -22,16 +22,26 @@ const doubleSpends = new Counter('double_spends');
 const inputs = __ENV.AVALANCHE_INPUTS === undefined ? [] : signedTransactions('AVALANCHE_INPUTS');
 
 const OVERLOADED = 503;
+/** Operations a second that keep all series alive. Under overload k6 has no time to do that for each. */
+const COUNTED_IN_FULL = 150;
+
+/** A transaction, and its line in the files. */
+interface Spend {
+  readonly line: number;
+  readonly transaction: SignedTransaction;
+}
 
 type Result = OperationResult<TransactionReply>;
 
 export class AvalancheUser extends VirtualUser {
   readonly #operations = this.newOperations();
+  /** What a process has refused, so that it has had no effect. */
+  #refused: Spend | null = null;
 
   /** Submits a transaction to any process, and waits until it is accepted. */
   spend(transactions: Lines): void {
-    const transaction = next(transactions);
-    const { ok, seconds } = this.#recorded(() =>
+    const { line, transaction } = next(transactions);
+    const { ok, seconds } = this.#recorded(line, () =>
       this.#operations.run(({ node, timeoutSeconds, traceparent }) =>
         settle(this.input.targets[node]!, transaction, ['accepted', 'final'], timeoutSeconds, traceparent),
       ),
@@ -39,16 +49,18 @@ export class AvalancheUser extends VirtualUser {
     this.metrics.operation('write', ok, seconds);
   }
 
-  /** The same without retries. */
+  /** The same without retries. A refused transaction serves the next operation: reading one takes a third of the memory that k6 needs for it. */
   spendOnce(transactions: Lines): void {
-    const { targets, deadlineSeconds } = this.input;
+    const { targets, deadlineSeconds, ratePerSecond } = this.input;
     // One connection for each of the many users.
     const node = __VU % targets.length;
-    const { ok, seconds, reply } = this.#recorded(() =>
-      resultOf(settle(targets[node]!, next(transactions), ['accepted', 'final'], deadlineSeconds), node),
+    const spend = this.#refused ?? next(transactions);
+    const { ok, seconds, reply } = this.#recorded(spend.line, () =>
+      resultOf(settle(targets[node]!, spend.transaction, ['accepted', 'final'], deadlineSeconds), node),
     );
-    if (reply.status === OVERLOADED) {
-      this.metrics.refusal('write', node, seconds);
+    this.#refused = reply.status === OVERLOADED && reply.definite === true ? spend : null;
+    if (Math.random() * ratePerSecond > COUNTED_IN_FULL) {
+      this.metrics.briefly('write', node, attemptOutcome(reply), seconds);
       return;
     }
     this.metrics.attempt(node, attemptOutcome(reply));
@@ -63,16 +75,16 @@ export class AvalancheUser extends VirtualUser {
     const { targets, deadlineSeconds } = this.input;
     const begin = Date.now();
     const place = this.random.below(targets.length);
-    const pair = [next(transactions), next(rivals)].map((transaction, index) => {
+    const pair = [next(transactions), next(rivals)].map(({ line, transaction }, index) => {
       const node = (place + index) % targets.length;
-      return { transaction, node, url: targets[node]! };
+      return { line, transaction, node, url: targets[node]! };
     });
     const left = () => Math.max(0.05, deadlineSeconds - (Date.now() - begin) / 1000);
     for (const { url, transaction, node } of pair)
       this.metrics.attempt(node, attemptOutcome(submit(url, transaction, left())));
     const ends = pair.map(
-      ({ url, transaction, node }) =>
-        this.#recorded(() => resultOf(settle(url, transaction, ['final'], left()), node)).reply,
+      ({ url, line, transaction, node }) =>
+        this.#recorded(line, () => resultOf(settle(url, transaction, ['final'], left()), node)).reply,
     );
     const final = ends.filter(({ body }) => body?.status === 'final').length;
     const lost = ends.filter(({ status }) => status === CONFLICT).length;
@@ -82,11 +94,11 @@ export class AvalancheUser extends VirtualUser {
   }
 
   /** Records what the client relies on. Without a rival that includes `accepted`: nothing could keep it from becoming final. */
-  #recorded(perform: () => Result): Result {
+  #recorded(line: number, perform: () => Result): Result {
     if (this.history === null) return perform();
     return this.history.run(perform, ({ reply }) =>
       attemptOutcome(reply) === 'ok' && reply.body !== null
-        ? { operation: 'create', key: JSON.parse(next(inputs)) as string, value: reply.body.id, outcome: 'ok' }
+        ? { operation: 'create', key: JSON.parse(inputs[line]![0]) as string, value: reply.body.id, outcome: 'ok' }
         : null,
     );
   }
@@ -97,11 +109,14 @@ function resultOf(reply: TransactionReply, node: number): Result {
   return { ok, reply, node, seconds: reply.seconds, attempts: 1, uncertain: !ok && reply.definite !== true };
 }
 
-/** Each is sent by one iteration of all users. */
-export function next(transactions: Lines): SignedTransaction {
-  const { iterationInTest } = exec.scenario;
-  const transaction = transactions[iterationInTest]?.[0];
-  if (transaction === undefined)
-    throw new Error(`there is no transaction ${iterationInTest}: ${transactions.length} were signed`);
-  return transaction;
+/** k6 makes a new object of many getters whenever `exec.scenario` is read. */
+let scenario: typeof exec.scenario | undefined;
+
+/** Each belongs to one iteration of all users. */
+function next(transactions: Lines): Spend {
+  scenario ??= exec.scenario;
+  const line = scenario.iterationInTest;
+  const transaction = transactions[line]?.[0];
+  if (transaction === undefined) throw new Error(`there is no transaction ${line}: ${transactions.length} were signed`);
+  return { line, transaction };
 }

@@ -39,9 +39,11 @@ export function send<T>(url: string, call: Call, timeoutSeconds: number, tracepa
   });
   const { blocked, connecting, duration } = response.timings;
   const seconds = (blocked + connecting + duration) / 1000;
-  const { status, error_code: errorCode } = response;
   return {
-    ...{ status, errorCode, seconds, headers: response.headers },
+    status: response.status,
+    errorCode: response.error_code,
+    seconds,
+    headers: response.headers,
     body: json<T>(response),
     definite: isDefinite(response),
   };

@@ -65,13 +65,12 @@ export class LoadMetrics {
     plannedOperations.add(this.#planned);
   }
 
-  /** An operation whose only attempt was refused. Under overload that is most of them, so it adds 4 samples instead of 17. */
-  refusal(operation: OperationKind, node: number, seconds: number): void {
-    // If nothing succeeds, the goodput has to be 0, not absent.
-    operations.add(0, { operation, outcome: 'ok' });
-    operations.add(1, { operation, outcome: 'failed' });
+  /** `attempt` and `operation` in 4 samples instead of 17. It touches no other series, so the caller has to use those two several times a second. */
+  briefly(operation: OperationKind, node: number, outcome: AttemptOutcome, seconds: number): void {
+    operations.add(1, { operation, outcome: outcome === 'ok' ? 'ok' : 'failed' });
     operationDuration.add(seconds * 1000, { operation });
-    attempts.add(1, { node: String(node), outcome: 'unavailable' });
+    attempts.add(1, { node: String(node), outcome });
+    if (outcome === 'ok') operationsSucceeded.add(1);
   }
 
   attempt(node: number, outcome: AttemptOutcome): void {
