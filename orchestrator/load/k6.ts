@@ -1,6 +1,6 @@
 /** Runs k6 on one load script and follows it by its REST API. */
 import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
-import { get } from 'node:http';
+import { request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Child, ChildOptions } from '../cluster/child.ts';
@@ -23,6 +23,11 @@ export interface LoadOptions {
   /** A free port for its REST API. */
   readonly apiPort: number;
   readonly spawn: (options: ChildOptions) => Promise<Child>;
+  /**
+   * Collects the garbage of the init code before the load, which then reuses that memory. For a k6 that collects none later: on a virtual machine,
+   * touching new memory takes it as long as its requests do.
+   */
+  readonly collectsFirst?: boolean;
 }
 
 export interface LoadProgress {
@@ -50,11 +55,12 @@ const REMOTE_WRITE_URL = 'K6_PROMETHEUS_RW_SERVER_URL';
 /** k6's own choice, with the count: a threshold on a metric without samples is met, and the other numbers are 0 then. */
 const SUMMARY_STATISTICS = ['count', 'avg', 'min', 'med', 'max', 'p(90)', 'p(95)', 'p(99)'];
 /** k6's execution status. It limits setup() and teardown() itself, by the options `setupTimeout` and `teardownTimeout`. */
-const STATUS = { setup: 6, running: 7, teardown: 8 } as const;
+const STATUS = { pausedBeforeRun: 4, setup: 6, running: 7, teardown: 8 } as const;
 /** For the init code of the script and of all virtual users. */
 const INIT_TIMEOUT_MS = 300_000;
 const POLL_MS = 25;
 const ANSWER_TIMEOUT_MS = 1000;
+const COLLECTION_TIMEOUT_MS = 30_000;
 
 /** True when k6 did its work and found the system wanting; false when it found nothing; throws `LoadError` otherwise. */
 export function foundWanting(status: ExitStatus, logTail: string): boolean {
@@ -86,6 +92,7 @@ export class K6 {
       ...['run', '--quiet', '--no-color', '--no-usage-report', '--address', address, '--config', configFile],
       ...(REMOTE_WRITE_URL in options.environment ? ['--out', 'experimental-prometheus-rw'] : []),
       ...['--summary-export', options.summaryFile],
+      ...(options.collectsFirst ? ['--paused', '--profiling-enabled'] : []),
       // Raw, since the console would otherwise be wrapped in k6's log lines; k6's own log loses its levels by that.
       ...['--console-output', options.historyFile, '--log-format', 'raw'],
       options.entry === undefined ? options.script : '-',
@@ -121,6 +128,7 @@ export class K6 {
       }
       const status = await this.#status();
       if (status !== undefined && status >= STATUS.running) return Date.now();
+      if (status === STATUS.pausedBeforeRun) await this.#collectAndStart();
       if (status === STATUS.setup) {
         deadline = performance.now() + INIT_TIMEOUT_MS;
         onSetup?.();
@@ -133,6 +141,11 @@ export class K6 {
       }
       await delay(POLL_MS);
     }
+  }
+
+  /** For a k6 whose orchestrator was killed while it waited for it. */
+  async startIfPaused(): Promise<void> {
+    if ((await this.#status()) === STATUS.pausedBeforeRun) await this.#collectAndStart();
   }
 
   async isInTeardown(): Promise<boolean> {
@@ -152,7 +165,7 @@ export class K6 {
   }
 
   async #count(metric: string): Promise<number | undefined> {
-    const answer = (await this.#get(`/v1/metrics/${metric}`)) as
+    const answer = (await this.#ask(`/v1/metrics/${metric}`)) as
       | { data?: { attributes?: { sample?: { count?: number } } } }
       | undefined;
     return answer?.data?.attributes?.sample?.count;
@@ -174,13 +187,21 @@ export class K6 {
   }
 
   async #status(): Promise<number | undefined> {
-    const answer = (await this.#get('/v1/status')) as { data?: { attributes?: { status?: number } } } | undefined;
+    const answer = (await this.#ask('/v1/status')) as { data?: { attributes?: { status?: number } } } | undefined;
     return answer?.data?.attributes?.status;
   }
 
-  async #get(path: string): Promise<unknown> {
+  async #collectAndStart(): Promise<void> {
+    // Go collects before it makes this profile.
+    await this.#ask('/debug/pprof/heap?gc=1', { timeout: COLLECTION_TIMEOUT_MS });
+    const body = JSON.stringify({ data: { type: 'status', id: 'default', attributes: { paused: false } } });
+    await this.#ask('/v1/status', { method: 'PATCH', body });
+  }
+
+  /** Undefined when there is no answer in JSON. */
+  async #ask(path: string, { method = 'GET', body: sent = '', timeout = ANSWER_TIMEOUT_MS } = {}): Promise<unknown> {
     return new Promise((resolve) => {
-      const request = get(this.#api + path, { agent: false, timeout: ANSWER_TIMEOUT_MS }, (response) => {
+      const asked = request(this.#api + path, { method, agent: false, timeout }, (response) => {
         let body = '';
         response.setEncoding('utf8');
         response.on('data', (part: string) => {
@@ -189,8 +210,9 @@ export class K6 {
         response.once('end', () => resolve(parsed(body)));
         response.once('error', () => resolve(undefined));
       });
-      request.once('timeout', () => request.destroy());
-      request.once('error', () => resolve(undefined));
+      asked.once('timeout', () => asked.destroy());
+      asked.once('error', () => resolve(undefined));
+      asked.end(sent);
     });
   }
 }

@@ -42,6 +42,8 @@ const OVERTIME_MS = 60_000;
 const CONNECTED_MS = 10_000;
 /** A setup() that takes longer is mentioned. */
 const SETUP_NOTICE_MS = 3000;
+/** For so long after the start of k6 the next process is not prepared: nodes that run cold code need the processors. */
+const COLD_MS = 30_000;
 /** A script refuses a shorter load. */
 const SEGMENT_MS_MIN = 1000;
 
@@ -104,7 +106,11 @@ export class LoadChain {
     });
     const nextMs = Math.min(durationMs, leftMs - durationMs);
     if (nextMs >= SEGMENT_MS_MIN)
-      this.#files.prepare(this.#segment!.number + 1, plannedOperations(loadInput(this.#inputOf(nextMs))));
+      this.#files.prepare(
+        this.#segment!.number + 1,
+        plannedOperations(loadInput(this.#inputOf(nextMs))),
+        Math.min(COLD_MS, durationMs / 4),
+      );
     return leftMs - durationMs;
   }
 
@@ -120,6 +126,7 @@ export class LoadChain {
     const restMs = Math.max(0, record.scenario.load.durationMs - loadedMs(record, pause.from));
     this.#k6 = orphan.k6();
     this.#segment = orphan.state.segment;
+    await this.#k6.startIfPaused();
     if (!orphan.isLoading) {
       await this.follow();
       await this.next(WARM_UP_MS + restMs);
@@ -218,6 +225,7 @@ export class LoadChain {
       binary: tools.get('k6')!.path,
       apiPort,
       spawn: (child) => spawnK6(child, scenario.load, registry),
+      collectsFirst: scenario.load.hasOwnCore,
       script,
       entry: entryFor(script, root, loaded.home),
       environment: { ...loaded.manifest.environment, ...prepared, ...loadEnvironment(input) },
