@@ -99,6 +99,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       archive = await Archive.open(`${dataDirectory}/archive`, {
         retentionCheckpoints: config.retentionCheckpoints,
         onCommit: (seconds) => metrics.flush.observe(seconds),
+        onDamaged: (err) => reportDamage(err, metrics, parts.logger),
       });
       const parameters = parametersFor(validators);
       const recovered = await recover({
@@ -129,10 +130,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     this.#config = config;
     this.#parts = parts;
     this.#opened = opened;
-    this.#tolerantArchive = new TolerantArchive(archive, (err) => {
-      metrics.corruptRecords.inc();
-      logger.error({ err }, 'a record of the archive is damaged');
-    });
+    this.#tolerantArchive = new TolerantArchive(archive, (err) => reportDamage(err, metrics, logger));
     this.#transactions = new Transactions({ metrics, rememberedMax: config.rememberedMax });
     const outbox = new Outbox(
       { send: (process, frame) => this.#transport?.send(process, frame) ?? false },
@@ -244,7 +242,8 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     if (lag > 0) return { ready: false, reason: `catching up with ${lag} checkpoints` };
     const { stakes, processOf } = this.#opened.validators;
     const reached = new Set([this.#config.process]);
-    for (const { process, connected } of this.peers()) if (connected) reached.add(process);
+    for (const { process, connected } of this.peers())
+      if (connected && this.#host.hasHeard(process)) reached.add(process);
     const total = stakes.reduce((sum, stake) => sum + stake, 0);
     const stake = stakes.reduce((sum, each, index) => sum + (reached.has(processOf(index)) ? each : 0), 0);
     if (consensusRules.isQuorum(stake, total)) return { ready: true };
@@ -308,4 +307,9 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     this.#warnedMs.set(kind, nowMs);
     this.#parts.logger.warn({ peer, reason, problem }, 'refused');
   }
+}
+
+function reportDamage(err: Error, metrics: AvalancheMetrics, logger: NodeParts['logger']): void {
+  metrics.corruptRecords.inc();
+  logger.error({ err }, 'a record of the archive is damaged');
 }

@@ -1,7 +1,9 @@
-import { expect, test } from '@jest/globals';
+import { afterEach, expect, jest, test } from '@jest/globals';
 import type { Certificate, Height } from '../core/types.ts';
 import { History } from '../storage/testing/history.ts';
 import { Certificates } from './certificates.ts';
+
+afterEach(() => void jest.useRealTimers());
 
 const certificatesOf = (name: string) => {
   const history = new History(name);
@@ -42,11 +44,26 @@ test('a process that was away asks on and on, without waiting to be told that it
 test('those that have answered are asked in turn', async () => {
   const all = certificatesOf('a');
   const { certificates, asked, question } = create();
+  jest.useFakeTimers();
+  certificates.wanted(1, 2);
+  jest.advanceTimersByTime(600);
+  certificates.wanted(1, 3);
   for (const process of [2, 3]) await certificates.take(all.slice(0, 8), process);
   for (const certificate of all.slice(0, 8)) certificates.reached(certificate);
   await certificates.take(all.slice(8, 16), 2);
   for (const certificate of all.slice(8, 16)) certificates.reached(certificate);
-  expect(asked).toEqual([question(9, 2), question(17, 3)]);
+  expect(asked.slice(2)).toEqual([question(9, 2), question(17, 3)]);
+});
+
+test('a process that sends certificates unasked gets no turn, and does not stop the others', async () => {
+  const all = certificatesOf('a');
+  const { certificates, asked, question } = create();
+  certificates.wanted(1, 2);
+  await certificates.take(all.slice(0, 2), 3);
+  await certificates.take(all.slice(0, 8), 2);
+  await certificates.take(all.slice(0, 2), 3);
+  for (const certificate of all.slice(0, 8)) certificates.reached(certificate);
+  expect(asked).toEqual([question(1, 2), question(9, 2)]);
 });
 
 test('whose chain is another one is asked for it: the pair of certificates is evidence', async () => {

@@ -23,6 +23,8 @@ export class Certificates {
   readonly #recent = new Map<Height, Certificate>();
   #highest: Height;
   #asked = { process: -1, sinceMs: Number.NEGATIVE_INFINITY };
+  /** By process: the height that it was asked for, until it answers. */
+  readonly #questions = new Map<number, Height>();
   /** Those that have sent several since they were last asked, in that order. */
   readonly #answered = new Set<number>();
   /** The height to ask for once the core has all before it. */
@@ -63,8 +65,7 @@ export class Certificates {
     if (last > this.#highest + CERTIFICATES_MAX) return true;
     const valid = await Promise.all(certificates.map((certificate) => this.#parts.checks.certificate(certificate)));
     if (!valid.every(Boolean)) return false;
-    this.#next = certificates.length > 1 ? last + 1 : null;
-    if (this.#next !== null) this.#answered.add(process);
+    this.#noteAnswer(certificates, process);
     this.#parts.deliver(certificates);
     return true;
   }
@@ -80,6 +81,16 @@ export class Certificates {
     return near.length > 0 ? near : this.#parts.tolerantArchive.certificates(height, CERTIFICATES_MAX);
   }
 
+  /** Only an answer to a question decides what is asked next, and of whom. */
+  #noteAnswer(certificates: readonly Certificate[], process: number): void {
+    const heights = certificates.map(({ checkpoint }) => checkpoint.height);
+    if (heights.length < 2 || heights[0] !== this.#questions.get(process)) return;
+    this.#questions.delete(process);
+    this.#answered.add(process);
+    const last = heights.at(-1)!;
+    if (last > this.#highest) this.#next = last + 1;
+  }
+
   #forgetOld(): void {
     let ballots = 0;
     for (const [height, certificate] of [...this.#recent].reverse()) {
@@ -89,6 +100,7 @@ export class Certificates {
   }
 
   #ask(height: Height, process: number): void {
+    this.#questions.set(process, height);
     this.#answered.delete(process);
     this.#next = null;
     this.#asked = { process, sinceMs: performance.now() };

@@ -197,6 +197,11 @@ export class Host {
     return this.#heights.lagOf(this.nodes.core.height);
   }
 
+  /** Whether a process has said its height. Until enough have, `lag` says nothing. */
+  hasHeard(process: number): boolean {
+    return this.#heights.isKnown(process);
+  }
+
   /** For how long a transaction may wait for its batch. */
   get pauseMs(): number {
     return this.#batches.pauseMs;

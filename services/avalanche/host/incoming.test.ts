@@ -27,6 +27,7 @@ function create(isSigned = true) {
   const steps: { readonly input: Input; readonly done: () => void }[] = [];
   const refused: string[] = [];
   const stored: string[] = [];
+  const heard: number[][] = [];
   const standing = { height: 0 };
   const requested = new Set<string>();
   const incoming = new Incoming({
@@ -41,14 +42,14 @@ function create(isSigned = true) {
       putReports: async ([report]: Report[]) => stored.push(report!.id),
     },
     backlogs: { hold: () => {} },
-    heights: { heard() {} },
+    heights: { heard: (process: number, height: number) => heard.push([process, height]) },
     checks: { statement: async () => isSigned, report: async () => isSigned },
     onRefused: (process: number, reason: string) => refused.push(`${process} ${reason}`),
     onFailure: (error: Error) => {
       throw error;
     },
   } as unknown as IncomingParts);
-  return { incoming, steps, refused, stored, standing, requested };
+  return { incoming, steps, refused, stored, heard, standing, requested };
 }
 
 test('a process that sends more than is worked on is not read from, and keeps nobody else out', async () => {
@@ -114,6 +115,14 @@ test('what others propose is kept: after a start nobody else may know what was c
   expect(stored).toEqual([proposal.id]);
 });
 
+test('a statement tells how far its sender is', async () => {
+  const { incoming, heard } = create();
+  const ballot = { ...samples.ballot('skip'), height: 40 };
+  incoming.receive(2, frameOf([{ type: 'statement', statement: { type: 'ballot', ballot } }]));
+  await new Promise(setImmediate);
+  expect(heard).toEqual([[2, 39]]);
+});
+
 test('reports that nobody has asked for are kept only for the next checkpoints, and only so many from one process', async () => {
   const { incoming, stored, standing, requested } = create();
   const found = (height: number, tips: number) => {
@@ -131,6 +140,9 @@ test('reports that nobody has asked for are kept only for the next checkpoints, 
   const wanted = found(1, 1);
   requested.add(wanted.reports[0]!.id);
   expect(await isKept(1, wanted)).toBe(true);
+  const far = found(1e9, 1);
+  requested.add(far.reports[0]!.id);
+  expect(await isKept(1, far)).toBe(false);
   standing.height = 1;
   expect(await isKept(1, found(2, 1))).toBe(true);
 });

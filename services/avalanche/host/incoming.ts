@@ -211,10 +211,11 @@ export class Incoming {
   }
 
   async #takeStatement(process: number, statement: Statement, bytes: number): Promise<void> {
-    const { vertices, checks, delivery, backlogs } = this.#parts;
+    const { vertices, checks, delivery, backlogs, heights } = this.#parts;
     if (statement.type === 'vertex') return backlogs.during(process, vertices.take(statement.vertex, process));
     if (statement.type === 'preference')
       return this.#refuse(process, 'malformed', 'a preference, which no node may send');
+    heights.heard(process, heightOf(statement) - 1);
     const known = delivery.recall(statement);
     const isOffer = known === undefined && statement.type !== 'ballot';
     if (isOffer && !this.#offers.take(process, heightOf(statement), bytes)) return;
@@ -233,6 +234,8 @@ export class Incoming {
 
   async #takeReport(process: number, report: Report, bytes: number): Promise<void> {
     const { checks, scheduler, cache, peerRequests } = this.#parts;
+    // Even if it was requested: anybody can make the core ask for an id.
+    if (this.#offers.isFar(report.height)) return;
     const isOffer = !cache.has(report.id) && !peerRequests.isRequested(report.id);
     if (isOffer && !this.#offers.take(process, report.height, bytes)) return;
     if (!(await checks.report(report))) return this.#refuse(process, 'signature');

@@ -23,8 +23,13 @@ export class Offers {
       this.#bytes.clear();
     }
     const taken = this.#bytes.get(process) ?? 0;
-    if (height <= this.#height || height > this.#height + HEIGHTS_AHEAD_MAX || taken >= BYTES_MAX) return false;
+    if (height <= this.#height || this.isFar(height) || taken >= BYTES_MAX) return false;
     this.#bytes.set(process, taken + bytes);
     return true;
+  }
+
+  /** The archive deletes by height, so what claims one that is never reached would stay for ever. */
+  isFar(height: Height): boolean {
+    return height > this.#standing.height + HEIGHTS_AHEAD_MAX;
   }
 }

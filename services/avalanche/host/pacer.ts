@@ -4,7 +4,7 @@ import { Queue } from '../../../kit/queue.ts';
 export const PACE = 16;
 /** However much else there is to do. */
 export const PACE_MIN = 8;
-/** The ticks of an overloaded process are slow. A statement still reaches all within this time, or nothing would become final. */
+/** The ticks of an overloaded process are slow. At least one statement still reaches all within this time, or nothing would become final. */
 const SPREAD_MS_MAX = 2000;
 /** What they cost the main thread, in such messages. */
 const WEIGHTS = { vertex: 2, transaction: 0.2 };

@@ -218,6 +218,27 @@ test('vertices are written to blob files, which are removed with their checkpoin
   await until(() => !blobs().some((name) => first.includes(name)));
 });
 
+test('a blob file that is lost is reported, and what is old is deleted all the same', async () => {
+  const damage: string[] = [];
+  const options = { retentionCheckpoints: 10, datasync: async () => {} };
+  const history = new History('lost');
+  const eras = Array.from({ length: 30 }, () => history.next());
+  await open(options);
+  await put(archive, eras[0]!);
+  await archive.close();
+  const { directory } = archive.database;
+  const lost = readdirSync(directory).find((name) => name.endsWith('.blob'))!;
+  await open(options);
+  for (const era of eras.slice(1)) await put(archive, era);
+  await archive.close();
+  rmSync(join(directory, lost));
+  await open({ ...options, onDamaged: ({ problem }) => damage.push(problem) });
+  await archive.putSnapshot(eras[29]!.chain);
+  await until(async () => (await archive.vertices(19)).length === 0);
+  expect(damage[0]).toContain(lost);
+  expect(await archive.vertices(20)).toHaveLength(4);
+});
+
 test('format 1 becomes 2 unless it is only read, and a later format is refused', async () => {
   const key = memoryKey('format');
   const reopened = async (format: string, options?: ArchiveOptions) => {

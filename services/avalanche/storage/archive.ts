@@ -24,7 +24,7 @@ import {
 } from '../wire/codec.ts';
 import { Database, type DatabaseOptions, type Row } from './database.ts';
 import { type Decisions, decodeDecisions, encodeDecisions } from './decisions.ts';
-import { ArchiveForeignError } from './errors.ts';
+import { type ArchiveDamagedError, ArchiveForeignError } from './errors.ts';
 import { evidenceKey } from './evidence.ts';
 import { contentKey, heightIn, heightKey, heights, indexKey, memoryKey, readContentKey, TABLES } from './keys.ts';
 import { readContent, readRecord } from './records.ts';
@@ -37,6 +37,8 @@ export interface ArchiveOptions extends DatabaseOptions {
   readonly retentionCheckpoints?: number;
   /** Told of every group commit: how long it took until it was durable. */
   readonly onCommit?: (seconds: number) => void;
+  /** Told of damage in what was about to be deleted. */
+  readonly onDamaged?: (error: ArchiveDamagedError) => void;
   /** For a reader: an archive of the first format keeps its mark, so the release that wrote it can still open it. */
   readonly keepsFormat?: boolean;
 }
@@ -77,8 +79,8 @@ export class Archive {
     try {
       await checkFormat(database, options);
       const writer = await Writer.open(database, options.onCommit ?? (() => {}));
-      const checkpoints = options.retentionCheckpoints ?? Number.POSITIVE_INFINITY;
-      return new Archive(database, writer, await Retention.open(database, writer, checkpoints));
+      const { retentionCheckpoints: checkpoints = Number.POSITIVE_INFINITY, onDamaged = () => {} } = options;
+      return new Archive(database, writer, await Retention.open(database, writer, { checkpoints, onDamaged }));
     } catch (error) {
       await database.close();
       throw error;

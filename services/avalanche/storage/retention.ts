@@ -1,5 +1,6 @@
 import { type Height, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 import type { Database, KeyRange } from './database.ts';
+import { ArchiveDamagedError } from './errors.ts';
 import {
   heightIn,
   heights,
@@ -18,11 +19,17 @@ const ROWS_MAX = 1000;
 /** Data are deleted in steps of this share of what is kept: reads have to skip each deleted range until files are compacted. */
 const STEP = 1 / 64;
 
+export interface RetentionOptions {
+  /** How many are kept. */
+  readonly checkpoints: number;
+  readonly onDamaged: (error: ArchiveDamagedError) => void;
+}
+
 /** Deletes what is older than a number of checkpoints, but nothing that a start from the last snapshot needs. */
 export class Retention {
   readonly #database: Database;
   readonly #writer: Writer;
-  readonly #checkpoints: number;
+  readonly #options: RetentionOptions;
   #kept: Height;
   #height: Height;
   #snapshotHeight: Height;
@@ -32,23 +39,22 @@ export class Retention {
   private constructor(
     database: Database,
     writer: Writer,
-    checkpoints: number,
+    options: RetentionOptions,
     from: readonly [Height, Height, Height],
   ) {
     this.#database = database;
     this.#writer = writer;
-    this.#checkpoints = checkpoints;
+    this.#options = options;
     [this.#kept, this.#height, this.#snapshotHeight] = from;
   }
 
-  /** @param checkpoints how many are kept */
-  static async open(database: Database, writer: Writer, checkpoints: number): Promise<Retention> {
+  static async open(database: Database, writer: Writer, options: RetentionOptions): Promise<Retention> {
     const [kept] = await database.get([memoryKey('kept')]);
     const snapshot = await readSnapshot(database);
     let height = 0;
     for await (const { key } of database.rows(heights('certificates'), { reverse: true, limit: 1 }))
       height = heightIn(key);
-    return new Retention(database, writer, checkpoints, [readNumber(kept), height, snapshot?.height ?? 0]);
+    return new Retention(database, writer, options, [readNumber(kept), height, snapshot?.height ?? 0]);
   }
 
   /** From this height on everything is kept. */
@@ -74,8 +80,9 @@ export class Retention {
   }
 
   #deleteOld(): void {
-    const until = Math.min(this.#height - this.#checkpoints, this.#snapshotHeight - VERTEX_HEIGHTS_MAX);
-    const step = Math.max(1, this.#checkpoints * STEP);
+    const { checkpoints } = this.#options;
+    const until = Math.min(this.#height - checkpoints, this.#snapshotHeight - VERTEX_HEIGHTS_MAX);
+    const step = Math.max(1, checkpoints * STEP);
     if (this.#isClosing || this.#running !== null || until - this.#kept < step) return;
     this.#running = this.#delete(until).then(
       () => {
@@ -103,7 +110,9 @@ export class Retention {
 
   async #deleteContents({ gte, lt }: KeyRange): Promise<void> {
     for (let from = gte; !this.#isClosing; ) {
-      const keys = await this.#database.keys({ gte: from, lt }, ROWS_MAX);
+      const keys = await this.#keysOf({ gte: from, lt });
+      // The rows of the index stay, and lead to nothing.
+      if (keys === null) return this.#writer.apply([{ type: 'deleteRange', range: { gte: from, lt } }]);
       if (keys.length === 0) return;
       const next = Buffer.concat([keys.at(-1)!, Buffer.of(0)]);
       await this.#writer.apply([
@@ -111,6 +120,17 @@ export class Retention {
         { type: 'deleteRange', range: { gte: from, lt: next } },
       ]);
       from = next;
+    }
+  }
+
+  /** @returns null when a record is damaged */
+  async #keysOf(range: KeyRange): Promise<Uint8Array[] | null> {
+    try {
+      return await this.#database.keys(range, ROWS_MAX);
+    } catch (error) {
+      if (!(error instanceof ArchiveDamagedError)) throw error;
+      this.#options.onDamaged(error);
+      return null;
     }
   }
 }
