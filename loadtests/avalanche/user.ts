@@ -21,6 +21,7 @@ const doubleSpends = new Counter('double_spends');
 /** As JSON, in the order of the transactions. Only a history needs them. */
 const inputs = __ENV.AVALANCHE_INPUTS === undefined ? [] : signedTransactions('AVALANCHE_INPUTS');
 
+const KNOWN_ALREADY = 200;
 const OVERLOADED = 503;
 /** Operations a second that keep all series alive. Under overload k6 has no time to do that for each. */
 const COUNTED_IN_FULL = 150;
@@ -37,10 +38,12 @@ export class AvalancheUser extends VirtualUser {
   readonly #operations = this.newOperations();
   /** What a process has refused, so that it has had no effect. */
   #refused: Spend | null = null;
+  /** k6 makes a new object of many getters whenever `exec.scenario` is read. */
+  #scenario: typeof exec.scenario | undefined;
 
   /** Submits a transaction to any process, and waits until it is accepted. */
   spend(transactions: Lines): void {
-    const { line, transaction } = next(transactions);
+    const { line, transaction } = this.#next(transactions);
     const { ok, seconds } = this.#recorded(line, () =>
       this.#operations.run(({ node, timeoutSeconds, traceparent }) =>
         settle(this.input.targets[node]!, transaction, ['accepted', 'final'], timeoutSeconds, traceparent),
@@ -54,17 +57,20 @@ export class AvalancheUser extends VirtualUser {
     const { targets, deadlineSeconds, ratePerSecond } = this.input;
     // One connection for each of the many users.
     const node = __VU % targets.length;
-    const spend = this.#refused ?? next(transactions);
-    const { ok, seconds, reply } = this.#recorded(spend.line, () =>
+    const spend = this.#refused ?? this.#next(transactions);
+    const { seconds, reply } = this.#recorded(spend.line, () =>
       resultOf(settle(targets[node]!, spend.transaction, ['accepted', 'final'], deadlineSeconds), node),
     );
+    // A process that takes a transaction although it has refused it gets no credit for that.
+    const hadTaken = spend === this.#refused && reply.status === KNOWN_ALREADY;
+    const outcome = hadTaken ? 'rejected' : attemptOutcome(reply);
     this.#refused = reply.status === OVERLOADED && reply.definite === true ? spend : null;
     if (Math.random() * ratePerSecond > COUNTED_IN_FULL) {
-      this.metrics.briefly('write', node, attemptOutcome(reply), seconds);
+      this.metrics.briefly('write', node, outcome, seconds);
       return;
     }
-    this.metrics.attempt(node, attemptOutcome(reply));
-    this.metrics.operation('write', ok, seconds);
+    this.metrics.attempt(node, outcome);
+    this.metrics.operation('write', outcome === 'ok', seconds);
   }
 
   /**
@@ -75,7 +81,7 @@ export class AvalancheUser extends VirtualUser {
     const { targets, deadlineSeconds } = this.input;
     const begin = Date.now();
     const place = this.random.below(targets.length);
-    const pair = [next(transactions), next(rivals)].map(({ line, transaction }, index) => {
+    const pair = [this.#next(transactions), this.#next(rivals)].map(({ line, transaction }, index) => {
       const node = (place + index) % targets.length;
       return { line, transaction, node, url: targets[node]! };
     });
@@ -93,6 +99,16 @@ export class AvalancheUser extends VirtualUser {
     this.metrics.operation('write', final === 1 && lost === 1, (Date.now() - begin) / 1000);
   }
 
+  /** Each belongs to one iteration of all users. */
+  #next(transactions: Lines): Spend {
+    this.#scenario ??= exec.scenario;
+    const line = this.#scenario.iterationInTest;
+    const transaction = transactions[line]?.[0];
+    if (transaction === undefined)
+      throw new Error(`there is no transaction ${line}: ${transactions.length} were signed`);
+    return { line, transaction };
+  }
+
   /** Records what the client relies on. Without a rival that includes `accepted`: nothing could keep it from becoming final. */
   #recorded(line: number, perform: () => Result): Result {
     if (this.history === null) return perform();
@@ -107,16 +123,4 @@ export class AvalancheUser extends VirtualUser {
 function resultOf(reply: TransactionReply, node: number): Result {
   const ok = attemptOutcome(reply) === 'ok';
   return { ok, reply, node, seconds: reply.seconds, attempts: 1, uncertain: !ok && reply.definite !== true };
-}
-
-/** k6 makes a new object of many getters whenever `exec.scenario` is read. */
-let scenario: typeof exec.scenario | undefined;
-
-/** Each belongs to one iteration of all users. */
-function next(transactions: Lines): Spend {
-  scenario ??= exec.scenario;
-  const line = scenario.iterationInTest;
-  const transaction = transactions[line]?.[0];
-  if (transaction === undefined) throw new Error(`there is no transaction ${line}: ${transactions.length} were signed`);
-  return { line, transaction };
 }

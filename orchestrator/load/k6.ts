@@ -143,9 +143,14 @@ export class K6 {
     }
   }
 
-  /** For a k6 whose orchestrator was killed while it waited for it. */
-  async startIfPaused(): Promise<void> {
-    if ((await this.#status()) === STATUS.pausedBeforeRun) await this.#collectAndStart();
+  /** For a k6 whose orchestrator was killed: it may still wait to be started. */
+  async runningOrEnded(signal: AbortSignal): Promise<void> {
+    const over = new AbortController();
+    try {
+      await Promise.race([this.running(AbortSignal.any([signal, over.signal])), this.exited]);
+    } finally {
+      over.abort();
+    }
   }
 
   async isInTeardown(): Promise<boolean> {

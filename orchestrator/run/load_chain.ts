@@ -126,7 +126,7 @@ export class LoadChain {
     const restMs = Math.max(0, record.scenario.load.durationMs - loadedMs(record, pause.from));
     this.#k6 = orphan.k6();
     this.#segment = orphan.state.segment;
-    await this.#k6.startIfPaused();
+    await this.#k6.runningOrEnded(this.#parts.options.signal);
     if (!orphan.isLoading) {
       await this.follow();
       await this.next(WARM_UP_MS + restMs);
