@@ -5,6 +5,7 @@ import { until } from '../../kit/until.ts';
 import { Account } from './client/account.ts';
 import { type Member, startMember } from './testing/in_process.ts';
 import { inProcessNetwork } from './transport/in_process.ts';
+import type { OpenTransport } from './transport/transport.ts';
 
 const base = mkdtempSync(`${tmpdir()}/avalanche-in-process-`);
 const network = { directory: base, processes: 2, hostNodes: 4, openTransport: inProcessNetwork() };
@@ -38,4 +39,21 @@ test('without a quorum the wait ends at the timeout, and the ledger does not sho
   expect((await spend(1, 'accepted', '0.3')).status).toBe('processing');
   expect((await members[0]!.node.ledger()).spends).toHaveLength(1);
   expect((await spend(2, 'soon')).error.message).toMatch(/accepted.*final/);
+});
+
+test('a process is not ready before it has heard how far the others are', async () => {
+  const open = inProcessNetwork();
+  let isMute = true;
+  const openTransport: OpenTransport = async (options) => {
+    const transport = await open(options);
+    return { ...transport, send: (to, frame) => !isMute && transport.send(to, frame) };
+  };
+  const muted = { directory: `${base}/muted`, processes: 2, hostNodes: 1, openTransport };
+  const pair = await Promise.all([startMember(0, muted), startMember(1, muted)]);
+  members.push(...pair);
+  const { node } = pair[0];
+  await until(() => node.peers().every(({ connected }) => connected));
+  expect(node.ready()).toEqual({ ready: false, reason: expect.stringContaining('1 of 2 units of stake') });
+  isMute = false;
+  await until(() => node.ready().ready);
 });

@@ -91,6 +91,6 @@ test('somebody who claims to be ahead and does not answer keeps nobody else from
 test('of a network with many processes only the last few are kept in memory', async () => {
   const ofMany = (certificate: Certificate) => ({ ...certificate, ballots: Array(667).fill(certificate.ballots[0]) });
   const { certificates } = create(certificatesOf('a').map(ofMany));
-  expect(await certificates.from(14)).toHaveLength(7);
-  expect(await certificates.from(13)).toEqual([]);
+  expect((await certificates.from(14)).length).toBe(7);
+  expect((await certificates.from(13)).length).toBe(0);
 });
