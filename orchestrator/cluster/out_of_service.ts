@@ -4,17 +4,42 @@ import { setTimeout as delay } from 'node:timers/promises';
 /** So long may it take until it shows. */
 const OUT_OF_SERVICE_MS = 5000;
 const POLL_MS = 100;
+/** If Gameday itself stands still for longer, a probe can time out although the node answers. */
+const STALL_MS = 500;
+
+interface Probed {
+  readonly name: string;
+  readiness(): Promise<true | string>;
+}
 
 /** Resolves when the node is not ready any more; rejects when it goes on: `node 1 still answers 5 s after ` and `what`. */
-export async function untilOutOfService(
-  node: { readonly name: string; readiness(): Promise<true | string> },
-  what: string,
-  signal: AbortSignal,
-): Promise<void> {
+export async function untilOutOfService(node: Probed, what: string, signal: AbortSignal): Promise<void> {
   const deadline = performance.now() + OUT_OF_SERVICE_MS;
-  while ((await node.readiness()) === true) {
-    if (performance.now() > deadline)
+  for (;;) {
+    const { isReady, hasStalled } = await probe(node);
+    if (!isReady && !hasStalled) return;
+    if (performance.now() > deadline) {
+      if (!isReady) return;
       throw new Error(`${node.name} still answers ${OUT_OF_SERVICE_MS / 1000} s after ${what}`);
+    }
     await delay(POLL_MS, undefined, { signal });
+  }
+}
+
+async function probe(node: Probed): Promise<{ readonly isReady: boolean; readonly hasStalled: boolean }> {
+  let lookedMs = performance.now();
+  let hasStalled = false;
+  const look = () => {
+    const nowMs = performance.now();
+    hasStalled ||= nowMs - lookedMs > STALL_MS;
+    lookedMs = nowMs;
+  };
+  const timer = setInterval(look, POLL_MS);
+  try {
+    const isReady = (await node.readiness()) === true;
+    look();
+    return { isReady, hasStalled };
+  } finally {
+    clearInterval(timer);
   }
 }

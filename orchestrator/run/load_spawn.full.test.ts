@@ -6,7 +6,7 @@ import { obtain } from '../../tools/obtain.ts';
 import { Child } from '../cluster/child.ts';
 import { reservePorts } from '../cluster/ports.ts';
 import { ProcessRegistry } from '../cluster/registry.ts';
-import { K6 } from './k6.ts';
+import { K6 } from '../load/k6.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'k6-'));
 afterAll(() => rmSync(directory, { recursive: true }));
