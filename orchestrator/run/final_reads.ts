@@ -44,7 +44,7 @@ interface FinalReadsOptions {
 }
 
 const READ_MS_MAX = 30_000;
-/** Added for each entry that the load knew. */
+/** Added for each entry that the load knew, and each node that is read at once: the nodes may share a machine. */
 const ENTRY_MS = 0.2;
 /** All of them may be longer than a string can be. */
 const LINES_AT_ONCE = 1000;
@@ -70,7 +70,8 @@ async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
     if (ready.length > 0 && checkers.state !== undefined && !MODELS[checkers.model].isReadEverywhere) break;
   }
   if (ready.length === 0) throw new Error('no node is ready');
-  const read = await Promise.allSettled(ready.map((node) => readOne(node, options)));
+  const timeoutMs = READ_MS_MAX + Math.floor((ready.length * options.known * ENTRY_MS) / 1000) * 1000;
+  const read = await Promise.allSettled(ready.map((node) => readOne(node, timeoutMs, options)));
   signal.throwIfAborted();
   const states = read.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
   const failed = read.find((each) => each.status === 'rejected');
@@ -79,10 +80,10 @@ async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
   return states;
 }
 
-async function readOne(node: ReadNode, { checkers, select, signal, known }: FinalReadsOptions): Promise<FinalState> {
+async function readOne(node: ReadNode, timeoutMs: number, options: FinalReadsOptions): Promise<FinalState> {
+  const { checkers, select, signal } = options;
   const start = Date.now();
   const entries = new Map<string, string>();
-  const timeoutMs = READ_MS_MAX + Math.floor((known * ENTRY_MS) / 1000) * 1000;
   const limited = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
   const read = async () => {
     for await (const entry of checkers.readAll(node.url, limited)) {
