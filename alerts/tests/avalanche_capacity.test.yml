@@ -230,6 +230,42 @@ tests:
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheRefusalSlow.md
               summary: Refused clients wait longer than the objective allows.
+  - name: AvalancheRefusalSlow, 2.5 % of the refusals of the last 10 s are slow, all in the last second
+    interval: 1s
+    input_series:
+      - series: gameday_phase{phase="loading"}
+        values: "1x20 0x20"
+      - series: gameday_objective_refusal_p95_seconds
+        values: "0.5x40"
+      - series: k6_http_req_duration_seconds{run_id="r", status="503"}
+        values: >-
+          {{schema:0 count:100 sum:10 offset:-3 buckets:[100 0 0 0 0]}}+{{schema:0 count:100 sum:10 offset:-3 buckets:[100 0 0 0 0]}}x19
+          {{schema:0 count:2100 sum:245 offset:-3 buckets:[2075 0 0 0 25]}}x20
+    alert_rule_test:
+      - { alertname: AvalancheRefusalSlow, eval_time: 24s, exp_alerts: [] }
+      - { alertname: AvalancheRefusalSlow, eval_time: 28s, exp_alerts: [] }
+  - name: AvalancheRefusalSlow, all refusals of the last second are slow
+    interval: 1s
+    input_series:
+      - series: gameday_phase{phase="loading"}
+        values: "1x20 0x20"
+      - series: gameday_objective_refusal_p95_seconds
+        values: "0.5x40"
+      - series: k6_http_req_duration_seconds{run_id="r", status="503"}
+        values: >-
+          {{schema:0 count:100 sum:10 offset:-3 buckets:[100 0 0 0 0]}}+{{schema:0 count:100 sum:10 offset:-3 buckets:[100 0 0 0 0]}}x19
+          {{schema:0 count:2100 sum:350 offset:-3 buckets:[2000 0 0 0 100]}}x20
+    alert_rule_test:
+      - alertname: AvalancheRefusalSlow
+        eval_time: 23s
+        exp_alerts:
+          - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "One refusal in twenty takes 1.625s or more. Look at the lag of the event loops."
+              drill: avalanche/drills/overload
+              runbook_url: docs/runbooks/AvalancheRefusalSlow.md
+              summary: Refused clients wait longer than the objective allows.
   - name: AvalancheProcessorsBusy, all are in use from 10 s to 30 s
     interval: 1s
     input_series:
