@@ -240,12 +240,12 @@ groups:
           drill: avalanche/drills/overload
 
       - alert: AvalancheRefusalSlow
-        # 5 s after the load, less than half of the window is left, and its p95 would be that of the last moments alone.
+        # More than 5 s after the load, less than half of the window is left, and its p95 would be that of the last moments alone.
         expr: |
           (histogram_quantile(0.95, sum by (run_id) (rate(k6_http_req_duration_seconds{status="503"}[10s]))) >= 0
             or 0 * run:avalanche_goodput:rate10s)
             > on () group_left () gameday_objective_refusal_p95_seconds
-          unless on () max(max_over_time(gameday_phase{phase="loading"}[5s])) == 0
+          unless on () max(max_over_time(gameday_phase{phase="loading"}[6s])) == 0
         for: 3s
         labels: { severity: warning, route: ci, system: avalanche }
         annotations:

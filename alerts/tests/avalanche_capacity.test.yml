@@ -257,12 +257,12 @@ tests:
           {{schema:0 count:2100 sum:350 offset:-3 buckets:[2000 0 0 0 100]}}x20
     alert_rule_test:
       - alertname: AvalancheRefusalSlow
-        eval_time: 23s
+        eval_time: 24s
         exp_alerts:
           - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "One refusal in twenty takes 1.625s or more. Look at the lag of the event loops."
+              description: "One refusal in twenty takes 1.682s or more. Look at the lag of the event loops."
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheRefusalSlow.md
               summary: Refused clients wait longer than the objective allows.
