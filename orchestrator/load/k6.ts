@@ -24,8 +24,8 @@ export interface LoadOptions {
   readonly apiPort: number;
   readonly spawn: (options: ChildOptions) => Promise<Child>;
   /**
-   * Collects the garbage of the init code before the load, which then reuses that memory. For a k6 that collects none later: on a virtual machine,
-   * touching new memory takes it as long as its requests do.
+   * Collects garbage once before the load, and then only at the limit of memory: on one core a collection holds up all users for seconds.
+   * The load reuses the memory of the init code. On a virtual machine, touching new memory takes k6 as long as its requests do.
    */
   readonly collectsFirst?: boolean;
 }
@@ -98,11 +98,12 @@ export class K6 {
       options.entry === undefined ? options.script : '-',
     ];
     const { environment, workingDirectory, logFile, binary, spawn } = options;
+    const shell = options.collectsFirst ? { ...process.env, GOGC: process.env.GOGC || 'off' } : process.env;
     const child = await spawn({
       name: 'k6',
       command: binary,
       arguments: words,
-      environment: k6Environment(process.env, environment),
+      environment: k6Environment(shell, environment),
       // k6 looks for protocol files beside the script that it runs, or in this directory if it reads the script from its input.
       workingDirectory: options.entry === undefined ? workingDirectory : realpathSync(dirname(options.script)),
       input: options.entry,

@@ -36,11 +36,8 @@ export async function onOwnCore(k6: ChildOptions, pids: readonly number[]): Prom
       if (error.code === 'ENOENT') throw new LoadError('`own_core` needs taskset: install util-linux', null);
       throw new LoadError(`process ${pid} could not be moved off the core of k6: ${error.message.trim()}`, null);
     });
-  // On one core a garbage collection holds up all users for seconds, so there is none until k6 reaches its limit of memory.
-  const environment = { ...k6.environment, GOGC: process.env.GOGC || 'off' };
   return {
     ...k6,
-    environment,
     command: 'taskset',
     arguments: ['--cpu-list', String(split.load), k6.command, ...k6.arguments],
   };

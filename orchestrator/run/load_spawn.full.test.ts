@@ -31,7 +31,7 @@ test('a k6 that collects no garbage during the load collects it once before', as
   const k6 = await K6.start({
     binary: tools.get('k6')!.path,
     script: file('script.js'),
-    environment: { GOGC: 'off', API: `http://127.0.0.1:${apiPort}`, NO_PROXY: '127.0.0.1' },
+    environment: { API: `http://127.0.0.1:${apiPort}`, NO_PROXY: '127.0.0.1' },
     workingDirectory: directory,
     summaryFile: file('summary.json'),
     logFile: file('k6.log'),
