@@ -12,6 +12,11 @@ test.each([
   expect(splitCores(`Name:\tnode\nCpus_allowed_list:\t${list}\n`)).toEqual(split);
 });
 
+test.each(['', 'Cpus_allowed_list:\t7\n'])('where no core can be set aside, k6 starts as it is: %j', async (status) => {
+  const k6 = { command: 'k6' } as ChildOptions;
+  expect(await onOwnCore(k6, [], status)).toBe(k6);
+});
+
 const split = splitCores();
 
 (split === undefined ? test.skip : test)('a node leaves the core on which k6 runs', async () => {

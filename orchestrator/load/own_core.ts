@@ -21,10 +21,10 @@ export function splitCores(status = ownStatus()): CoreSplit | undefined {
   return cores.length < 2 ? undefined : { load: cores.at(-1)!, others: cores.slice(0, -1) };
 }
 
-/** Moves these processes off the last core. @returns how to start k6 on it @throws LoadError */
-export async function onOwnCore(k6: ChildOptions, pids: readonly number[]): Promise<ChildOptions> {
-  const split = splitCores();
-  if (split === undefined) throw new LoadError('`own_core` needs Linux and two cores: leave it out here', null);
+/** Moves these processes off the last core. @returns how to start k6 on it, or as it is where no core can be set aside @throws LoadError */
+export async function onOwnCore(k6: ChildOptions, pids: readonly number[], status?: string): Promise<ChildOptions> {
+  const split = splitCores(status);
+  if (split === undefined) return k6;
   for (const pid of pids)
     await promisify(execFile)('taskset', [
       '--all-tasks',

@@ -274,6 +274,10 @@ class Observation {
   }
 
   #warnOfOptions(): void {
+    if (this.#options.loaded.scenario.load.hasOwnCore && splitCores() === undefined) {
+      const message = '`own_core` needs Linux and two cores: k6 shares the cores with the nodes here';
+      this.#options.emit({ type: 'warning', message });
+    }
     const names = ignoredOptions(process.env);
     if (names.length === 0) return;
     const message = `${names.join(', ')} ${names.length === 1 ? 'is' : 'are'} not passed to k6: the scenario says what the load is`;

@@ -14,7 +14,7 @@ const REACHED_MIN = 0.9;
 const SPEED_MIN = 0.6;
 
 export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: Load): Finding[] {
-  const { ofPeak, durationMs } = scenario.load;
+  const { ofPeak, durationMs, hasOwnCore } = scenario.load;
   if (ofPeak === undefined) return [];
   if (peak === undefined)
     return [
@@ -22,10 +22,11 @@ export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: L
     ];
   const offered = ofPeak * fastestPeak(peak);
   const [started, planned = 0] = [totalOf(summary, 'iterations'), load!.planned];
+  const advice = hasOwnCore ? 'it needs a faster machine' : 'give it a core of its own with `own_core`';
   if (started < STARTED_MIN * planned)
     return [
       missing(
-        `k6 could not offer ${rate(offered)}: it started ${started.toLocaleString('en')} of ${counted(planned, 'operation')}; give it a core of its own with \`own_core\``,
+        `k6 could not offer ${rate(offered)}: it started ${started.toLocaleString('en')} of ${counted(planned, 'operation')}; ${advice}`,
       ),
     ];
   const speed = speedRatio(peak.loadSpeed, peak.speed);
