@@ -5,6 +5,7 @@ import { runRegistry } from '../run/conductor.ts';
 import { Playground, root } from '../testing/cli.ts';
 import { fitLine, seriesOf } from './findings.ts';
 import type { ScaleRun } from './runs.ts';
+import { describeFiring } from './sections.ts';
 
 const playground = new Playground();
 afterAll(() => playground.remove());
@@ -40,10 +41,10 @@ test('Prometheus finds the figures that are beyond their limits, and the fit tha
     registry: runRegistry({ id: 'scale', path: scratch }),
   };
   const firing = await firingRules('scale', (now) => seriesOf(runs, fits, now), place);
-  expect(firing.map(({ alert, labels }) => `${alert} ${labels.figure} ${labels.run ?? ''}`.trim()).sort()).toEqual([
-    'ScaleFitPoor throughput',
-    'ScaleLimitExceeded bandwidth loud',
-    'ScaleLimitExceeded memory large',
-    'ScaleLimitExceeded recovery late',
+  expect(firing.map(describeFiring).sort()).toEqual([
+    'ScaleFitPoor: the R² of the throughput is 0.25',
+    'ScaleLimitExceeded: "late" takes 31 s to recover',
+    'ScaleLimitExceeded: "loud" uses 60 % of the bandwidth',
+    'ScaleLimitExceeded: a node of "large" needs an estimated 600 MB',
   ]);
 });

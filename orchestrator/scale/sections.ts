@@ -4,6 +4,7 @@ import { processesOf } from '../hosting.ts';
 import { RUN_FILES, sampledText } from '../model/record.ts';
 import { formatValue } from '../report/format.ts';
 import { OUTCOMES } from '../report/input.ts';
+import type { Firing } from '../run/command_rules.ts';
 import { coresOf, type Fit, type Fits, growthOf, linearFitOf, madeOf, peakOf } from './findings.ts';
 import {
   acceptedOverTime,
@@ -215,7 +216,7 @@ function peakBlocks(ramps: readonly MadeRun[]): Block[] {
   const needs = peaks.map((peak) => {
     const short = ceilings(peak).filter(([, ceiling]) => ceiling < GOAL_PER_SECOND);
     const factors = short.map(
-      ([name, ceiling]) => `the ${name} would have to do ${(GOAL_PER_SECOND / ceiling).toFixed(1)} times as much`,
+      ([name, ceiling]) => `the ${name} would have to do ${Math.ceil((GOAL_PER_SECOND / ceiling - 1) * 100)} % more`,
     );
     return `${count(peak.nodes)} nodes in ${count(peak.processes)} processes: ${factors.join(', and ') || 'no resource is in the way'}.`;
   });
@@ -306,4 +307,18 @@ function runTable(runs: readonly ScaleRun[], directory: string): Block {
     ],
     rows,
   };
+}
+
+/** The headline's sentence for a firing alert of `alerts/scale.rules.yml`. */
+export function describeFiring({ alert, labels: { figure, run }, value }: Firing): string {
+  switch (figure) {
+    case 'memory':
+      return `${alert}: a node of "${run}" needs an estimated ${megabytes(value)}`;
+    case 'bandwidth':
+      return `${alert}: "${run}" uses ${formatValue(value, 'percentunit')} of the bandwidth`;
+    case 'recovery':
+      return `${alert}: "${run}" takes ${formatValue(value, 's')} to recover`;
+    default:
+      return `${alert}: the R² of the ${figure} is ${formatValue(value, 'short')}`;
+  }
 }

@@ -7,7 +7,7 @@ import { wrap } from '../../../kit/wrap.ts';
 import { makeFolder } from '../../data_directory.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { suggestion } from '../../problems.ts';
-import { formatSeconds, formatValue } from '../../report/format.ts';
+import { formatSeconds } from '../../report/format.ts';
 import { type Firing, firingRules } from '../../run/command_rules.ts';
 import { runRegistry } from '../../run/conductor.ts';
 import { runId } from '../../run/directory.ts';
@@ -15,7 +15,7 @@ import { CATALOGUE, type Planned } from '../../scale/catalogue.ts';
 import { fitsOf, seriesOf } from '../../scale/findings.ts';
 import { type Headline, writeScaleReport } from '../../scale/report.ts';
 import { runAll, type ScaleRun } from '../../scale/runs.ts';
-import { sectionsOf } from '../../scale/sections.ts';
+import { describeFiring, sectionsOf } from '../../scale/sections.ts';
 import { type Context, note, pathWord, print, printJson } from '../context.ts';
 import { EXIT, type ExitCode, exitCodeOfError, UsageError } from '../exit_code.ts';
 import { obtainTools } from '../obtain_tools.ts';
@@ -101,10 +101,7 @@ function headlineOf(
     sentence: `${judged.length - open.length} of ${judged.length} runs passed${isInterrupted ? ' before it was interrupted' : ''}.${part}`,
     reasons: [
       ...open.flatMap(({ name, reasons: [reason] }) => (reason === 'interrupted' ? [] : [`${name}: ${reason}`])),
-      ...firing.map(
-        ({ alert, labels: { figure, run }, value }) =>
-          `${alert}: the ${run === undefined ? `R² of the ${figure}` : `${figure} of ${run}`} is ${formatValue(value, 'short')}`,
-      ),
+      ...firing.map(describeFiring),
     ],
   };
 }
