@@ -14,11 +14,11 @@ import type { LoadInput } from '../loadtests/lib/environment.ts';
 import { FakeStore, type Misbehaviour } from '../loadtests/testing/fake_store.ts';
 import { CHECKERS } from '../orchestrator/model/record.ts';
 import type { Scenario } from '../orchestrator/model/scenario.ts';
-import { runCheckers } from '../orchestrator/run/checkers.ts';
+import { type Prometheus, startPrometheus } from '../orchestrator/programs/prometheus/server.ts';
+import { runCheckers } from '../orchestrator/run/checkers/stage.ts';
 import { createRunMetrics } from '../orchestrator/run/metrics.ts';
 import { MetricsServer } from '../orchestrator/run/metrics_server.ts';
-import { writePrometheusFiles, writeTargets } from '../orchestrator/run/prometheus_files.ts';
-import { type Prometheus, startPrometheus } from '../orchestrator/verdict/prometheus.ts';
+import { writePrometheusFiles, writeTargets } from '../orchestrator/run/prometheus/files.ts';
 import manifest from '../services/kv/system.ts';
 import { obtain } from '../tools/obtain.ts';
 

@@ -2,8 +2,8 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { parseDuration } from '../orchestrator/duration.ts';
-import { SAMPLES_IN_RANGE_MIN } from '../orchestrator/verdict/short_range.ts';
+import { SAMPLES_IN_RANGE_MIN } from '../orchestrator/home/rules/short_range.ts';
+import { parseDuration } from '../orchestrator/model/duration.ts';
 
 const root = join(import.meta.dirname, '..');
 const read = (path: string) => readFileSync(join(root, path), 'utf8');

@@ -14,7 +14,7 @@ groups:
           description: It is {{ $value | humanize }}.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ScaleLimitExceeded.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
-          drill: orchestrator/scale/rules.integration.test.ts
+          drill: orchestrator/commands/avalanche/scale/rules.integration.test.ts
 
       - alert: ScaleFitPoor
         # A latency that grows more slowly than log N needs no straight line, unless one against N itself fits better.
@@ -27,4 +27,4 @@ groups:
           description: R² is {{ $value | printf "%.2f" }}.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ScaleFitPoor.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
-          drill: orchestrator/scale/rules.integration.test.ts
+          drill: orchestrator/commands/avalanche/scale/rules.integration.test.ts

@@ -1,6 +1,6 @@
 /** `gameday bench counter`: compares with the crdts crate, JetStream's own counters and reference values. */
 import { join } from 'node:path';
-import { ProcessRegistry } from '../orchestrator/cluster/registry.ts';
+import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
 import { systems } from '../services/index.ts';
 import { obtain } from '../tools/obtain.ts';
 import type { Bench, BenchContext, Metric } from './bench.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { readRegistry } from '../orchestrator/cluster/registry.ts';
+import { readRegistry } from '../orchestrator/programs/process/registry.ts';
 import { graph } from './graph.ts';
 
 let directory: string;

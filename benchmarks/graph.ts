@@ -1,6 +1,6 @@
 /** `gameday bench graph`: compare with plain GUN and Yjs; recovery from a partition. */
 import { join } from 'node:path';
-import { ProcessRegistry } from '../orchestrator/cluster/registry.ts';
+import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
 import { systems } from '../services/index.ts';
 import type { Bench, BenchContext, Metric } from './bench.ts';
 import { MEMORY_METRICS, measureMemory } from './graph/memory.ts';

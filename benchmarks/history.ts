@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createMetrics } from '../kit/metrics.ts';
 import { historyFile } from '../orchestrator/model/segment.ts';
-import { createCheckerMetrics } from '../orchestrator/run/checker_metrics.ts';
-import { runCheckers } from '../orchestrator/run/checkers.ts';
+import { createCheckerMetrics } from '../orchestrator/run/checkers/metrics.ts';
+import { runCheckers } from '../orchestrator/run/checkers/stage.ts';
 
 const COUNTERS = 100;
 /** Four operations at a time on one key, about as in the scripts `steady.ts`. Each such round makes a new entry, or adds 2 to a counter. */

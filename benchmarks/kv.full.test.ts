@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { until } from '../kit/until.ts';
-import { readRegistry } from '../orchestrator/cluster/registry.ts';
+import { readRegistry } from '../orchestrator/programs/process/registry.ts';
 import type { BenchContext } from './bench.ts';
 import { usageIsKnown } from './kv/process_usage.ts';
 import { CLIENTS } from './kv/workloads.ts';

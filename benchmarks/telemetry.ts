@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { SystemManifest } from '../kit/system.ts';
-import { ProcessRegistry } from '../orchestrator/cluster/registry.ts';
+import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
 import { systems } from '../services/index.ts';
 import { alone, type Bench, type BenchContext, beside, type Metric, median } from './bench.ts';
 import { startCluster } from './start_cluster.ts';

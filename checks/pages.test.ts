@@ -7,7 +7,7 @@ import { projectFiles } from './selection.ts';
 
 const root = join(import.meta.dirname, '..');
 /** `gameday init` writes them into a user's folder, with other links. */
-const pages = projectFiles(root, '**/*.md').filter((page) => !page.startsWith('orchestrator/init/templates/'));
+const pages = projectFiles(root, '**/*.md').filter((page) => !page.startsWith('orchestrator/home/init/templates/'));
 
 function partsOf(page: string): Token[] {
   const parts: Token[] = [];

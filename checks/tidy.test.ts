@@ -111,7 +111,7 @@ describe('imports', () => {
     ['orchestrator/verdict/judge.ts', "import type { Cluster } from '../cluster/types.ts';"],
     ['orchestrator/verdict/judge.ts', "import type { RunRecord } from '../model/record.ts';"],
     ['orchestrator/cli/bombarder/verify.ts', "import type { NodeStatus } from '../../../services/kv/api.ts';"],
-    ['benchmarks/linearizability.ts', "import { historyOf } from '../orchestrator/checkers/history.ts';"],
+    ['benchmarks/linearizability.ts', "import { historyOf } from '../orchestrator/verdict/checkers/history.ts';"],
     ['loadtests/kv/steady.ts', "import http from 'k6/http'; import { a } from '../lib/a.ts';"],
   ])('%s may: %s', (path, source) => {
     expect(violations(path, source)).toEqual([]);

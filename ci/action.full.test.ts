@@ -4,7 +4,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { nodeThat, Project } from '../orchestrator/gate/testing/project.ts';
+import { nodeThat, Project } from '../orchestrator/commands/gate/testing/project.ts';
 import { root } from '../orchestrator/testing/cli.ts';
 
 const project = new Project();

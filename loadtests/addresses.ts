@@ -1,6 +1,6 @@
 /**
  * Tags named HTTP requests with the address that they go to. k6 replaces the tag `url` by the tag `name` where a script sets one, so nothing
- * else would show whether such requests reach the nodes. `orchestrator/load/entry.ts` loads this before a user's script.
+ * else would show whether such requests reach the nodes. `orchestrator/programs/k6/entry.ts` loads this before a user's script.
  */
 import execution from 'k6/execution';
 import http from 'k6/http';

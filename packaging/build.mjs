@@ -31,7 +31,7 @@ const COPIED = [
   'tools',
 ];
 /** TypeScript that stays as it is: k6 runs it, or `gameday init` writes it into a home. */
-const KEPT_TYPESCRIPT = ['loadtests', 'orchestrator/init/templates'];
+const KEPT_TYPESCRIPT = ['loadtests', 'orchestrator/home/init/templates'];
 const LEFT_OUT = /(^|\/)(testing|testdata|tests|images|node_modules|browser)(\/|$)|\.test\.\w+$|tsconfig[\w.]*\.json$/;
 
 // `npm ci --omit=dev` in a clone: it runs from source.
@@ -55,7 +55,7 @@ function compile() {
 
 function isWanted(source) {
   const path = relative(root, source).replaceAll(sep, '/');
-  const isTemplate = path.startsWith('orchestrator/init/templates');
+  const isTemplate = path.startsWith('orchestrator/home/init/templates');
   if (LEFT_OUT.test(path) && !isTemplate) return false;
   return !path.endsWith('.ts') || KEPT_TYPESCRIPT.some((folder) => path.startsWith(`${folder}/`));
 }

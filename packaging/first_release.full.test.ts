@@ -1,7 +1,7 @@
 /** What the first stored formats hold opens whole: stores of the four systems, standing clusters, run directories. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { obtainVersion } from '../orchestrator/cluster/previous_version.ts';
+import { obtainVersion } from '../orchestrator/backends/processes/previous_version.ts';
 import { Gameday, Playground, portForUp, root } from '../orchestrator/testing/cli.ts';
 import { Account, AvalancheClient } from '../services/avalanche/client/client.ts';
 import { obtain } from '../tools/obtain.ts';

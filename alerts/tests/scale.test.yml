@@ -29,7 +29,7 @@ tests:
               description: It is 700M.
               runbook_url: docs/runbooks/ScaleLimitExceeded.md
               dashboard_url: d/gameday-avalanche
-              drill: orchestrator/scale/rules.integration.test.ts
+              drill: orchestrator/commands/avalanche/scale/rules.integration.test.ts
       - eval_time: 0s
         alertname: ScaleFitPoor
         exp_alerts:
@@ -39,7 +39,7 @@ tests:
               description: R² is 0.90.
               runbook_url: docs/runbooks/ScaleFitPoor.md
               dashboard_url: d/gameday-avalanche
-              drill: orchestrator/scale/rules.integration.test.ts
+              drill: orchestrator/commands/avalanche/scale/rules.integration.test.ts
 
   - name: a latency that grows little, but in proportion to N
     input_series:
@@ -56,4 +56,4 @@ tests:
               description: R² is 0.80.
               runbook_url: docs/runbooks/ScaleFitPoor.md
               dashboard_url: d/gameday-avalanche
-              drill: orchestrator/scale/rules.integration.test.ts
+              drill: orchestrator/commands/avalanche/scale/rules.integration.test.ts

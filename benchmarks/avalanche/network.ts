@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../../kit/until.ts';
-import type { ProcessCluster } from '../../orchestrator/cluster/process_cluster.ts';
+import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
 import { watchUsage } from '../kv/process_usage.ts';
 import { logTail, type Programs } from '../kv/programs.ts';
 

@@ -2,7 +2,7 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
-import { ProcessRegistry } from '../../orchestrator/cluster/registry.ts';
+import { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 import { systems } from '../../services/index.ts';
 import { obtain } from '../../tools/obtain.ts';
 import type { BenchContext } from '../bench.ts';

@@ -1,6 +1,6 @@
 /** A NATS server of its own for a measurement, and counter nodes where they are wanted: fresh directories, no proxy between them. */
 import { join } from 'node:path';
-import type { ProcessCluster } from '../../orchestrator/cluster/process_cluster.ts';
+import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
 import type { CounterPlan } from '../counter.ts';
 import { startCluster } from '../start_cluster.ts';
 

@@ -1,8 +1,8 @@
 /** A cluster for one measurement: three nodes and one server, of the graph or of a peer, in fresh directories. */
 import { join } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
-import type { ProcessCluster } from '../../orchestrator/cluster/process_cluster.ts';
-import type { ClusterOptions } from '../../orchestrator/cluster/types.ts';
+import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
+import type { ClusterOptions } from '../../orchestrator/run/cluster/types.ts';
 import type { GraphPlan } from '../graph.ts';
 import { startCluster } from '../start_cluster.ts';
 import { Writers } from './writers.ts';

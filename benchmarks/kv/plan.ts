@@ -1,6 +1,6 @@
 /** What every part of `gameday bench kv` is given, and what it gives back. */
 import { join } from 'node:path';
-import { ProcessRegistry } from '../../orchestrator/cluster/registry.ts';
+import { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 import { systems } from '../../services/index.ts';
 import { obtain } from '../../tools/obtain.ts';
 import type { BenchContext, Metric } from '../bench.ts';

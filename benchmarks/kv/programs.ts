@@ -1,8 +1,8 @@
 /** The programs that a benchmark runs to their end beside the nodes. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Child, type ChildOptions } from '../../orchestrator/cluster/child.ts';
-import type { ProcessRegistry } from '../../orchestrator/cluster/registry.ts';
+import { Child, type ChildOptions } from '../../orchestrator/programs/process/child.ts';
+import type { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 
 const STOP_MS = 1000;
 const LOG_LINES = 15;

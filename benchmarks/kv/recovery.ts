@@ -1,8 +1,8 @@
 /** A cluster of the store after much was written: the memory of its nodes, and how a follower that lacks something gets it. */
 import { Prng } from '../../kit/prng.ts';
 import { until } from '../../kit/until.ts';
-import type { ClusterNode } from '../../orchestrator/cluster/types.ts';
-import { chooseTargets } from '../../orchestrator/faults/target.ts';
+import type { ClusterNode } from '../../orchestrator/run/cluster/types.ts';
+import { chooseTargets } from '../../orchestrator/run/faults/target.ts';
 import { alone } from '../bench.ts';
 import { BulkClient } from './bulk.ts';
 import type { Findings, Plan } from './plan.ts';

@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
-import type { ProcessCluster } from '../../orchestrator/cluster/process_cluster.ts';
-import type { ProcessRegistry } from '../../orchestrator/cluster/registry.ts';
+import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
+import type { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 import type { BenchContext } from '../bench.ts';
 import { startCluster } from '../start_cluster.ts';
 import { type Api, apis } from './api.ts';

@@ -1,5 +1,5 @@
 /** The mean of paired ratios, with its interval. */
-import { ofLogRatios } from '../../orchestrator/regression/statistics.ts';
+import { ofLogRatios } from '../../orchestrator/model/statistics.ts';
 
 /** By how much the ratios exceed 1: the geometric mean, and bounds that hold with 95 % each. Needs two ratios. */
 export function excess(ratios: readonly number[]): {

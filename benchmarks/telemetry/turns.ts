@@ -1,6 +1,6 @@
 /** A cluster that runs only during its turns, so that several can be compared within the same seconds without disturbing each other. */
 import { Pool } from 'undici';
-import type { ProcessCluster } from '../../orchestrator/cluster/process_cluster.ts';
+import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
 import { apis } from '../kv/api.ts';
 
 export const CLIENTS = 48;

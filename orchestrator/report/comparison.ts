@@ -1,5 +1,5 @@
 /** Two runs side by side: what differs in how they were made, in what came out, and in their figures. */
-import { describeNodes } from '../hosting.ts';
+import { describeNodes } from '../model/hosting.ts';
 import { describeFaultRecord, injectionName, plannedInjections, type RunRecord } from '../model/record.ts';
 import type { Objective } from '../model/scenario.ts';
 import type { Result } from '../model/verdict.ts';

@@ -1,11 +1,11 @@
 /** The input of a report, and what its formats share. */
 
-import type { LoadSummary } from '../load_summary.ts';
+import { expandTemplate } from '../home/rules/text.ts';
+import { compareReasons, type Reason, reasonsOf } from '../model/reasons.ts';
 import { loadedMs, type RunRecord } from '../model/record.ts';
 import type { Criterion } from '../model/scenario.ts';
 import type { CriterionResult, Result, Span } from '../model/verdict.ts';
-import { compareReasons, type Reason, reasonsOf } from '../reasons.ts';
-import { expandTemplate } from '../rule_text.ts';
+import type { LoadSummary } from '../programs/k6/summary.ts';
 import type { FailedAttempts } from './attempts.ts';
 import { formatOffset, formatSeconds } from './format.ts';
 import type { NodeLog } from './node_logs.ts';

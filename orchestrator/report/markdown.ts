@@ -1,10 +1,10 @@
 /** `report.md`: the verdict for a comment on a pull request. */
 
-import { describeNodes } from '../hosting.ts';
 import { EVIDENCE_TITLES } from '../model/evidence.ts';
+import { observedText } from '../model/existing_text.ts';
+import { describeNodes } from '../model/hosting.ts';
 import { describeFaultRecord, injectionName } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
-import { observedText } from '../observed_text.ts';
 import { asCode, asWritten } from './as_written.ts';
 import { checkerRows } from './checkers.ts';
 import { formatInstant, formatOffset, formatSeconds } from './format.ts';

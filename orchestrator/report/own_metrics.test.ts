@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { MatrixSeries } from '../verdict/api.ts';
+import type { MatrixSeries } from '../programs/prometheus/api.ts';
 import { collectOwnMetrics, planOf } from './own_metrics.ts';
 import { type RangeQueries, windowOf } from './panels.ts';
 

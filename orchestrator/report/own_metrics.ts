@@ -2,7 +2,7 @@
  * Panels for whatever a system exports, without a dashboard: what a metric is follows from its name, by the conventions of Prometheus
  * (https://prometheus.io/docs/practices/naming/).
  */
-import type { MatrixSeries } from '../verdict/api.ts';
+import type { MatrixSeries } from '../programs/prometheus/api.ts';
 import { promDuration, type QueryWindow } from './interpolate.ts';
 import type { RangeQueries } from './panels.ts';
 import { type DashboardData, gridOf, inTurns, onGrid, type PanelData, promGrid, QUERIES_AT_ONCE } from './panels.ts';

@@ -3,10 +3,10 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { messageOf } from '../../kit/errors.ts';
-import { mergeLoadSummaries, parseLoadSummary } from '../load_summary.ts';
+import { replaceFile } from '../files/replace_file.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import { replaceFile } from '../replace_file.ts';
-import { runbookFor } from '../runbook_text.ts';
+import { runbookFor } from '../model/runbook_text.ts';
+import { mergeLoadSummaries, parseLoadSummary } from '../programs/k6/summary.ts';
 import { collectFailedAttempts } from './attempts.ts';
 import { withShortValues } from './checkers.ts';
 import type { Comparison } from './comparison.ts';

@@ -6,20 +6,20 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { obtain } from '../../tools/obtain.ts';
-import { ClusterStartError } from '../cluster/readiness.ts';
-import { ProcessRegistry, type RegisteredProcess } from '../cluster/registry.ts';
-import { LivePage } from '../live/page.ts';
+import { systemTools } from '../home/manifest/systems.ts';
+import { limitsOfSystem, projectVersion, rulesOf } from '../home/project.ts';
 import { Interruption } from '../model/interruption.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { ProcessRegistry, type RegisteredProcess } from '../programs/process/registry.ts';
+import { LivePage } from '../report/live_page.ts';
+import { ClusterStartError } from './cluster/readiness.ts';
 import { lockDirectory, type RunDirectory } from './directory.ts';
+import { faultTools } from './faults/run_faults.ts';
 import { Journal, newRecord } from './journal.ts';
-import { observe } from './observation.ts';
+import { observe } from './live_run.ts';
 import type { ConductOptions, SeriesSource, StageInput, Tools } from './options.ts';
-import { limitsOfSystem, projectVersion, rulesOf } from './project.ts';
-import { faultTools } from './run_faults.ts';
 import { liveStage } from './stages.ts';
 import { pageStretched } from './stretched_pages.ts';
-import { systemTools } from './systems.ts';
 
 export interface RunResult {
   readonly record: RunRecord;

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { DataDirectory } from '../data_directory.ts';
+import { DataDirectory } from '../files/data_directory.ts';
 import type { RunRecord } from '../model/record.ts';
 import { lockDirectory, RunDirectories, readRecord, runId, writeRecord } from './directory.ts';
 

@@ -2,11 +2,11 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { identify, isRunning, type ProcessIdentity } from '../cluster/identity.ts';
-import { DataDirectory, makeFolder } from '../data_directory.ts';
+import { DataDirectory, makeFolder } from '../files/data_directory.ts';
+import { replaceFile } from '../files/replace_file.ts';
+import { nearest } from '../model/problems.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import { nearest } from '../problems.ts';
-import { replaceFile } from '../replace_file.ts';
+import { identify, isRunning, type ProcessIdentity } from '../programs/process/identity.ts';
 
 /** A directory that is no run of Gameday, or not a whole one. */
 export class RunDirectoryError extends Error {

@@ -1,8 +1,8 @@
 /** Keeps `run.json` up to date: every change is on disk before the run goes on. */
 import { cpus, totalmem } from 'node:os';
+import type { LoadedScenario } from '../home/scenario/load.ts';
 import { type FaultRecord, injectionName, type PhaseName, plannedInjections, type RunRecord } from '../model/record.ts';
-import type { LoadedScenario } from '../scenario/load.ts';
-import { scrapeTimes } from '../scrape_times.ts';
+import { scrapeTimes } from '../model/scrape_times.ts';
 import { type RunDirectory, writeRecord } from './directory.ts';
 
 export class Journal {

@@ -5,7 +5,7 @@ import { objectivesAt } from '../model/fault_objectives.ts';
 import { type PeakRecord, speedRatio } from '../model/peak.ts';
 import { type CheckerName, type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
 import { objectiveMetricName, type Scenario } from '../model/scenario.ts';
-import { type CheckerMetrics, createCheckerMetrics } from './checker_metrics.ts';
+import { type CheckerMetrics, createCheckerMetrics } from './checkers/metrics.ts';
 
 /** As long as the range in which rules take the goodput. */
 const SPEED_SECONDS = 10;

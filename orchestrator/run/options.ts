@@ -1,18 +1,18 @@
 /** What a run is given, and what it hands to its stages. */
 import type { ObtainedTool, ToolName } from '../../tools/obtain.ts';
-import type { ProcessRegistry } from '../cluster/registry.ts';
-import type { Cluster, ClusterNode, ClusterOptions } from '../cluster/types.ts';
-import type { Faults } from '../faults/types.ts';
+import type { Orphan } from '../backends/processes/resume/orphan.ts';
+import type { Systems } from '../home/manifest/systems.ts';
+import type { LoadedScenario } from '../home/scenario/load.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Verdict } from '../model/verdict.ts';
-import type { Routes } from '../paging/routes.ts';
-import type { Orphan } from '../resume/orphan.ts';
-import type { LoadedScenario } from '../scenario/load.ts';
+import type { Routes } from '../programs/alertmanager/routes.ts';
+import type { ProcessRegistry } from '../programs/process/registry.ts';
+import type { Endpoint } from '../programs/prometheus/endpoint.ts';
+import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
 import type { RunDirectories, RunDirectory } from './directory.ts';
-import type { Endpoint } from './endpoint.ts';
 import type { RunEvent } from './events.ts';
+import type { Faults } from './faults/types.ts';
 import type { Journal } from './journal.ts';
-import type { Systems } from './systems.ts';
 
 export type Tools = ReadonlyMap<ToolName, ObtainedTool>;
 

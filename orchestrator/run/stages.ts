@@ -1,21 +1,26 @@
 /** The last two stages of a run, on what is in its directory: judgement and report. `recheck` and `report` begin here. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { RUNBOOKS } from '../home/project.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Verdict } from '../model/verdict.ts';
+import { PromApi } from '../programs/prometheus/api.ts';
+import {
+  openStoredSeries,
+  type StoredOptions,
+  type StoredSeries,
+  withStoredSeries,
+} from '../programs/prometheus/stored.ts';
 import { type Comparison, compareRuns } from '../report/comparison.ts';
 import { renderHtml } from '../report/html.ts';
 import { loadAssets } from '../report/page/assets.ts';
 import { collectInput, type ReportOptions, writeComparison, writeReports } from '../report/write.ts';
-import { slowTraces } from '../traces/slowest.ts';
-import { eachSpan } from '../traces/stored.ts';
-import { PromApi } from '../verdict/api.ts';
 import { judge } from '../verdict/judge.ts';
 import { inOrder } from '../verdict/order.ts';
-import { openStoredSeries, type StoredOptions, type StoredSeries, withStoredSeries } from '../verdict/stored.ts';
-import { livePrometheus } from './current_state.ts';
+import { slowTraces } from '../verdict/traces/slowest.ts';
+import { eachSpan } from '../verdict/traces/stored.ts';
 import type { StageInput } from './options.ts';
-import { RUNBOOKS } from './project.ts';
+import { livePrometheus } from './prometheus/current_state.ts';
 
 /** @param input `rulesFiles`, absolute, to judge by other rules than those that the run had */
 export async function judgeStage(input: StageInput & { readonly rulesFiles?: readonly string[] }): Promise<Verdict> {

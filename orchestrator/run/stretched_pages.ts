@@ -1,10 +1,11 @@
 /** An alert in stretched time fires for the judge only. With `--page` it is sent to Alertmanager after the verdict, so that its route is tried. */
-import type { ProcessRegistry } from '../cluster/registry.ts';
-import { Rehearsal } from '../paging/rehearsal.ts';
-import { expandTemplate } from '../rule_text.ts';
+
+import { rulesOf } from '../home/project.ts';
+import { expandTemplate } from '../home/rules/text.ts';
+import { Rehearsal } from '../programs/alertmanager/rehearsal.ts';
+import type { ProcessRegistry } from '../programs/process/registry.ts';
 import type { Journal } from './journal.ts';
 import type { ConductOptions, Tools } from './options.ts';
-import { rulesOf } from './project.ts';
 
 const GRACE_MS = 1500;
 

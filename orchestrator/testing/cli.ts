@@ -4,9 +4,9 @@ import { randomInt } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { identify } from '../cluster/identity.ts';
-import { RUN_DIRECTORY_VARIABLE } from '../cluster/registry.ts';
 import type { RunRecord } from '../model/record.ts';
+import { identify } from '../programs/process/identity.ts';
+import { RUN_DIRECTORY_VARIABLE } from '../programs/process/registry.ts';
 
 export const root = resolve(import.meta.dirname, '../..');
 

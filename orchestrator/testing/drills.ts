@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from '@jest/globals';
-import type { DrillOutcome } from '../drill/outcome.ts';
+import type { DrillOutcome } from '../commands/drill/outcome.ts';
 import { Playground } from './cli.ts';
 
 /**

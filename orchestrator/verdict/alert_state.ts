@@ -4,7 +4,7 @@
  */
 
 import type { Interval } from '../model/verdict.ts';
-import { VerdictError } from './errors.ts';
+import { VerdictError } from '../programs/prometheus/errors.ts';
 
 /** The moments of evaluation: `fromMs`, `fromMs + stepMs` … up to and including `toMs`. Epoch milliseconds. */
 export interface Grid {

@@ -11,9 +11,9 @@ import {
   operands,
   parseExpression,
   textOf,
-} from './expression.ts';
+} from '../home/rules/expression.ts';
+import { dependencies, type RecordingRule, type Rule, type RuleSet } from '../home/rules/rule_set.ts';
 import { judgedName } from './materialise.ts';
-import { dependencies, type RecordingRule, type Rule, type RuleSet } from './rules.ts';
 
 export interface Uncapped {
   readonly expression: Expression;

@@ -1,6 +1,7 @@
 /** The verdict of a run from its criteria and its evidence. Pure. */
+
+import { sentenceOf } from '../model/reasons.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
-import { sentenceOf } from '../reasons.ts';
 import { type EvidenceInput, isLeftOpen } from './evidence/inputs.ts';
 import { watchesTest } from './evidence/judged.ts';
 import { gatherEvidence } from './evidence/list.ts';

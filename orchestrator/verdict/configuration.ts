@@ -2,8 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
-import { parseDuration } from '../duration.ts';
-import { VerdictError } from './errors.ts';
+import { parseDuration } from '../model/duration.ts';
+import { VerdictError } from '../programs/prometheus/errors.ts';
 
 export interface RunConfiguration {
   readonly scrapeIntervalMs: number;

@@ -3,10 +3,10 @@
  * table is in README.md; the order of the checks below is the order of its rows.
  */
 
-import { formatDuration } from '../duration.ts';
+import { formatDuration } from '../model/duration.ts';
 import { type Criterion, isExcused } from '../model/scenario.ts';
+import { noticeMs } from '../model/scrape_times.ts';
 import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
-import { noticeMs } from '../scrape_times.ts';
 import type { FaultWindow, Observation, RuleFacts, RunFacts, Unobservable } from './inputs.ts';
 import { machineReason } from './machine.ts';
 import { activeFaults, at, describeFiring, describeMissing } from './sentence.ts';

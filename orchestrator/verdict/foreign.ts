@@ -1,6 +1,7 @@
 /** What a selector of a rule is called in a Prometheus that is not ours, and what is found there is called here. */
-import { VerdictError } from './errors.ts';
-import { type LabelMatcher, labelMatchers, type Selector } from './expression.ts';
+
+import { type LabelMatcher, labelMatchers, type Selector } from '../home/rules/expression.ts';
+import { VerdictError } from '../programs/prometheus/errors.ts';
 
 /** Parses `cluster="prod"`, also with braces or several of them with commas. Throws EXPRESSION_INVALID. */
 export function parseMatch(text: string): LabelMatcher[] {

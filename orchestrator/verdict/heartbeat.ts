@@ -3,10 +3,10 @@
  * which evaluations are missing; ALERTS cannot, since a silent alert leaves nothing behind.
  */
 
+import { type FileRule, readRuleFile, rulesYaml } from '../home/rules/file.ts';
+import { groupKey } from '../home/rules/rule_set.ts';
 import type { Span } from '../model/verdict.ts';
-import { type FileRule, readRuleFile, rulesYaml } from '../rule_file.ts';
-import type { PromApi } from './api.ts';
-import { groupKey } from './rules.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 import { union } from './spans.ts';
 
 const HEARTBEAT = 'gameday:rule_group_evaluation:timestamp';

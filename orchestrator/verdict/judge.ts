@@ -5,26 +5,6 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { objectivesAt } from '../model/fault_objectives.ts';
-import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import type { Criterion } from '../model/scenario.ts';
-import type { CriterionResult, Span, Verdict } from '../model/verdict.ts';
-import { isOwnRule, withOthers } from '../other_alerts.ts';
-import type { PromApi } from './api.ts';
-import { withCheckerReasons } from './checker_reasons.ts';
-import { verdictOf } from './conclusion.ts';
-import { type RunConfiguration, readConfiguration } from './configuration.ts';
-import { VerdictError, type VerdictErrorCode } from './errors.ts';
-import { judgeAlert, judgeCriterion, type ObservedRule } from './evaluate.ts';
-import type { AlertFacts, Load } from './evidence/inputs.ts';
-import { faultWindows, hasLoaded, judgedPhases } from './facts.ts';
-import { readHeartbeats } from './heartbeat.ts';
-import type { RunFacts, Unobservable } from './inputs.ts';
-import { readLoadSeen } from './load_seen.ts';
-import { type MachineSeries, machineSeries } from './machine.ts';
-import { materialise } from './materialise.ts';
-import { type LiveRun, Observer, ruleFacts } from './observe.ts';
-import { ObservedSystem } from './observed.ts';
 import {
   type AlertingRule,
   checkJudgeable,
@@ -34,11 +14,31 @@ import {
   type RecordingRule,
   type RuleSet,
   readRuleSources,
-} from './rules.ts';
+} from '../home/rules/rule_set.ts';
+import { shortRangeOfNodes } from '../home/rules/short_range.ts';
+import { objectivesAt } from '../model/fault_objectives.ts';
+import { isOwnRule, withOthers } from '../model/other_alerts.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import type { Criterion } from '../model/scenario.ts';
+import type { CriterionResult, Span, Verdict } from '../model/verdict.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
+import { VerdictError, type VerdictErrorCode } from '../programs/prometheus/errors.ts';
+import { withStoredSeries } from '../programs/prometheus/stored.ts';
+import { withCheckerReasons } from './checker_reasons.ts';
+import { verdictOf } from './conclusion.ts';
+import { type RunConfiguration, readConfiguration } from './configuration.ts';
+import { judgeAlert, judgeCriterion, type ObservedRule } from './evaluate.ts';
+import type { AlertFacts, Load } from './evidence/inputs.ts';
+import { ObservedSystem } from './existing_queries.ts';
+import { faultWindows, hasLoaded, judgedPhases } from './facts.ts';
+import { readHeartbeats } from './heartbeat.ts';
+import type { RunFacts, Unobservable } from './inputs.ts';
+import { readLoadSeen } from './load_seen.ts';
+import { type MachineSeries, machineSeries } from './machine.ts';
+import { materialise } from './materialise.ts';
+import { type LiveRun, Observer, ruleFacts } from './rule_queries.ts';
 import { scrapeGaps } from './scrapes.ts';
-import { shortRangeOfNodes } from './short_range.ts';
 import { withSlowPages } from './slow_pages.ts';
-import { withStoredSeries } from './stored.ts';
 import { Stretch, stretchableSelectors, withStretchedSeries } from './stretch.ts';
 import { readTraffic } from './traffic.ts';
 

@@ -3,8 +3,8 @@ import { createReadStream } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { type LoadSummary, mergeLoadSummaries, parseLoadSummary } from '../load_summary.ts';
 import { RUN_FILES } from '../model/record.ts';
+import { type LoadSummary, mergeLoadSummaries, parseLoadSummary } from '../programs/k6/summary.ts';
 import { type CrossedThreshold, crossedThresholds } from './thresholds.ts';
 
 export interface LoadSeen {

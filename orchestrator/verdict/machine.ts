@@ -1,9 +1,9 @@
 /** Was it the machine? Says so where its own delays explain a slow answer, by what the run recorded of it (`run/machine_watch.ts`). */
 
-import { formatDuration } from '../duration.ts';
+import { isDuration } from '../home/rules/text.ts';
+import { formatDuration } from '../model/duration.ts';
 import type { Interval, Span } from '../model/verdict.ts';
-import { isDuration } from '../rule_text.ts';
-import type { PromApi } from './api.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 import type { FaultWindow, RuleFacts } from './inputs.ts';
 import { intersect } from './spans.ts';
 

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import protobuf from 'protobufjs';
 import { uncompress } from 'snappyjs';
-import { exponentialHistogram } from './histogram.ts';
+import { parseRules } from '../home/rules/rule_set.ts';
+import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
+import { encodeWriteRequest } from '../programs/prometheus/remote_write.ts';
 import { judgedExpression, recorded, refuseOverLimit } from './materialise.ts';
-import { encodeWriteRequest } from './remote_write.ts';
-import { parseRules } from './rules.ts';
 
 const rules = parseRules(
   [

@@ -2,13 +2,14 @@
  * Computes recording rules again, over the whole run, and stores the results beside the raw series under names of the judge's own. So the
  * series that the run recorded are never read, and a run can be judged by rules that it did not have.
  */
+
+import { askedOverTime, type Expression } from '../home/rules/expression.ts';
+import type { RecordingRule, Rule, RuleSet } from '../home/rules/rule_set.ts';
+import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
+import { VerdictError } from '../programs/prometheus/errors.ts';
+import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
+import { encodeWriteRequest, type WrittenSample, type WrittenSeries } from '../programs/prometheus/remote_write.ts';
 import type { Grid } from './alert_state.ts';
-import type { MatrixSeries, PromApi } from './api.ts';
-import { VerdictError } from './errors.ts';
-import { askedOverTime, type Expression } from './expression.ts';
-import { exponentialHistogram } from './histogram.ts';
-import { encodeWriteRequest, type WrittenSample, type WrittenSeries } from './remote_write.ts';
-import type { RecordingRule, Rule, RuleSet } from './rules.ts';
 
 const PREFIX = 'judged:';
 

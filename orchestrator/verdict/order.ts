@@ -1,8 +1,8 @@
 /** Brings a verdict into the order and the words in which people read it. Pure. */
 
+import { compareReasons, type Reason, reasonsOf, sentenceOf, thresholdMetric } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
-import { compareReasons, type Reason, reasonsOf, sentenceOf, thresholdMetric } from '../reasons.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { isTwin } from './thresholds.ts';
 

@@ -1,8 +1,9 @@
 /** Was every target looked at, all the time? `up` has a sample for each scrape, also for one that failed. */
+
+import { instanceOf } from '../model/node_address.ts';
 import type { NodeRecord } from '../model/record.ts';
 import type { Span } from '../model/verdict.ts';
-import { instanceOf } from '../node_address.ts';
-import type { PromApi } from './api.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 import { union } from './spans.ts';
 
 /** So many scrape intervals may pass between two samples: one lost scrape is bridged by windows of at least four. */

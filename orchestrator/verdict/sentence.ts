@@ -1,10 +1,10 @@
 /** The words of a reason: when, how long, how bad, and under which fault. */
 
 import { listText } from '../../kit/list_text.ts';
-import { formatDuration } from '../duration.ts';
+import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../home/rules/text.ts';
+import { formatDuration } from '../model/duration.ts';
 import type { Objective } from '../model/scenario.ts';
 import type { Interval, Span } from '../model/verdict.ts';
-import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../rule_text.ts';
 import type { RunFacts } from './inputs.ts';
 import { intersect, lengthOf } from './spans.ts';
 

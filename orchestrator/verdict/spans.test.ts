@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
+import { parseRules } from '../home/rules/rule_set.ts';
 import type { Span } from '../model/verdict.ts';
 import { missedEvaluations, withHeartbeats } from './heartbeat.ts';
-import { parseRules } from './rules.ts';
 import { gaps } from './scrapes.ts';
 import { intersect, longest, spansOfSamples, subtract, union } from './spans.ts';
 

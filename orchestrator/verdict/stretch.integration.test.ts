@@ -6,10 +6,10 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { obtain } from '../../tools/obtain.ts';
 import type { Criterion } from '../model/scenario.ts';
 import type { Span } from '../model/verdict.ts';
-import type { PromApi } from './api.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
+import { judgeConfiguration, startPrometheus } from '../programs/prometheus/server.ts';
 import { judge } from './judge.ts';
 import { store } from './materialise.ts';
-import { judgeConfiguration, startPrometheus } from './prometheus.ts';
 import { Stretch, withStretchedSeries } from './stretch.ts';
 import { writeRecord, writeRunFiles } from './testing/game.ts';
 

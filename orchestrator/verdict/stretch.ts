@@ -11,18 +11,18 @@
  */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { formatDuration } from '../duration.ts';
+import { selectorsOf } from '../home/rules/expression.ts';
+import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../home/rules/rule_set.ts';
+import { formatDuration } from '../model/duration.ts';
 import { RUN_FILES } from '../model/record.ts';
 import type { CriterionResult, Interval, Span } from '../model/verdict.ts';
-import type { MatrixSeries, PromApi } from './api.ts';
-import { VerdictError } from './errors.ts';
-import { selectorsOf } from './expression.ts';
-import { exponentialHistogram } from './histogram.ts';
+import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
+import { VerdictError } from '../programs/prometheus/errors.ts';
+import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
+import type { WrittenSample, WrittenSeries } from '../programs/prometheus/remote_write.ts';
+import { judgeConfiguration, startPrometheus } from '../programs/prometheus/server.ts';
+import type { StoredOptions } from '../programs/prometheus/stored.ts';
 import { store } from './materialise.ts';
-import { judgeConfiguration, startPrometheus } from './prometheus.ts';
-import type { WrittenSample, WrittenSeries } from './remote_write.ts';
-import { type AlertingRule, dependencies, type Rule, type RuleSet } from './rules.ts';
-import type { StoredOptions } from './stored.ts';
 
 /** Between the run's time and virtual time; both in epoch milliseconds. */
 export class Stretch {

@@ -1,8 +1,9 @@
 /** Which of k6's thresholds the load crossed. They are made of the same objectives as rules, their twins (`loadtests/lib/objectives.ts`). */
-import { type LoadMetric, type LoadSummary, type LoadThreshold, parseLoadSummary } from '../load_summary.ts';
+
+import { OTHERS } from '../model/other_alerts.ts';
 import type { AlertNotJudged, Criterion } from '../model/scenario.ts';
 import type { Span } from '../model/verdict.ts';
-import { OTHERS } from '../other_alerts.ts';
+import { type LoadMetric, type LoadSummary, type LoadThreshold, parseLoadSummary } from '../programs/k6/summary.ts';
 import type { FaultWindow } from './inputs.ts';
 import { type MachineSeries, machineCause, starvation } from './machine.ts';
 

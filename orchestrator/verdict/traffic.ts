@@ -1,11 +1,11 @@
 /** What the load sent, to whom, and what came of it: from the series that k6 pushed, without setup() and teardown(). */
 
-import type { LoadSummary } from '../load_summary.ts';
 import { objectiveSpans } from '../model/fault_objectives.ts';
 import type { RunRecord } from '../model/record.ts';
 import { ADDRESS_TAG, OUTSIDE_LOAD } from '../model/traffic.ts';
 import type { Span } from '../model/verdict.ts';
-import type { PromApi } from './api.ts';
+import type { LoadSummary } from '../programs/k6/summary.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 import { faultWindows } from './facts.ts';
 import { usesLibrary } from './load_seen.ts';
 import { intersect, subtract, union } from './spans.ts';

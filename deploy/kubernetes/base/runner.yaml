@@ -17,7 +17,7 @@ template:
     containers:
       - name: main
         image: gameday
-        command: [node, orchestrator/kubernetes/pods/runner_main.ts, /work]
+        command: [node, orchestrator/backends/kubernetes/pods/runner_main.ts, /work]
         env:
           - { name: HOME, value: /work }
           # A pod that comes back has a new address.

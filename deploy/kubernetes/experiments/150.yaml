@@ -59,7 +59,7 @@ spec:
     initContainers:
       - name: prepare
         image: gameday
-        command: [node, orchestrator/kubernetes/pods/load_main.ts, avalanche, avalanche/transactions.ts, /load]
+        command: [node, orchestrator/backends/kubernetes/pods/load_main.ts, avalanche, avalanche/transactions.ts, /load]
         env:
           - name: GAMEDAY_LOAD
             value: '{"runId":"scale-ct-004-1","segment":0,"seed":1,"targets":["http://avalanche-0.avalanche.gameday.svc.cluster.local:8090","http://avalanche-1.avalanche.gameday.svc.cluster.local:8090","http://avalanche-2.avalanche.gameday.svc.cluster.local:8090","http://avalanche-3.avalanche.gameday.svc.cluster.local:8090","http://avalanche-4.avalanche.gameday.svc.cluster.local:8090","http://avalanche-5.avalanche.gameday.svc.cluster.local:8090","http://avalanche-6.avalanche.gameday.svc.cluster.local:8090","http://avalanche-7.avalanche.gameday.svc.cluster.local:8090","http://avalanche-8.avalanche.gameday.svc.cluster.local:8090","http://avalanche-9.avalanche.gameday.svc.cluster.local:8090"],"profile":"steady","ratePerSecond":100,"durationSeconds":600,"history":false,"deadlineSeconds":30,"faultsPlanned":true,"objectives":{"recovery":{"unit":"seconds","value":30}}}'

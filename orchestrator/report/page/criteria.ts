@@ -1,8 +1,8 @@
 /** The table that the verdict is made of: what was asked of each alert, what it did, and its runbook. */
 
+import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../home/rules/text.ts';
 import type { Objective } from '../../model/scenario.ts';
 import type { CriterionResult, Interval } from '../../model/verdict.ts';
-import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../rule_text.ts';
 import { formatSeconds } from '../format.ts';
 import {
   count,

@@ -1,6 +1,6 @@
 /** Where and with what the run was made, and what to type next. */
 import type { KubernetesRecord, RemoteWriteRecord, RunRecord } from '../../model/record.ts';
-import { shellWord } from '../../shell_word.ts';
+import { shellWord } from '../../model/shell_word.ts';
 import { formatInstant, formatValue } from '../format.ts';
 import { type ReportInput, startedFromText } from '../input.ts';
 import { html, type Markup } from '../markup.ts';

@@ -1,9 +1,9 @@
 /** The top of the page: what came out, in one glance and one sentence. */
 
-import { describeNodes } from '../../hosting.ts';
+import { observedText } from '../../model/existing_text.ts';
+import { describeNodes } from '../../model/hosting.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Objective } from '../../model/scenario.ts';
-import { observedText } from '../../observed_text.ts';
 import { formatInstant, formatSeconds, formatValue } from '../format.ts';
 import {
   bannerOf,

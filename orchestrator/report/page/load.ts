@@ -1,6 +1,6 @@
 /** k6's own summary. */
 
-import type { LoadMetric } from '../../load_summary.ts';
+import type { LoadMetric } from '../../programs/k6/summary.ts';
 import { formatSeconds, formatValue } from '../format.ts';
 import type { ReportInput } from '../input.ts';
 import { html, type Markup } from '../markup.ts';

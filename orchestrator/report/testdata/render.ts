@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { loadDashboards } from '../dashboards.ts';
 import { renderHtml } from '../html.ts';
 import { type ReportInput, shownWindowOf } from '../input.ts';
-import { parseLoadSummary } from '../../load_summary.ts';
+import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { loadAssets } from '../page/assets.ts';
 import { collectPanels, windowOf } from '../panels.ts';
 import { interruptedRecord, K6_SUMMARY, RUNBOOKS, SyntheticQueries, syntheticRecord } from './synthetic.ts';

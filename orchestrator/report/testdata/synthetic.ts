@@ -5,7 +5,7 @@
 import type { RunRecord } from '../../model/record.ts';
 import type { CriterionResult, Interval, Result } from '../../model/verdict.ts';
 import type { Grid } from '../../verdict/alert_state.ts';
-import type { MatrixSeries } from '../../verdict/api.ts';
+import type { MatrixSeries } from '../../programs/prometheus/api.ts';
 import type { RangeQueries } from '../panels.ts';
 
 /** Start of the load. */

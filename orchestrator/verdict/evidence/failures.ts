@@ -1,8 +1,8 @@
 /** What failed while no fault was in force, and was judged by nothing: no objective, no alert, no threshold that selects it. */
 import { groupBy } from '../../../kit/group_by.ts';
-import type { LoadCheck, LoadSummary } from '../../load_summary.ts';
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
+import type { LoadCheck, LoadSummary } from '../../programs/k6/summary.ts';
 import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { canFail } from '../thresholds.ts';
 import type { Requests } from '../traffic.ts';

@@ -1,9 +1,9 @@
 /** What the evidence is taken from, and the questions that several of its kinds ask. */
 import type { Finding } from '../../model/evidence.ts';
+import { OTHERS } from '../../model/other_alerts.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { objectiveMetricName } from '../../model/scenario.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
-import { OTHERS } from '../../other_alerts.ts';
 import type { LoadSeen } from '../load_seen.ts';
 import type { MachineSeries } from '../machine.ts';
 import type { Traffic } from '../traffic.ts';

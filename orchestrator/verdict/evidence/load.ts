@@ -4,7 +4,7 @@
  */
 
 import { listText } from '../../../kit/list_text.ts';
-import { formatDuration } from '../../duration.ts';
+import { formatDuration } from '../../model/duration.ts';
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadPlan } from '../../model/scenario.ts';

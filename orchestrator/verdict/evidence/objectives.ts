@@ -1,6 +1,6 @@
 /** Each stated objective is judged: by an alert that compares with it or, where none could, by what k6 and the orchestrator counted. */
 import { listText } from '../../../kit/list_text.ts';
-import { formatDuration } from '../../duration.ts';
+import { formatDuration } from '../../model/duration.ts';
 import type { Finding } from '../../model/evidence.ts';
 import { injectionName } from '../../model/record.ts';
 import { type Objective, percent } from '../../model/scenario.ts';

@@ -1,8 +1,9 @@
 /** The input of the evidence for tests: a run of 120 iterations in 6 s on one node, healthy unless a test says otherwise. */
-import { parseLoadSummary } from '../../load_summary.ts';
+
 import type { Finding } from '../../model/evidence.ts';
 import type { FaultRecord, LoadRecord, RunRecord } from '../../model/record.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
+import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import type { AlertFacts, EvidenceInput } from '../evidence/inputs.ts';
 import type { Requests, Traffic } from '../traffic.ts';
 

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import type { RunRecord } from '../../model/record.ts';
 import type { Criterion } from '../../model/scenario.ts';
 import type { Span } from '../../model/verdict.ts';
+import { type Prometheus, startPrometheus } from '../../programs/prometheus/server.ts';
 import { missedEvaluations, readHeartbeats, withHeartbeats } from '../heartbeat.ts';
-import { type Prometheus, startPrometheus } from '../prometheus.ts';
 
 export interface GameOptions {
   readonly binary: string;

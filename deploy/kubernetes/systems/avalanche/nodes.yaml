@@ -14,7 +14,7 @@ spec:
       containers:
         - name: main
           image: gameday
-          command: [node, orchestrator/kubernetes/pods/node_main.ts, avalanche]
+          command: [node, orchestrator/backends/kubernetes/pods/node_main.ts, avalanche]
           ports: [{ name: http, containerPort: 8090 }, { name: peer, containerPort: 9090 }]
           readinessProbe: { httpGet: { path: /ready, port: http }, periodSeconds: 2 }
           resources: { requests: { cpu: 100m, memory: 256Mi }, limits: { memory: 4Gi } }

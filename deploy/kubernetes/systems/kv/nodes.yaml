@@ -11,7 +11,7 @@ spec:
       containers:
         - name: main
           image: gameday
-          command: [node, orchestrator/kubernetes/pods/node_main.ts, kv]
+          command: [node, orchestrator/backends/kubernetes/pods/node_main.ts, kv]
           ports: [{ name: http, containerPort: 8080 }, { name: peer, containerPort: 9080 }]
           readinessProbe: { httpGet: { path: /ready, port: http }, periodSeconds: 2 }
           resources: { requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 512Mi } }

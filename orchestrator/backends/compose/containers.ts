@@ -1,0 +1,188 @@
+/** Nodes in containers: a Compose file says which there are, and Docker does to them what the hooks of `elsewhere` say. */
+import { spawn } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import type { Elsewhere, ElsewhereTarget, SystemManifest } from '../../../kit/system.ts';
+import { stopTimeoutMs } from '../../model/stop_timeout.ts';
+import { causeIn } from '../../programs/process/log_cause.ts';
+
+/** In the home of the systems. */
+export const COMPOSE_FILE = 'docker-compose.scale-test.yml';
+
+/** A run removes its containers and their data, so it keeps them apart from those of `docker compose up`. */
+const PROJECT = 'gameday-run';
+
+/** The exit code of a container that SIGKILL has ended. */
+const KILLED = '137';
+
+/** Docker or Compose could not do it, in their words. */
+export class ComposeError extends Error {
+  readonly code = 'COMPOSE';
+  constructor(message: string) {
+    super(message);
+    this.name = 'ComposeError';
+  }
+}
+
+type Labels = Readonly<Record<string, string>>;
+
+/** What is read of `docker compose config --format json`. */
+interface ComposeConfig {
+  readonly services?: Readonly<Record<string, ComposeService>>;
+  readonly networks?: Readonly<Record<string, { readonly name: string; readonly labels?: Labels }>>;
+}
+
+interface ComposeService {
+  readonly labels?: Labels;
+  readonly ports?: readonly { readonly target: number; readonly published?: string; readonly host_ip?: string }[];
+  readonly networks?: Readonly<Record<string, { readonly aliases?: readonly string[] } | null>>;
+}
+
+/**
+ * The system with its nodes in the containers of its profile: services with the labels `gameday.system` and `gameday.node`, or
+ * `gameday.backing` for a server of its backing service; both count from 0.
+ * A partition takes a node off the networks with the label `gameday.partition`.
+ * @throws ComposeError
+ */
+export async function inContainers(manifest: SystemManifest, home: string): Promise<SystemManifest> {
+  const compose: Compose = (words, signal) =>
+    docker(
+      ['compose', '--file', join(home, COMPOSE_FILE), '--project-name', PROJECT, '--profile', manifest.name, ...words],
+      home,
+      signal,
+    );
+  const { services = {}, networks = {} } = JSON.parse(await compose(['config', '--format', 'json'])) as ComposeConfig;
+  const labelled = (label: string) =>
+    Object.entries(services)
+      .filter(([, { labels }]) => labels?.['gameday.system'] === manifest.name && labels[label] !== undefined)
+      .sort(([, a], [, b]) => Number(a.labels![label]) - Number(b.labels![label]));
+  const [nodes, backing] = [labelled('gameday.node'), labelled('gameday.backing')];
+  const all = [...nodes, ...backing];
+  if (nodes.length === 0)
+    throw new ComposeError(
+      `${COMPOSE_FILE} has no services with the labels \`gameday.system: ${manifest.name}\` and \`gameday.node\``,
+    );
+  const containerOf = async (index: number) => (await compose(['ps', '--all', '--quiet', all[index]![0]])).trim();
+  const onContainer =
+    (...words: string[]) =>
+    async (index: number) =>
+      void (await docker([...words, await containerOf(index)], home));
+  const onNetworks = (verb: 'connect' | 'disconnect') => async (index: number) => {
+    const [name, { networks: own = {} }] = all[index]!;
+    const cut = Object.entries(own).filter(([key]) => networks[key]?.labels?.['gameday.partition'] === 'true');
+    if (cut.length === 0)
+      throw new ComposeError(
+        `${COMPOSE_FILE}: the service ${name} is on no network with the label \`gameday.partition: "true"\`, so it cannot be cut off`,
+      );
+    for (const [key, settings] of cut) {
+      const network = networks[key]!;
+      const aliases = verb === 'connect' ? (settings?.aliases ?? []).flatMap((alias) => ['--alias', alias]) : [];
+      await docker(['network', verb, ...aliases, network.name, await containerOf(index)], home);
+    }
+  };
+  const elsewhere: Elsewhere = {
+    targets: nodes.map(targetOf),
+    backing: backing.map(targetOf),
+    kill: onContainer('kill'),
+    async stop(index) {
+      const container = await containerOf(index);
+      await docker(['stop', '-t', String(stopTimeoutMs(manifest) / 1000), container], home);
+      const code = await docker(['inspect', '--format', '{{.State.ExitCode}}', container], home);
+      return code.trim() === KILLED ? 'killed' : undefined;
+    },
+    start: onContainer('start'),
+    pause: onContainer('pause'),
+    resume: onContainer('unpause'),
+    disconnect: onNetworks('disconnect'),
+    connect: onNetworks('connect'),
+    ...lifeOf(
+      Object.keys(services).filter((name) => services[name]!.labels?.['gameday.observer'] !== 'true'),
+      compose,
+    ),
+  };
+  const { start: _, ...rest } = manifest;
+  return { ...rest, elsewhere };
+}
+
+type Compose = (words: readonly string[], signal?: AbortSignal) => Promise<string>;
+
+function lifeOf(services: readonly string[], compose: Compose): Pick<Elsewhere, 'up' | 'down'> {
+  let isOwn = false;
+  return {
+    async up(signal) {
+      if ((await compose(['ps', '--all', '--quiet'], signal)).trim() !== '')
+        throw new ComposeError(
+          `the containers of another run exist already: wait for it, or remove them with \`docker compose -p ${PROJECT} down --volumes\``,
+        );
+      isOwn = true;
+      try {
+        await compose(['up', '--wait', '--build', '--quiet-pull', ...services], signal);
+      } catch (error) {
+        signal.throwIfAborted();
+        const [ended] = (await compose(['ps', '--services', '--status', 'exited'])).split('\n');
+        if (!ended) throw error;
+        const log = (await compose(['logs', '--no-color', '--no-log-prefix', '--tail', '30', ended])).trim();
+        throw new ComposeError(
+          `the container of ${ended} ended at its start: ${causeIn(log) ?? (log || 'it wrote nothing')}`,
+        );
+      }
+    },
+    async down(logDirectory) {
+      if (!isOwn) return;
+      isOwn = false;
+      await writeFile(join(logDirectory, 'containers.log'), await compose(['logs', '--no-color']).catch(String));
+      // The data go anyway, and an interrupted run has only seconds.
+      await compose(['down', '--volumes', '--timeout', '0']);
+    },
+  };
+}
+
+/** What to do, by what Docker says. */
+const REMEDIES: readonly (readonly [RegExp, string])[] = [
+  [
+    /permission denied while trying to connect/i,
+    'this user may not use Docker: add it to the group docker, and log in again',
+  ],
+  [
+    /Cannot connect to the Docker daemon|failed to connect to the docker API/,
+    'Docker is not running: start it, or leave out --backend compose',
+  ],
+  [
+    /unknown (flag: --file|command: docker compose)|'compose' is not a docker command/,
+    'Docker has no Compose: install its plugin, version 2.24 or later',
+  ],
+  [
+    /port is already allocated|address already in use|already in use by container/,
+    'a port or a name of the containers is in use: stop what has it (`gameday down --all`, `docker compose down`)',
+  ],
+];
+
+/** The first published port is the one for clients. */
+function targetOf([name, { ports = [] }]: readonly [string, ComposeService]): ElsewhereTarget {
+  const [first] = ports;
+  if (first?.published === undefined)
+    throw new ComposeError(
+      `${COMPOSE_FILE}: the service ${name} publishes no port, so it cannot be loaded and watched`,
+    );
+  return `http://${first.host_ip ?? '127.0.0.1'}:${first.published}`;
+}
+
+/** @returns what it wrote to stdout */
+async function docker(words: readonly string[], workingDirectory: string, signal?: AbortSignal): Promise<string> {
+  // No collector runs next to the nodes of a run.
+  const env = { OTLP_ENDPOINT: '', ...process.env };
+  const child = spawn('docker', words, { cwd: workingDirectory, env, signal, stdio: ['ignore', 'pipe', 'pipe'] });
+  const ended = new Promise<number | null>((resolve, reject) => {
+    child.once('error', ({ message }) =>
+      reject(new ComposeError(`cannot run docker (${message}): install Docker with Compose`)),
+    );
+    child.once('close', resolve);
+  });
+  const [stdout, stderr, code] = await Promise.all([text(child.stdout), text(child.stderr), ended]);
+  if (code === 0) return stdout;
+  const lines = stderr.trim().split('\n');
+  for (const [pattern, remedy] of REMEDIES)
+    if (pattern.test(stderr)) throw new ComposeError(`${remedy}\n${lines.find((line) => pattern.test(line))}`);
+  throw new ComposeError(`\`docker ${words.join(' ')}\` failed: ${lines.slice(-5).join('\n')}`);
+}

@@ -1,0 +1,165 @@
+/** A namespace for the time of one run: taken only if nothing runs in it, and left as it was found. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { messageOf } from '../../../kit/errors.ts';
+import { shellWord } from '../../model/shell_word.ts';
+import { type Kubectl, KubernetesError } from './kubectl.ts';
+import { CHAOS_MESH } from './network_chaos.ts';
+import { RESOURCES } from './objects.ts';
+import { type KubernetesObject, RUN_LABEL } from './types.ts';
+
+/** A ConfigMap. Only one run can create it. */
+const LOCK = 'gameday-run';
+const [RUN_ID, CLEAN_UP] = ['gameday/run-id', 'gameday/clean-up'];
+const CHAOS = `networkchaos.${CHAOS_MESH}`;
+const IN_USE = 'pods,services,statefulsets.apps,persistentvolumeclaims';
+const POLL_MS = 1000;
+const NAMES_SHOWN = 5;
+
+export interface ClaimOptions {
+  readonly runId: string;
+  /** The value of `RUN_LABEL`. */
+  readonly mark: string;
+  /** What the run is going to make. */
+  readonly objects: readonly KubernetesObject[];
+  readonly withChaosMesh: boolean;
+  /** Whether the run makes the namespace, and so removes it. */
+  readonly isNew: boolean;
+}
+
+/** Whether the namespace is still to be made. One that may not be looked at is taken to exist. */
+export async function isNewNamespace(kubectl: Kubectl, signal: AbortSignal): Promise<boolean> {
+  try {
+    const found = await kubectl.get('namespace', kubectl.namespace, { signal });
+    if (found?.metadata.deletionTimestamp !== undefined)
+      throw new KubernetesError(
+        `the namespace ${kubectl.namespace} is being deleted: wait until it is gone, or name another one`,
+      );
+    return found === undefined;
+  } catch (error) {
+    if (error instanceof KubernetesError && error.reason === 'Forbidden') return false;
+    throw error;
+  }
+}
+
+/** Namespaces that other runs have made, as sentences. None if they may not be listed. */
+export async function otherRuns(kubectl: Kubectl, signal: AbortSignal): Promise<string[]> {
+  const found = await kubectl.list(['namespaces', `--selector=${RUN_LABEL}`], { signal }).catch(() => []);
+  return found
+    .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
+    .map(
+      ({ metadata: { name, annotations } }) =>
+        `the run ${annotations?.[RUN_ID]} is in this cluster, too. If it was killed, remove it: ${command(kubectl, `delete namespace ${name}`)}`,
+    );
+}
+
+export class Claim {
+  readonly #kubectl: Kubectl;
+  readonly #options: ClaimOptions;
+
+  constructor(kubectl: Kubectl, options: ClaimOptions) {
+    this.#kubectl = kubectl;
+    this.#options = options;
+  }
+
+  /** The command that removes what the run makes. */
+  get cleanUp(): string {
+    const { namespace } = this.#kubectl;
+    return command(
+      this.#kubectl,
+      this.#options.isNew
+        ? `delete namespace ${namespace}`
+        : `--namespace ${namespace} delete ${this.#own().join(' ')}`,
+    );
+  }
+
+  /** Makes nothing. @throws KubernetesError when something else is in the namespace */
+  async requireFree(signal: AbortSignal): Promise<void> {
+    if (this.#options.isNew) return;
+    const kubectl = this.#kubectl;
+    const inUse = `the namespace ${kubectl.namespace} is in use`;
+    const { annotations } = (await kubectl.get('configmap', LOCK, { signal }))?.metadata ?? {};
+    if (annotations !== undefined)
+      throw new KubernetesError(
+        `${inUse} by the run ${annotations[RUN_ID]}: wait for it, or name another one. If it was killed, remove it: ${annotations[CLEAN_UP]}`,
+      );
+    const names = this.#options.objects.map(({ kind, metadata }) => `${RESOURCES[kind]}/${metadata.name}`);
+    const namesOf = async (words: readonly string[]) =>
+      (await kubectl.run(['get', ...words, '--ignore-not-found', '--output=name'], { signal })).split('\n');
+    const found = [...new Set([...(await namesOf([IN_USE])), ...(await namesOf(names))])].filter(Boolean);
+    if (found.length > 0)
+      throw new KubernetesError(
+        `${inUse} by ${some(found)}: name an empty one, or leave out --namespace to get a new one`,
+      );
+  }
+
+  /** Not to be aborted: afterwards it has to be known whether it is ours. @throws KubernetesError when another run was first */
+  async take(): Promise<void> {
+    const { runId, mark, isNew } = this.#options;
+    const { namespace } = this.#kubectl;
+    const labels = { [RUN_LABEL]: mark };
+    const annotations = { [RUN_ID]: runId, [CLEAN_UP]: this.cleanUp };
+    const restricted = { ...labels, 'pod-security.kubernetes.io/enforce': 'restricted' };
+    try {
+      if (isNew)
+        await this.#kubectl.create([
+          { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels: restricted, annotations } },
+        ]);
+      await this.#kubectl.create([
+        { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: LOCK, labels, annotations } },
+      ]);
+    } catch (error) {
+      if (!(error instanceof KubernetesError && error.reason === 'AlreadyExists')) throw error;
+      throw new KubernetesError(`the namespace ${namespace} is in use: another run has just taken it`);
+    }
+  }
+
+  /**
+   * Removes what bears the run's mark, and waits until it is gone or the signal ends the waiting. Never rejects.
+   * @returns what is left, in words; undefined when nothing is
+   */
+  async release(signal: AbortSignal): Promise<string | undefined> {
+    const { mark, isNew } = this.#options;
+    const kubectl = this.#kubectl;
+    const own = isNew ? ['namespaces', `--selector=${RUN_LABEL}=${mark}`] : this.#own();
+    const stays = (why: string) =>
+      `the run is still in the namespace ${kubectl.namespace} (${why}). Remove it: ${this.cleanUp}`;
+    const goes = (what: string) => `Kubernetes is still removing ${what}. If that does not end, run: ${this.cleanUp}`;
+    let [left, isDeleted] = [stays('the cluster did not answer in time'), false];
+    while (!signal.aborted) {
+      try {
+        if (!isDeleted) {
+          await kubectl.run(['delete', ...own, '--wait=false', '--ignore-not-found'], { signal });
+          left = goes(`the run from the namespace ${kubectl.namespace}`);
+        }
+        const found = await kubectl.list(own, { signal });
+        if (found.length === 0) return undefined;
+        // A StatefulSet may have made one more while it was deleted.
+        isDeleted = found.every(({ metadata }) => metadata.deletionTimestamp !== undefined);
+        left = goes(some(found.map(({ kind, metadata }) => `${kind.toLowerCase()}/${metadata.name}`)));
+      } catch (error) {
+        if (!signal.aborted && !isDeleted) left = stays(messageOf(error));
+      }
+      await delay(POLL_MS, undefined, { signal }).catch(() => undefined);
+    }
+    return left;
+  }
+
+  /** For `kubectl get` and `kubectl delete`. */
+  #own(): string[] {
+    const { objects, withChaosMesh, mark } = this.#options;
+    const kinds = [...objects.map(({ kind }) => kind).reverse(), 'PersistentVolumeClaim', 'ConfigMap'];
+    const resources = new Set([
+      ...(withChaosMesh ? [CHAOS] : []),
+      ...kinds.map((kind) => RESOURCES[kind]!.split('.')[0]!),
+    ]);
+    return [[...resources].join(','), `--selector=${RUN_LABEL}=${mark}`];
+  }
+}
+
+export function command({ context = '' }: Kubectl, words: string): string {
+  return `kubectl --context ${shellWord(context)} ${words}`;
+}
+
+function some(names: readonly string[]): string {
+  return `${names.slice(0, NAMES_SHOWN).join(', ')}${names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : ''}`;
+}

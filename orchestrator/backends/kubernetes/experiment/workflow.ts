@@ -1,0 +1,90 @@
+/** The faults of a scenario as a Workflow of Chaos Mesh. Its times count from when it is created. */
+import { Prng } from '../../../../kit/prng.ts';
+import type { LoadedScenario } from '../../../home/scenario/load.ts';
+import { injectionName, plannedInjections } from '../../../model/record.ts';
+import type { FaultPlan } from '../../../model/scenario.ts';
+import { chooseTargets, divide } from '../../../run/faults/target.ts';
+import { podsOf, sizeOf } from '../layout.ts';
+import { CHAOS_MESH, isNetworkChaos, networkChaos, selection } from '../network_chaos.ts';
+import { ROLE_LABEL } from '../types.ts';
+
+export interface WorkflowOptions {
+  readonly name: string;
+  readonly namespace: string;
+  /** Chooses the same pods as a run with this seed. */
+  readonly seed: number;
+}
+
+/** A fault that a Workflow cannot express. */
+export class WorkflowError extends Error {
+  readonly code = 'USAGE';
+  constructor({ name }: FaultPlan, reason: string) {
+    super(`the fault "${name}" cannot be exported: ${reason}. \`gameday run --backend kubernetes\` injects more`);
+    this.name = 'WorkflowError';
+  }
+}
+
+/** @throws WorkflowError */
+export async function workflow(loaded: LoadedScenario, options: WorkflowOptions): Promise<object> {
+  const templates: object[] = [];
+  const children: string[] = [];
+  for (const plan of loaded.scenario.faults) {
+    for (const [place, injection] of plannedInjections(plan).entries()) {
+      const name = injectionName(injection);
+      const chaos = await chaosOf(loaded, plan, options.namespace, new Prng(options.seed).fork('faults').fork(name));
+      const parts = chaos.map((each, part) => ({
+        name: `${name}-part-${part}`,
+        deadline: `${plan.healAfterMs}ms`,
+        ...each,
+      }));
+      children.push(name);
+      templates.push(
+        { name, templateType: 'Serial', children: [`${name}-wait`, `${name}-parts`] },
+        {
+          name: `${name}-wait`,
+          templateType: 'Suspend',
+          deadline: `${plan.atMs + place * (plan.repeat?.everyMs ?? 0)}ms`,
+        },
+        { name: `${name}-parts`, templateType: 'Parallel', children: parts.map((each) => each.name) },
+        ...parts,
+      );
+    }
+  }
+  return {
+    apiVersion: `${CHAOS_MESH}/v1alpha1`,
+    kind: 'Workflow',
+    metadata: { name: options.name, namespace: options.namespace, labels: { [ROLE_LABEL]: 'faults' } },
+    spec: {
+      entry: 'all-faults',
+      templates: [{ name: 'all-faults', templateType: 'Parallel', children }, ...templates],
+    },
+  };
+}
+
+async function chaosOf(
+  { scenario, manifest }: LoadedScenario,
+  plan: FaultPlan,
+  namespace: string,
+  random: Prng,
+): Promise<object[]> {
+  const { kind, parameters } = plan;
+  if (kind !== 'kill' && kind !== 'restart' && !isNetworkChaos(kind))
+    throw new WorkflowError(plan, `Chaos Mesh has no fault like ${kind}`);
+  const { nodes, servers } = podsOf(manifest, sizeOf(scenario, manifest), '');
+  const everybody = [...nodes, ...servers].map(({ pod, set }, index) => ({
+    ...{ pod, index, service: index < nodes.length ? undefined : set, state: 'running' as const },
+    hasRole: (role: string) =>
+      Promise.reject(new WorkflowError(plan, `which node is the ${role} is known only during a run`)),
+  }));
+  const all = everybody.map(({ pod }) => pod);
+  const groups =
+    plan.groups && divide(plan.groups, all.length, random).map((group) => group.map((index) => all[index]!));
+  const targets = groups ? all : (await chooseTargets(plan.target, everybody, random)).map(({ pod }) => pod);
+  // `pod-kill` would let the pod come back at once.
+  if (!isNetworkChaos(kind))
+    return [{ templateType: 'PodChaos', podChaos: { action: 'pod-failure', ...selection(namespace, targets) } }];
+  return networkChaos(kind, parameters, { namespace, all, targets, groups }).map((spec) => ({
+    templateType: 'NetworkChaos',
+    networkChaos: spec,
+  }));
+}

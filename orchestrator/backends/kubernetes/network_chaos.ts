@@ -1,0 +1,71 @@
+/** A fault of the network as NetworkChaos of Chaos Mesh. Only traffic between the given pods suffers, not that of clients and Prometheus. */
+import type { FaultKind } from '../../../kit/system.ts';
+import type { FaultParameters } from '../../model/scenario.ts';
+
+export const CHAOS_MESH = 'chaos-mesh.org';
+
+/** Bytes that may pass at once, and that may wait: a large packet, and what a router buffers. */
+const [BURST_BYTES, QUEUE_BYTES] = [10_000, 1_000_000];
+
+const ACTIONS = {
+  partition: () => ({ action: 'partition' }),
+  latency: ({ delayMs = 0, jitterMs = 0 }) => ({
+    action: 'delay',
+    delay: { latency: `${delayMs}ms`, jitter: `${jitterMs}ms` },
+  }),
+  // `bps` is bytes a second, as in tc.
+  bandwidth: ({ bytesPerSecond = 1 }) => ({
+    action: 'bandwidth',
+    bandwidth: { rate: `${Math.ceil(bytesPerSecond)}bps`, buffer: BURST_BYTES, limit: QUEUE_BYTES },
+  }),
+  packet_loss: ({ probability = 1 }) => ({
+    action: 'loss',
+    loss: { loss: String(Number((probability * 100).toFixed(4))) },
+  }),
+} satisfies Partial<Record<FaultKind, (parameters: FaultParameters) => object>>;
+
+export type NetworkChaosKind = keyof typeof ACTIONS;
+export const NETWORK_CHAOS_KINDS = Object.keys(ACTIONS) as NetworkChaosKind[];
+
+export function isNetworkChaos(kind: FaultKind): kind is NetworkChaosKind {
+  return kind in ACTIONS;
+}
+
+/** By the names of pods. */
+export interface Aim {
+  readonly namespace: string;
+  readonly all: readonly string[];
+  readonly targets: readonly string[];
+  /** In the place of targets: who stays together. */
+  readonly groups?: readonly (readonly string[])[];
+}
+
+/** The `spec` of each NetworkChaos. Each disturbs what some pods send to others, and no way is in two of them. */
+export function networkChaos(kind: NetworkChaosKind, parameters: FaultParameters, aim: Aim): object[] {
+  return waysOf(aim, parameters)
+    .filter((way) => way.every((pods) => pods.length > 0))
+    .map(([from, to]) => ({
+      ...ACTIONS[kind](parameters),
+      ...selection(aim.namespace, from),
+      direction: 'to',
+      target: selection(aim.namespace, to),
+    }));
+}
+
+export function selection(namespace: string, pods: readonly string[]): object {
+  return { mode: 'all', selector: { namespaces: [namespace], pods: { [namespace]: pods } } };
+}
+
+type Way = readonly [from: readonly string[], to: readonly string[]];
+
+function waysOf({ all, targets, groups }: Aim, { direction = 'both' }: FaultParameters): Way[] {
+  const without = (pods: readonly string[]) => all.filter((pod) => !pods.includes(pod));
+  if (groups !== undefined) return groups.map((group) => [group, without(group)]);
+  if (direction === 'in') return [[all, targets]];
+  return direction === 'out'
+    ? [[targets, all]]
+    : [
+        [targets, all],
+        [without(targets), targets],
+      ];
+}

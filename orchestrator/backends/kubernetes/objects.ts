@@ -1,0 +1,157 @@
+/** What a run makes: the objects of an overlay, with the scenario's size, in the run's namespace, and with its label. */
+import type { SystemManifest } from '../../../kit/system.ts';
+import { type Size, sizeVariables } from './layout.ts';
+import { CHAOS_MESH } from './network_chaos.ts';
+import { OverlayError } from './overlay.ts';
+import {
+  GAMEDAY,
+  type KubernetesObject,
+  type Metadata,
+  type PodTemplate,
+  ROLE_LABEL,
+  type Role,
+  RUN_LABEL,
+  RUNNER,
+  type StatefulSet,
+} from './types.ts';
+
+/** The kinds that a run may make, as `resource.group`. Each belongs to a namespace. Pods come after what they need. */
+export const RESOURCES: Readonly<Record<string, string>> = {
+  NetworkPolicy: 'networkpolicies.networking.k8s.io',
+  ConfigMap: 'configmaps',
+  Secret: 'secrets',
+  ServiceAccount: 'serviceaccounts',
+  Role: 'roles.rbac.authorization.k8s.io',
+  RoleBinding: 'rolebindings.rbac.authorization.k8s.io',
+  Service: 'services',
+  PodDisruptionBudget: 'poddisruptionbudgets.policy',
+  PersistentVolumeClaim: 'persistentvolumeclaims',
+  Pod: 'pods',
+  Deployment: 'deployments.apps',
+  StatefulSet: 'statefulsets.apps',
+};
+
+/** A run has its own namespace and its own Prometheus, and its faults must page nobody. */
+const LEFT_OUT = ['Namespace', 'ServiceMonitor', 'PodMonitor', 'PrometheusRule'];
+
+/** An annotation of a StatefulSet: a long load gets volumes that hold it. */
+const BYTES_PER_OPERATION = 'gameday/bytes-per-operation';
+
+export interface RunSettings {
+  readonly manifest: SystemManifest;
+  readonly size: Size;
+  /** That the load starts in all. */
+  readonly operations: number;
+  readonly namespace: string;
+  /** The value of `RUN_LABEL`. */
+  readonly mark: string;
+  /** In the place of the image `gameday`. */
+  readonly image: string | undefined;
+  /** Variables of the Secret `gameday`. */
+  readonly secrets: Readonly<Record<string, string>>;
+  readonly withChaosMesh: boolean;
+}
+
+/** In the order in which they are made. @throws OverlayError */
+export function runObjects(overlay: readonly KubernetesObject[], settings: RunSettings): KubernetesObject[] {
+  const kept = structuredClone(overlay).filter(
+    ({ kind, metadata }) => !LEFT_OUT.includes(kind) && metadata.labels?.grafana_dashboard === undefined,
+  );
+  const objects = kept.map((object) =>
+    object.kind === 'PodTemplate' && object.metadata.name === RUNNER ? podOf(object) : object,
+  );
+  const foreign = objects.find(({ kind }) => !Object.hasOwn(RESOURCES, kind));
+  if (foreign !== undefined)
+    throw new OverlayError(
+      `the overlay has the ${foreign.kind} ${foreign.metadata.name}, which a run does not make: apply it yourself, and take it out of the overlay`,
+    );
+  resize(objects, settings);
+  setVariables(objects, 'ConfigMap', 'data', sizeVariables(settings.size));
+  setVariables(objects, 'Secret', 'stringData', settings.secrets);
+  for (const object of objects) adopt(object, settings);
+  const order = Object.keys(RESOURCES);
+  return objects.sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+}
+
+function podOf(object: KubernetesObject): KubernetesObject & PodTemplate {
+  const { metadata, spec } = (object as KubernetesObject & { template: PodTemplate }).template;
+  return { apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, name: RUNNER }, spec };
+}
+
+function resize(objects: readonly KubernetesObject[], { manifest, size, operations }: RunSettings): void {
+  const counts = {
+    [manifest.name]: size.processes,
+    ...(manifest.backing && { [manifest.backing.name]: size.backing }),
+  };
+  for (const [name, replicas] of Object.entries(counts)) {
+    const [set, service] = ['StatefulSet', 'Service'].map((kind) => find(objects, kind, name));
+    if (set === undefined || service === undefined)
+      throw new OverlayError(
+        `the overlay is not one of ${manifest.name}: it needs a StatefulSet and a headless Service named ${name}`,
+      );
+    const { spec } = set as StatefulSet;
+    spec.replicas = replicas;
+    // The runner changes the template to keep deleted pods away, which must not restart the others.
+    spec.updateStrategy = { type: 'OnDelete' };
+    // Process 1 ignores signals from its own container.
+    spec.template.spec.shareProcessNamespace = true;
+    label(spec.template, ROLE_LABEL, 'node');
+    const bytes = operations * Number(set.metadata.annotations?.[BYTES_PER_OPERATION] ?? 0);
+    for (const claim of spec.volumeClaimTemplates ?? []) enlarge(claim.spec.resources.requests, bytes);
+  }
+}
+
+function enlarge(requests: { storage: string }, bytes: number): void {
+  const [, amount, prefix = '', binary] = /^([\d.]+)([kKMGTP])?(i)?$/.exec(requests.storage) ?? [];
+  const has = Number(amount) * (binary ? 1024 : 1000) ** ' KMGTP'.indexOf(prefix.toUpperCase());
+  if (bytes > has) requests.storage = `${Math.ceil(bytes / 2 ** 30)}Gi`;
+}
+
+function setVariables(objects: KubernetesObject[], kind: string, field: string, variables: object): void {
+  if (find(objects, kind, GAMEDAY) === undefined) objects.push({ apiVersion: 'v1', kind, metadata: { name: GAMEDAY } });
+  const object = find(objects, kind, GAMEDAY) as unknown as Record<string, object | undefined>;
+  object[field] = { ...object[field], ...variables };
+}
+
+function adopt(object: KubernetesObject, { namespace, mark, image, withChaosMesh }: RunSettings): void {
+  object.metadata.namespace = namespace;
+  const template = templateOf(object);
+  const claims = [
+    ...((object as Partial<StatefulSet>).spec?.volumeClaimTemplates ?? []),
+    ...(template?.spec.volumes ?? []).flatMap(({ ephemeral }) => ephemeral?.volumeClaimTemplate ?? []),
+  ];
+  for (const each of [object, template ?? {}, ...claims]) label(each, RUN_LABEL, mark);
+  for (const container of [...(template?.spec.containers ?? []), ...(template?.spec.initContainers ?? [])]) {
+    if (container.image !== GAMEDAY) continue;
+    if (image === undefined)
+      throw new OverlayError(
+        'name the image with --image or GAMEDAY_IMAGE: build deploy/kubernetes/Dockerfile, and push it to a registry that the cluster can reach',
+      );
+    container.image = image;
+  }
+  for (const subject of (object as { subjects?: { kind: string; namespace?: string }[] }).subjects ?? [])
+    if (subject.kind === 'ServiceAccount') subject.namespace = namespace;
+  // Nobody can grant a right that they lack.
+  if (object.kind === 'Role' && !withChaosMesh)
+    (object as Role).rules = (object as Role).rules.filter(({ apiGroups }) => !apiGroups.includes(CHAOS_MESH));
+}
+
+export function templateOf(object: KubernetesObject): PodTemplate | undefined {
+  return object.kind === 'Pod' ? (object as unknown as PodTemplate) : (object as Partial<StatefulSet>).spec?.template;
+}
+
+/** How many pods the objects make. */
+export function podCount(objects: readonly KubernetesObject[]): number {
+  return objects.reduce(
+    (sum, object) => sum + (templateOf(object) ? ((object as StatefulSet).spec.replicas ?? 1) : 0),
+    0,
+  );
+}
+
+function label(object: { metadata?: Partial<Metadata> }, key: string, value: string): void {
+  object.metadata = { ...object.metadata, labels: { ...object.metadata?.labels, [key]: value } };
+}
+
+export function find(objects: readonly KubernetesObject[], kind: string, name: string): KubernetesObject | undefined {
+  return objects.find((object) => object.kind === kind && object.metadata.name === name);
+}

@@ -1,0 +1,167 @@
+/** What keeps pods from running, in plain words, from their status and the cluster's events. */
+import { causeIn } from '../../programs/process/log_cause.ts';
+import { type ClusterEvent, type ContainerStatus, type Ending, isReady, type Machine, type Pod } from './types.ts';
+
+export interface Obstacle {
+  /** What is wrong and what to do. The same for all pods that it holds up. */
+  readonly text: string;
+  /** The cluster's own words, for one of them. */
+  readonly detail: string;
+  /** Waiting does not help. */
+  readonly isFinal: boolean;
+}
+
+/** A node that ends once may have started before what it needs. */
+const RESTARTS_MAX = 2;
+const REGISTRY_BUSY =
+  /QPS exceeded|toomanyrequests|Too Many Requests|Service Unavailable|Bad Gateway|connection reset|unexpected EOF/i;
+
+/** By the condition of a machine. */
+const PRESSURES: Readonly<Record<string, string>> = {
+  DiskPressure: 'disk space',
+  MemoryPressure: 'memory',
+  PIDPressure: 'process ids',
+};
+
+/** By what the scheduler says; the first that matches. */
+const UNSCHEDULABLE: readonly (readonly [RegExp, string])[] = [
+  [
+    /Insufficient (cpu|memory)|Too many pods/,
+    'the machines are full: wait for the autoscaler, add machines, or run fewer nodes',
+  ],
+  [
+    /unbound immediate PersistentVolumeClaims|available persistent volumes|max volume count/,
+    'a pod waits for its volume',
+  ],
+  [
+    /node affinity\/selector/,
+    'no machine has the labels that the overlay asks for: wait for the autoscaler, or add a pool with gameday/pool=nodes',
+  ],
+  [
+    /untolerated taint/,
+    'the machines have taints, as under pressure, that the pods do not tolerate: see `kubectl describe nodes`',
+  ],
+  [/./, 'no machine takes a pod'],
+];
+
+/** One of each kind. @param events about the run's objects */
+export function obstaclesOf(
+  pods: readonly Pod[],
+  events: readonly ClusterEvent[],
+  machines: readonly Machine[] = [],
+): Obstacle[] {
+  const waiting = pods.filter((pod) => !isReady(pod));
+  const pulled = new Set(
+    pods.flatMap(({ spec, status }) => (status.phase === 'Running' ? spec.containers.map(({ image }) => image) : [])),
+  );
+  const all = [
+    ...machines.flatMap(ofMachine),
+    ...waiting.flatMap((pod) => ofPod(pod, pulled) ?? []),
+    ...events.flatMap((event) => ofEvent(event, waiting) ?? []),
+  ];
+  return all.filter((obstacle, place) => all.findIndex(({ text }) => text === obstacle.text) === place);
+}
+
+/** Why the API server has refused a pod; undefined when it is nothing that is known here. */
+export function refusal(message: string): Obstacle | undefined {
+  const final = (text: string) => ({ text, detail: message, isFinal: true });
+  if (/exceeded quota/.test(message)) return final("the namespace's quota is too small: raise it, or run fewer nodes");
+  if (/failed quota/.test(message))
+    return final(
+      "the namespace's quota wants a limit that the pods do not have: add it in an overlay, or by a LimitRange",
+    );
+  if (/violates PodSecurity/.test(message))
+    return final("a pod asks for more than the namespace's security level allows: change its securityContext");
+  return undefined;
+}
+
+function ofMachine({ metadata, status }: Machine): Obstacle[] {
+  return status.conditions
+    .filter(({ type, status }) => status === 'True' && type in PRESSURES)
+    .map(({ type, message }) => ({
+      text: `a machine is short of ${PRESSURES[type]}, and may refuse or evict pods: free some, or add a machine`,
+      detail: `${metadata.name}: ${message}`,
+      isFinal: false,
+    }));
+}
+
+/** @param pulled images that some pod runs */
+function ofPod({ metadata: { name }, status }: Pod, pulled: ReadonlySet<string>): Obstacle | undefined {
+  if (status.reason === 'Evicted')
+    return {
+      text: 'a machine is under pressure, and has evicted a pod: add memory or disk space',
+      detail: `${name}: ${status.message}`,
+      isFinal: false,
+    };
+  const { message } = status.conditions?.find(({ reason }) => reason === 'Unschedulable') ?? {};
+  if (message !== undefined) {
+    const [, text] = UNSCHEDULABLE.find(([pattern]) => pattern.test(message))!;
+    return {
+      text,
+      detail: `${name}: ${message.replace(/ (no new claims to deallocate, )?preemption: .*/s, '')}`,
+      isFinal: false,
+    };
+  }
+  const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
+  return containers.map((container) => ofContainer(name, container, status.phase, pulled)).find(Boolean);
+}
+
+function ofContainer(
+  pod: string,
+  { image, state, lastState, restartCount }: ContainerStatus,
+  phase: string,
+  pulled: ReadonlySet<string>,
+): Obstacle | undefined {
+  const { reason = '', message = '' } = state.waiting ?? {};
+  const detail = `${pod}: ${message}`;
+  if (/^(ErrImagePull|ImagePullBackOff|ErrImageNeverPull|InvalidImageName)$/.test(reason))
+    return pulled.has(image) || REGISTRY_BUSY.test(message)
+      ? { text: `a machine has not got the image ${image} yet, and tries again`, detail, isFinal: false }
+      : {
+          text: `the image ${image} cannot be pulled: check its name, push it, and let the cluster read its registry`,
+          detail,
+          isFinal: true,
+        };
+  if (/^CreateContainer(Config)?Error$/.test(reason))
+    return { text: `a container of ${image} cannot be made: check the overlay`, detail, isFinal: true };
+  const ending = state.terminated ?? lastState?.terminated;
+  if (ending === undefined || (restartCount < RESTARTS_MAX && phase !== 'Failed')) return undefined;
+  return { text: `a container of ${image} ends at its start`, detail: `${pod} ${endingText(ending)}`, isFinal: true };
+}
+
+/** `exited with code 1: …` */
+export function endingText({ exitCode, reason, message = '' }: Ending): string {
+  if (reason === 'OOMKilled') return 'ran out of memory: raise its limit in an overlay';
+  const cause = causeIn(message);
+  return `exited with code ${exitCode}${cause === undefined ? '' : `: ${cause}`}`;
+}
+
+function ofEvent({ reason, message, involvedObject }: ClusterEvent, waiting: readonly Pod[]): Obstacle | undefined {
+  const detail = `${involvedObject.name}: ${message}`;
+  if (reason === 'FailedBinding' && /no storage class is set/.test(message))
+    return {
+      text: 'the cluster has no default StorageClass: set one, or name a class in an overlay',
+      detail,
+      isFinal: true,
+    };
+  if (reason === 'FailedBinding') return refusal(message);
+  if (reason === 'FailedCreate')
+    return refusal(message) ?? { text: 'the cluster refuses a pod', detail, isFinal: false };
+  if (involvedObject.kind === 'Pod' && !waiting.some(({ metadata }) => metadata.uid === involvedObject.uid))
+    return undefined;
+  if (reason === 'FailedScaleUp')
+    return {
+      text: "the autoscaler gets no machine: check the cloud's quota of vCPUs, and whether it has spot machines",
+      detail,
+      isFinal: false,
+    };
+  if (reason === 'FailedCreatePodSandBox')
+    return { text: 'a machine cannot set up a pod: check that the cluster has addresses left', detail, isFinal: false };
+  if (/^(ProvisioningFailed|FailedAttachVolume)$/.test(reason))
+    return {
+      text: "a volume cannot be made or attached: check the cloud's quota of disks, and its storage driver",
+      detail,
+      isFinal: false,
+    };
+  return undefined;
+}

@@ -1,0 +1,45 @@
+/** `node_main.ts SYSTEM`: becomes the node or the backing server that this pod is by its name, started as the manifest says. */
+import { mkdirSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { messageOf } from '../../../../kit/errors.ts';
+import type { ClusterPlan } from '../../../../kit/system.ts';
+import { systems } from '../../../../services/index.ts';
+import { podsOf } from '../layout.ts';
+import { serviceDomain } from './domain.ts';
+
+const SECRET_LENGTH_MIN = 32;
+
+try {
+  await main(process.argv[2]!, process.env);
+} catch (error) {
+  console.error(`error: ${messageOf(error)}`);
+  process.exitCode = 1;
+}
+
+async function main(system: string, { GAMEDAY_SECRET: secret = '', ...environment }: NodeJS.ProcessEnv): Promise<void> {
+  const { default: manifest } = await systems[system]!();
+  const [processes, hostNodes, backing] = ['PROCESSES', 'HOST_NODES', 'BACKING'].map((name) =>
+    Number(environment[`GAMEDAY_${name}`] ?? 1),
+  ) as [number, number, number];
+  const { nodes, servers } = podsOf(manifest, { processes, backing }, serviceDomain());
+  const place = [...nodes, ...servers].find(({ pod }) => pod === hostname());
+  if (place === undefined)
+    throw new Error(
+      `${hostname()} is not among the pods that the ConfigMap gameday counts: set its numbers to the replicas`,
+    );
+  if (secret.length < SECRET_LENGTH_MIN)
+    throw new Error(`the Secret gameday needs a GAMEDAY_SECRET of at least ${SECRET_LENGTH_MIN} characters`);
+  const plan: ClusterPlan = {
+    ...{ nodes, hostNodes, backing: servers, sharedDirectory: '/data/shared', tools: {} },
+    faultToken: environment.GAMEDAY_ADMIN_TOKEN,
+  };
+  mkdirSync(place.dataDirectory, { recursive: true });
+  await manifest.share?.(place, plan, secret);
+  const start = nodes.includes(place) ? manifest.start!(place, plan) : manifest.backing!.start(place, plan);
+  // The image is read-only.
+  process.execve!(start.command, [start.command, ...start.arguments], {
+    ...environment,
+    ...start.environment,
+    NODE_COMPILE_CACHE: '/data/cache',
+  });
+}

@@ -1,0 +1,218 @@
+/** One node of a cluster as a pod of a StatefulSet: what a fault does to it and what can be asked of it. */
+import { createWriteStream } from 'node:fs';
+import { pipeline } from 'node:stream/promises';
+import type { NodeFaultSet, SystemManifest } from '../../../../kit/system.ts';
+import { until } from '../../../../kit/until.ts';
+import type { Ending } from '../../../programs/process/process_tree.ts';
+import { NodeClient } from '../../../run/cluster/node_client.ts';
+import { untilOutOfService } from '../../../run/cluster/out_of_service.ts';
+import type { ClusterNode, NodeState } from '../../../run/cluster/types.ts';
+import type { Kubectl } from '../kubectl.ts';
+import type { PodPlace } from '../layout.ts';
+import { endingText } from '../obstacles.ts';
+import type { Pod } from '../types.ts';
+
+export interface PodNodeOptions {
+  readonly kubectl: Kubectl;
+  readonly manifest: SystemManifest;
+  readonly place: PodPlace;
+  /** Position in the cluster. */
+  readonly index: number;
+  /** The name of the backing service whose server it is. */
+  readonly service: string | undefined;
+  readonly nodeUrls: readonly string[];
+  readonly faultToken: string | undefined;
+  readonly logFile: string;
+}
+
+/** One pod of that name. */
+interface Life {
+  readonly uid: string | undefined;
+  readonly restarts: number;
+}
+
+const REPLACED_MS_MAX = 60_000;
+const POLL_MS = 500;
+const LOG_MS_MAX = 60_000;
+
+export class PodNode implements ClusterNode {
+  readonly index: number;
+  readonly service: string | undefined;
+  readonly name: string;
+  readonly url: string;
+  readonly place: PodPlace;
+  readonly logFile: string;
+  readonly #options: PodNodeOptions;
+  readonly #kubectl: Kubectl;
+  readonly #client: NodeClient;
+  #state: NodeState = 'running';
+  #life: Life | undefined;
+  /** After a deletion: the pod that waits in its place. */
+  #replaced: Promise<Pod> | undefined;
+
+  constructor(options: PodNodeOptions) {
+    const { place, service } = options;
+    this.#options = options;
+    this.#kubectl = options.kubectl;
+    this.index = options.index;
+    this.service = service;
+    this.name = `${service ?? 'node'} ${place.index}`;
+    this.url = place.url;
+    this.place = place;
+    this.logFile = options.logFile;
+    this.#client = new NodeClient(options.manifest, place.url);
+  }
+
+  get state(): NodeState {
+    return this.#state;
+  }
+
+  /** Deleting a pod sends SIGTERM first, so its processes are stopped before: they cannot say goodbye, as when a machine fails. */
+  async kill(): Promise<void> {
+    await this.#signal('STOP');
+    this.#delete(1);
+  }
+
+  /** A deleted pod leaves no exit code. The kubelet has killed one that was there until its grace period was over. */
+  async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
+    const started = performance.now();
+    const interrupted = new Promise((resolve) => interruption?.addEventListener('abort', resolve, { once: true }));
+    await Promise.race([this.#delete(Math.ceil(graceMs / 1000)), interrupted]);
+    return performance.now() - started >= graceMs ? 'killed' : 'in order';
+  }
+
+  /** The new pod has the volume of the old one, and another address. */
+  async start(): Promise<void> {
+    const pod = await this.#replaced!;
+    await this.#release();
+    this.#life = lifeOf(pod);
+    this.#state = 'running';
+  }
+
+  async pause(): Promise<void> {
+    await this.#signal('STOP');
+    this.#state = 'paused';
+  }
+
+  async resume(): Promise<void> {
+    await this.#signal('CONT');
+    this.#state = 'running';
+  }
+
+  async outOfService(signal: AbortSignal): Promise<void> {
+    if (this.#state === 'stopped') await this.#replaced;
+    await untilOutOfService(this, `its pod was ${this.#state}`, signal);
+  }
+
+  /**
+   * To be called before the pods are listed, so that a fault in between is not taken for the cluster's doing.
+   * @returns what takes this one's pod from the list, lets it start if it waits, and says how the node has ended unexpectedly
+   */
+  watch(): (pod: Pod | undefined) => Promise<string | undefined> {
+    const before = this.#life;
+    return async (pod) => {
+      if (pod === undefined || this.#state === 'stopped' || this.#life !== before) return undefined;
+      if (pod.spec.schedulingGates?.length) await this.#release();
+      const now = lifeOf(pod);
+      this.#life = now;
+      if (before === undefined) return undefined;
+      if (now.uid !== before.uid) return 'unexpectedly lost its pod, as when a spot machine is taken back';
+      if (now.restarts === before.restarts) return undefined;
+      await this.saveLog('--previous');
+      const ending = pod.status.containerStatuses?.[0]?.lastState?.terminated;
+      return `unexpectedly ${ending === undefined ? 'ended' : endingText(ending)}`;
+    };
+  }
+
+  /** Adds the log of the present pod to the file; one that cannot be had is left out. @param words for `kubectl logs` */
+  saveLog(...words: readonly string[]): Promise<void> {
+    return this.#saveLog(words, LOG_MS_MAX);
+  }
+
+  async #saveLog(words: readonly string[], withinMs: number): Promise<void> {
+    const child = this.#kubectl.spawn(['logs', this.place.pod, ...words], AbortSignal.timeout(withinMs));
+    child.stderr.resume();
+    await pipeline(child.stdout, createWriteStream(this.logFile, { flags: 'a' })).catch(() => undefined);
+  }
+
+  logTail(): string {
+    return '';
+  }
+
+  readiness(): Promise<true | string> {
+    return this.#client.readiness();
+  }
+
+  async isReady(): Promise<boolean> {
+    return this.#state === 'running' && (await this.#client.isReady());
+  }
+
+  serves(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
+    return this.#client.serves(timeoutMs, signal);
+  }
+
+  async hasRole(role: string): Promise<boolean> {
+    return this.#state === 'running' && (await this.#client.hasRole(role));
+  }
+
+  operate(name: string): Promise<void> {
+    return this.#client.operate(name, this.#options.nodeUrls);
+  }
+
+  async applyFaults(set: NodeFaultSet): Promise<NodeFaultSet> {
+    const { manifest, faultToken } = this.#options;
+    await manifest.nodeFaults!.apply(this.url, faultToken!, set);
+    return manifest.nodeFaults!.read(this.url, faultToken!);
+  }
+
+  upgrade(): never {
+    throw new Error(`${this.name} is a pod and cannot be upgraded`);
+  }
+
+  async endsWithin(): Promise<never> {
+    throw new Error(`${this.name} is a pod and cannot be watched until it ends`);
+  }
+
+  async rejoin(): Promise<never> {
+    throw new Error(`${this.name} is a pod and cannot be replaced`);
+  }
+
+  /** To every process of the pod but the one that holds its namespaces. */
+  async #signal(name: 'STOP' | 'CONT'): Promise<void> {
+    await this.#kubectl.run(['exec', this.place.pod, '--', 'sh', '-c', `kill -${name} -1`]);
+  }
+
+  /** Resolves when the pod's processes have ended. */
+  #delete(graceSeconds: number): Promise<unknown> {
+    this.#state = 'stopped';
+    const deletion = this.#kubectl.run([
+      'delete',
+      'pod',
+      this.place.pod,
+      `--grace-period=${graceSeconds}`,
+      '--wait=false',
+    ]);
+    const ended = Promise.all([this.#saveLog(['--follow'], graceSeconds * 1000 + LOG_MS_MAX), deletion]);
+    this.#replaced = ended.then(() => this.#replacement());
+    // `outOfService` and `start` report it.
+    this.#replaced.catch(() => undefined);
+    return ended;
+  }
+
+  #replacement(): Promise<Pod> {
+    const { pod } = this.place;
+    const waiting = async () => {
+      const found = await this.#kubectl.get<Pod>('pod', pod);
+      return found?.spec.schedulingGates?.length ? found : undefined;
+    };
+    return until(waiting, { withinMs: REPLACED_MS_MAX, everyMs: POLL_MS, what: `the removal of the pod ${pod}` });
+  }
+
+  async #release(): Promise<void> {
+    await this.#kubectl.patch('pod', this.place.pod, { spec: { schedulingGates: null } });
+  }
+}
+
+function lifeOf({ metadata, status }: Pod): Life {
+  return { uid: metadata.uid, restarts: status.containerStatuses?.[0]?.restartCount ?? 0 };
+}

@@ -1,0 +1,94 @@
+/** `runner_main.ts FOLDER`: waits for an order in the folder, loads, breaks and watches the nodes, and stays until its results are fetched. */
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { basename, join } from 'node:path';
+import { messageOf } from '../../../../kit/errors.ts';
+import { memoryLimitBytes } from '../../../../kit/memory_limit.ts';
+import { until } from '../../../../kit/until.ts';
+import { obtain } from '../../../../tools/obtain.ts';
+import { Systems } from '../../../home/manifest/systems.ts';
+import { PROJECT_ROOT, projectVersion } from '../../../home/project.ts';
+import { inPods } from '../../../model/place.ts';
+import { RUN_FILES } from '../../../model/record.ts';
+import { runRegistry } from '../../../run/conductor.ts';
+import { RunDirectories } from '../../../run/directory.ts';
+import type { RunEvent } from '../../../run/events.ts';
+import { Journal } from '../../../run/journal.ts';
+import { observe } from '../../../run/live_run.ts';
+import { Kubectl, KubernetesError } from '../kubectl.ts';
+import { HEARTBEAT_MS, type Message, type Order, WORK } from '../order.ts';
+import { serviceDomain } from './domain.ts';
+import { podSite } from './site.ts';
+
+const work = process.argv[2]!;
+let number = 0;
+
+// Process 1 has no default action for it.
+process.on('SIGTERM', () => process.exit(143));
+setInterval(() => say({}), HEARTBEAT_MS);
+await until(() => existsSync(join(work, WORK.order)), { withinMs: Number.POSITIVE_INFINITY, everyMs: 100 });
+await carryOut(JSON.parse(readFileSync(join(work, WORK.order), 'utf8')) as Order);
+// Again and again: the cluster keeps only the end of a log.
+say({ isDone: true });
+setInterval(() => say({ isDone: true }), HEARTBEAT_MS);
+
+function say(message: Omit<Message, 'number'>): void {
+  number += 1;
+  console.log(JSON.stringify({ number, ...message }));
+}
+
+async function carryOut(order: Order): Promise<void> {
+  const path = join(work, WORK.run);
+  for (const folder of [RUN_FILES.logs, RUN_FILES.history]) mkdirSync(join(path, folder), { recursive: true });
+  const runtime = {
+    node: process.version,
+    platform: `${process.platform}-${process.arch}`,
+    cpus: availableParallelism(),
+    memoryBytes: memoryLimitBytes(),
+  };
+  const journal = new Journal({ id: order.record.id, path }, { ...order.record, runtime });
+  try {
+    await observeNodes(order, journal);
+  } catch (error) {
+    const { code } = error as { readonly code?: unknown };
+    journal.update({ error: { code: typeof code === 'string' ? code : 'INTERNAL', message: messageOf(error) } });
+  }
+  journal.enter('done');
+}
+
+async function observeNodes({ record, mark, faultToken, remoteWrite }: Order, journal: Journal): Promise<void> {
+  const { scenario, seed, manifestFile, gamedayVersion } = record;
+  if (gamedayVersion !== projectVersion(PROJECT_ROOT))
+    throw new KubernetesError(
+      `the image has Gameday ${projectVersion(PROJECT_ROOT)}, and this is ${gamedayVersion}: build the image again`,
+    );
+  const root = join(work, WORK.root);
+  const systems = await (manifestFile === undefined
+    ? Systems.project(root)
+    : Systems.file(basename(manifestFile), join(work, WORK.home)));
+  // The nodes' images have the tools.
+  const manifest = { ...inPods(await systems.manifest(scenario.system)), tools: [] };
+  const tools = await obtain(['k6', 'prometheus', 'kubectl']);
+  journal.update({ tools: { k6: tools.get('k6')!.version, prometheus: tools.get('prometheus')!.version } });
+  const kubectl = new Kubectl(tools.get('kubectl')!.path, undefined, record.kubernetes!.namespace);
+  const emit = (event: RunEvent) => {
+    // Kubernetes starts it again, perhaps before any alert fires.
+    if (event.type === 'nodeEnded')
+      journal.update({ inconclusive: [...journal.record.inconclusive, `${event.name} ${event.how}`] });
+    say({ event: event.type === 'fault' ? { ...event, at: Date.now() } : event });
+  };
+  const loaded = { scenario, manifest, home: systems.home, file: record.scenarioPath, warnings: [] };
+  const options = {
+    ...{
+      root,
+      loaded,
+      seed,
+      remoteWrite,
+      emit,
+      directories: new RunDirectories(work),
+      signal: new AbortController().signal,
+    },
+    site: podSite({ kubectl, mark, faultToken, emit, domain: serviceDomain() }),
+  };
+  await observe(options, journal, runRegistry(journal.directory), tools);
+}

@@ -1,0 +1,106 @@
+/** The pods of a run as the cluster that the runner loads and breaks. They exist before it begins. */
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { messageOf } from '../../../../kit/errors.ts';
+import { waitUntilReady } from '../../../run/cluster/readiness.ts';
+import type { Cluster, ClusterOptions } from '../../../run/cluster/types.ts';
+import type { RunEvent } from '../../../run/events.ts';
+import type { Site } from '../../../run/options.ts';
+import { manifestOfServers } from '../../processes/node.ts';
+import type { Kubectl } from '../kubectl.ts';
+import { podsOf } from '../layout.ts';
+import { type KubernetesObject, type Pod, ROLE_LABEL, RUN_LABEL } from '../types.ts';
+import { networkFaults } from './network_faults.ts';
+import { PodNode } from './pod_node.ts';
+
+export interface SiteOptions {
+  readonly kubectl: Kubectl;
+  readonly mark: string;
+  readonly domain: string;
+  readonly faultToken: string | undefined;
+  readonly emit: (event: RunEvent) => void;
+}
+
+/** How often the pods are looked at, for those that the cluster has ended. */
+const WATCH_MS = 5000;
+const LOGS_AT_ONCE = 8;
+
+export function podSite(site: SiteOptions): Site {
+  return {
+    startCluster: (options) => connect(site, options),
+    faults: (nodes) => networkFaults(site.kubectl, site.mark, nodes as readonly PodNode[]),
+  };
+}
+
+async function connect(
+  { kubectl, mark, domain, faultToken, emit }: SiteOptions,
+  options: ClusterOptions,
+): Promise<Cluster> {
+  const { manifest, count, logDirectory } = options;
+  const places = podsOf(
+    manifest,
+    { processes: count, backing: options.backing ?? manifest.backing?.count.default ?? 0 },
+    domain,
+  );
+  const nodeUrls = places.nodes.map(({ url }) => url);
+  const all = [...places.nodes, ...places.servers].map((place, index) => {
+    const service = index < count ? undefined : manifest.backing!;
+    return new PodNode({
+      ...{ kubectl, place, index, faultToken, nodeUrls, service: service?.name },
+      manifest: service === undefined ? manifest : manifestOfServers(manifest, service),
+      logFile: join(logDirectory, `${service?.name ?? 'node'}_${place.index}.log`),
+    });
+  });
+  const sets = [...new Set(all.map(({ place }) => place.set))];
+  const look = async () => {
+    const seen = all.map((node) => node.watch());
+    const pods = await kubectl.list<Pod>(['pods', `--selector=${RUN_LABEL}=${mark},${ROLE_LABEL}=node`]);
+    const byName = new Map(pods.map((pod) => [pod.metadata.name, pod]));
+    for (const [index, node] of all.entries()) {
+      const how = await seen[index]!(byName.get(node.place.pod));
+      if (how !== undefined) emit({ type: 'nodeEnded', name: node.name, how });
+    }
+  };
+  const ended = new AbortController();
+  let watching: Promise<void> | undefined;
+  const stop = async () => {
+    ended.abort();
+    await watching;
+    await look().catch((error: unknown) =>
+      emit({ type: 'warning', message: `could not look at the pods: ${messageOf(error)}` }),
+    );
+    for (let first = 0; first < all.length; first += LOGS_AT_ONCE)
+      await Promise.all(all.slice(first, first + LOGS_AT_ONCE).map((node) => node.saveLog()));
+    // Machines cost money, also when the command that would remove the run was killed.
+    for (const set of sets)
+      await kubectl
+        .patch('statefulset', set, { spec: { replicas: 0 } })
+        .catch((error: unknown) =>
+          emit({ type: 'warning', message: `could not stop the pods of ${set}: ${messageOf(error)}` }),
+        );
+  };
+  try {
+    for (const set of sets) await holdNewPods(kubectl, set);
+    await look();
+    await waitUntilReady(all, options, ': their pods are ready, so check DNS and network policies');
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+  watching = repeat(look, ended.signal);
+  return { nodes: all.slice(0, count), all, stop };
+}
+
+/** A StatefulSet replaces a deleted pod at once. With a scheduling gate the new one waits until the runner lets it start. */
+async function holdNewPods(kubectl: Kubectl, set: string): Promise<void> {
+  const patched = await kubectl.patch('statefulset', set, {
+    spec: { template: { spec: { schedulingGates: [{ name: 'gameday/held' }] } } },
+  });
+  const { generation } = (JSON.parse(patched) as KubernetesObject).metadata;
+  await kubectl.run(['wait', `statefulset/${set}`, `--for=jsonpath={.status.observedGeneration}=${generation}`]);
+}
+
+/** A look that fails is made up for by the next one. */
+async function repeat(look: () => Promise<void>, signal: AbortSignal): Promise<void> {
+  while (await delay(WATCH_MS, true, { signal }).catch(() => false)) await look().catch(() => undefined);
+}

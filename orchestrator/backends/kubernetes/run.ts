@@ -1,0 +1,193 @@
+/** A run on Kubernetes: deploys, hands the run to a pod, fetches what it has stored, and removes everything. It is judged here as any other. */
+import { randomBytes } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { messageOf } from '../../../kit/errors.ts';
+import { plannedOperations } from '../../../loadtests/profiles.ts';
+import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
+import { sayLimits } from '../../run/conductor.ts';
+import type { RunEvent } from '../../run/events.ts';
+import { needsObedience, newFaultToken } from '../../run/faults/run_faults.ts';
+import type { Journal } from '../../run/journal.ts';
+import type { ConductOptions, SeriesSource } from '../../run/options.ts';
+import { requireChaosMesh, requireRights } from './access.ts';
+import { Claim, command, isNewNamespace, otherRuns } from './claim.ts';
+import { Kubectl, KubernetesError } from './kubectl.ts';
+import { sizeOf } from './layout.ts';
+import { needsChaosMesh } from './limits.ts';
+import { find, podCount, runObjects, templateOf } from './objects.ts';
+import { refusal } from './obstacles.ts';
+import { WORK } from './order.ts';
+import { obstacleText, untilReady } from './rollout.ts';
+import { fetchResults, followRunner, sendOrder } from './runner_link.ts';
+import { type KubernetesObject, RUN_LABEL, RUNNER } from './types.ts';
+import { yamlOf } from './yaml_of.ts';
+
+export interface Destination {
+  /** kubectl's path. */
+  readonly binary: string;
+  readonly context: string;
+  /** A new one unless given. */
+  readonly namespace?: string;
+  readonly image?: string;
+  /** Of the API server. */
+  readonly version: string;
+  readonly startTimeoutMs: number;
+}
+
+/** A folder with a kustomization, and its objects. */
+export interface Overlay {
+  readonly folder: string;
+  readonly objects: readonly KubernetesObject[];
+}
+
+/** How long a run waits until its objects are gone: in peace, and when it was interrupted and has seven seconds in all. */
+const REMOVAL_MS = { normal: 300_000, interrupted: 3500 };
+const LOGS_MS = 60_000;
+
+/** For one run. @throws OverlayError, before the run begins */
+export function inKubernetes(loaded: LoadedScenario, destination: Destination, overlay: Overlay): SeriesSource {
+  const run = new KubernetesRun(loaded, destination, overlay);
+  return { isLive: false, tools: () => ['prometheus'], gather: (options, journal) => run.gather(options, journal) };
+}
+
+class KubernetesRun {
+  readonly #destination: Destination;
+  readonly #overlay: string;
+  readonly #mark = randomBytes(4).toString('hex');
+  readonly #kubectl: Kubectl;
+  readonly #faultToken: string | undefined;
+  readonly #objects: readonly KubernetesObject[];
+  /** From when the runner has the order until its results are here. */
+  #holdsResults = false;
+
+  constructor({ scenario, manifest }: LoadedScenario, destination: Destination, overlay: Overlay) {
+    const { binary, context, namespace = `gameday-${this.#mark}`, image } = destination;
+    this.#destination = destination;
+    this.#overlay = overlay.folder;
+    this.#kubectl = new Kubectl(binary, context, namespace);
+    this.#faultToken = needsObedience(scenario) ? newFaultToken() : undefined;
+    this.#objects = runObjects(overlay.objects, {
+      ...{
+        manifest,
+        namespace,
+        image,
+        mark: this.#mark,
+        size: sizeOf(scenario, manifest),
+        withChaosMesh: needsChaosMesh(scenario),
+      },
+      operations: operationsOf(scenario.load),
+      secrets: {
+        GAMEDAY_SECRET: randomBytes(32).toString('hex'),
+        ...(this.#faultToken && { GAMEDAY_ADMIN_TOKEN: this.#faultToken }),
+      },
+    });
+  }
+
+  async gather(options: ConductOptions, journal: Journal): Promise<void> {
+    const { signal, emit } = options;
+    await sayLimits(options, journal);
+    const claim = await this.#check(options, journal.record.id);
+    const { context, version } = this.#destination;
+    const { namespace } = this.#kubectl;
+    const { image } = templateOf(find(this.#objects, 'Pod', RUNNER)!)!.spec.containers[0]!;
+    const kubernetes = { context, namespace, image, overlay: this.#overlay, version };
+    journal.update({ kubernetes: { ...kubernetes, cleanUp: claim.cleanUp } });
+    emit({ type: 'kubernetes', text: `${podCount(this.#objects)} pods in the namespace ${namespace} of ${context}` });
+    try {
+      signal.throwIfAborted();
+      await claim.take();
+      await this.#deploy(options, journal);
+      await this.#conduct(options, journal);
+    } finally {
+      const left =
+        this.#holdsResults && !signal.aborted ? this.#resultsAdvice(claim) : await this.#remove(claim, options);
+      if (left === undefined) journal.update({ kubernetes });
+      emit(
+        left === undefined
+          ? { type: 'kubernetes', text: 'removed all that the run made' }
+          : { type: 'warning', message: left },
+      );
+    }
+  }
+
+  /** Makes nothing. */
+  async #check({ loaded, signal, emit }: ConductOptions, runId: string): Promise<Claim> {
+    const [kubectl, objects, withChaosMesh] = [this.#kubectl, this.#objects, needsChaosMesh(loaded.scenario)];
+    emit({ type: 'kubernetes', text: 'checking the cluster', isPassing: true });
+    if (withChaosMesh) await requireChaosMesh(kubectl, signal);
+    const isNew = this.#destination.namespace === undefined || (await isNewNamespace(kubectl, signal));
+    await requireRights(kubectl, objects, isNew, signal);
+    const claim = new Claim(kubectl, { runId, mark: this.#mark, objects, withChaosMesh, isNew });
+    await claim.requireFree(signal);
+    for (const message of await otherRuns(kubectl, signal)) emit({ type: 'warning', message });
+    return claim;
+  }
+
+  async #deploy({ signal, emit }: ConductOptions, journal: Journal): Promise<void> {
+    const shown = this.#objects.filter(({ kind }) => kind !== 'Secret');
+    writeFileSync(join(journal.directory.path, RUN_FILES.kubernetes), yamlOf(shown));
+    await this.#kubectl.create(this.#objects, { signal }).catch((error: unknown) => {
+      const obstacle = refusal(messageOf(error));
+      throw obstacle === undefined ? error : new KubernetesError(obstacleText(obstacle));
+    });
+    const timeoutMs = this.#destination.startTimeoutMs;
+    try {
+      await untilReady(this.#kubectl, { mark: this.#mark, pods: podCount(this.#objects), timeoutMs, signal, emit });
+    } catch (error) {
+      // The pods are about to be removed.
+      const words = ['logs', `--selector=${RUN_LABEL}=${this.#mark}`, '--prefix', '--tail=100', '--ignore-errors'];
+      const logs = await this.#kubectl.run(words, { signal, timeoutMs: LOGS_MS }).catch(messageOf);
+      writeFileSync(join(journal.directory.path, RUN_FILES.logs, 'pods.log'), logs);
+      throw error;
+    }
+  }
+
+  async #conduct({ root, loaded, remoteWrite, signal, emit }: ConductOptions, journal: Journal): Promise<void> {
+    const kubectl = this.#kubectl;
+    await sendOrder(
+      kubectl,
+      root,
+      loaded,
+      { record: journal.record, mark: this.#mark, faultToken: this.#faultToken, remoteWrite },
+      signal,
+    );
+    // So that the record of an interrupted run says how far it came.
+    const note = (event: RunEvent) => {
+      if (event.type === 'phase' && event.phase !== 'starting') journal.enter(event.phase);
+      if (event.type === 'fault') journal.fault(event.outcome);
+      emit(event);
+    };
+    this.#holdsResults = true;
+    const ending = await followRunner(kubectl, note, signal);
+    this.#holdsResults = ending === undefined;
+    if (ending !== undefined) throw new KubernetesError(`the runner's pod ${ending}`);
+    emit({ type: 'kubernetes', text: 'fetching series, histories and logs', isPassing: true });
+    const { error, tools, ...record } = await fetchResults(kubectl, journal.directory.path, signal);
+    this.#holdsResults = false;
+    journal.update({ ...record, tools: { ...journal.record.tools, ...tools } });
+    if (error !== undefined) throw Object.assign(new Error(error.message), { code: error.code });
+  }
+
+  /** An interruption cuts the waiting short, but what is to be deleted is deleted. */
+  async #remove(claim: Claim, { signal, emit }: ConductOptions): Promise<string | undefined> {
+    emit({ type: 'kubernetes', text: `removing the run: ${claim.cleanUp}`, isPassing: !signal.aborted });
+    const late = AbortSignal.timeout(REMOVAL_MS.normal);
+    const left = await claim.release(AbortSignal.any([signal, late]));
+    return signal.aborted && !late.aborted ? claim.release(AbortSignal.timeout(REMOVAL_MS.interrupted)) : left;
+  }
+
+  #resultsAdvice(claim: Claim): string {
+    const copy = command(
+      this.#kubectl,
+      `--namespace ${this.#kubectl.namespace} cp ${RUNNER}:/work/${WORK.run} results`,
+    );
+    return `the runner is kept for its results; it stops the nodes at the end of the scenario.\n  fetch them: ${copy}\n  judge them: gameday recheck ./results\n  remove it:  ${claim.cleanUp}`;
+  }
+}
+
+function operationsOf({ closed, profile, ratePerSecond, durationMs }: LoadPlan): number {
+  return closed?.count ?? plannedOperations({ profile, ratePerSecond, durationSeconds: durationMs / 1000 });
+}

@@ -1,0 +1,141 @@
+/** The command's side of the runner: sends it the files and the order, follows its log, and fetches the run directory. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { pipeline } from 'node:stream/promises';
+import { setTimeout as delay } from 'node:timers/promises';
+import { create, extract } from 'tar';
+import { globSync } from 'tinyglobby';
+import { messageOf } from '../../../kit/errors.ts';
+import { K6_LIBRARY } from '../../files/home_library.ts';
+import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { RUN_FILES, type RunRecord } from '../../model/record.ts';
+import type { RunEvent } from '../../run/events.ts';
+import { type Kubectl, KubernetesError, succeeded } from './kubectl.ts';
+import { endingText } from './obstacles.ts';
+import { HEARTBEAT_MS, type Message, type Order, WORK } from './order.ts';
+import { type Pod, RUNNER } from './types.ts';
+
+/** The run goes on without us: a connection that broke is tried again for so long. */
+const AWAY_MS_MAX = 600_000;
+const RETRY_MS = 2000;
+const FETCH_ATTEMPTS = 3;
+/** They are about the processes of this machine. */
+const LOCAL_FILES: readonly string[] = [RUN_FILES.record, RUN_FILES.processes, RUN_FILES.lock];
+
+export async function sendOrder(
+  kubectl: Kubectl,
+  root: string,
+  { home, manifest }: LoadedScenario,
+  order: Order,
+  signal: AbortSignal,
+): Promise<void> {
+  const shell = (script: string, input: string | AsyncIterable<Buffer>) =>
+    kubectl.run(['exec', '--stdin', RUNNER, '--', 'sh', '-c', `cd /work && ${script}`], { input, signal });
+  const send = (folder: string, cwd: string, patterns: readonly string[]) => {
+    const files = globSync(patterns, { cwd, ignore: ['**/node_modules', '**/*.test.*'] });
+    return shell(
+      `mkdir ${folder} && tar -xzf - -C ${folder}`,
+      create({ cwd, gzip: true, portable: true, follow: true }, files),
+    );
+  };
+  await send(WORK.root, root, ['alerts/*.yml', 'prometheus/**/*.yml', 'loadtests/**']);
+  // Code, and what the manifest names; not hidden files, and not whatever else lies in a project.
+  if (order.record.manifestFile !== undefined)
+    await send(WORK.home, home, [
+      '**/*.{ts,mts,cts,js,mjs,cjs}',
+      'package.json',
+      'loadtests/**',
+      `${K6_LIBRARY}/*`,
+      ...manifest.files.rules,
+    ]);
+  await shell(`cat >arriving && mv arriving ${WORK.order}`, JSON.stringify(order));
+}
+
+/**
+ * Resolves when the runner is done; with how its pod has ended, if it has before.
+ * @throws KubernetesError when it cannot be reached any more
+ */
+export async function followRunner(
+  kubectl: Kubectl,
+  emit: (event: RunEvent) => void,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  let seen = 0;
+  let awaySince: number | undefined;
+  for (; ; await delay(RETRY_MS, undefined, { signal })) {
+    for await (const { number, event, isDone } of messagesOf(kubectl, signal)) {
+      if (number <= seen) continue;
+      [seen, awaySince] = [number, undefined];
+      if (event !== undefined) emit(event);
+      if (isDone) return undefined;
+    }
+    signal.throwIfAborted();
+    const ending = await kubectl.get<Pod>('pod', RUNNER, { signal }).then(endingOf, () => undefined);
+    if (ending !== undefined) return ending;
+    if (awaySince === undefined)
+      emit({ type: 'warning', message: 'lost the connection to the cluster; the run goes on there. Connecting again' });
+    awaySince ??= performance.now();
+    if (performance.now() - awaySince > AWAY_MS_MAX)
+      throw new KubernetesError(`the runner could not be reached for ${AWAY_MS_MAX / 60_000} minutes`);
+  }
+}
+
+/** Until the connection ends, or is silent. */
+async function* messagesOf(kubectl: Kubectl, signal: AbortSignal): AsyncIterable<Message> {
+  const child = kubectl.spawn(['logs', '--follow', RUNNER], signal);
+  child.stderr.resume();
+  const silence = setTimeout(() => child.kill('SIGKILL'), 6 * HEARTBEAT_MS);
+  try {
+    for await (const line of createInterface({ input: child.stdout })) {
+      silence.refresh();
+      const message = messageIn(line);
+      if (message !== undefined) yield message;
+    }
+  } finally {
+    clearTimeout(silence);
+    child.kill('SIGKILL');
+  }
+}
+
+/** A manifest may write to the same log, and a connection may end in the middle of a line. */
+function messageIn(line: string): Message | undefined {
+  try {
+    return line.startsWith('{"number":') ? (JSON.parse(line) as Message) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function endingOf(pod: Pod | undefined): string | undefined {
+  if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return 'was deleted during the run';
+  if (pod.status.reason !== undefined && pod.status.phase === 'Failed')
+    return `was ended by the cluster: ${pod.status.message}`;
+  const ending = pod.status.containerStatuses?.[0]?.state.terminated;
+  return ending && endingText(ending);
+}
+
+/** Copies series, histories and logs into the run directory. @returns the runner's record @throws KubernetesError */
+export async function fetchResults(kubectl: Kubectl, directory: string, signal: AbortSignal): Promise<RunRecord> {
+  for (let attempt = 1; ; attempt += 1) {
+    const child = kubectl.spawn(['exec', RUNNER, '--', 'tar', '-czf', '-', '-C', `/work/${WORK.run}`, '.'], signal);
+    const unpack = extract({
+      ...{ cwd: directory, strict: true, preserveOwner: false },
+      filter: (path, entry) =>
+        'type' in entry && /^(File|Directory)$/.test(entry.type) && !LOCAL_FILES.includes(path.replace(/^\.\//, '')),
+    });
+    try {
+      await Promise.all([pipeline(child.stdout, unpack), succeeded(child)]);
+      return JSON.parse(
+        await kubectl.run(['exec', RUNNER, '--', 'cat', `/work/${WORK.run}/${RUN_FILES.record}`], { signal }),
+      ) as RunRecord;
+    } catch (error) {
+      child.kill('SIGKILL');
+      rmSync(join(directory, RUN_FILES.tsdb), { recursive: true, force: true });
+      signal.throwIfAborted();
+      if (attempt === FETCH_ATTEMPTS)
+        throw new KubernetesError(`the results could not be fetched: ${messageOf(error)}`);
+      await delay(RETRY_MS, undefined, { signal });
+    }
+  }
+}

@@ -1,0 +1,171 @@
+/** Nodes as processes of this machine: starts those that a manifest describes, and stops them. */
+import { mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ClusterPlan, LinkPlan, NodePlace, PortPlan } from '../../../kit/system.ts';
+import { dialledLinks } from '../../model/links.ts';
+import { type PortReservation, reservePorts } from '../../programs/process/ports.ts';
+import { ClusterStartError, waitUntilReady } from '../../run/cluster/readiness.ts';
+import type { Cluster, ClusterOptions } from '../../run/cluster/types.ts';
+import { ProcessNode } from './node.ts';
+
+/** What every process of a cluster needs, also one that was started before. */
+type NodesOptions = Omit<ClusterOptions, 'readyTimeoutMs' | 'signal' | 'onReady' | 'onMissing' | 'ports' | 'openLinks'>;
+
+const HOST = '127.0.0.1';
+const STARTS_MAX = 3;
+
+export class ProcessCluster implements Cluster {
+  readonly nodes: readonly ProcessNode[];
+  /** Servers of the backing service. */
+  readonly backing: readonly ProcessNode[];
+  readonly all: readonly ProcessNode[];
+  readonly plan: ClusterPlan;
+
+  constructor(options: NodesOptions, plan: ClusterPlan) {
+    const all = makeNodes(options, plan);
+    this.plan = plan;
+    this.all = all;
+    this.nodes = all.filter(({ service }) => service === undefined);
+    this.backing = all.filter(({ service }) => service !== undefined);
+  }
+
+  /** Resolves when every node is ready. Nothing is left running when it rejects. */
+  static async start(options: ClusterOptions): Promise<ProcessCluster> {
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        return await startOnce(options);
+      } catch (error) {
+        const retry = error instanceof ClusterStartError && error.portTaken && options.ports === undefined;
+        if (!retry || attempt === STARTS_MAX) throw error;
+        // Somebody took a port between its release and the node's bind. Peers know each other by port, so all start afresh.
+        rmSync(options.dataDirectory, { recursive: true, force: true });
+      }
+    }
+  }
+
+  /** Of a cluster that was started before. The caller hands over the processes that run, by `adopt`. */
+  static of(
+    options: NodesOptions & Pick<ClusterPlan, 'links'>,
+    ports: readonly Readonly<Record<string, number>>[],
+  ): ProcessCluster {
+    return new ProcessCluster(options, planOf(options, ports, options.links));
+  }
+
+  get running(): boolean {
+    return this.all.some((node) => node.state !== 'stopped');
+  }
+
+  async readyCount(): Promise<number> {
+    const ready = await Promise.all(this.nodes.map((node) => node.isReady()));
+    return ready.filter(Boolean).length;
+  }
+
+  /** Leaves them running when the orchestrator ends. */
+  release(): void {
+    for (const node of this.all) node.release();
+  }
+
+  /**
+   * Ends every node within that time; resolves when all are gone. One after the other, as an operator does: a leader that is told to end
+   * hands over to somebody, and where all end at once it waits for nobody until its patience ends (etcd: 7 s).
+   */
+  async stop(graceMs: number): Promise<void> {
+    const deadline = performance.now() + graceMs;
+    const errors: unknown[] = [];
+    for (const node of this.all)
+      await node.terminate(Math.max(0, deadline - performance.now())).catch((error: unknown) => errors.push(error));
+    if (errors.length > 0) throw errors[0];
+  }
+}
+
+async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
+  mkdirSync(options.logDirectory, { recursive: true });
+  const names = portNames(options);
+  const reservation = options.ports ? undefined : await reservePorts(names.flat().length);
+  let up = false;
+  // A node that ends before all are ready is this function's business; `waitUntilReady` sees it.
+  const onUnexpectedExit: ClusterOptions['onUnexpectedExit'] = (...ended) => up && options.onUnexpectedExit(...ended);
+  const ports = options.ports ?? portsByNode(reservation!, names);
+  const places = planOf(options, ports, undefined);
+  const links = await options.openLinks?.(dialledLinks(options.manifest, places)).catch(async (error: unknown) => {
+    await reservation?.release();
+    throw error;
+  });
+  const plan = planOf(options, ports, links);
+  const cluster = new ProcessCluster({ ...options, onUnexpectedExit }, plan);
+  try {
+    await reservation?.release();
+    const { onMissing: _, ...strict } = options;
+    const silent = { ...strict, onReady: () => undefined };
+    await Promise.all(cluster.backing.map((server) => server.start()));
+    await waitUntilReady(cluster.backing, silent);
+    await Promise.all(cluster.nodes.map((node) => node.start()));
+    await waitUntilReady(cluster.nodes, options);
+    // What the nodes made there is being copied from server to server now.
+    await waitUntilReady(cluster.backing, silent);
+    up = true;
+    return cluster;
+  } catch (error) {
+    await cluster.stop(500);
+    throw error;
+  }
+}
+
+/** Of each node, then of each backing server. */
+function portNames({ manifest, count, backing = manifest.backing?.count.default ?? 0 }: ClusterOptions): string[][] {
+  const named = (ports: readonly PortPlan[], times: number) =>
+    Array.from({ length: times }, () => ports.map(({ name }) => name));
+  return [...named(manifest.ports, count), ...named(manifest.backing?.ports ?? [], backing)];
+}
+
+function portsByNode({ ports }: PortReservation, names: readonly (readonly string[])[]): Record<string, number>[] {
+  let taken = 0;
+  return names.map((own) => Object.fromEntries(own.map((name) => [name, ports[taken++]!])));
+}
+
+function placesOf(
+  dataDirectory: string,
+  kind: string,
+  ports: readonly Readonly<Record<string, number>>[],
+): NodePlace[] {
+  return ports.map((own, index) => ({
+    index,
+    host: HOST,
+    ports: own,
+    dataDirectory: join(dataDirectory, `${kind}_${index}`),
+  }));
+}
+
+function planOf(
+  { dataDirectory, faultToken, tools = {}, manifest, count, hostNodes, otlpEndpoint, traceRatio }: NodesOptions,
+  ports: readonly Readonly<Record<string, number>>[],
+  links: readonly LinkPlan[] | undefined,
+): ClusterPlan {
+  const { backing } = manifest;
+  return {
+    nodes: placesOf(dataDirectory, 'node', ports.slice(0, count)),
+    hostNodes,
+    backing: backing ? placesOf(dataDirectory, backing.name, ports.slice(count)) : undefined,
+    ...{ sharedDirectory: dataDirectory, tools },
+    ...{ links, faultToken, otlpEndpoint, traceRatio },
+  };
+}
+
+function makeNodes(options: NodesOptions, plan: ClusterPlan): ProcessNode[] {
+  const { manifest, earlier, registry, onUnexpectedExit, logDirectory } = options;
+  const common = { manifest, plan, registry, onUnexpectedExit, workingDirectory: options.home };
+  const nodes = plan.nodes.map(
+    (place) =>
+      new ProcessNode({
+        ...{ ...common, place },
+        earlier,
+        logFile: join(logDirectory, `node_${place.index}.log`),
+      }),
+  );
+  const servers = (plan.backing ?? []).map((place) => {
+    const backing = { service: manifest.backing!, position: nodes.length + place.index };
+    const logFile = join(logDirectory, `${backing.service.name}_${place.index}.log`);
+    return new ProcessNode({ ...common, place, backing, logFile });
+  });
+  return [...nodes, ...servers];
+}

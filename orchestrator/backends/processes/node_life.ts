@@ -1,0 +1,102 @@
+/** One life of a node: the process of its command, and all processes that descend from it. */
+import type { NodeProcess } from '../../programs/process/adopted.ts';
+import { isStopped, type ProcessRow, type ProcessTable, readProcess } from '../../programs/process/process_table.ts';
+import { anyAwake, type Ending, ProcessTree } from '../../programs/process/process_tree.ts';
+import type { ProcessRegistry } from '../../programs/process/registry.ts';
+
+/** How often a pause is checked. Outside Linux each look starts `ps`. */
+const PAUSE_CHECK_MS = process.platform === 'linux' ? 100 : 1000;
+
+interface Pause {
+  readonly processes: readonly ProcessRow[];
+  readonly timer: NodeJS.Timeout;
+  wasBroken: boolean;
+}
+
+export class NodeLife {
+  readonly command: NodeProcess;
+  readonly #tree: ProcessTree;
+  readonly #registry: ProcessRegistry;
+  #isPaused: boolean;
+  /** Undefined also when an earlier command has paused the node. */
+  #pause: Pause | undefined;
+
+  constructor(command: NodeProcess, registry: ProcessRegistry) {
+    this.command = command;
+    this.#tree = new ProcessTree([command.root]);
+    this.#registry = registry;
+    const row = readProcess(command.pid);
+    this.#isPaused = row !== undefined && isStopped(row);
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
+  processes(table?: ProcessTable): readonly ProcessRow[] {
+    return this.#tree.members(table);
+  }
+
+  /** Call the moment that the command has ended. The registry keeps a node of which anything is left. */
+  commandEnded(): void {
+    this.#tree.noteOrphans();
+    if (this.processes().length === 0) this.#unregister();
+  }
+
+  /** Resolves with the number of processes when all stand still. */
+  async pause(): Promise<number> {
+    this.#isPaused = true;
+    try {
+      const processes = await this.#tree.pause();
+      const check = () => {
+        pause.wasBroken ||= anyAwake(processes);
+      };
+      const pause: Pause = { processes, timer: setInterval(check, PAUSE_CHECK_MS).unref(), wasBroken: false };
+      this.#pause = pause;
+      return processes.length;
+    } catch (error) {
+      this.#isPaused = false;
+      throw error;
+    }
+  }
+
+  /** @returns false when one of the processes was seen awake during the pause */
+  resume(): boolean {
+    const pause = this.#pause;
+    const wasBroken = pause !== undefined && (pause.wasBroken || anyAwake(pause.processes));
+    this.#forgetPause();
+    this.#tree.resume();
+    return !wasBroken;
+  }
+
+  /** Resolves with the number of processes when all are gone. */
+  async kill(): Promise<number> {
+    this.#forgetPause();
+    const count = await this.#tree.kill();
+    await this.#leave();
+    return count;
+  }
+
+  /** See `ProcessTree.terminate`. */
+  async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
+    this.#forgetPause();
+    const ending = await this.#tree.terminate(graceMs, interruption);
+    await this.#leave();
+    return ending;
+  }
+
+  #forgetPause(): void {
+    clearInterval(this.#pause?.timer);
+    this.#pause = undefined;
+    this.#isPaused = false;
+  }
+
+  async #leave(): Promise<void> {
+    await this.command.exited;
+    this.#unregister();
+  }
+
+  #unregister(): void {
+    this.#registry.remove(this.command.pid, this.command.root.mark);
+  }
+}

@@ -1,0 +1,17 @@
+/** A node whose data are damaged is replaced by an empty one at the same place, under an id that no member ever had. */
+import { readdirSync, renameSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
+import type { NodePlace } from '../../../kit/system.ts';
+
+/**
+ * Moves the data of a node aside, for examination.
+ * @param count of places in the cluster
+ * @returns the id of the node that takes its place: a whole number of cluster sizes more each time
+ */
+export function moveDataAside({ index, dataDirectory }: NodePlace, count: number): number {
+  const prefix = `${basename(dataDirectory)}.damaged-`;
+  const before = readdirSync(dirname(dataDirectory)).filter((name) => name.startsWith(prefix));
+  const times = 1 + Math.max(0, ...before.map((name) => Number(name.slice(prefix.length))));
+  renameSync(dataDirectory, `${dataDirectory}.damaged-${times}`);
+  return index + times * count;
+}

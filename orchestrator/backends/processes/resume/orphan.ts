@@ -1,0 +1,176 @@
+/** A run whose orchestrator was killed. Its nodes, Prometheus and k6 go on without it, and are taken over as they are. */
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ClusterPlan } from '../../../../kit/system.ts';
+import { type FaultRecord, RUN_FILES, type RunRecord } from '../../../model/record.ts';
+import { loadFiles } from '../../../model/segment.ts';
+import { stopTimeoutMs } from '../../../model/stop_timeout.ts';
+import { K6 } from '../../../programs/k6/k6.ts';
+import { AdoptedProcess, type NodeProcess } from '../../../programs/process/adopted.ts';
+import { endLeftovers } from '../../../programs/process/leftovers.ts';
+import { isAlive } from '../../../programs/process/process_tree.ts';
+import { type RegisteredProcess, readRegistry } from '../../../programs/process/registry.ts';
+import { PromApi } from '../../../programs/prometheus/api.ts';
+import type { Prometheus } from '../../../programs/prometheus/server.ts';
+import { ToxiproxyApi } from '../../../programs/toxiproxy.ts';
+import { waitUntilReady } from '../../../run/cluster/readiness.ts';
+import type { ClusterNode, ClusterOptions, ExitStatus } from '../../../run/cluster/types.ts';
+import { EXIT_CODE_CALLED_FAILED } from '../../../verdict/facts.ts';
+import { ProcessCluster } from '../cluster.ts';
+import { whyNotResumable } from './pause.ts';
+import { type ResumeState, readResumeState } from './state.ts';
+
+/** Faults during which a node does not run. */
+const ENDING_FAULTS = ['kill', 'restart', 'torn_write'];
+
+export class Orphan {
+  readonly path: string;
+  /** As the killed orchestrator left it. */
+  readonly record: RunRecord;
+  readonly state: ResumeState;
+  /** Those that still run, and nodes of which any process does. */
+  readonly processes: readonly RegisteredProcess[];
+  #lastSeen: Promise<number> | undefined;
+
+  private constructor(path: string, record: RunRecord, state: ResumeState) {
+    this.path = path;
+    this.record = record;
+    this.state = state;
+    this.processes = (readRegistry(join(path, RUN_FILES.processes))?.processes ?? []).filter(isAlive);
+  }
+
+  /** @returns the reason when the run cannot be resumed */
+  static find(path: string, record: RunRecord): Orphan | string {
+    if (record.interrupted !== undefined)
+      return `it was stopped by ${record.interrupted.signal}, and its nodes with it`;
+    if (record.simulated !== undefined) return 'it was simulated, and its seed repeats it';
+    if (record.load === null) return 'its load never started';
+    if (record.phases.some(({ name }) => name === 'stopping')) return 'it is over';
+    const state = readResumeState(path);
+    if (state === undefined) return 'another version of Gameday started it';
+    if (state.plan === undefined) return 'its nodes are not processes of this machine';
+    const orphan = new Orphan(path, record, state);
+    return whyNotResumable(record.scenario) ?? orphan.#lost() ?? orphan;
+  }
+
+  #lost(): string | undefined {
+    if (this.#process('alertmanager') !== undefined) return 'it is a drill with --page';
+    const needed = ['prometheus', ...(this.state.toxiproxyUrl === undefined ? [] : ['toxiproxy'])];
+    const gone = needed.find((name) => this.#process(name) === undefined);
+    if (gone !== undefined) return `its ${gone} is no longer running`;
+    return this.isLoading || this.#loadStatus().code !== null
+      ? undefined
+      : 'k6 was killed too, so its history is not complete';
+  }
+
+  /** When Prometheus last got an answer from the killed orchestrator. */
+  lastSeen(): Promise<number> {
+    this.#lastSeen ??= this.#askLastSeen();
+    return this.#lastSeen;
+  }
+
+  async #askLastSeen(): Promise<number> {
+    const api = new PromApi(this.state.prometheusUrl);
+    const { startedAt } = this.record;
+    const found = await api.samples('gameday_run_info', Date.now(), Date.now() - startedAt).finally(() => api.close());
+    return Math.max(startedAt, ...found.map(({ points }) => points.at(-1)![0]));
+  }
+
+  prometheus(): Prometheus {
+    const [child, url] = [this.#process('prometheus')!, this.state.prometheusUrl];
+    const api = new PromApi(url);
+    const stop = async (graceMs = 10_000) => {
+      await Promise.all([api.close(), child.stop(graceMs)]);
+      return 'clean' as const;
+    };
+    return { url, pid: child.pid, api, stop, hasEnded: () => child.status !== undefined };
+  }
+
+  toxiproxy(): { readonly child: NodeProcess; readonly api: ToxiproxyApi } | undefined {
+    const { toxiproxyUrl } = this.state;
+    return toxiproxyUrl === undefined
+      ? undefined
+      : { child: this.#process('toxiproxy')!, api: new ToxiproxyApi(toxiproxyUrl) };
+  }
+
+  /** Undoes the faults that were in force. A node that has ended without a fault, or does not get ready, is left to the rules. */
+  async cluster(options: ClusterOptions): Promise<ProcessCluster> {
+    const { nodes, backing = [], links, faultToken, otlpEndpoint }: ClusterPlan = this.state.plan!;
+    const ports = [...nodes, ...backing].map((place) => place.ports);
+    const cluster = ProcessCluster.of({ ...options, links, faultToken, otlpEndpoint }, ports);
+    await this.toxiproxy()?.api.reset();
+    for (const node of [...cluster.backing, ...cluster.nodes]) {
+      const child = this.#process(node.name);
+      if (child !== undefined) node.adopt(child);
+      // Also where its command is not stopped: the orchestrator may have been killed halfway through a signal for all.
+      if (node.state !== 'stopped') node.resume();
+      if (!this.#wasEnded(node)) continue;
+      // A node that still runs may be in the middle of its shutdown.
+      await node.terminate(stopTimeoutMs(options.manifest), options.signal);
+      await node.start();
+    }
+    const running = cluster.nodes.filter(({ state }) => state !== 'stopped');
+    const heal = (node: ClusterNode) => faultToken !== undefined && node.applyFaults({});
+    // A node that is still starting does not answer, and has no faults.
+    await Promise.allSettled(running.map(heal));
+    await waitUntilReady(running, options).catch(() => options.signal.throwIfAborted());
+    for (const node of running) if (await node.isReady()) await heal(node);
+    return cluster;
+  }
+
+  /** Of a fault on backing servers only the target says which: `nats`, `nats:0`. */
+  #wasEnded({ index, service, place }: ClusterNode): boolean {
+    const isTarget = ({ target, node, nodes = [] }: FaultRecord) =>
+      service === undefined
+        ? node === index || nodes.includes(index)
+        : [service, `${service}:${place.index}`].includes(target);
+    return this.record.faults.some(
+      (fault) =>
+        ENDING_FAULTS.includes(fault.kind) &&
+        fault.healthBefore !== undefined &&
+        fault.healedAt === undefined &&
+        isTarget(fault),
+    );
+  }
+
+  /** Ends what was not taken over, and deletes the credentials of `--remote-write`. */
+  async clearAway(processes: readonly RegisteredProcess[], graceMs: number): Promise<void> {
+    await endLeftovers(
+      processes.map((each) => ({ ...each, runId: this.record.id })),
+      graceMs,
+    );
+    for (const name of readdirSync(this.path))
+      if (name.startsWith('.remote-write-')) rmSync(join(this.path, name), { recursive: true });
+  }
+
+  get isLoading(): boolean {
+    const child = this.#process('k6');
+    return child !== undefined && child.status === undefined;
+  }
+
+  /** The last k6 process, which may have ended meanwhile. */
+  k6(): K6 {
+    const { number, apiPort } = this.state.segment;
+    const child = this.#process('k6');
+    // The fault `silence` may have stopped it.
+    child?.signal('SIGCONT');
+    const exited = Promise.resolve(child?.exited).then(() => this.#loadStatus());
+    const stop = async (graceMs: number) => child?.stop(graceMs) ?? exited;
+    const signal = (name: NodeJS.Signals) => child?.signal(name);
+    return new K6({ status: undefined, exited, stop, signal }, apiPort, join(this.path, loadFiles(number).logPath));
+  }
+
+  /** Only its parent learns the exit code of a process, so it is read from what k6 left. The judge finds crossed thresholds in the summary. */
+  #loadStatus(): ExitStatus {
+    const { summaryPath, logPath } = loadFiles(this.state.segment.number);
+    if (!existsSync(join(this.path, summaryPath))) return { code: null, signal: 'SIGKILL' };
+    const log = readFileSync(join(this.path, logPath), 'utf8');
+    if (/^test (run was )?aborted/m.test(log)) return { code: null, signal: 'SIGTERM' };
+    return { code: /marked as failed/.test(log) ? EXIT_CODE_CALLED_FAILED : 0, signal: null };
+  }
+
+  #process(wanted: string): AdoptedProcess | undefined {
+    const found = this.processes.find(({ name }) => name === wanted);
+    return found && new AdoptedProcess(found);
+  }
+}

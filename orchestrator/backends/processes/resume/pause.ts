@@ -1,0 +1,52 @@
+/** What becomes of the record of a run that is resumed. Pure. */
+import { type FaultRecord, plannedInjections, type RunRecord } from '../../../model/record.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+
+/** After the load is back, rules look at so much of it before they are judged again. */
+export const WARM_UP_MS = 20_000;
+
+/** Their rate does not depend on where the load goes on. */
+const PROFILES = ['steady', 'smoke', 'soak'];
+/** Only the orchestrator that injected them knows what they have changed. */
+const LASTING_FAULTS = ['upgrade', 'flipped_bit', 'packet_loss'];
+
+/** Undefined when runs of the scenario can be resumed. */
+export function whyNotResumable({ load, faults, startFrom }: Scenario): string | undefined {
+  if (!PROFILES.includes(load.profile))
+    return `its load has the profile ${load.profile}, not one of ${PROFILES.join(', ')}`;
+  const lasting = faults.find(({ kind }) => LASTING_FAULTS.includes(kind));
+  if (lasting !== undefined) return `it has the fault ${lasting.kind}`;
+  return startFrom === undefined ? undefined : 'its nodes start from the previous release';
+}
+
+/**
+ * Takes the record back to the last moment at which no fault was under way, and opens a pause there. Later faults are injected again.
+ * @param lastSeen when the killed orchestrator was last scraped
+ */
+export function withPause(record: RunRecord, lastSeen: number, until: number): RunRecord {
+  const { phases, faults, scenario, pauses = [] } = record;
+  const loading = phases.find(({ name }) => name === 'loading')!;
+  const last = pauses.at(-1);
+  const calm = Math.max(last?.to ?? loading.from, beforeFaults(Math.min(lastSeen, loading.to ?? lastSeen), faults));
+  const isStillPaused = last !== undefined && lastSeen <= last.to;
+  const { from, killedAt } = isStillPaused ? last : { from: calm, killedAt: Math.max(calm, lastSeen) };
+  const planned = scenario.faults.flatMap(plannedInjections);
+  // What has failed stays so.
+  const isOver = ({ recoveredAt = from, error }: FaultRecord) => recoveredAt < from || error !== undefined;
+  return {
+    ...record,
+    phases: [...phases.slice(0, phases.indexOf(loading)), { name: 'loading', from: loading.from }],
+    pauses: [...(isStillPaused ? pauses.slice(0, -1) : pauses), { from, killedAt, to: until }],
+    faults: faults.map((fault, place) => (isOver(fault) ? fault : planned[place]!)),
+    checkers: undefined,
+    verdict: undefined,
+  };
+}
+
+function beforeFaults(time: number, faults: readonly FaultRecord[]): number {
+  const underWay = faults.find(
+    ({ injectedAt = time, recoveredAt = time, error }) =>
+      error === undefined && injectedAt < time && recoveredAt >= time,
+  );
+  return underWay === undefined ? time : beforeFaults(underWay.injectedAt!, faults);
+}

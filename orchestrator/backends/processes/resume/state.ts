@@ -1,0 +1,39 @@
+/** `resume.json`: what another orchestrator needs, apart from `run.json`, to take over the processes of a run. It exists while they do. */
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ClusterPlan } from '../../../../kit/system.ts';
+import type { Segment } from '../../../model/segment.ts';
+
+const FILE = 'resume.json';
+
+export interface ResumeState {
+  readonly version: 1;
+  /** Absent when the nodes are no processes of the run. */
+  readonly plan?: ClusterPlan;
+  readonly prometheusUrl: string;
+  readonly toxiproxyUrl?: string;
+  readonly traceShare?: number;
+  readonly clockSteps: readonly { readonly ms: number; readonly text: string }[];
+  /** The last one that was started. */
+  readonly segment: Segment;
+}
+
+export function writeResumeState(runDirectory: string, state: ResumeState): void {
+  const file = join(runDirectory, FILE);
+  // The plan has the token of the nodes' fault endpoints.
+  writeFileSync(`${file}.new`, JSON.stringify(state), { mode: 0o600 });
+  renameSync(`${file}.new`, file);
+}
+
+export function readResumeState(runDirectory: string): ResumeState | undefined {
+  try {
+    const state = JSON.parse(readFileSync(join(runDirectory, FILE), 'utf8')) as ResumeState;
+    return state.version === 1 ? state : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function removeResumeState(runDirectory: string): void {
+  rmSync(join(runDirectory, FILE), { force: true });
+}

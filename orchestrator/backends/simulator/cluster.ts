@@ -1,0 +1,160 @@
+/** The simulator as a place where nodes run. */
+import type { FaultKind, NodeFaultSet, NodePlace, SystemCheckers, SystemManifest } from '../../../kit/system.ts';
+import type { Machines } from '../../../simulator/cluster/machines.ts';
+import { START_SPREAD_US } from '../../../simulator/cluster/steady.ts';
+import type { ModelProcess } from '../../../simulator/cluster/types.ts';
+import type { Link } from '../../model/links.ts';
+import type { FaultParameters } from '../../model/scenario.ts';
+import type { Ending } from '../../programs/process/process_tree.ts';
+import type { Cluster, ClusterNode, NodeState } from '../../run/cluster/types.ts';
+import { createFaults } from '../../run/faults/kinds.ts';
+import { struckLinks } from '../../run/faults/struck_links.ts';
+import type { Fault, Faults } from '../../run/faults/types.ts';
+import type { Page } from './scraper.ts';
+
+export const SIMULATED_FAULTS: readonly FaultKind[] = [
+  ...(['kill', 'pause', 'restart', 'partition', 'latency'] as const),
+  ...(['message_loss', 'message_duplication', 'message_reordering', 'misbehave'] as const),
+];
+
+const NOT_SIMULATED = 'the simulator cannot do this';
+
+export class SimulatedCluster implements Cluster {
+  readonly nodes: readonly SimulatedNode[];
+  readonly all: readonly SimulatedNode[];
+  readonly faults: Faults;
+  readonly checkers: SystemCheckers;
+
+  /** @param startUs how long a process takes to start, at least */
+  constructor(manifest: SystemManifest, machines: Machines, processes: readonly ModelProcess[], startUs: number) {
+    const random = machines.fork('starts');
+    const delayUs = () => startUs + random.integer(0, START_SPREAD_US);
+    this.nodes = this.all = processes.map((model, index) => new SimulatedNode(index, machines, model, delayUs));
+    this.faults = {
+      ...createFaults({ manifest, nodesObey: true, remedy: { links: NOT_SIMULATED, nodes: NOT_SIMULATED } }),
+      partition: this.#linkFault('partition', ({ from, to }) => machines.links.disturb(from, to, { cuts: 1 })),
+      latency: this.#linkFault('latency', ({ from, to }, { delayMs = 0, jitterMs = 0 }) =>
+        machines.links.disturb(from, to, {
+          delayUs: Math.round(1000 * delayMs),
+          jitterUs: Math.round(1000 * jitterMs),
+        }),
+      ),
+    };
+    const at = (url: string) => processes[this.nodes.findIndex((node) => node.url === url)]!;
+    this.checkers = {
+      model: manifest.checkers!.model,
+      async *readAll(url) {
+        yield* at(url).entries();
+      },
+      state: async (url) => at(url).state() ?? Promise.reject(new Error('work is still under way')),
+    };
+  }
+
+  async stop(): Promise<void> {}
+
+  #linkFault(kind: FaultKind, disturb: (link: Link, parameters: FaultParameters) => () => void): Fault {
+    const links = () =>
+      this.nodes.flatMap(({ index: from }) => this.nodes.slice(0, from).map(({ index: to }) => ({ from, to })));
+    return {
+      kind,
+      available: () => this.nodes.length > 1 || 'one process has no links',
+      inject: async (strike) => {
+        const heals = struckLinks(strike, links()).map((link) => disturb(link, strike.parameters));
+        strike.note({ effect: 'the simulator applied it to the links' });
+        return async () => {
+          for (const heal of heals) heal();
+        };
+      },
+    };
+  }
+}
+
+class SimulatedNode implements ClusterNode {
+  readonly index: number;
+  readonly name: string;
+  readonly url: string;
+  readonly place: NodePlace;
+  readonly #machines: Machines;
+  readonly #model: ModelProcess;
+  readonly #delayUs: () => number;
+  #faults: NodeFaultSet = {};
+  state: NodeState = 'stopped';
+
+  constructor(index: number, machines: Machines, model: ModelProcess, delayUs: () => number) {
+    this.index = index;
+    this.name = `node ${index}`;
+    this.url = `simulated-${index}`;
+    this.place = { index, host: this.url, ports: {}, dataDirectory: '' };
+    this.#machines = machines;
+    this.#model = model;
+    this.#delayUs = delayUs;
+  }
+
+  get #answers(): boolean {
+    return this.state === 'running' && this.#machines.isUp(this.index);
+  }
+
+  scrape(): Page {
+    return new Map(Object.entries(this.#answers ? { up: 1, ...this.#model.gauges() } : { up: 0 }));
+  }
+
+  async isReady(): Promise<boolean> {
+    return this.#answers && this.#model.isReady();
+  }
+
+  async start(): Promise<void> {
+    this.state = 'running';
+    this.#machines.at(this.index, this.#machines.now + this.#delayUs(), () => {
+      this.#machines.start(this.index);
+      this.#model.start();
+      this.#obey();
+    });
+  }
+
+  async kill(): Promise<void> {
+    this.#machines.stop(this.index);
+    this.#model.crash();
+    this.#faults = {};
+    this.state = 'stopped';
+  }
+
+  async terminate(): Promise<Ending> {
+    await this.kill();
+    return 'in order';
+  }
+
+  async pause(): Promise<void> {
+    this.#machines.pause(this.index);
+    this.state = 'paused';
+  }
+
+  resume(): void {
+    this.#machines.resume(this.index);
+    if (this.state === 'paused') this.state = 'running';
+  }
+
+  async applyFaults(set: NodeFaultSet): Promise<NodeFaultSet> {
+    this.#faults = set;
+    if (this.#machines.isUp(this.index)) this.#obey();
+    return set;
+  }
+
+  #obey(): void {
+    this.#machines.links.messageFaults[this.index] = this.#faults.messages;
+    this.#model.obey(this.#faults);
+  }
+
+  readiness = async () => (await this.isReady()) || 'is not ready';
+  serves = this.isReady;
+  hasRole = async () => false;
+  outOfService = async () => {};
+  logTail = () => '';
+  endsWithin = refuse;
+  upgrade = refuse;
+  operate = refuse;
+  rejoin = refuse;
+}
+
+function refuse(): never {
+  throw new Error(NOT_SIMULATED);
+}

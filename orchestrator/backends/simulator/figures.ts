@@ -1,0 +1,108 @@
+/** Gathers the figures of a simulated run, second by second. */
+import { BYTES_PER_US } from '../../../simulator/cluster/links.ts';
+import type { Machines } from '../../../simulator/cluster/machines.ts';
+import type { ModelSystem } from '../../../simulator/cluster/types.ts';
+import type { Second, SimulationFigures } from '../../model/simulation.ts';
+import type { SimulatedLoad } from './load.ts';
+
+const sum = (values: Iterable<number>) => [...values].reduce((all, value) => all + value, 0);
+const rounded = (share: number) => Math.round(1000 * share) / 1000;
+
+export class Figures {
+  readonly #machines: Machines;
+  readonly #system: ModelSystem;
+  readonly #timeline: Second[] = [];
+  readonly #beganMs = performance.now();
+  readonly #first: Counts;
+  #last: Counts;
+  /** Heals after which not all processes have caught up: when each was, and how far the first process had come. */
+  #heals: { readonly atUs: number; readonly progress: number }[] = [];
+  #recoveryUs: number | null = null;
+
+  /** At the beginning of the load. */
+  constructor(machines: Machines, system: ModelSystem) {
+    this.#machines = machines;
+    this.#system = system;
+    this.#first = this.#last = countsOf(machines);
+  }
+
+  /** In the last second of the load: the share in use of the main threads, the further ones or the cores, whichever is most. */
+  get processors(): number {
+    const { 'main thread': main = 0, 'signature threads': further = 0, cores = 0 } = this.#timeline.at(-1)?.used ?? {};
+    return Math.min(1, Math.max(main, further, cores));
+  }
+
+  /** After each second of the load. */
+  loaded(load: SimulatedLoad): void {
+    const [before, now] = [this.#last, countsOf(this.#machines)];
+    const us = 1e6 * this.#machines.count;
+    const [mainUs, threadsUs] = [sum(now.partUs) - sum(before.partUs), now.threadsUs - before.threadsUs];
+    const { cores, isShared } = this.#machines.hardware;
+    this.#last = now;
+    this.#timeline.push({
+      ...load.takeSecond(),
+      acceptedShare: rounded(this.#system.acceptedShare()),
+      used: {
+        'main thread': rounded(mainUs / us),
+        'signature threads': rounded(threadsUs / this.#machines.resources.threads / us),
+        cores: rounded((mainUs + threadsUs) / cores / (isShared ? 1e6 : us)),
+        network: rounded((now.bytes - before.bytes) / BYTES_PER_US / us),
+      },
+    });
+  }
+
+  healed(): void {
+    const progress = this.#progress();
+    this.#heals.push({ atUs: this.#machines.now, progress: Math.max(...progress) });
+  }
+
+  /** After each second of the run. */
+  look(): void {
+    if (this.#heals.length === 0) return;
+    const least = Math.min(...this.#progress());
+    this.#recoveryUs = Math.max(this.#recoveryUs ?? 0, this.#machines.now - this.#heals[0]!.atUs);
+    this.#heals = this.#heals.filter(({ progress }) => least <= progress);
+  }
+
+  /** @param parts names of the parts of the main threads' work */
+  result({ ended, failed }: SimulatedLoad, nodes: number, parts: readonly string[]): SimulationFigures {
+    const { accepted, final, terms, vertices, memoryBytesMax, storedBytes } = this.#system.figures();
+    const [first, last, seconds, { count }] = [this.#first, this.#last, this.#timeline.length, this.#machines];
+    return {
+      version: 1,
+      seconds,
+      wallSeconds: (performance.now() - this.#beganMs) / 1000,
+      served: ended - failed,
+      failed,
+      accepted: { p50: accepted.p50, p95: accepted.p95 },
+      final: { p50: final.p50, p95: final.p95 },
+      terms,
+      parts: Object.fromEntries(
+        parts.map((name, part) => [name, (last.partUs[part]! - first.partUs[part]!) / 1e6 / seconds / count]),
+      ),
+      messagesPerNodePerSecond: (last.messages - first.messages) / nodes / seconds,
+      bytesPerNodePerSecond: (last.bytes - first.bytes) / nodes / seconds,
+      memoryBytesPerNode: (memoryBytesMax * count) / nodes,
+      storedBytesPerSecond: storedBytes / seconds,
+      vertices,
+      recoverySeconds: this.#recoveryUs === null ? null : this.#recoveryUs / 1e6,
+      timeline: this.#timeline,
+    };
+  }
+
+  /** A process that is down has none. */
+  #progress(): number[] {
+    return this.#system.processes.map((each, index) => (this.#machines.isUp(index) ? each.progress() : -1));
+  }
+}
+
+type Counts = ReturnType<typeof countsOf>;
+
+function countsOf({ links, resources }: Machines) {
+  return {
+    messages: links.messages,
+    bytes: links.bytes,
+    partUs: [...resources.partUs],
+    threadsUs: resources.threadsUs,
+  };
+}

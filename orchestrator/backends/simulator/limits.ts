@@ -1,0 +1,95 @@
+/** Which scenarios the simulator can run. */
+
+import { getHeapStatistics } from 'node:v8';
+import { freeBytes } from '../../../kit/free_bytes.ts';
+import { listText } from '../../../kit/list_text.ts';
+import { plannedOperations } from '../../../loadtests/profiles.ts';
+import { MACHINES_MAX } from '../../../simulator/cluster/machines.ts';
+import { CLUSTER_MODELS } from '../../../simulator/cluster_models.ts';
+import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { lastHealMs } from '../../home/scenario/planned_faults.ts';
+import { processesOf } from '../../model/hosting.ts';
+import { processesIn } from '../../model/process_share.ts';
+import type { FaultPlan, Scenario } from '../../model/scenario.ts';
+import { formatValue } from '../../report/format.ts';
+import { RunDirectoryError } from '../../run/directory.ts';
+import { SIMULATED_FAULTS } from './cluster.ts';
+import { sizeOf } from './load.ts';
+import { networkOf } from './network.ts';
+
+const NODES_MAX = { exact: 1000, scaled: 10_000 };
+/** Three quarters of Node's heap, which has 4 GiB unless it is given more. */
+const MEMORY_BYTES_MAX = Math.max(3, Math.floor((0.75 * getHeapStatistics().heap_size_limit) / 2 ** 30)) * 2 ** 30;
+/** Prometheus needs room for its next segment and for the judge's copy. */
+const FREE_BYTES_MIN = 64 * 2 ** 20;
+
+/** The reason, with what to do; undefined when it can. */
+export function whyNotSimulated(loaded: LoadedScenario): string | undefined {
+  const { scenario } = loaded;
+  const { system, load, faults } = scenario;
+  const { mode } = scenario.simulator!;
+  const model = CLUSTER_MODELS.get(system);
+  if (model === undefined) return `it runs scenarios of ${listText([...CLUSTER_MODELS.keys()])} only`;
+  if (!model.scripts.includes(load.script))
+    return `it has no clients for ${load.script}, only for ${listText(model.scripts)}`;
+  if (load.closed !== undefined) return 'it needs a load with `rate` and `duration`';
+  for (const fault of faults) {
+    const { name, kind, parameters } = fault;
+    if (!SIMULATED_FAULTS.includes(kind)) return `fault "${name}" is ${kind}, and it has ${listText(SIMULATED_FAULTS)}`;
+    if (kind === 'message_duplication' && mode === 'scaled') return `fault "${name}" needs --mode exact`;
+    if (kind !== 'misbehave') continue;
+    if (!model.misbehaviours.includes(parameters.as!))
+      return `fault "${name}" is ${parameters.as}, and it has ${listText(model.misbehaviours)}`;
+    const refusal = model.refusal(mode, parameters.as!, hostileShare(scenario, fault));
+    if (refusal !== undefined) return `fault "${name}": ${refusal}`;
+  }
+  const profile = networkOf(loaded);
+  return typeof profile === 'string' ? profile : whyTooLarge(scenario);
+}
+
+/** Of all nodes, at most, while this fault is in force. Faults on one target share their nodes. */
+function hostileShare(scenario: Scenario, fault: FaultPlan): number {
+  const processes = processesOf(scenario);
+  const shares = new Map<string, number>();
+  for (const other of scenario.faults) {
+    const { kind, name, target, parameters } = other;
+    if (kind !== 'misbehave' || other.atMs >= lastHealMs(fault) || fault.atMs >= lastHealMs(other)) continue;
+    const key = target === 'any' ? name : target;
+    const struck = target === 'all' ? processes : (processesIn(target, processes)?.length ?? 1);
+    shares.set(key, Math.max(shares.get(key) ?? 0, (parameters.share ?? 1) * (struck / processes)));
+  }
+  return [...shares.values()].reduce((sum, share) => sum + share, 0);
+}
+
+function whyTooLarge(scenario: Scenario): string | undefined {
+  const { nodes, load } = scenario;
+  const { mode } = scenario.simulator!;
+  const [processes, operations, bytes] = [processesOf(scenario), plannedOperations(sizeOf(load)), memoryOf(scenario)];
+  const [count, memory] = [(value: number) => value.toLocaleString('en'), `about ${formatValue(bytes, 'bytes', 1)}`];
+  if (nodes > NODES_MAX[mode])
+    return `${count(nodes)} nodes would need ${memory}: the ${mode} mode has 1 to ${count(NODES_MAX[mode])}`;
+  if (processes > MACHINES_MAX)
+    return `${count(processes)} processes would need ${memory}: it has 1 to ${count(MACHINES_MAX)}; raise --host-nodes`;
+  if (bytes <= MEMORY_BYTES_MAX) return undefined;
+  return `${count(operations)} operations on ${count(processes)} processes would need ${memory}, and it has ${formatValue(MEMORY_BYTES_MAX, 'bytes')}: lower the rate, use --sample, or give Node more with NODE_OPTIONS=--max-old-space-size=MB`;
+}
+
+/** Roughly. In the exact mode each process keeps its archive; in the scaled one each has a list of signers for each round. */
+function memoryOf(scenario: Scenario): number {
+  const { nodes, load, simulator } = scenario;
+  const [processes, operations] = [processesOf(scenario), plannedOperations(sizeOf(load))];
+  const ofRun = 2e8 + operations * 600;
+  if (simulator!.mode === 'exact')
+    return ofRun + processes * (200 * operations + 100 * nodes + 4000 * load.ratePerSecond);
+  return ofRun + processes * (60 * nodes + 500 * processes + 300 * load.ratePerSecond);
+}
+
+/** @throws RunDirectoryError before the samples fill the disk */
+export async function refuseFullDisk(path: string, free = freeBytes): Promise<void> {
+  const bytes = await free(path);
+  if (bytes < FREE_BYTES_MIN)
+    throw new RunDirectoryError(
+      'RUN_DISK_FULL',
+      `only ${formatValue(bytes, 'bytes')} are left for the samples at ${path}: make room, set GAMEDAY_DIRECTORY to another disk, or simulate less with --sample`,
+    );
+}

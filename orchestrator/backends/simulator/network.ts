@@ -1,0 +1,33 @@
+/** The network of a simulated run. */
+import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { messageOf } from '../../../kit/errors.ts';
+import { listText } from '../../../kit/list_text.ts';
+import { type NetworkProfile, PROFILES, parseMatrix } from '../../../simulator/cluster/profiles.ts';
+import { readText } from '../../files/read_text.ts';
+import { YAML_LIMITS } from '../../files/yaml_limits.ts';
+import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { suggestion } from '../../model/problems.ts';
+
+/** By its name, or from a file beside the scenario. @returns the profile, or why there is none */
+export function networkOf(loaded: LoadedScenario): NetworkProfile | string {
+  const word = loaded.scenario.simulator!.network;
+  const known = PROFILES.get(word);
+  if (known !== undefined) return known;
+  const [file, names] = [resolve(loaded.home, dirname(loaded.file), word), [...PROFILES.keys()]];
+  if (!existsSync(file))
+    return `the network "${word}" is no file, and none of ${names.join(', ')}${suggestion(word, names)}`;
+  try {
+    const profile = parseMatrix(word, readText(file, YAML_LIMITS.rules.bytes));
+    return typeof profile === 'string' ? `${word}: ${profile}` : profile;
+  } catch (error) {
+    return `${word}: ${messageOf(error)}`;
+  }
+}
+
+/** `region (round trips of 0.09 to 2.2 ms)`, as far as so many machines reach. */
+export function describeNetwork({ name, places, roundTripMs }: NetworkProfile, machines: number): string {
+  const all = roundTripMs.slice(0, machines).flatMap((row) => row.slice(0, machines));
+  const where = machines < places.length ? `only ${listText(places.slice(0, machines))}; ` : '';
+  return `${name} (${where}round trips of ${[...new Set([Math.min(...all), Math.max(...all)])].join(' to ')} ms)`;
+}

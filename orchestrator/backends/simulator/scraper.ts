@@ -1,0 +1,60 @@
+/** Turns pages of metrics into samples as Prometheus would: with the target's labels, `up`, and a stale marker where a series ends. */
+import type { ExponentialHistogram } from '../../programs/prometheus/histogram.ts';
+import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/remote_write.ts';
+
+type Labels = Readonly<Record<string, string>>;
+/** Values by series, which is written as on a page: `name{label="value"}`. */
+export type Page = ReadonlyMap<string, number | ExponentialHistogram>;
+
+/** Of a target with `isSparse`: a value that has not changed is written only so often. Rules see the same. */
+const REPEAT_MS = 5000;
+
+/** @param text as prom-client writes it */
+export function pageOf(text: string, leftOut?: RegExp): Map<string, number> {
+  const page = new Map<string, number>();
+  for (const [, name, labels = '', value] of text.matchAll(/^(\w+)(\{.*?"\})? (\S+)/gm))
+    if (!leftOut?.test(name!)) page.set(name + labels, Number(value!.replace('Inf', 'Infinity')));
+  return page;
+}
+
+export class Target {
+  readonly #labels: Labels;
+  readonly #samples = new Map<string, WrittenSample[]>();
+  readonly #isSparse: boolean;
+  #last: Page = new Map();
+
+  /** @param isSparse for targets that have only gauges */
+  constructor(labels: Labels, isSparse = false) {
+    this.#labels = labels;
+    this.#isSparse = isSparse;
+  }
+
+  record(timeMs: number, page: Page): void {
+    const isWhole = !this.#isSparse || timeMs % REPEAT_MS === 0;
+    for (const [series, value] of page)
+      if (isWhole || this.#last.get(series) !== value)
+        this.#add(series, typeof value === 'number' ? { timeMs, value } : { timeMs, histogram: value });
+    for (const [series, value] of this.#last)
+      if (!page.has(series)) this.#add(series, { timeMs, stale: typeof value === 'number' ? 'float' : 'histogram' });
+    this.#last = page;
+  }
+
+  /** The samples since the last call. */
+  take(): WrittenSeries[] {
+    const taken = [...this.#samples].map(([series, samples]) => ({
+      labels: { ...labelsOf(series), ...this.#labels },
+      samples,
+    }));
+    this.#samples.clear();
+    return taken;
+  }
+
+  #add(series: string, sample: WrittenSample): void {
+    if (!this.#samples.get(series)?.push(sample)) this.#samples.set(series, [sample]);
+  }
+}
+
+function labelsOf(series: string): Labels {
+  const pairs = [...series.matchAll(/(\w+)=("(?:[^"\\]|\\.)*")/g)].map(([, name, value]) => [name, JSON.parse(value!)]);
+  return { __name__: series.split('{', 1)[0]!, ...Object.fromEntries(pairs) };
+}

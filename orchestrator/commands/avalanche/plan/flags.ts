@@ -1,0 +1,53 @@
+/** The command `plan`, with its help. */
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { duration, integerFrom } from '../../../backends/flag_values.ts';
+import type { ExitCode } from '../../../model/exit_code.ts';
+import { parseRate } from '../../../model/units.ts';
+import type { Context } from '../../cli/context.ts';
+import { examples } from '../../cli/help.ts';
+import type { PlanFlags } from './command.ts';
+import { CLOUDS } from './prices.ts';
+
+/** Twice the largest size that has figures. */
+const NODES_MAX = 20_000;
+const RATE_MAX = 1_000_000;
+const DURATION_MS_MAX = 365 * 86_400_000;
+
+export function addPlanCommand(program: Command, context: Context, done: (code: ExitCode) => void): void {
+  program
+    .command('plan')
+    .description('Estimate machines and cost of QR-Avalanche in a cloud')
+    .argument('[scenario]', 'Name, id or file of a scenario of avalanche (default: the target load of the size)')
+    .option('--nodes <count>', 'Number of nodes (default: as in the scenario, or 1000)', integerFrom(1, NODES_MAX))
+    .option('--host-nodes <count>', 'Number of nodes in each pod (default: as in the scenario, or 20)', integerFrom(1))
+    .addOption(new Option('--cloud <name>', 'Show only this cloud').choices(CLOUDS))
+    .option('--rate <rate>', 'Rate of the load, such as 500/s (default: as in the scenario)', rate)
+    .option('--duration <time>', 'Length of the load, such as 4h (default: as in the scenario)', length)
+    .option('--prices <file>', 'Your own prices, in the form of the file that a plan names')
+    .option('--json', 'Print JSON', false)
+    .addHelpText(
+      'after',
+      examples(
+        'gameday plan --nodes 10000',
+        'gameday plan --nodes 5000 --cloud gcp --duration 24h',
+        'gameday plan avalanche/scale/SK-003 --cloud aws',
+      ),
+    )
+    .action(async (scenario: string | undefined, flags: PlanFlags) =>
+      done(await (await import('./command.ts')).planCommand(context, scenario, flags)),
+    );
+}
+
+/** A second; a bare number is that, too. */
+function rate(text: string): number {
+  const value = parseRate(text) ?? parseRate(`${text}/s`) ?? 0;
+  if (value === 0 || value > RATE_MAX)
+    throw new InvalidArgumentError(`Expected a rate such as 500/s, above 0 and at most ${RATE_MAX}/s.`);
+  return value;
+}
+
+function length(text: string): number {
+  const milliseconds = duration(text);
+  if (milliseconds > DURATION_MS_MAX) throw new InvalidArgumentError('Expected at most 365d.');
+  return milliseconds;
+}

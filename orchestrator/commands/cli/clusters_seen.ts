@@ -1,0 +1,64 @@
+/** The clusters that `up` started and the processes that were left over, as far as the working directory knows of them. */
+import { existsSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { StandingClusters } from '../../backends/processes/standing.ts';
+import { findLeftovers, type Leftover, type LeftoverSearch } from '../../programs/process/leftovers.ts';
+import { type Context, standingClusters } from './context.ts';
+
+/** It runs, or its data are kept. */
+export interface ClusterSeen {
+  readonly name: string;
+  readonly clusters: StandingClusters;
+  /** Absent for Gameday's own systems. */
+  readonly manifestFile?: string;
+}
+
+/** Those of the working directory, then those of systems that were used from here. Two of one name are both there. */
+export function clustersSeen({ directories: { data } }: Pick<Context, 'directories'>): ClusterSeen[] {
+  const own = [data.own, ...data.others().map((other) => other.data.own)].flatMap(clustersIn);
+  // An earlier version left them there; Gameday's own systems belong to whoever works in that folder.
+  const earlier = clustersIn(data.earlier).filter(({ manifestFile }) => manifestFile !== undefined);
+  const seen = new Map(
+    [...earlier, ...own.reverse()].map((cluster) => [cluster.manifestFile ?? cluster.name, cluster]),
+  );
+  return [...seen.values()].reverse();
+}
+
+function clustersIn(base: string): ClusterSeen[] {
+  const clusters = new StandingClusters(base);
+  return clusters.names().map((name) => {
+    const recorded = clusters.read(name)?.manifestFile;
+    if (recorded === undefined) return { name, clusters };
+    // The folder may have been moved since.
+    const beside = join(dirname(base), basename(recorded));
+    return { name, clusters, manifestFile: existsSync(beside) ? beside : recorded };
+  });
+}
+
+/** With those of Gameday's own systems that never came up. */
+export function allClusters(context: Context): ClusterSeen[] {
+  const own = context.systems.names().map((name) => ({ name, clusters: standingClusters(context) }));
+  return [...clustersSeen(context), ...own];
+}
+
+/** The `.gameday` of the working directory, and of the systems that were used from here. */
+export function basesSeen({ directories: { data } }: Pick<Context, 'directories'>): string[] {
+  const places = [data, ...data.others().map((other) => other.data)];
+  return [...new Set(places.flatMap(({ base, own }) => [base, own]))];
+}
+
+/** Of killed runs, and of every cluster that `up` started. */
+export function leftoversSeen(context: Pick<Context, 'directories'>): LeftoverSearch {
+  const searches = basesSeen(context).map(findLeftovers);
+  const standing = clustersSeen(context).filter(({ name, clusters }) => clusters.running(name).length > 0);
+  const leftovers = [...searches.flatMap((search) => search.leftovers), ...standing.flatMap(leftoversOf)];
+  const alive = searches.flatMap((search) => search.alive);
+  return {
+    leftovers: [...new Map(leftovers.map((leftover) => [leftover.pid, leftover])).values()],
+    alive: [...new Map(alive.map((run) => [run.runId, run])).values()],
+  };
+}
+
+export function leftoversOf({ name, clusters }: ClusterSeen): Leftover[] {
+  return findLeftovers(clusters.baseOf(name)).leftovers.filter(({ runId }) => runId === `up-${name}`);
+}

@@ -1,0 +1,93 @@
+import { join, sep } from 'node:path';
+import { StandingClusters } from '../../backends/processes/standing.ts';
+import type { Systems } from '../../home/manifest/systems.ts';
+import type { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
+import { pathFrom, shellWord } from '../../model/shell_word.ts';
+import type { RunDirectories } from '../../run/directory.ts';
+import type { SignalWatch } from './signals.ts';
+import type { Terminal } from './terminal.ts';
+
+/** In a folder with a file of this name no command needs `--system`. */
+export const MANIFEST = 'system.ts';
+
+/** What a command works with; made once in `main.ts`. */
+export interface Context {
+  /** The project's root. */
+  readonly root: string;
+  readonly workingDirectory: string;
+  readonly terminal: Terminal;
+  readonly systems: Systems;
+  readonly catalogue: ScenarioCatalogue;
+  readonly directories: RunDirectories;
+  readonly signals: SignalWatch;
+  /** Whether npx, or a script of a user's package.json, started this process: then the program need not be on the PATH. */
+  readonly isCalledByNpm?: boolean;
+}
+
+/** Where the command was typed, and how. */
+export type Place = Pick<Context, 'root' | 'workingDirectory' | 'isCalledByNpm'>;
+
+/** How the program is called from here. In a clone of Gameday, too, npx finds it; elsewhere it might ask the registry for the package. */
+export function programName(place: Place): string {
+  return place.isCalledByNpm || isInside(place) ? 'npx gameday' : 'gameday';
+}
+
+/** `bombarder` is a program of its own in a clone only. */
+function bombarderName(place: Place): string {
+  return isInside(place) ? 'npx bombarder' : `${programName(place)} bombarder`;
+}
+
+function isInside({ root, workingDirectory }: Place): boolean {
+  return `${workingDirectory}${sep}`.startsWith(root + sep);
+}
+
+/**
+ * A command about one system, as it can be typed here: `gameday up kv`, `gameday up --system my/system.ts`.
+ * @param rest what follows, such as `--links`
+ */
+export function commandFor(context: Context, command: string, system: string, rest = ''): string {
+  const { manifestFile } = context.systems;
+  const named =
+    manifestFile === undefined
+      ? `${programName(context)} ${command} ${system}`
+      : commandOn(context, command, manifestFile);
+  return `${named.trimEnd()} ${rest}`.trimEnd();
+}
+
+/** The same for the system of a manifest: in its folder nothing has to name it. */
+export function commandOn(context: Context, command: string, manifestFile: string): string {
+  const isHere = manifestFile === join(context.workingDirectory, MANIFEST);
+  return `${programName(context)} ${command}${isHere ? '' : ` --system ${pathWord(context, manifestFile)}`}`;
+}
+
+/** The clusters that `up` started, of the chosen systems. */
+export function standingClusters({ directories: { data }, systems: { manifestFile } }: Context): StandingClusters {
+  return new StandingClusters(data.own, manifestFile === undefined ? undefined : { base: data.earlier, manifestFile });
+}
+
+/** Lines for stdout: a command's result. */
+export function print(context: Context, text: string): void {
+  context.terminal.stdout.write(`${text}\n`);
+}
+
+/** Lines for stderr: progress, hints, warnings. */
+export function note(context: Context, text: string): void {
+  context.terminal.stderr.write(`${withProgramNames(context, text)}\n`);
+}
+
+/** Messages name commands as `gameday check` and `bombarder verify`; this is how they can be typed here. */
+export function withProgramNames(place: Place, text: string): string {
+  return text
+    .replaceAll(/(?<![\w/.-]|npx )gameday (?=[a-z]|--help)/g, `${programName(place)} `)
+    .replaceAll(/(?<![\w/.-]|npx |gameday )(?:npx )?bombarder (?=[a-z]|--help)/g, `${bombarderName(place)} `);
+}
+
+/** With `--json` the only thing on stdout. */
+export function printJson(context: Context, document: unknown): void {
+  print(context, JSON.stringify(document, null, 2));
+}
+
+/** A path as a person would write it here. */
+export function pathWord({ workingDirectory }: Pick<Context, 'workingDirectory'>, path: string): string {
+  return shellWord(pathFrom(workingDirectory, path));
+}

@@ -1,0 +1,84 @@
+import { describe, expect, test } from '@jest/globals';
+import type { Command } from 'commander';
+import { createBombarder } from '../kv/program.ts';
+import { createProgram } from '../program.ts';
+import { root } from '../testing/command_line.ts';
+import type { Context } from './context.ts';
+import { createTerminal } from './terminal.ts';
+
+/** Of a terminal with so many columns; without any, as in a pipe. */
+function programs(columns?: number) {
+  const written: string[] = [];
+  const stream = {
+    ...(columns === undefined ? {} : { isTTY: true, columns }),
+    write: (text: string) => written.push(text),
+  };
+  const context = { root, workingDirectory: root, terminal: createTerminal(stream, stream, {}) } as Context;
+  const all = [createProgram, createBombarder].map((create) => create(context, '1.2.3', () => undefined));
+  const help = (command: Command) => {
+    written.length = 0;
+    command.outputHelp();
+    return written.join('');
+  };
+  return { commands: all.flatMap(withCommands), help };
+}
+
+function withCommands(command: Command): Command[] {
+  return [command, ...command.commands.flatMap(withCommands)];
+}
+
+const { commands, help } = programs();
+
+describe.each(
+  commands.map((command) => [`${command.parent?.name() ?? ''} ${command.name()}`.trim(), command] as const),
+)('%s --help', (_, command) => {
+  test('fits into 80 columns', () => {
+    expect(
+      help(command)
+        .split('\n')
+        .filter((line) => line.length > 80),
+    ).toEqual([]);
+  });
+
+  test('explains every argument and option', () => {
+    for (const { description } of [...command.options, ...command.registeredArguments])
+      expect(description).toMatch(/\S/);
+  });
+});
+
+test('a command is described in one line', () => {
+  for (const command of commands)
+    for (const { name, description } of command.commands.map((each) => ({
+      name: each.name(),
+      description: each.description(),
+    })))
+      expect(help(command)).toMatch(
+        new RegExp(`^  ${name} +${description.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}$`, 'm'),
+      );
+});
+
+test('a terminal is used up to 100 columns', () => {
+  const longest = (columns: number) => {
+    const other = programs(columns);
+    const run = other.commands.find((command) => command.name() === 'run')!;
+    return Math.max(
+      ...other
+        .help(run)
+        .split('\n')
+        .map((line) => line.length),
+    );
+  };
+  expect(longest(90)).toBeLessThanOrEqual(90);
+  expect(longest(90)).toBeGreaterThan(80);
+  expect(longest(300)).toBeLessThanOrEqual(100);
+});
+
+test('gameday --help has groups, the variables that matter, and the way to the manual', () => {
+  const text = help(commands[0]!);
+  const headings = text.split('\n').filter((line) => /^\S.*:$/.test(line));
+  expect(headings).toEqual([
+    ...['Options:', 'Start here:', 'Scenarios:', 'Clusters:', 'Reports:', 'More:'],
+    ...['Environment variables:', 'Exit codes:', 'Examples:'],
+  ]);
+  for (const part of ['GAMEDAY_DIRECTORY', 'GAMEDAY_MIRROR', 'Manual: README.md']) expect(text).toContain(part);
+});

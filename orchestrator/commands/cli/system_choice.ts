@@ -1,0 +1,193 @@
+/**
+ * Which systems a command is about: those that `--system` names, else the one of the manifest in the working directory, else Gameday's own.
+ * Names of Gameday's own systems, scenarios and alerts mean the same in every folder.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { ruleFiles, Systems, UnknownSystemError } from '../../home/manifest/systems.ts';
+import { readRules } from '../../home/rules/catalogue.ts';
+import { type CatalogueEntry, ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
+import { UsageError } from '../../model/exit_code.ts';
+import { pathFrom } from '../../model/shell_word.ts';
+import { RunDirectories } from '../../run/directory.ts';
+import { type ClusterSeen, clustersSeen } from './clusters_seen.ts';
+import { type Context, commandFor, MANIFEST, standingClusters } from './context.ts';
+
+export interface SystemFlags {
+  /** A name, or the path of a manifest. */
+  readonly system?: string;
+  /** Base URLs of nodes that run elsewhere. */
+  readonly targets?: readonly string[];
+  /** Where the nodes run; as processes unless given. */
+  readonly backend?: 'processes' | 'compose' | 'kubernetes' | 'simulator';
+}
+
+/** What else a command line names, and what may belong to Gameday's own systems. */
+export interface Named {
+  readonly scenarios?: readonly string[];
+  readonly alerts?: readonly string[];
+}
+
+/** One system, with the context in which it is known by this name. */
+export interface ChosenSystem {
+  readonly context: Context;
+  readonly name: string;
+}
+
+/** A name has neither a separator nor an ending. */
+function isPath(word: string): boolean {
+  return /[/\\]|\.[cm]?[jt]s$/.test(word);
+}
+
+/** What matches none of these is another program's file of that name, and is not run. A manifest that lacks its default export is told so. */
+const LOOKS_LIKE_A_MANIFEST = /\bdefault\b|\bmodule\.exports\b|\bSystemManifest\b|\bversion: *1\b/;
+
+/** The manifest in the working directory; absolute. Those of Gameday's own systems are in `services/`, and have the project's root as their home. */
+export function manifestHere({
+  root,
+  workingDirectory,
+}: Pick<Context, 'root' | 'workingDirectory'>): string | undefined {
+  const file = join(workingDirectory, MANIFEST);
+  if (dirname(workingDirectory) === join(root, 'services') || !existsSync(file)) return undefined;
+  return LOOKS_LIKE_A_MANIFEST.test(readFileSync(file, 'utf8')) ? file : undefined;
+}
+
+/** The same command on other systems, whose home they bring with them. */
+function on(context: Context, systems: Systems): Context {
+  const { home, manifestFile } = systems;
+  const { data } = context.directories;
+  const directories =
+    manifestFile === undefined ? context.directories : new RunDirectories(data.ofManifest(manifestFile));
+  const chosen = { ...context, systems, directories };
+  return { ...chosen, catalogue: new ScenarioCatalogue(home, commandFor(chosen, 'list', '')) };
+}
+
+/**
+ * The context of the chosen systems.
+ * @throws ManifestError, UnknownSystemError
+ */
+export async function contextOf(
+  context: Context,
+  { system, targets, backend = 'processes' }: SystemFlags,
+  named: Named = {},
+): Promise<Context> {
+  const chosen = system === undefined ? await contextHere(context, named) : (await oneSystem(context, system)).context;
+  if (backend !== 'processes' && targets !== undefined)
+    throw new UsageError(`give either --backend ${backend} or --targets`);
+  if (backend === 'compose') return on(chosen, await chosen.systems.inContainers());
+  return targets === undefined ? chosen : on(chosen, await chosen.systems.at(targets));
+}
+
+async function contextHere(context: Context, { scenarios = [], alerts = [] }: Named): Promise<Context> {
+  const file = manifestHere(context);
+  if (file === undefined || (scenarios.length > 0 && areOwnScenarios(context, file, scenarios))) return context;
+  const here = on(context, await Systems.file(MANIFEST, context.workingDirectory));
+  return alerts.length > 0 && (await areOwnAlerts(context, here, alerts)) ? context : here;
+}
+
+/** Whether the words stand for scenarios of Gameday's own systems; what is unknown belongs to the home. */
+function areOwnScenarios(context: Context, manifestFile: string, words: readonly string[]): boolean {
+  const find = (catalogue: ScenarioCatalogue): readonly CatalogueEntry[] | undefined => {
+    try {
+      return catalogue.find(words, context.workingDirectory);
+    } catch {
+      return undefined;
+    }
+  };
+  const entries = find(new ScenarioCatalogue(dirname(manifestFile))) ?? find(context.catalogue) ?? [];
+  return entries.length > 0 && entries.every(({ system }) => context.systems.names().includes(system));
+}
+
+/** Whether Gameday's own rules have the alerts, and the home has none of them. */
+async function areOwnAlerts(context: Context, here: Context, names: readonly string[]): Promise<boolean> {
+  const { root } = context;
+  const rulesOf = async ({ systems }: Context) => (await systems.manifests()).flatMap(({ files }) => files.rules);
+  const ofHome = await readRules(
+    root,
+    (await rulesOf(here)).map((rules) => join(here.systems.home, rules)),
+  );
+  if (names.some((name) => ofHome.alerts.has(name))) return false;
+  const own = await readRules(root, ruleFiles(root, context.systems.home, await rulesOf(context)));
+  return names.every((name) => own.alerts.has(name));
+}
+
+/** The one system that the command line names, by its name or by its manifest. @throws ManifestError, UnknownSystemError */
+export async function oneSystem(context: Context, word: string): Promise<ChosenSystem> {
+  if (isPath(word)) return systemOf(context, word);
+  const here = manifestHere(context);
+  const isOwn = context.systems.names().includes(word);
+  if (here !== undefined && !isOwn && (await isNamed(context, here, word))) return systemOf(context, here);
+  const { manifestFile } = clustersSeen(context).find(({ name }) => name === word) ?? {};
+  if (manifestFile !== undefined) return systemOf(context, manifestFile);
+  if (!isOwn)
+    for (const other of context.directories.data.others())
+      if (await isNamed(context, other.manifestFile, word)) return systemOf(context, other.manifestFile);
+  if (!isOwn) throw new UnknownSystemError(word, [...(await namesHere(context, here)), ...context.systems.names()]);
+  return { context, name: word };
+}
+
+async function systemOf(context: Context, manifestFile: string): Promise<ChosenSystem> {
+  const { workingDirectory } = context;
+  const word = pathFrom(workingDirectory, resolve(workingDirectory, manifestFile));
+  const chosen = on(context, await Systems.file(word, workingDirectory));
+  return { context: chosen, name: chosen.systems.names()[0]! };
+}
+
+async function namesHere(context: Context, manifestFile: string | undefined): Promise<readonly string[]> {
+  if (manifestFile === undefined) return [];
+  return (await Systems.file(manifestFile, context.workingDirectory).catch(() => undefined))?.names() ?? [];
+}
+
+async function isNamed(context: Context, manifestFile: string, name: string): Promise<boolean> {
+  // What is wrong with a manifest is said when its system is asked for, and not when another one may be meant.
+  const systems = await Systems.file(manifestFile, context.workingDirectory).catch(() => undefined);
+  return systems?.names()[0] === name;
+}
+
+/** The system that was named, else that of the manifest here, else the only one that is up. @throws UsageError when there is none, or more than one */
+export async function standingSystem(context: Context, word: string | undefined): Promise<ChosenSystem> {
+  if (word !== undefined) return oneSystem(context, word);
+  const here = manifestHere(context);
+  const up = clustersSeen(context).filter(({ name, clusters }) => clusters.running(name).length > 0);
+  if (here !== undefined) {
+    const chosen = await oneSystem(context, here);
+    // Another one that is up is meant only when this one is not.
+    if (up.length !== 1 || standingClusters(chosen.context).running(chosen.name).length > 0) return chosen;
+  }
+  if (up.length > 1)
+    throw new UsageError(`name one of the systems that are running: ${up.map(({ name }) => name).join(', ')}`);
+  const names = context.systems.names();
+  if (up.length === 0 && names.length > 1)
+    throw new UsageError(`no system is running: start one with \`${commandFor(context, 'up', names[0]!)}\``);
+  const [{ name, manifestFile } = { name: names[0]!, manifestFile: undefined }] = up;
+  return oneSystem(context, manifestFile ?? name);
+}
+
+/** The cluster of one system. What is up can be ended by its name, whatever has become of its manifest. */
+export async function clusterNamed(context: Context, word: string): Promise<ClusterSeen> {
+  try {
+    const { context: chosen, name } = await oneSystem(context, word);
+    return { name, clusters: standingClusters(chosen) };
+  } catch (error) {
+    const seen = clustersSeen(context).find(({ name }) => name === word);
+    if (seen === undefined) throw error;
+    return seen;
+  }
+}
+
+/** Every system that may be up, by a word for `oneSystem`: in the folder of a manifest its own, and others that run; elsewhere all. */
+export function systemsSeen(context: Context): string[] {
+  const seen = clustersSeen(context).map(({ name, clusters, manifestFile }) => ({
+    name,
+    clusters,
+    word: manifestFile ?? name,
+  }));
+  const here = manifestHere(context);
+  if (here !== undefined) {
+    const others = seen.filter(({ name, clusters, word }) => word !== here && clusters.running(name).length > 0);
+    return [here, ...others.map(({ word }) => word)];
+  }
+  const own = context.systems.names().map((name) => ({ name, word: name }));
+  const words = new Map([...own, ...seen].map(({ name, word }) => [word, name]));
+  return [...words].sort(([, a], [, b]) => (a < b ? -1 : 1)).map(([word]) => word);
+}

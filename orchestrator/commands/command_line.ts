@@ -1,0 +1,91 @@
+/** Runs one command line: the only place that reads the environment, handles signals and decides the exit code. */
+import { join, resolve } from 'node:path';
+import { type Command, CommanderError } from 'commander';
+import { DataDirectory } from '../files/data_directory.ts';
+import { Systems } from '../home/manifest/systems.ts';
+import { PROJECT_ROOT, projectVersion } from '../home/project.ts';
+import { ScenarioCatalogue } from '../home/scenario/catalogue.ts';
+import { EXIT, type ExitCode, exitCodeOfError } from '../model/exit_code.ts';
+import { RunDirectories } from '../run/directory.ts';
+import { type Context, type Place, withProgramNames } from './cli/context.ts';
+import { errorDocument } from './cli/error_document.ts';
+import { SignalWatch } from './cli/signals.ts';
+import { manifestHere } from './cli/system_choice.ts';
+import { createTerminal } from './cli/terminal.ts';
+
+/** Set by bin/handover.mjs and `scale`: the process with which this one ends. */
+const LAUNCHER_VARIABLE = 'GAMEDAY_LAUNCHER';
+
+/** A program's commands; `done` receives the exit code of the one that ran. */
+export type CreateProgram = (
+  context: Context,
+  version: string,
+  done: (code: ExitCode) => void,
+  environment: NodeJS.ProcessEnv,
+) => Command;
+
+export async function runCommandLine(createProgram: CreateProgram): Promise<ExitCode> {
+  const terminal = createTerminal(process.stdout, process.stderr, process.env);
+  const place = { root: PROJECT_ROOT, workingDirectory: process.cwd(), isCalledByNpm: isCalledByNpm(process.env) };
+  const write = (text: string) => terminal.stderr.write(`${text}\n`);
+  const complaint = (error: unknown) => terminal.errColors.red(withProgramNames(place, describe(error)));
+  const signals = new SignalWatch((message) => write(`\n${withProgramNames(place, message)}`));
+  guard(signals, (error) => write(`\n${complaint(error)}`));
+  let exitCode: ExitCode = EXIT.pass;
+  const context = {
+    ...{ ...place, terminal, signals },
+    systems: await Systems.project(PROJECT_ROOT),
+    catalogue: new ScenarioCatalogue(PROJECT_ROOT),
+    directories: new RunDirectories(dataDirectory(place, process.env.GAMEDAY_DIRECTORY)),
+  };
+  const done = (code: ExitCode) => {
+    exitCode = code;
+  };
+  const program = createProgram(context, projectVersion(PROJECT_ROOT), done, process.env);
+  try {
+    if (process.argv.length <= 2) program.outputHelp();
+    else await program.parseAsync(process.argv);
+    return exitCode;
+  } catch (error) {
+    // Commander has written its own message.
+    if (!(error instanceof CommanderError)) write(complaint(error));
+    const code = exitCodeOfError(error);
+    // No command throws after it has printed its document.
+    if (process.argv.includes('--json') && code !== EXIT.pass) {
+      const document = errorDocument(error, code, (message) => withProgramNames(place, message));
+      terminal.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
+    }
+    return code;
+  }
+}
+
+/** Scripts of Gameday's own package.json are left out: in a clone its place says enough. */
+function isCalledByNpm({ npm_command: command, npm_package_json: file }: NodeJS.ProcessEnv): boolean {
+  return command === 'exec' || (file !== undefined && file !== join(PROJECT_ROOT, 'package.json'));
+}
+
+function dataDirectory(place: Place, named: string | undefined): DataDirectory {
+  const { root, workingDirectory } = place;
+  return named ? DataDirectory.named(resolve(named), manifestHere(place)) : DataDirectory.near(workingDirectory, root);
+}
+
+/** What would end this process at once, and leave a run's children behind. */
+function guard(signals: SignalWatch, complain: (error: unknown) => void): void {
+  // A reader that goes away (`| head`, a closed terminal) loses lines, nothing else.
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
+  process.on('uncaughtException', (error) => {
+    signals.endChildren();
+    complain(error);
+    process.exit(EXIT.couldNotRun);
+  });
+  const launcher = Number(process.env[LAUNCHER_VARIABLE]);
+  delete process.env[LAUNCHER_VARIABLE];
+  // The variable may come from further up, where it meant another process.
+  if (launcher === process.ppid) signals.followLauncher(launcher);
+}
+
+function describe(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  const expected = typeof (error as { readonly code?: unknown }).code === 'string';
+  return expected ? error.message : (error.stack ?? error.message);
+}

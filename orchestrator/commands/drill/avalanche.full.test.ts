@@ -1,0 +1,3 @@
+import { testDrills } from '../../testing/drills.ts';
+
+testDrills('avalanche', 'AvalancheFinalityStalled');

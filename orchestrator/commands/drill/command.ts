@@ -1,0 +1,194 @@
+/** `drill`: proves alerts red under their faults and green on a healthy run. */
+
+import { join, resolve } from 'node:path';
+import { ruleFiles } from '../../home/manifest/systems.ts';
+import { scenarioLoader } from '../../home/project.ts';
+import { readRules } from '../../home/rules/catalogue.ts';
+import type { RuleSet } from '../../home/rules/rule_set.ts';
+import { seriesRules } from '../../home/rules/series_rules.ts';
+import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { formatDuration } from '../../model/duration.ts';
+import { EXIT, type ExitCode, exitCodeOfRun, UsageError, worstExitCode } from '../../model/exit_code.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { type Routes, readRoutes } from '../../programs/alertmanager/routes.ts';
+import { type Context, note, print, printJson, programName } from '../cli/context.ts';
+import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
+import { columns } from '../cli/terminal.ts';
+import { runOne } from '../run/command.ts';
+import { DrillLedger } from './ledger.ts';
+import { causeOf, type DrillOutcome, describeFault, drillOutcome } from './outcome.ts';
+import { withPaging } from './paged.ts';
+import { type Drill, expectedMs, healthyBeside, planDrills } from './plan.ts';
+import { drillTable } from './table.ts';
+
+export interface DrillFlags extends SystemFlags {
+  readonly all: boolean;
+  readonly list: boolean;
+  readonly json: boolean;
+  /** False with `--no-healthy`: red only. */
+  readonly healthy: boolean;
+  readonly page: boolean;
+  /** An Alertmanager configuration to use instead of Gameday's. */
+  readonly routes?: string;
+  readonly seed?: number;
+  readonly keep: boolean;
+}
+
+/** A drill with its scenario read and checked. */
+interface LoadedDrill extends Drill {
+  readonly loaded: LoadedScenario;
+}
+
+export async function drillCommand(command: Context, names: readonly string[], flags: DrillFlags): Promise<ExitCode> {
+  if (names.length === 0 && !flags.all && !flags.list)
+    throw new UsageError(`name alerts, or give --all: \`${programName(command)} drill --list\` shows them`);
+  if (names.length > 0 && flags.all) throw new UsageError('give either names of alerts or --all');
+  const context = await contextOf(command, flags, { alerts: names });
+  const loaded = await loadDrills(context, planDrills(await drilledRules(context, names), names));
+  // A manifest's file brings a home of its own; a name chooses among the systems of one home.
+  const isChosen = ({ scenario }: LoadedScenario) =>
+    names.length > 0 ||
+    context.systems.manifestFile !== undefined ||
+    scenario.system === (flags.system ?? scenario.system);
+  const drills = loaded.filter((drill) => isChosen(drill.loaded));
+  if (flags.list) return list(context, drills, flags);
+  if (drills.length === 0) {
+    note(context, 'no alert has a drill here, so nothing is proven: name one in the annotation `drill` of its rule');
+    return EXIT.inconclusive;
+  }
+  const healthy = flags.healthy ? await loadHealthy(context, drills) : [];
+  const routes = flags.page ? routesOf(context, flags) : undefined;
+  showPlan(context, drills, healthy);
+  const runs = await runAll(context, [...healthy, ...drills.map(({ loaded }) => loaded)], flags, routes);
+  const outcomes = drills.flatMap(({ scenario, alerts }) => {
+    const run = runs.get(scenario);
+    if (run === undefined) return [];
+    const healthyRun = runs.get(healthyBeside(scenario));
+    const criteria = run.verdict?.criteria ?? [];
+    return alerts.map((alert) => withPaging(drillOutcome(alert, scenario, run, healthyRun), run.paging, criteria));
+  });
+  new DrillLedger(context.directories.data.own).note(outcomes);
+  const exitCode = exitCodeOf(outcomes, [...runs.values()]);
+  const directories = [...runs.values()].map(({ id }) => join(context.directories.base, 'runs', id));
+  if (flags.json) printJson(context, { exitCode, drills: outcomes, directories });
+  else if (outcomes.length > 0) print(context, `\n${drillTable(outcomes, context.terminal.outColors)}`);
+  if (context.signals.signal.aborted && !flags.json) note(context, 'interrupted: not all drills have run');
+  return exitCode;
+}
+
+function routesOf({ root, workingDirectory }: Context, { routes }: DrillFlags): Routes {
+  return readRoutes(resolve(workingDirectory, routes ?? join(root, 'alerts/alertmanager.yml')));
+}
+
+/** The alerting rules of every system, by name. */
+export async function allRules({ root, systems }: Context): Promise<RuleSet['alerts']> {
+  const manifests = await systems.manifests();
+  const own = manifests.flatMap(({ files }) => files.rules);
+  const series = manifests.flatMap(seriesRules);
+  return (await readRules(root, ruleFiles(root, systems.home, own), series)).alerts;
+}
+
+/** Those that were named; without names those whose drills this home has: a shared alert may be drilled elsewhere. */
+async function drilledRules(context: Context, names: readonly string[]): Promise<RuleSet['alerts']> {
+  const rules = await allRules(context);
+  if (names.length > 0) return rules;
+  const here = new Set(context.catalogue.list().map(({ name }) => name));
+  return new Map([...rules].filter(([, named]) => named.some(({ annotations }) => here.has(annotations.drill ?? ''))));
+}
+
+async function loadDrills(context: Context, drills: readonly Drill[]): Promise<LoadedDrill[]> {
+  // One after the other: mistakes are reported in the order of the rules.
+  const found: LoadedDrill[] = [];
+  for (const drill of drills) found.push({ ...drill, loaded: await loadScenario(context, drill.scenario) });
+  return found;
+}
+
+async function loadHealthy(context: Context, drills: readonly Drill[]): Promise<LoadedScenario[]> {
+  const names = [...new Set(drills.map(({ scenario }) => healthyBeside(scenario)))];
+  return Promise.all(names.map((name) => loadScenario(context, name)));
+}
+
+async function loadScenario(context: Context, name: string): Promise<LoadedScenario> {
+  const [entry] = context.catalogue.find([name], context.systems.home);
+  const loaded = await scenarioLoader(context.root, context.systems).load(entry!.file, { ci: true, timeScale: 1 });
+  if (loaded.scenario.simulator === undefined) return loaded;
+  throw new UsageError(`${name} runs in the simulator, and a drill needs real nodes`);
+}
+
+function faultsText({ loaded }: LoadedDrill): string {
+  const { faults, load } = loaded.scenario;
+  return faults.length === 0 ? `load ${load.script}` : faults.map(describeFault).join(', ');
+}
+
+function list(context: Context, drills: readonly LoadedDrill[], flags: DrillFlags): ExitCode {
+  const rows = drills.flatMap((drill) =>
+    drill.alerts.map((alert) => {
+      const { scenario } = drill.loaded;
+      const during = scenario.criteria.find((each) => each.alert === alert)?.during;
+      return { alert, scenario: drill.scenario, fault: causeOf(during, scenario) };
+    }),
+  );
+  if (flags.json) printJson(context, { drills: rows });
+  else {
+    const { outColors } = context.terminal;
+    const cells = rows.map(({ alert, scenario, fault }) => [alert, scenario, fault]);
+    const paint = (cell: string, _column: number, row: number) => (row === 0 ? outColors.dim(cell) : cell);
+    print(context, columns([['alert', 'drill', 'fault'], ...cells], paint));
+  }
+  return EXIT.pass;
+}
+
+function showPlan(context: Context, drills: readonly LoadedDrill[], healthy: readonly LoadedScenario[]): void {
+  const line = (name: string, { scenario }: LoadedScenario, what: string) => [
+    name,
+    formatDuration(expectedMs(scenario)),
+    what,
+  ];
+  const rows = [
+    ...healthy.map((loaded) => line(nameOf(loaded), loaded, 'no fault: every alert must stay silent')),
+    ...drills.map((drill) => line(drill.scenario, drill.loaded, `${faultsText(drill)}: ${drill.alerts.join(', ')}`)),
+  ];
+  const totalMs = [...healthy, ...drills.map(({ loaded }) => loaded)].reduce(
+    (sum, { scenario }) => sum + expectedMs(scenario),
+    0,
+  );
+  note(
+    context,
+    `${columns(rows)}\n${rows.length} ${rows.length === 1 ? 'run' : 'runs'}, about ${formatDuration(totalMs)} in total\n`,
+  );
+}
+
+/** `kv/drills/healthy`, as annotations name a scenario. */
+function nameOf({ file }: LoadedScenario): string {
+  return file.replace(/^scenarios[/\\]|\.ya?ml$/g, '').replaceAll('\\', '/');
+}
+
+/** Records by the scenario's name; those that an interruption left out are missing. */
+async function runAll(
+  context: Context,
+  scenarios: readonly LoadedScenario[],
+  flags: DrillFlags,
+  routes: Routes | undefined,
+): Promise<Map<string, RunRecord>> {
+  const records = new Map<string, RunRecord>();
+  const { seed, keep } = flags;
+  for (const loaded of scenarios) {
+    if (context.signals.signal.aborted) break;
+    const { record } = await runOne(context, loaded, { keep, seed }, { routes });
+    // All other runs would end the same way.
+    if (record.error?.code === 'ROUTES_INVALID') throw new UsageError(record.error.message);
+    records.set(nameOf(loaded), record);
+  }
+  return records;
+}
+
+const EXIT_OF = { pass: EXIT.pass, fail: EXIT.fail, inconclusive: EXIT.inconclusive } as const;
+
+/** What the chosen alerts did counts, not the other criteria of their scenarios; and runs that never came to a verdict. */
+function exitCodeOf(outcomes: readonly DrillOutcome[], runs: readonly RunRecord[]): ExitCode {
+  const broken = runs.filter(({ error, interrupted }) => error !== undefined || interrupted !== undefined);
+  return worstExitCode([
+    ...outcomes.map(({ result }) => EXIT_OF[result]),
+    ...broken.map((record) => exitCodeOfRun(record, false)),
+  ]);
+}

@@ -1,0 +1,61 @@
+/** Which drill scenarios prove the chosen alerts: each is run once, however many alerts it drills. */
+import { posix } from 'node:path';
+import type { AlertingRule } from '../../home/rules/rule_set.ts';
+import { suggestion } from '../../model/problems.ts';
+import type { Scenario } from '../../model/scenario.ts';
+
+/** A name on the command line that is no alert, or an alert that nothing drills. */
+export class DrillError extends Error {
+  readonly code = 'USAGE';
+  constructor(message: string) {
+    super(message);
+    this.name = 'DrillError';
+  }
+}
+
+export interface Drill {
+  /** As in the annotation: `kv/drills/no-majority`. */
+  readonly scenario: string;
+  /** The chosen alerts that it must turn red. */
+  readonly alerts: readonly string[];
+}
+
+/**
+ * In the order of the rules; `chosen` empty means all of them. Throws DrillError for a name that is no alert, with the nearest one,
+ * and for an alert without a drill.
+ */
+export function planDrills(rules: ReadonlyMap<string, readonly AlertingRule[]>, chosen: readonly string[]): Drill[] {
+  for (const name of chosen) rulesNamed(name, rules);
+  const byScenario = new Map<string, string[]>();
+  for (const [name, named] of rules) {
+    if (chosen.length > 0 && !chosen.includes(name)) continue;
+    const drills = new Set(named.flatMap(({ annotations }) => annotations.drill ?? []));
+    if (drills.size === 0)
+      throw new DrillError(
+        `${name} has no drill: add the annotation \`drill\` with the name of a scenario to its rule`,
+      );
+    for (const drill of drills) byScenario.set(drill, [...(byScenario.get(drill) ?? []), name]);
+  }
+  return [...byScenario].map(([scenario, alerts]) => ({ scenario, alerts }));
+}
+
+/** Throws DrillError for a name that is no alert, with the nearest one. */
+export function rulesNamed(name: string, rules: ReadonlyMap<string, readonly AlertingRule[]>): readonly AlertingRule[] {
+  const named = rules.get(name);
+  if (named !== undefined) return named;
+  const hint = suggestion(name, rules.keys()) || '.';
+  throw new DrillError(`unknown alert "${name}"${hint} \`gameday drill --list\` shows them all`);
+}
+
+/** The scenario beside a drill in which nothing happens and every alert must stay silent. */
+export function healthyBeside(drill: string): string {
+  return `${posix.dirname(drill)}/healthy`;
+}
+
+/** What a run takes beside load and settling: nodes, Prometheus and k6 start, the judge and the report. Measured on two cores. */
+const OVERHEAD_MS = 12_000;
+
+/** How long the run of a scenario takes, in milliseconds, roughly. */
+export function expectedMs({ load, settleMs }: Pick<Scenario, 'load' | 'settleMs'>): number {
+  return load.durationMs + settleMs + OVERHEAD_MS;
+}

@@ -1,0 +1,93 @@
+/** `explain`: everything that is known about one alert, for the person on call. */
+
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { RUNBOOKS } from '../home/project.ts';
+import { readRules } from '../home/rules/catalogue.ts';
+import type { AlertingRule } from '../home/rules/rule_set.ts';
+import { formatDuration } from '../model/duration.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
+import { runbookFor } from '../model/runbook_text.ts';
+import { COMMAND_RULES } from '../run/prometheus/command_rules.ts';
+import { currentState } from '../run/prometheus/current_state.ts';
+import { type Context, commandFor, pathWord, print, printJson } from './cli/context.ts';
+import { contextOf, type SystemFlags } from './cli/system_choice.ts';
+import { allRules } from './drill/command.ts';
+import { DrillLedger } from './drill/ledger.ts';
+import type { DrillOutcome } from './drill/outcome.ts';
+import { rulesNamed } from './drill/plan.ts';
+import { resolved, withStretch } from './drill/table.ts';
+
+export async function explainCommand(
+  command: Context,
+  alert: string,
+  flags: SystemFlags & { readonly json: boolean },
+): Promise<ExitCode> {
+  const context = await contextOf(command, flags, { alerts: [alert] });
+  const ofRuns = await allRules(context);
+  const ofCommands = (await readRules(context.root, Object.values(COMMAND_RULES))).alerts;
+  const named = rulesNamed(alert, new Map([...ofCommands, ...ofRuns]));
+  // What several rules of one name have in common is said once.
+  const rule = named.find(({ annotations }) => annotations.drill !== undefined) ?? named[0]!;
+  const runbooks = (await runbookFolders(context)).map((folder) => join(folder, `${alert}.md`));
+  const file = runbooks.find((path) => existsSync(path));
+  const systems = (await context.systems.manifests()).map(({ name }) => name);
+  const runbook = file === undefined ? null : runbookFor(readFileSync(file, 'utf8'), systems).trim();
+  const { own, earlier } = context.directories.data;
+  const lastDrill = new DrillLedger(own).last(alert) ?? new DrillLedger(earlier).last(alert);
+  const now = await currentState(context.directories, alert, rule.expression.text);
+  if (flags.json) {
+    const documents = named.map(({ name, forMs, labels, annotations, place, expression }) => ({
+      ...{ alert: name, expr: expression.text.trim(), forMs, labels, annotations, place },
+    }));
+    const more = documents.length > 1 ? { rules: documents } : {};
+    printJson(context, { ...documents[0], ...more, runbook, lastDrill: lastDrill ?? null, now: now ?? null });
+  } else {
+    const { bold } = context.terminal.outColors;
+    const last = lastDrill
+      ? drillText(lastDrill)
+      : ofRuns.has(alert)
+        ? `never run here: run \`${commandFor(context, `drill ${alert}`, '')}\``
+        : 'a test of Gameday itself';
+    const { drill } = rule.annotations;
+    const facts = [
+      [
+        'drill',
+        drill === undefined ? 'none: add the annotation `drill` with the name of a scenario' : `${drill}: ${last}`,
+      ],
+      ...(rule.annotations.stays === undefined ? [] : [['stays', rule.annotations.stays]]),
+      ['now', now ?? 'no run in progress'],
+    ];
+    print(context, `${bold(alert)}  ${rule.annotations.summary ?? ''}\n`);
+    const show = (name = '', text = '') => print(context, `${name.padEnd(9)} ${text}`);
+    for (const one of named) {
+      print(context, `${indented(one)}\n`);
+      show('severity', one.labels.severity ?? 'none');
+      show('rule', `${pathWord(context, one.place)}, for ${formatDuration(one.forMs)}`);
+      if (one !== named.at(-1)) print(context, '');
+    }
+    for (const [name, text] of facts) show(name, text);
+    print(context, `\n${runbook ?? `it has no runbook: write ${pathWord(context, runbooks[0]!)}`}`);
+  }
+  return EXIT.pass;
+}
+
+function indented({ expression }: AlertingRule): string {
+  return expression.text
+    .trim()
+    .split('\n')
+    .map((line) => `    ${line}`)
+    .join('\n');
+}
+
+function drillText(drill: DrillOutcome): string {
+  const when = new Date(drill.at).toISOString().slice(0, 16).replace('T', ' ');
+  if (drill.detectMs === null) return `${when} UTC, ${drill.fault}: did not fire (${drill.reason})`;
+  return `${when} UTC, ${drill.fault}: ${drill.result}, fired after ${withStretch(drill.detectMs, drill)}, resolved: ${resolved(drill)}`;
+}
+
+/** The system's own, else the one that all share. */
+async function runbookFolders({ root, systems }: Context): Promise<string[]> {
+  const own = (await systems.manifests()).map(({ files }) => join(systems.home, files.runbooks ?? RUNBOOKS));
+  return [...own, join(root, RUNBOOKS)];
+}

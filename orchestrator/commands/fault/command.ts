@@ -1,0 +1,249 @@
+/** `fault list`, `inject`, `heal`: faults in a cluster that `up` started. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { Prng } from '../../../kit/prng.ts';
+import type { SystemManifest } from '../../../kit/system.ts';
+import type { ProcessNode } from '../../backends/processes/node.ts';
+import type { AttachedCluster } from '../../backends/processes/standing.ts';
+import {
+  FAULT_KINDS,
+  FAULT_SHAPES,
+  lackFor,
+  PARAMETER_NAMES,
+  type ParameterName,
+} from '../../home/scenario/fault_kinds.ts';
+import { parseLoneFault } from '../../home/scenario/lone_fault.ts';
+import { EXIT, type ExitCode, UsageError } from '../../model/exit_code.ts';
+import { suggestion } from '../../model/problems.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import { describeParameters } from '../../model/scenario.ts';
+import { durationLiteral } from '../../model/units.ts';
+import { readProcessTable } from '../../programs/process/process_table.ts';
+import { ToxiproxyApi } from '../../programs/toxiproxy.ts';
+import { createFaults } from '../../run/faults/kinds.ts';
+import { NodeFaultDesk } from '../../run/faults/node_faults.ts';
+import { chooseTargets } from '../../run/faults/target.ts';
+import type { Faults, Finding, Heal } from '../../run/faults/types.ts';
+import { type Context, commandFor, note, print, printJson, programName, standingClusters } from '../cli/context.ts';
+import { standingSystem } from '../cli/system_choice.ts';
+import { columns } from '../cli/terminal.ts';
+
+export interface FaultFlags {
+  readonly system?: string;
+}
+
+export type InjectFlags = FaultFlags & { readonly for?: string } & Readonly<Partial<Record<ParameterName, string>>>;
+
+/** These last only as long as the command that injects them. */
+const NEEDS_A_TIME: readonly string[] = ['stall'];
+/** Only a run cleans up after these (another id, a queueing discipline), has an observer to silence, or starts an earlier version. */
+const ONLY_IN_RUNS: readonly string[] = ['flipped_bit', 'packet_loss', 'silence', 'upgrade'];
+const READY_MS_MAX = 15_000;
+const POLL_MS = 100;
+
+class FaultUnavailableError extends Error {
+  readonly code = 'FAULT_UNAVAILABLE';
+}
+
+export async function faultListCommand(
+  context: Context,
+  flags: FaultFlags & { readonly json: boolean },
+): Promise<ExitCode> {
+  const attached = await attach(context, flags);
+  const rows = FAULT_KINDS.map((kind) => {
+    const { needs, takes } = FAULT_SHAPES[kind];
+    const parameters = [...needs.map((name) => `--${name}`), ...takes.map((name) => `[--${name}]`)].join(' ');
+    return { kind, available: availability(attached, kind), parameters };
+  });
+  if (flags.json) printJson(context, { faults: rows });
+  else {
+    const cells = rows.map(({ kind, available, parameters }) => [
+      kind,
+      parameters,
+      // The rest of the reason is what to do, and the same in many rows.
+      available === true ? 'yes' : `no, ${available.split(': ', 1)[0]}`,
+    ]);
+    print(
+      context,
+      columns([['fault', 'parameters', 'available'], ...cells], (cell) => cell),
+    );
+  }
+  return EXIT.pass;
+}
+
+export async function faultInjectCommand(
+  context: Context,
+  kind: string,
+  target: string,
+  flags: InjectFlags,
+): Promise<ExitCode> {
+  const known = FAULT_KINDS.find((each) => each === kind);
+  if (known === undefined)
+    throw new UsageError(
+      `unknown fault "${kind}"${suggestion(kind, FAULT_KINDS) || '.'} \`${programName(context)} fault list\` shows them all`,
+    );
+  const attached = await attach(context, flags);
+  const available = availability(attached, known);
+  if (available !== true) throw new FaultUnavailableError(`${kind} is not available: ${available}`);
+  const plan = planOf(context, attached, kind, target, flags);
+  if (flags.for === undefined && NEEDS_A_TIME.includes(kind))
+    throw new UsageError(`${kind} needs a duration, such as --for 10s`);
+  const heal = await inject(context, attached, plan, flags.for === undefined);
+  if (flags.for === undefined) {
+    note(context, `it lasts until \`${programName(context)} fault heal\``);
+    return EXIT.pass;
+  }
+  const { signal } = context.signals;
+  await delay(plan.healAfterMs, undefined, { signal }).catch(() => undefined);
+  // Nodes that were started for the heal stay when this command ends.
+  await heal().finally(() => attached.cluster.release());
+  print(context, `healed${signal.aborted ? ' early' : ''}`);
+  signal.throwIfAborted();
+  return EXIT.pass;
+}
+
+export async function faultHealCommand(context: Context, flags: FaultFlags): Promise<ExitCode> {
+  const { context: attachedTo, manifest, cluster, standing, faultToken } = await attach(context, flags);
+  if (standing.links) await new ToxiproxyApi(standing.links.api).reset();
+  // Nodes need what backs them.
+  for (const node of [...cluster.backing, ...cluster.nodes]) {
+    // Any of its processes may be stopped, also where its command is not.
+    if (node.state === 'stopped') await node.start();
+    else node.resume();
+  }
+  const deadline = performance.now() + READY_MS_MAX;
+  // A node must answer before it can be told; one that has just been started knows of no fault.
+  if (faultToken !== undefined) await Promise.all(cluster.nodes.map((node) => tellHealthy(node, deadline)));
+  while ((await cluster.readyCount()) < cluster.nodes.length) {
+    if (performance.now() > deadline) break;
+    await delay(POLL_MS, undefined, { signal: context.signals.signal });
+  }
+  cluster.release();
+  const ready = await cluster.readyCount();
+  print(context, `${ready} of ${cluster.nodes.length} nodes ready`);
+  if (ready < cluster.nodes.length) note(context, `\`${commandFor(attachedTo, 'status', manifest.name)}\` shows them`);
+  return ready === cluster.nodes.length ? EXIT.pass : EXIT.fail;
+}
+
+async function tellHealthy(node: ProcessNode, deadline: number): Promise<void> {
+  for (;;) {
+    try {
+      await node.applyFaults({});
+      return;
+    } catch (error) {
+      if (performance.now() > deadline) throw error;
+      await delay(POLL_MS);
+    }
+  }
+}
+
+interface Attached extends AttachedCluster {
+  /** In which the system is known. */
+  readonly context: Context;
+  readonly manifest: SystemManifest;
+  readonly faults: Faults;
+}
+
+/** The system that was named, else the only one that is up. */
+async function attach(command: Context, { system }: FaultFlags): Promise<Attached> {
+  const { context, name } = await standingSystem(command, system);
+  const manifest = await context.systems.manifest(name);
+  const attached = standingClusters(context).attach(manifest, context.systems.home);
+  if (attached === undefined)
+    throw new UsageError(
+      `${name} is not running: start it with \`${commandFor(context, 'up', name, '--links --faults')}\``,
+    );
+  return { ...attached, context, manifest, faults: await faultsOn(context, attached, manifest) };
+}
+
+async function faultsOn(
+  context: Context,
+  { cluster, standing, faultToken }: AttachedCluster,
+  manifest: SystemManifest,
+): Promise<Faults> {
+  const desk = new NodeFaultDesk();
+  for (const node of cluster.nodes) {
+    if (faultToken === undefined || node.state !== 'running') continue;
+    const before = await manifest.nodeFaults?.read(node.url, faultToken).catch(() => undefined);
+    if (before !== undefined) desk.assume(node, before);
+  }
+  const restart = (flag: string) =>
+    `the cluster was started without ${flag}: run \`${commandFor(context, 'down', manifest.name)}\`, then \`${commandFor(context, 'up', manifest.name, flag)}\``;
+  return createFaults({
+    ...{ manifest, desk, nodesObey: faultToken !== undefined },
+    links: standing.links
+      ? {
+          api: new ToxiproxyApi(standing.links.api),
+          dialled: standing.links.plan,
+          nodes: cluster.all,
+          readProcessTable,
+        }
+      : undefined,
+    remedy: { links: restart('--links'), nodes: restart('--faults') },
+  });
+}
+
+function availability({ manifest, faults }: Attached, kind: FaultPlan['kind']): true | string {
+  const lack = lackFor(kind, manifest);
+  if (lack !== undefined) return `${manifest.name} does not support it: its manifest has no ${lack}`;
+  return ONLY_IN_RUNS.includes(kind) ? 'only in scenarios' : faults[kind].available();
+}
+
+function planOf(
+  context: Context,
+  { manifest, standing }: Attached,
+  kind: string,
+  target: string,
+  flags: InjectFlags,
+): FaultPlan {
+  const schema = JSON.parse(readFileSync(join(context.root, 'scenarios/scenario.schema.json'), 'utf8')) as object;
+  const { system: _, for: healAfter = '1s', ...parameters } = flags;
+  const rate = kind === 'clock_skew' && flags.rate !== undefined ? { rate: Number(flags.rate) } : {};
+  const fault = { name: 'by-hand', [kind]: target, heal_after: healAfter, ...parameters, ...rate };
+  const lone = parseLoneFault(schema, fault, manifest, standing.nodes.length);
+  if (!lone.ok) throw new UsageError(lone.mistakes.map(withFlags).join('\n'));
+  return lone.plan;
+}
+
+/** A mistake names the fields of a scenario; here they are flags. */
+function withFlags(mistake: string): string {
+  return mistake.replaceAll(/`(\w+)`/g, (field, name) =>
+    PARAMETER_NAMES.some((each) => each === name) ? `--${name}` : field,
+  );
+}
+
+function warnOf(context: Context, kind: string, { noEffect, deviation }: Finding): void {
+  if (deviation !== undefined) note(context, `warning: ${deviation}`);
+  if (noEffect !== undefined) note(context, `warning: the ${kind} had no effect: ${noEffect}`);
+}
+
+async function inject(
+  context: Context,
+  { cluster, faults }: Attached,
+  plan: FaultPlan,
+  isLasting: boolean,
+): Promise<Heal> {
+  const { kind, target, parameters, healAfterMs } = plan;
+  const seed = Date.now();
+  const { signal } = context.signals;
+  const nodes = await chooseTargets(target, cluster.all, new Prng(seed));
+  if (nodes.length === 0) throw new FaultUnavailableError(`no running node matches the target "${target}"`);
+  // Several commands may inject at once: what one heals must be its own.
+  const heal = await faults[kind].inject({
+    name: `by-hand-${seed}`,
+    nodes,
+    parameters,
+    seed,
+    signal,
+    struck: () => {},
+    note: (finding) => warnOf(context, kind, finding),
+  });
+  const how = describeParameters(parameters);
+  const targets = nodes.map(({ name }) => name).join(', ');
+  print(
+    context,
+    `${kind}${how && ` (${how})`} on ${targets}${isLasting ? '' : ` for ${durationLiteral(healAfterMs)}`}`,
+  );
+  return heal;
+}

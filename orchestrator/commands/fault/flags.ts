@@ -1,0 +1,46 @@
+/** The parameters of a fault as flags of `fault inject`. They keep their text, which is checked as in a scenario. */
+import { InvalidArgumentError, Option } from 'commander';
+import type { ParameterName } from '../../home/scenario/fault_kinds.ts';
+import { parseDataRate, parseDuration, parseOffset, parsePercent } from '../../model/units.ts';
+
+/** A value that the parser takes, as it was written. */
+function text(parse: (text: string) => unknown, expected: string): (text: string) => string {
+  return (written) => {
+    if (parse(written) === undefined) throw new InvalidArgumentError(`Expected ${expected}.`);
+    return written;
+  };
+}
+
+const DURATION = text(parseDuration, 'a duration such as 10s, 50ms or 1m30s');
+const PERCENT = text(parsePercent, 'a percentage such as 5%');
+const RATE = text(
+  (written) => parseDataRate(written) ?? (Number(written) > 0 ? Number(written) : undefined),
+  'a data rate such as 100KB/s, or for clock_skew a factor such as 1.5',
+);
+
+const PARAMETERS: Readonly<Record<ParameterName, Option>> = {
+  direction: new Option('--direction <direction>', 'For network faults: the traffic of the target to disturb').choices([
+    'in',
+    'out',
+    'both',
+  ]),
+  delay: new Option('--delay <duration>', 'Added delay, e.g. 50ms').argParser(DURATION),
+  jitter: new Option('--jitter <duration>', 'Random variation of the delay, e.g. 10ms').argParser(DURATION),
+  rate: new Option(
+    '--rate <rate>',
+    'For bandwidth: data rate, e.g. 100KB/s; for clock_skew: speed of the clock, e.g. 1.5',
+  ).argParser(RATE),
+  probability: new Option('--probability <percent>', 'How likely the fault is, e.g. 5%').argParser(PERCENT),
+  offset: new Option('--offset <duration>', 'For clock_skew: how far the clock jumps, e.g. -5s').argParser(
+    text(parseOffset, 'a duration with or without a sign, such as -5s'),
+  ),
+  as: new Option('--as <name>', 'For misbehave, operate and lying_fsync: what the node does; a wrong name lists them'),
+  share: new Option('--share <percent>', 'For misbehave: how many of the nodes in a process, e.g. 20%').argParser(
+    PERCENT,
+  ),
+};
+
+export function faultOptions(): readonly Option[] {
+  const time = new Option('--for <duration>', 'Heal the fault after this time, e.g. 10s or 1m30s').argParser(DURATION);
+  return [time, ...Object.values(PARAMETERS)];
+}

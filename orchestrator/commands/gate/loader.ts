@@ -1,0 +1,197 @@
+/** Short loads with the scenario's script. Both sides get the script of the worktree, with the same seeds. */
+import { addAbortListener } from 'node:events';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { plannedOperations } from '../../../loadtests/profiles.ts';
+import type { ProcessCluster } from '../../backends/processes/cluster.ts';
+import { toolPaths } from '../../home/manifest/systems.ts';
+import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { Side } from '../../model/gate.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { specifierOf } from '../../programs/k6/entry.ts';
+import { type LoadInput, loadInput } from '../../programs/k6/environment.ts';
+import { foundWanting, K6 } from '../../programs/k6/k6.ts';
+import { Child } from '../../programs/process/child.ts';
+import { reservePorts } from '../../programs/process/ports.ts';
+import type { ExitStatus } from '../../run/cluster/types.ts';
+import { Samples } from './samples.ts';
+import { executorOf, type Shape } from './shapes.ts';
+import { Summary } from './summary.ts';
+import type { Workplace } from './workplace.ts';
+
+/** k6's exit code after `exec.test.fail()`. */
+const MARKED_AS_FAILED = 110;
+/** `loadtests/gate.ts` writes this to the console, followed by what setup() returned. */
+const SETUP = 'gate_setup ';
+/** Beyond the load itself, for a k6 that hangs. It limits setup() and teardown() on its own. */
+const PATIENCE_MS = 600_000;
+
+export interface LoadResult {
+  readonly summary: Summary;
+  /** Absent unless they were asked for. */
+  readonly samples?: Samples;
+  /** Exceptions of iterations, also those of callbacks. */
+  readonly errors: readonly { readonly scenario: string; readonly message: string }[];
+  /** Iterations were cut off, or never began. */
+  readonly isCutShort: boolean;
+}
+
+export interface LoadOrder {
+  readonly side: Side;
+  readonly cluster: ProcessCluster;
+  /** Counts the loads of a cluster. */
+  readonly segment: number;
+  /** `Order` in `loadtests/gate.ts` explains these three. */
+  readonly turns?: { readonly lengthMs: number; readonly place: number };
+  readonly isSampled: boolean;
+  readonly isLast: boolean;
+}
+
+type Files = Readonly<Record<'summary' | 'samples' | 'console' | 'log', string>>;
+
+export class Loader {
+  readonly #loaded: LoadedScenario;
+  readonly #place: Workplace;
+  readonly #prepared = new Map<string, Readonly<Record<string, string>> | undefined>();
+  /** What setup() returned. It runs once for each cluster, as it would in a run. */
+  readonly #setups = new WeakMap<ProcessCluster, unknown>();
+
+  constructor(loaded: LoadedScenario, place: Workplace) {
+    this.#loaded = loaded;
+    this.#place = place;
+  }
+
+  /** Makes the files that the script needs, once: every cluster is new, so all can get the same. @param segment counts the loads of a cluster */
+  async prepare(shape: Shape, segment: number): Promise<Readonly<Record<string, string>> | undefined> {
+    const [{ manifest, scenario }, { scratch, tools, signal }] = [this.#loaded, this.#place];
+    const operations = plannedOperations(this.#input(shape, segment, [])) + 1;
+    const directory = join(scratch, 'load', `${manifest.name}-${segment}-${operations}`);
+    if (!this.#prepared.has(directory)) {
+      mkdirSync(directory, { recursive: true });
+      const request = { script: scenario.load.script, operations, seed: segment, directory, signal };
+      this.#prepared.set(directory, await manifest.prepareLoad?.({ ...request, tools: toolPaths(manifest, tools) }));
+    }
+    return this.#prepared.get(directory);
+  }
+
+  async run(shape: Shape, order: LoadOrder): Promise<LoadResult> {
+    const { cluster, isSampled } = order;
+    const files = this.#filesOf(order.side);
+    for (const file of Object.values(files)) rmSync(file, { force: true });
+    const status = await this.#runK6(shape, order, files);
+    const log = readLog(files.log);
+    const tail = log.slice(-15).map(({ msg }) => msg);
+    if (foundWanting(status, tail.join('\n')) && status.code === MARKED_AS_FAILED)
+      throw new Error('the load script called the test failed');
+    if (!this.#setups.has(cluster)) {
+      const setup = readLog(files.console).find(({ msg }) => msg.startsWith(SETUP));
+      if (setup !== undefined) this.#setups.set(cluster, JSON.parse(setup.msg.slice(SETUP.length)));
+    }
+    const summary = Summary.read(files.summary);
+    const ports = [...cluster.plan.nodes, ...(cluster.plan.backing ?? [])].flatMap((each) => Object.values(each.ports));
+    const isClosed = shape.size.closed !== undefined;
+    return {
+      summary,
+      samples: isSampled ? await Samples.read(files.samples, ports) : undefined,
+      errors: log.flatMap(({ level, scenario, msg }) =>
+        level === 'error' && scenario !== undefined ? [{ scenario, message: msg.split('\n')[0]! }] : [],
+      ),
+      isCutShort: summary.count('gate_begun') > summary.iterations || (isClosed && summary.droppedShare > 0),
+    };
+  }
+
+  async #runK6(shape: Shape, order: LoadOrder, files: Files): Promise<ExitStatus> {
+    const { cluster, segment, isSampled } = order;
+    const { registry, tools, signal } = this.#place;
+    const targets = cluster.nodes.map(({ url }) => url);
+    const environment = {
+      ...this.#loaded.manifest.environment,
+      ...(await this.prepare(shape, segment)),
+      GAMEDAY_LOAD: JSON.stringify(this.#input(shape, segment, targets)),
+    };
+    const flags = ['--log-format', 'json', ...(isSampled ? ['--out', `json=${files.samples}`] : [])];
+    const api = await reservePorts(1);
+    await api.release();
+    const k6 = await K6.start({
+      binary: tools.get('k6')!.path,
+      script: this.#script,
+      entry: this.#wrapper(shape, order),
+      workingDirectory: this.#loaded.home,
+      environment,
+      summaryFile: files.summary,
+      logFile: files.log,
+      historyFile: files.console,
+      apiPort: api.ports[0]!,
+      spawn: (child) => Child.start({ ...child, arguments: [...child.arguments, ...flags] }, registry),
+    });
+    const late = AbortSignal.timeout(1000 * shape.secondsMax + PATIENCE_MS);
+    const listeners = [signal, late].map((each) => addAbortListener(each, () => k6.stop(3000)));
+    const status = await k6.exited;
+    for (const listener of listeners) listener[Symbol.dispose]();
+    signal.throwIfAborted();
+    return status;
+  }
+
+  get #script(): string {
+    return join(this.#loaded.home, 'loadtests', this.#loaded.scenario.load.script);
+  }
+
+  #filesOf(side: Side): Files {
+    const { scratch, directory } = this.#place;
+    return {
+      summary: join(scratch, side, RUN_FILES.k6Summary),
+      samples: join(scratch, side, 'samples.ndjson'),
+      console: join(scratch, side, 'console.log'),
+      log: join(directory.path, RUN_FILES.logs, `${this.#loaded.scenario.system}-${side}`, 'k6.log'),
+    };
+  }
+
+  /** The script that k6 runs. */
+  #wrapper(shape: Shape, { cluster, turns, isSampled, isLast }: LoadOrder): string {
+    const deadlineSeconds = this.#loaded.scenario.load.deadlineMs / 1000;
+    const executors = Object.entries(shape.sizes).map(([name, size]) => [
+      name,
+      executorOf(size, shape, deadlineSeconds),
+    ]);
+    const order = {
+      executor: executorOf(shape.size, shape, deadlineSeconds),
+      executors: Object.fromEntries(executors),
+      turns,
+      isSampled,
+      prepared: this.#setups.get(cluster),
+      isLast,
+    };
+    return [
+      `import { inTurns } from ${specifierOf(join(this.#place.root, 'loadtests/gate.ts'), this.#script)};`,
+      `import * as script from ${specifierOf(this.#script, this.#script)};`,
+      `const load = inTurns(script, ${JSON.stringify(order)});`,
+      'export const options = load.options, setup = load.setup, teardown = load.teardown;',
+      'export default load.iteration;',
+    ].join('\n');
+  }
+
+  #input({ size }: Shape, segment: number, targets: readonly string[]): LoadInput {
+    const { scenario: given } = this.#loaded;
+    const scenario = {
+      ...given,
+      objectives: {},
+      faults: [],
+      load: { ...given.load, closed: undefined, ...size, history: false },
+    };
+    return loadInput({ runId: this.#place.directory.id, segment, seed: segment, targets, scenario, prometheusUrl: '' });
+  }
+}
+
+/** k6 writes a JSON object for each message, and its summary as text. */
+function readLog(file: string): { readonly msg: string; readonly level?: string; readonly scenario?: string }[] {
+  const lines = readFileSync(file, 'utf8').split('\n');
+  return lines
+    .filter((line) => line.trim() !== '')
+    .map((line) => {
+      try {
+        return { msg: line, ...JSON.parse(line) };
+      } catch {
+        return { msg: line };
+      }
+    });
+}

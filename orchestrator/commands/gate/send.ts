@@ -1,0 +1,21 @@
+import { authorization, type Endpoint } from '../../programs/prometheus/endpoint.ts';
+import { encodeWriteRequest, type WrittenSeries } from '../../programs/prometheus/remote_write.ts';
+
+const HEADERS = {
+  'content-type': 'application/x-protobuf',
+  'content-encoding': 'snappy',
+  'x-prometheus-remote-write-version': '0.1.0',
+};
+
+/** By remote write, in one request. */
+export async function sendSeries(endpoint: Endpoint, series: readonly WrittenSeries[]): Promise<void> {
+  if (series.length === 0) return;
+  const { ok, status } = await fetch(endpoint.url, {
+    ...{ method: 'POST', redirect: 'manual', signal: AbortSignal.timeout(10_000) },
+    headers: { ...HEADERS, ...authorization(endpoint) },
+    body: new Uint8Array(encodeWriteRequest(series)),
+  }).catch((error: Error) => {
+    throw new Error(`${endpoint.shown} does not answer`, { cause: error });
+  });
+  if (!ok) throw new Error(`${endpoint.shown} answered with ${status}`);
+}

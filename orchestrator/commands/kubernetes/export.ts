@@ -1,0 +1,71 @@
+/** `kubernetes export`: a scenario for the operators of a cluster, against nodes that stay deployed. */
+import { randomInt } from 'node:crypto';
+import { listText } from '../../../kit/list_text.ts';
+import { testRun } from '../../backends/kubernetes/experiment/test_run.ts';
+import { workflow } from '../../backends/kubernetes/experiment/workflow.ts';
+import { yamlOf } from '../../backends/kubernetes/yaml_of.ts';
+import { scenarioLoader } from '../../home/project.ts';
+import { EXIT, type ExitCode, UsageError } from '../../model/exit_code.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
+import { type Context, note, print, programName } from '../cli/context.ts';
+
+export interface KubernetesExportFlags {
+  readonly ci: boolean;
+  readonly nodes?: number;
+  readonly hostNodes?: number;
+  readonly seed?: number;
+  readonly namespace: string;
+  readonly image?: string;
+  readonly loadPods: number;
+  readonly prometheus: string;
+}
+
+export async function kubernetesExportCommand(
+  context: Context,
+  word: string,
+  flags: KubernetesExportFlags,
+): Promise<ExitCode> {
+  const entries = context.catalogue.find([word], context.workingDirectory);
+  if (entries.length !== 1) throw new UsageError(`${word} stands for ${entries.length} scenarios: name one`);
+  const { ci, nodes, hostNodes, namespace, seed = randomInt(2 ** 31), image = process.env.GAMEDAY_IMAGE } = flags;
+  if (!image) throw new UsageError('name the image of deploy/kubernetes/Dockerfile with --image or GAMEDAY_IMAGE');
+  const prometheus = parseEndpoint(flags.prometheus, '--prometheus', 'GAMEDAY_PROMETHEUS', {});
+  if (prometheus.credentials !== null)
+    throw new UsageError('--prometheus: leave the password out, since everybody who may read the TestRun would see it');
+  const loaded = await scenarioLoader(context.root, context.systems).load(entries[0]!.file, {
+    ci,
+    timeScale: 1,
+    nodes,
+    hostNodes,
+    inPods: true,
+  });
+  const { id, faults, load } = loaded.scenario;
+  if (load.segmentMs !== undefined)
+    throw new UsageError(
+      `${id} is a chain of k6 processes, and a TestRun is one: shorten the load to one \`segment\`, or use \`gameday run --backend kubernetes\``,
+    );
+  const name = `${id
+    .toLowerCase()
+    .replaceAll(/[^a-z0-9]+/g, '-')
+    .slice(0, 30)}-${seed}`;
+  const objects = [
+    testRun(loaded, { name, namespace, image, seed, pods: flags.loadPods, prometheus }),
+    ...(faults.length === 0 ? [] : [await workflow(loaded, { name, namespace, seed })]),
+  ];
+  print(context, yamlOf(objects).trimEnd());
+  for (const line of remarks(loaded.scenario, programName(context))) note(context, line);
+  return EXIT.pass;
+}
+
+/** What of the scenario the objects do not have, or have in another form. */
+function remarks({ system, load, faults }: Scenario, program: string): string[] {
+  const stopped = faults.filter(({ kind }) => kind === 'kill' || kind === 'restart').map(({ name }) => `"${name}"`);
+  const lines = [
+    `left out the criteria, the alert rules and k6's thresholds, so nothing judges this load: \`${program} rules export --system ${system}\` writes the rules`,
+  ];
+  if (load.history) lines.push('left out the history and its checkers: pods have no common clock');
+  if (stopped.length > 0)
+    lines.push(`exported ${listText(stopped)} as \`pod-failure\`, which is the same for \`kill\` and \`restart\``);
+  return lines;
+}

@@ -1,0 +1,182 @@
+/** `rules export`: the rules of a system for a Prometheus in production. */
+import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Command } from 'commander';
+import { Option } from 'commander';
+import { ruleFiles } from '../../home/manifest/systems.ts';
+import { scenarioLoader } from '../../home/project.ts';
+import { type Export, exportRules } from '../../home/rules/export.ts';
+import { type FileGroup, rulesYaml } from '../../home/rules/file.ts';
+import { HomeRules } from '../../home/rules/home_rules.ts';
+import { readRuleSources } from '../../home/rules/rule_set.ts';
+import { seriesRules } from '../../home/rules/series_rules.ts';
+import { EXIT, type ExitCode, UsageError } from '../../model/exit_code.ts';
+import { suggestion } from '../../model/problems.ts';
+import type { Objective } from '../../model/scenario.ts';
+import { objectiveMetricName } from '../../model/scenario.ts';
+import { parseObjective } from '../../model/units.ts';
+import { type Context, note, print } from '../cli/context.ts';
+import { examples } from '../cli/help.ts';
+import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
+import { exportRemarks } from './remarks.ts';
+
+export interface ExportFlags extends SystemFlags {
+  readonly format: 'prometheus' | 'prometheusrule';
+  readonly scenario?: string;
+  /** `name=value`, as written. */
+  readonly objective: readonly string[];
+  readonly runbookBase?: string;
+  readonly dashboardBase?: string;
+  readonly name?: string;
+  /** `key=value`, as written. */
+  readonly label: readonly string[];
+  readonly output?: string;
+}
+
+/** Kubernetes: DNS subdomain of RFC 1123. */
+const RESOURCE_NAME = /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/;
+const RESOURCE_NAME_LENGTH_MAX = 253;
+
+export function addRulesCommand(program: Command, run: (flags: ExportFlags) => Promise<void>): void {
+  const several = (text: string, before: readonly string[]) => [...before, text];
+  program
+    .command('rules')
+    .description('Export alert rules for a production Prometheus')
+    .command('export')
+    .description('Write the alert rules of a system for a production Prometheus')
+    .addOption(
+      new Option('--format <format>', 'Rule file of Prometheus, or PrometheusRule of its Kubernetes operator')
+        .choices(['prometheus', 'prometheusrule'])
+        .makeOptionMandatory(),
+    )
+    .option('--system <name or path>', 'System to use: its name, or the path of its manifest')
+    .option('--scenario <scenario>', 'Take the objectives of this scenario, and its system unless --system is given')
+    .option('--objective <name=value>', 'Set an objective, e.g. write_p99=50ms; may be repeated', several, [])
+    .option('--runbook-base <url>', 'Start of the links to runbooks, with a slash at the end')
+    .option('--dashboard-base <url>', 'Start of the links to dashboards, with a slash at the end')
+    .option('--name <name>', 'Name of the PrometheusRule (default: gameday-<system>)')
+    .option('--label <key=value>', 'Label of the PrometheusRule, e.g. release=prometheus; may be repeated', several, [])
+    .option('--output <file>', 'Write to this file instead of stdout')
+    .addHelpText(
+      'after',
+      examples(
+        'gameday rules export --format prometheus --scenario kv/leader-kill',
+        'gameday rules export --format prometheusrule --objective write_p99=50ms',
+      ),
+    )
+    .action(run);
+}
+
+export async function exportCommand(command: Context, flags: ExportFlags): Promise<ExitCode> {
+  const context = await contextOf(command, flags, { scenarios: flags.scenario === undefined ? [] : [flags.scenario] });
+  const scenario = flags.scenario === undefined ? undefined : await loadScenario(context, flags.scenario);
+  const word = flags.system !== undefined && context.systems.names().includes(flags.system) ? flags.system : undefined;
+  const manifest = await context.systems.manifest(word ?? scenario?.system ?? onlySystem(context));
+  // What Prometheus refuses here it refuses there, too.
+  await new HomeRules(context.root, context.systems.home).of(manifest);
+  const files = ruleFiles(context.root, context.systems.home, manifest.files.rules);
+  const sources = await readRuleSources(files);
+  const given = flags.objective.map(parseAssignment);
+  const objectives = new Map(
+    [...Object.entries(scenario?.objectives ?? {}), ...given].map(([name, objective]) => [
+      objectiveMetricName(name, objective),
+      objective.value,
+    ]),
+  );
+  const { runbookBase, dashboardBase } = flags;
+  const result = exportRules(
+    sources,
+    {
+      objectives,
+      runbookBase,
+      dashboardBase,
+    },
+    seriesRules(manifest),
+  );
+  refuseUnknown(given, result);
+  refuseMissing(result);
+  if (result.groups.length === 0) throw new UsageError(`${manifest.name} has no alerts that work outside a run`);
+  const { groups } = result;
+  const text = rulesYaml(flags.format === 'prometheus' ? { groups } : prometheusRule(groups, manifest.name, flags));
+  if (flags.output === undefined) print(context, text.trimEnd());
+  else writeFileSync(resolve(context.workingDirectory, flags.output), text);
+  if (flags.format === 'prometheus' && (flags.name !== undefined || flags.label.length > 0))
+    note(context, '--name and --label are not used: a rule file of Prometheus has neither');
+  for (const line of exportRemarks(result)) note(context, line);
+  return EXIT.pass;
+}
+
+async function loadScenario(context: Context, word: string) {
+  const entries = context.catalogue.find([word], context.workingDirectory);
+  const [entry] = entries;
+  if (entry === undefined || entries.length > 1)
+    throw new UsageError(`--scenario ${word} stands for ${entries.length} scenarios: name one`);
+  return (await scenarioLoader(context.root, context.systems).load(entry.file, { ci: false, timeScale: 1 })).scenario;
+}
+
+function onlySystem({ systems }: Context): string {
+  const [name, ...more] = systems.names();
+  if (name === undefined || more.length > 0)
+    throw new UsageError(`name a system: --system ${systems.names().join(', --system ')}`);
+  return name;
+}
+
+function parseAssignment(text: string): readonly [string, Objective] {
+  const [name = '', value = ''] = text.split(/=(.*)/s);
+  const objective = parseObjective(value);
+  if (!/^[a-z][a-z0-9_]*$/.test(name) || objective === undefined)
+    throw new UsageError(
+      `--objective ${text}: expected name=value, such as write_p99=50ms, availability=99.9% or throughput=100/s`,
+    );
+  return [name, objective];
+}
+
+const METRIC = /^gameday_objective_(\w+)_(seconds|ratio|per_second)$/;
+const UNIT_EXAMPLE = { seconds: '50ms', ratio: '99.9%', per_second: '100/s' } as const;
+
+function objectiveOf(metric: string): { readonly name: string; readonly unit: keyof typeof UNIT_EXAMPLE } {
+  const [, name = metric, unit = 'seconds'] = METRIC.exec(metric) ?? [];
+  return { name, unit: unit as keyof typeof UNIT_EXAMPLE };
+}
+
+function refuseUnknown(given: readonly (readonly [string, Objective])[], { objectives }: Export): void {
+  const known = [...objectives].map(objectiveOf);
+  for (const [name, objective] of given) {
+    if (objectives.has(objectiveMetricName(name, objective))) continue;
+    const other = known.find((one) => one.name === name);
+    if (other !== undefined)
+      throw new UsageError(`the objective ${name} has another unit: write it like ${name}=${UNIT_EXAMPLE[other.unit]}`);
+    const names = known.map((one) => one.name);
+    throw new UsageError(
+      `unknown objective "${name}": ${names.length === 0 ? 'the rules of this system have none' : `expected ${names.join(', ')}`}${suggestion(name, names)}`,
+    );
+  }
+}
+
+function refuseMissing({ missing }: Export): void {
+  if (missing.size === 0) return;
+  const parts = [...missing].map(([metric, rules]) => {
+    const { name, unit } = objectiveOf(metric);
+    return `${rules.join(', ')} ${rules.length === 1 ? 'needs' : 'need'} the objective ${name}: --objective ${name}=${UNIT_EXAMPLE[unit]}`;
+  });
+  throw new UsageError(`${parts.join('; ')}, or --scenario with one that has it`);
+}
+
+function prometheusRule(groups: readonly FileGroup[], system: string, flags: ExportFlags): object {
+  const name = flags.name ?? `gameday-${system}`.toLowerCase().replaceAll(/[^-a-z0-9.]/g, '-');
+  if (!RESOURCE_NAME.test(name) || name.length > RESOURCE_NAME_LENGTH_MAX)
+    throw new UsageError(
+      `--name ${name}: Kubernetes allows only lower-case letters, digits, dashes and dots, at most ${RESOURCE_NAME_LENGTH_MAX}`,
+    );
+  const labels = flags.label.map((text) => {
+    const [key = '', value] = text.split(/=(.*)/s);
+    if (key === '' || value === undefined) throw new UsageError(`--label ${text}: expected key=value`);
+    return [key, value] as const;
+  });
+  return {
+    apiVersion: 'monitoring.coreos.com/v1',
+    kind: 'PrometheusRule',
+    metadata: { name, ...(labels.length === 0 ? {} : { labels: Object.fromEntries(labels) }) },
+    spec: { groups },
+  };
+}

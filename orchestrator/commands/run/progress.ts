@@ -1,0 +1,268 @@
+/**
+ * Shows the progress of a run. On a terminal the last line is live; in a file there are plain lines, and few of them while the load
+ * runs.
+ */
+
+import { createProgressRenderer, type ProgressRenderer } from '../../../tools/progress.ts';
+import { describeFaultRecord, type FaultRecord, injectionName } from '../../model/record.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { durationLiteral } from '../../model/units.ts';
+import { withShortValues } from '../../report/checkers.ts';
+import type { RunEvent } from '../../run/events.ts';
+import { shorten, type Terminal, widthOf } from '../cli/terminal.ts';
+import { describeCheckers } from './checker_lines.ts';
+
+/** In a file the load has a line this often. */
+const PLAIN_LOAD_MS = 10_000;
+
+export class RunProgress {
+  readonly #terminal: Terminal;
+  readonly #now: () => number;
+  readonly #tools: ProgressRenderer;
+  /** Until its plan was shown. */
+  #scenario: Scenario | undefined;
+  #runId = '';
+  #startedAt = 0;
+  #loadStartedAt = Number.POSITIVE_INFINITY;
+  #live = false;
+  #obtaining = false;
+  #lastLoadLineMs = 0;
+
+  constructor(terminal: Terminal, now: () => number = Date.now) {
+    this.#terminal = terminal;
+    this.#now = now;
+    this.#tools = createProgressRenderer(terminal.stderr, now);
+  }
+
+  readonly show = (event: RunEvent): void => {
+    switch (event.type) {
+      case 'created':
+        this.#startedAt = this.#now();
+        this.#scenario = event.record.scenario;
+        this.#runId = event.record.id;
+        this.#title(event.record.scenario.id, event.record.scenario.title);
+        break;
+      case 'limit':
+        this.#line('note', event.text);
+        break;
+      case 'tool':
+        this.#tool(event);
+        break;
+      case 'phase':
+        this.#phase(event);
+        break;
+      case 'nodes':
+        this.#nodes(event.ready, event.total);
+        break;
+      case 'kubernetes':
+        this.#endTools();
+        if (event.isPassing) this.#temporary('kubernetes', event.text);
+        else this.#line('kubernetes', event.text);
+        break;
+      case 'prometheus':
+        this.#line('prometheus', `ready ${this.#since()}`);
+        break;
+      case 'live':
+        this.#line('live', event.url);
+        break;
+      case 'alertmanager':
+        this.#line('paging', `Alertmanager is at ${event.url}`);
+        break;
+      case 'notified':
+        this.#notified(event);
+        break;
+      case 'peak':
+        this.#line('peak', event.text);
+        break;
+      case 'setup':
+        this.#line('setup', "waiting for the script's setup()");
+        break;
+      case 'load':
+        this.#load(event);
+        break;
+      case 'fault':
+        this.#fault(event);
+        break;
+      case 'nodeEnded':
+        this.#warn(`${event.name} ${event.how}`);
+        break;
+      case 'checking':
+        this.#temporary('check', event.what);
+        break;
+      case 'checked':
+        for (const { text, good } of describeCheckers(withShortValues(event.checkers, this.#runId)))
+          this.#check(text, good);
+        break;
+      case 'observed':
+        this.#line('observed', event.text);
+        break;
+      case 'judging':
+        this.#temporary('judge', event.what);
+        break;
+      case 'warning':
+        this.#warn(event.message);
+        break;
+    }
+  };
+
+  /** Clears the live line. */
+  end(): void {
+    this.#endTools();
+    this.#clear();
+  }
+
+  #tool({ progress }: RunEvent & { type: 'tool' }): void {
+    this.#obtaining = true;
+    // A build takes minutes: time to read what the run will do.
+    if (progress.step === 'explaining' && this.#scenario) this.#plan(this.#scenario);
+    this.#tools.onProgress(progress);
+  }
+
+  #plan({ nodes, load, faults, criteria }: Scenario): void {
+    this.#scenario = undefined;
+    const rate = load.ratePerSecond > 0 ? `${load.ratePerSecond} operations/s` : 'operations';
+    const time = load.durationMs > 0 ? ` for ${durationLiteral(load.durationMs)}` : '';
+    this.#line('next', `k6 sends ${rate} to ${nodes} nodes${time}`);
+    for (const { atMs, kind, target, healAfterMs, repeat } of faults) {
+      const again = repeat ? `, ${repeat.count} times` : '';
+      const fault = `${kind} ${target}, healed after ${durationLiteral(healAfterMs)}${again}`;
+      this.#line('next', `${durationLiteral(atMs)} into the load: ${fault}`);
+    }
+    this.#line('next', `${criteria.length} criteria decide whether the run passes`);
+  }
+
+  #endTools(): void {
+    if (this.#obtaining) this.#tools.end();
+    this.#obtaining = false;
+  }
+
+  #title(id: string, title: string): void {
+    this.#write(`${this.#terminal.errColors.bold(id)}  ${title}\n`);
+  }
+
+  #phase({ phase, expectedMs }: RunEvent & { type: 'phase' }): void {
+    this.#endTools();
+    if (phase === 'loading') this.#loadStartedAt = this.#now();
+    if (phase === 'loading')
+      this.#line(
+        'load',
+        `${expectedMs === 0 ? 'as fast as the system answers' : `running for ${durationLiteral(expectedMs)}`} ${this.#since()}`,
+      );
+    if (phase === 'settling')
+      this.#line('settle', `waiting ${durationLiteral(expectedMs)} for the last metrics and checks`);
+    if (phase === 'stopping') this.#temporary('stop', 'stopping nodes, k6 and Prometheus');
+    if (phase === 'judging') this.#line('judge', 'evaluating the alert rules on the stored metrics');
+  }
+
+  #nodes(ready: number, total: number): void {
+    const text = readyText(ready, total);
+    if (ready === total) this.#line('cluster', `${text} ${this.#since()}`);
+    else this.#temporary('cluster', text);
+  }
+
+  #load({ elapsedMs, totalMs, operations, failed, ratePerSecond }: RunEvent & { type: 'load' }): void {
+    const elapsed = Math.min(elapsedMs, totalMs);
+    const done = `${operations} operations, ${Math.round(ratePerSecond)}/s${failed > 0 ? `, ${failed} failed` : ''}`;
+    // A load without a duration has no known end.
+    const text = totalMs === 0 ? `${clock(elapsedMs)}  ${done}` : `${clock(elapsed)} of ${clock(totalMs)}  ${done}`;
+    this.#temporary('load', totalMs === 0 ? text : `${bar(elapsed / totalMs)} ${text}`);
+    if (this.#terminal.stderr.isTTY || elapsedMs - this.#lastLoadLineMs < PLAIN_LOAD_MS) return;
+    this.#lastLoadLineMs = elapsedMs;
+    this.#line('load', text);
+  }
+
+  #fault({ step, outcome, loadStartedAt, at = this.#now() }: RunEvent & { type: 'fault' }): void {
+    const { errColors } = this.#terminal;
+    const text = `${clock(at - loadStartedAt)} ${injectionName(outcome)}: ${describeFault(step, outcome)}`;
+    const paint = step === 'injected' || step === 'failed' ? errColors.yellow : errColors.green;
+    this.#line('fault', paint(text));
+  }
+
+  #notified({ notification }: RunEvent & { type: 'notified' }): void {
+    const { receiver, alert, status, since, labels, annotations } = notification;
+    // Metrics are missing while nodes start, which is no part of the drill.
+    if (since < this.#loadStartedAt) return;
+    const { red, green } = this.#terminal.errColors;
+    const name = labels.node === undefined ? alert : `${alert} (node ${labels.node})`;
+    const began = `${name} is firing since ${new Date(since).toISOString().slice(11, 19)} UTC`;
+    this.#line(receiver, status === 'firing' ? red(began) : green(`${name} is resolved`));
+    if (status === 'resolved') return;
+    const { summary, description, dashboard_url: dashboard, runbook_url: runbook } = annotations;
+    for (const text of [
+      summary ?? description,
+      dashboard && `dashboard: ${dashboard}`,
+      runbook && `runbook: ${runbook}`,
+    ])
+      if (text) this.#line('', text.trim().replaceAll(/[\s\p{Cc}]+/gu, ' '));
+  }
+
+  #check(text: string, good: boolean): void {
+    const { errColors } = this.#terminal;
+    this.#line('check', good ? text : errColors.red(text));
+  }
+
+  #since(): string {
+    return this.#terminal.errColors.dim(`(${((this.#now() - this.#startedAt) / 1000).toFixed(1)} s)`);
+  }
+
+  #warn(message: string): void {
+    this.#line('warning', this.#terminal.errColors.yellow(message));
+  }
+
+  #line(what: string, text: string): void {
+    this.#write(`${this.#terminal.errColors.dim(what.padEnd(10))} ${text}\n`);
+  }
+
+  /** On a terminal a line that the next one replaces; nothing elsewhere. */
+  #temporary(what: string, text: string): void {
+    const { stderr, errColors } = this.#terminal;
+    if (!stderr.isTTY) return;
+    const width = widthOf(stderr) - 12;
+    this.#write(`${errColors.dim(what.padEnd(10))} ${shorten(text, width)}`);
+    this.#live = true;
+  }
+
+  #write(text: string): void {
+    this.#clear();
+    this.#terminal.stderr.write(text);
+  }
+
+  #clear(): void {
+    if (this.#live) this.#terminal.stderr.write('\r\u001b[2K');
+    this.#live = false;
+  }
+}
+
+/** Of nodes that start. */
+export function readyText(ready: number, total: number): string {
+  return ready === 0 ? `starting ${total} ${total === 1 ? 'node' : 'nodes'}` : `${ready} of ${total} nodes ready`;
+}
+
+function describeFault(step: (RunEvent & { type: 'fault' })['step'], outcome: FaultRecord): string {
+  const { injectedAt, healedAt, serviceRecoveredAt, recoveredAt, healthAfter } = outcome;
+  const after = (from: number | undefined, to: number | undefined) =>
+    from === undefined || to === undefined ? '' : ` after ${durationLiteral(to - from)}`;
+  switch (step) {
+    case 'injected':
+      return describeFaultRecord(outcome);
+    case 'service-recovered':
+      return `clients are served again${after(injectedAt, serviceRecoveredAt)}`;
+    case 'healed':
+      return `healed${after(injectedAt, healedAt)}`;
+    case 'recovered':
+      return `${healthAfter} nodes ready${after(healedAt, recoveredAt)}`;
+    case 'failed':
+      return outcome.error ?? 'failed';
+  }
+}
+
+/** 83000 → `1:23`. */
+function clock(milliseconds: number): string {
+  const seconds = Math.max(0, Math.floor(milliseconds / 1000));
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+}
+
+function bar(ratio: number): string {
+  const full = Math.round(Math.min(1, ratio) * 20);
+  return `${'█'.repeat(full)}${'░'.repeat(20 - full)}`;
+}

@@ -1,0 +1,73 @@
+/** `list --runs`: which runs this project has, and what came out. */
+
+import { formatDuration } from '../../model/duration.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { isLocked, type RunDirectory, readRecord } from '../../run/directory.ts';
+import { type Context, note, print, printJson, programName } from '../cli/context.ts';
+import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
+import { columns, resultPaints, widthOf } from '../cli/terminal.ts';
+
+/** `none`: it was interrupted or has failed, and nobody has judged it. */
+type State = NonNullable<RunRecord['verdict']>['result'] | 'running' | 'none' | 'unreadable';
+
+/** As `--json` has it. What an unreadable record does not say is null. */
+interface ListedRun {
+  readonly id: string;
+  readonly scenario: string | null;
+  readonly system: string | null;
+  /** ISO 8601, UTC. */
+  readonly startedAt: string | null;
+  readonly verdict: State;
+  readonly seconds: number | null;
+  readonly directory: string;
+}
+
+export async function listRunsCommand(
+  command: Context,
+  flags: SystemFlags & { readonly json: boolean },
+): Promise<ExitCode> {
+  const context = await contextOf(command, flags);
+  const runs = context.directories.ofProject().map(listed);
+  if (flags.json) printJson(context, { runs });
+  else if (runs.length === 0) note(context, `There are no runs yet: \`${programName(context)} start\` makes one.`);
+  else print(context, table(context, runs));
+  return EXIT.pass;
+}
+
+function listed(directory: RunDirectory): ListedRun {
+  const { id, path } = directory;
+  try {
+    const { scenario, system, startedAt, phases, verdict } = readRecord(directory);
+    const end = Math.max(startedAt, ...phases.map((phase) => phase.to ?? phase.from));
+    return {
+      ...{ id, scenario: scenario.id, system, startedAt: new Date(startedAt).toISOString() },
+      verdict: verdict?.result ?? (isLocked(path) ? 'running' : 'none'),
+      ...{ seconds: (end - startedAt) / 1000, directory: path },
+    };
+  } catch {
+    return { id, scenario: null, system: null, startedAt: null, verdict: 'unreadable', seconds: null, directory: path };
+  }
+}
+
+function table({ terminal }: Context, runs: readonly ListedRun[]): string {
+  const { outColors } = terminal;
+  const rows = [
+    ['verdict', 'started (UTC)', 'took', 'id', 'scenario'],
+    ...runs.map(({ id, scenario, startedAt, verdict, seconds }) => [
+      verdict,
+      startedAt?.slice(0, 19).replace('T', ' ') ?? '–',
+      seconds === null ? '–' : formatDuration(Math.round(seconds) * 1000),
+      id,
+      scenario ?? '–',
+    ]),
+  ];
+  // An id has the name of its scenario in it, so a narrow terminal does without the last column.
+  const isNarrow = columns(rows)
+    .split('\n')
+    .some((line) => line.length > widthOf(terminal.stdout));
+  const paints: Partial<Record<string, (text: string) => string>> = resultPaints(outColors);
+  return columns(isNarrow ? rows.map((row) => row.slice(0, -1)) : rows, (cell, column, row) =>
+    row === 0 ? outColors.dim(cell) : column === 0 ? (paints[cell.trim()]?.(cell) ?? cell) : cell,
+  );
+}

@@ -1,0 +1,116 @@
+/**
+ * Reads a YAML document into fields that are known beforehand, as Prometheus does: a scalar is a text as it is written (`1.10`, `yes`), `<<`
+ * merges, an empty value is none, and a field that nobody knows is a mistake.
+ */
+import { isAlias, isMap, isNode, isScalar, isSeq, type Node } from 'yaml';
+import { nearest, suggestion } from '../model/problems.ts';
+import type { ParsedYaml } from './yaml_limits.ts';
+
+/** Reads one value; undefined when it is wrong. `what` is its name in messages. */
+export type Shape<T> = (node: Node, what: string) => T | undefined;
+export type Shapes<T> = { readonly [Field in keyof T]-?: Shape<NonNullable<T[Field]>> };
+type Texts = Readonly<Record<string, string>>;
+
+interface Pair {
+  readonly key: Node;
+  /** Undefined when it is empty. */
+  readonly value: Node | undefined;
+}
+
+/** Whether it is a value that says nothing, however that is written. */
+export function isEmpty(node: Node): boolean {
+  const isPlain = isScalar(node) && node.type === 'PLAIN' && node.tag === undefined;
+  return isPlain && /^(?:~|null|Null|NULL|)$/.test(String(node.value));
+}
+
+export class YamlFields {
+  /** How many there were. */
+  mistakes = 0;
+  readonly #aliases: ParsedYaml['aliases'];
+  readonly #report: (offset: number, message: string) => void;
+
+  /** @param aliases of a file parsed with the schema `failsafe`, in which every scalar is a text */
+  constructor(aliases: ParsedYaml['aliases'], report: (offset: number, message: string) => void) {
+    this.#aliases = aliases;
+    this.#report = report;
+  }
+
+  mistake(node: Node, message: string): undefined {
+    this.mistakes += 1;
+    this.#report(node.range?.[0] ?? 0, message);
+  }
+
+  /** The fields that are there and right. */
+  object<T>(node: Node, what: string, shapes: Shapes<T>): Partial<T> | undefined {
+    const pairs = this.#pairs(node, what);
+    if (pairs === undefined) return undefined;
+    const names = Object.keys(shapes);
+    for (const [name, pair] of [...pairs]) {
+      if (names.includes(name)) continue;
+      const { key } = pair;
+      // Read as what was meant, it makes nothing else look wrong.
+      const meant = nearest(name, names);
+      if (meant !== undefined && !pairs.has(meant)) pairs.set(meant, pair);
+      this.mistake(
+        key,
+        `unknown field "${name}" in ${what}${suggestion(name, names) || `: expected ${names.join(', ')}`}`,
+      );
+    }
+    const read = (Object.entries(shapes) as [string, Shape<unknown>][]).flatMap(([name, shape]) => {
+      const value = pairs.get(name)?.value;
+      const found = value && shape(value, `\`${name}\``);
+      return found === undefined ? [] : [[name, found] as const];
+    });
+    return Object.fromEntries(read) as Partial<T>;
+  }
+
+  readonly text: Shape<string> = (node, what) =>
+    isScalar(node) ? String(node.value) : this.mistake(node, `${what} is no text: put it in quotes`);
+
+  readonly texts: Shape<Texts> = (node, what) => {
+    const read = [...(this.#pairs(node, what) ?? [])].map(([name, { value }]) => [
+      name,
+      (value && this.text(value, `\`${name}\``)) ?? '',
+    ]);
+    return Object.fromEntries(read) as Texts;
+  };
+
+  /** @param name of an entry, with its article */
+  list<T>(item: Shape<T>, name: string): Shape<readonly T[]> {
+    return (node, what) => {
+      if (!isSeq(node)) return this.mistake(node, `${what} is no list: begin each entry with a dash`);
+      return node.items.flatMap((entry) => {
+        const found = this.#resolved(entry);
+        return (found && item(found, name)) ?? [];
+      });
+    };
+  }
+
+  /** By name. What is merged comes last: a field of the mapping itself counts more, and so does the first of several merged ones. */
+  #pairs(node: Node, what: string): Map<string, Pair> | undefined {
+    if (!isMap(node)) return this.mistake(node, `${what} has no fields: write them as \`name: value\``);
+    const pairs = new Map<string, Pair>();
+    const merged: Node[] = [];
+    for (const { key, value } of node.items) {
+      const [name, found] = [this.#resolved(key), this.#resolved(value)];
+      if (!isScalar(name))
+        this.mistake(node, `${what} has a name that is no text: put what begins with a brace in quotes`);
+      else if (name.value !== '<<' || name.type !== 'PLAIN') pairs.set(String(name.value), { key: name, value: found });
+      else
+        merged.push(
+          ...(isSeq(found) ? found.items.flatMap((item) => this.#resolved(item) ?? []) : found ? [found] : []),
+        );
+    }
+    for (const base of merged)
+      for (const [name, pair] of this.#pairs(base, `what \`<<\` merges`) ?? [])
+        if (!pairs.has(name)) pairs.set(name, pair);
+    return pairs;
+  }
+
+  /** What an alias stands for; undefined for an empty value. */
+  #resolved(value: unknown): Node | undefined {
+    const node = isAlias(value) ? this.#aliases.get(value) : value;
+    if (isAlias(value) && node === undefined) return this.mistake(value, `nothing is marked with &${value.source}`);
+    return isNode(node) && !isEmpty(node) ? node : undefined;
+  }
+}

@@ -1,0 +1,97 @@
+/** A manifest from a file that `--system` names: imported, and checked before anything relies on it. */
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { SystemManifest } from '../../../kit/system.ts';
+import { pathFrom } from '../../model/shell_word.ts';
+import { importUserModule } from './user_module.ts';
+
+/** A file that is no manifest, or not a whole one; the message names it and what to do. */
+export class ManifestError extends Error {
+  readonly code = 'MANIFEST_INVALID';
+  /** One sentence each. */
+  readonly problems: readonly string[];
+  constructor(file: string, problems: readonly string[]) {
+    super(problems.map((problem) => `${file}: ${problem}`).join('\n'));
+    this.name = 'ManifestError';
+    this.problems = problems;
+  }
+}
+
+const REFERENCE = join(import.meta.dirname, '../../../docs/guides/manifest.md');
+
+/** @param word as on the command line, relative to the working directory. @throws ManifestError */
+export async function loadManifestFile(
+  word: string,
+  workingDirectory: string,
+): Promise<{ readonly file: string; readonly manifest: SystemManifest }> {
+  const file = resolve(workingDirectory, word);
+  if (!existsSync(file)) throw new ManifestError(word, ['it does not exist; `gameday init` writes a manifest']);
+  if (statSync(file).isDirectory()) {
+    const inside = existsSync(join(file, 'system.ts'))
+      ? `: give ${join(word, 'system.ts')}`
+      : ': give the path of a file';
+    throw new ManifestError(word, [`is a folder${inside}`]);
+  }
+  const module = await importFile(file, word);
+  const reference = `${pathFrom(workingDirectory, REFERENCE)} explains the fields`;
+  if (module.default === undefined) {
+    const others = Object.keys(module);
+    const has = others.length === 0 ? 'it exports nothing' : `it exports ${others.join(', ')}`;
+    throw new ManifestError(word, [
+      `has no default export (${has}): write \`export default { version: 1, … }\`; ${reference}`,
+    ]);
+  }
+  // Zod takes a while to load, and Gameday's own manifests do without it.
+  const { manifestProblems } = await import('./schema.ts');
+  const problems = manifestProblems(module.default, dirname(file));
+  if (problems.length > 0)
+    throw new ManifestError(word, [...problems.slice(0, -1), `${problems.at(-1)}; ${reference}`]);
+  return { file, manifest: module.default as SystemManifest };
+}
+
+async function importFile(file: string, word: string): Promise<{ readonly default?: unknown }> {
+  try {
+    return await importUserModule(file);
+  } catch (error) {
+    throw new ManifestError(word, [describe(error, file)]);
+  }
+}
+
+function describe(error: unknown, file: string): string {
+  if (!(error instanceof Error)) return `failed while it was loaded: ${String(error)}`;
+  const { code } = error as NodeJS.ErrnoException;
+  const [, isSyntax, line] = /^(ParseError: )?(.*)/.exec(error.message)!; // as jiti begins it
+  if (code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND') return describeLost(error, file);
+  if (code === 'ERR_UNKNOWN_FILE_EXTENSION')
+    return 'is not a module: expected a TypeScript or JavaScript file such as system.ts; `gameday init` writes one';
+  if (code === 'ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX')
+    return `uses TypeScript that Node does not run as it stands (enums, namespaces, parameter properties): ${line}`;
+  if (isSyntax !== undefined || error instanceof SyntaxError || code === 'ERR_INVALID_TYPESCRIPT_SYNTAX')
+    return `is not valid TypeScript or JavaScript${placeIn(error, file)}: ${line}`;
+  return `failed while it was loaded${placeIn(error, file)}: ${line}`;
+}
+
+/** An import that leads nowhere. Node says in its message who imports, CommonJS and jiti beside it. */
+function describeLost(error: Error & { readonly requireStack?: readonly string[] }, file: string): string {
+  const { message, requireStack = [file] } = error;
+  const [, wanted = message] = /'([^']+)'/.exec(message) ?? [];
+  const importer = / imported from (.+)/.exec(message)?.[1] ?? requireStack[0]!;
+  const lines = existsSync(importer) ? readFileSync(importer, 'utf8').split('\n') : [];
+  const line = lines.findIndex((text) => /['"]/.test(text) && text.includes(basename(wanted))) + 1;
+  const place = `${relative(dirname(file), importer)}${line === 0 ? '' : `:${line}`}`;
+  if (/^[./]/.test(wanted))
+    return `has an import that does not exist at ${place}: ${isAbsolute(wanted) ? pathFrom(dirname(file), wanted) : wanted}`;
+  return `needs a package that is not installed, at ${place}: run \`npm install ${wanted}\``;
+}
+
+/** ` at system.ts:12`, from the stack, when the mistake is in the file or beside it. */
+function placeIn({ stack = '' }: Error, file: string): string {
+  const folder = dirname(file);
+  // As a path, or as a URL, which has other signs for spaces and umlauts.
+  for (const start of [`${folder}/`, `${pathToFileURL(folder).pathname}/`]) {
+    const place = /^([^:\n]+):(\d+)/.exec(stack.split(start)[1] ?? '');
+    if (place !== null) return ` at ${decodeURI(place[1]!)}:${place[2]}`;
+  }
+  return '';
+}

@@ -1,0 +1,214 @@
+/** The fields of a manifest, as `SystemManifest` has them, and what must hold between them. */
+
+import { existsSync } from 'node:fs';
+import { isAbsolute, join } from 'node:path';
+import { validRange } from 'semver';
+import { literal, optional, union, type ZodType } from 'zod';
+import { messageOf } from '../../../kit/errors.ts';
+import { listText } from '../../../kit/list_text.ts';
+import {
+  MANIFEST_VERSION,
+  NODE_FAULTS,
+  PROCESS_FAULTS,
+  type ProcessFaultKind,
+  type SystemManifest,
+} from '../../../kit/system.ts';
+import { catalogue } from '../../../tools/catalogue.ts';
+import { suggestion } from '../../model/problems.ts';
+import { parseExpression, selectorsOf } from '../rules/expression.ts';
+import { missingHooks } from '../scenario/fault_kinds.ts';
+import { callable, list, mistakesOf, object, oneOf, record, text, whole } from './schema_messages.ts';
+import { BASE_URL_FORM, isBaseUrl, portOf, sameTwice, withoutPassword } from './targets.ts';
+
+const PORT = whole(1, 65_535);
+const URL_PATH = text('a path such as "/ready"', /^\/\S*$/);
+const FILE = text('a path from the home of the manifest, without ".."', {
+  test: (it) => it !== '' && !isAbsolute(it) && !it.split(/[\\/]/).includes('..'),
+});
+const FOLDER = (name: string) => text(`"${name}" or a folder in it`, new RegExp(`^${name}(/(?!\\.\\.?(/|$))[^/]+)*$`));
+const BASE_URL = text(`a URL such as "http://10.0.0.1:2379", ${BASE_URL_FORM}`, {
+  test: isBaseUrl,
+});
+const TARGET = union([BASE_URL, object({ url: BASE_URL, ports: optional(record(PORT)) })]);
+const HOOK = optional(callable('(index) => Promise<void>'));
+const count = (most: number) => object({ default: whole(1, most), min: whole(1, most), max: whole(1, most) });
+/** Of processes. */
+const COUNT_MAX = 99;
+/** Windows hold several scrapes, and runs several windows. */
+const SCRAPE_SECONDS_MAX = 60;
+/** Of nodes, where processes host them. */
+const HOSTED_MAX = 100_000;
+const PORTS = list(object({ name: text(), first: PORT }), 1);
+const COMMAND = '=> { command, arguments, environment }';
+
+/** One for each field: the compiler sees to it that none is missing, and that each yields the type in `SystemManifest`. */
+const FIELDS = {
+  version: literal(MANIFEST_VERSION, String(MANIFEST_VERSION)),
+  name: text('lower-case letters, digits and dashes', /^[a-z][a-z0-9-]*$/),
+  title: text(),
+  nodes: count(HOSTED_MAX),
+  hosting: optional(object({ default: whole(1, HOSTED_MAX), max: whole(1, HOSTED_MAX) })),
+  ports: PORTS,
+  start: optional(callable(`(node, plan) ${COMMAND}`)),
+  share: optional(callable('(node, plan, secret) => Promise<void>')),
+  elsewhere: optional(
+    object({
+      targets: list(TARGET, 1),
+      backing: optional(list(TARGET)),
+      ...{ kill: HOOK, stop: HOOK, start: HOOK, pause: HOOK, resume: HOOK, disconnect: HOOK, connect: HOOK },
+      up: optional(callable('(signal) => Promise')),
+      down: optional(callable('(logDirectory) => Promise')),
+    }),
+  ),
+  backing: optional(
+    object({
+      name: text('lower-case letters', /^(?!node$|any$|all$|leader$|followers?$)[a-z]+$/),
+      count: count(COUNT_MAX),
+      ports: PORTS,
+      start: callable(`(server, plan) ${COMMAND}`),
+      paths: optional(object({ health: optional(URL_PATH), ready: optional(URL_PATH) })),
+      links: optional(object({ nodes: text(), servers: optional(text()) })),
+    }),
+  ),
+  readyWithinSeconds: optional(whole(1, 3600)),
+  stopWithinSeconds: optional(whole(1, 3600)),
+  paths: optional(object({ health: optional(URL_PATH), ready: optional(URL_PATH), probe: optional(URL_PATH) })),
+  metrics: optional(
+    object({
+      path: URL_PATH,
+      port: optional(text()),
+      intervalSeconds: optional(whole(1, SCRAPE_SECONDS_MAX)),
+      timeoutSeconds: optional(whole(1, SCRAPE_SECONDS_MAX)),
+      // What checkers, orchestrator, k6 and Prometheus say is not for the system to say.
+      series: optional(
+        record(
+          text('PromQL'),
+          'a name for a metric of the system',
+          /^(?!gameday_|k6_|scrape_|(?:up|ALERTS|ALERTS_FOR_STATE)$)[a-zA-Z_:][a-zA-Z0-9_:]*$/,
+        ),
+      ),
+      lag: optional(text('PromQL')),
+    }),
+  ),
+  roles: optional(record(callable('(nodeUrl) => Promise<boolean>'))),
+  faults: optional(list(oneOf(PROCESS_FAULTS))),
+  links: optional(object({ port: text() })),
+  nodeFaults: optional(
+    object({
+      kinds: list(oneOf(NODE_FAULTS)),
+      misbehaviours: list(text()),
+      apply: callable('(nodeUrl, token, set) => Promise<void>'),
+      read: callable('(nodeUrl, token) => Promise<NodeFaultSet>'),
+    }),
+  ),
+  checkers: optional(
+    object({
+      model: oneOf(['register', 'counter', 'replicated', 'ledger']),
+      readAll: callable('(nodeUrl, signal) => AsyncIterable<{ key, value }>'),
+      state: optional(callable('(nodeUrl, signal) => Promise<{ appliedIndex, hash }>')),
+    }),
+  ),
+  operations: optional(record(callable('(nodeUrl, nodeUrls) => Promise<void>'))),
+  rejoin: optional(callable(`(node, plan, id) ${COMMAND}`)),
+  release: optional(
+    object({
+      of: callable('(nodeUrl) => Promise<string>'),
+      accepts: text('a semver range such as "^3.6.0"', { test: (it) => validRange(it) !== null }),
+    }),
+  ),
+  tools: optional(list(oneOf(catalogue.flatMap(({ tools }) => Object.keys(tools))))),
+  environment: optional(record(text('a text', /^/), 'a variable of its own', /^(?!GAMEDAY_|K6_)[A-Za-z_]\w*$/)),
+  prepareLoad: optional(callable('(load) => Promise<variables>')),
+  defaultScenario: text(),
+  files: object({
+    rules: list(FILE),
+    ruleTests: optional(list(FILE)),
+    scenarios: optional(FOLDER('scenarios')),
+    loadtests: optional(FOLDER('loadtests')),
+    dashboards: optional(list(FILE)),
+    reference: optional(FILE),
+    runbooks: optional(FILE),
+    readme: optional(FILE),
+  }),
+} satisfies { readonly [K in keyof Required<SystemManifest>]: ZodType<SystemManifest[K]> };
+
+export const MANIFEST_SHAPE = object(FIELDS);
+
+/** Everything that is wrong with what a file exports as its manifest, one sentence each. `home` is absolute. */
+export function manifestProblems(exported: unknown, home: string): string[] {
+  const version = (exported as { readonly version?: unknown } | null)?.version;
+  // What another format means by a field is not known here.
+  if (typeof version === 'number' && version !== MANIFEST_VERSION)
+    return [`\`version\` is ${version}: this Gameday reads manifests of version ${MANIFEST_VERSION}`];
+  const shape = mistakesOf(MANIFEST_SHAPE, exported).map(withoutPassword);
+  return shape.length > 0
+    ? shape
+    : [...inconsistencies(exported as SystemManifest), ...lostFiles(exported as SystemManifest, home)];
+}
+
+function* inconsistencies(manifest: SystemManifest): Iterable<string> {
+  const { nodes, hosting, ports, metrics, links, start, elsewhere, backing } = manifest;
+  for (const [path, count] of [
+    ['nodes', nodes],
+    ...(backing === undefined ? [] : [['backing.count', backing.count] as const]),
+  ] as const) {
+    const { min, max } = count;
+    if (!(min <= count.default && count.default <= max))
+      yield `\`${path}\` is min ${min}, default ${count.default}, max ${max}: requires min ≤ default ≤ max`;
+  }
+  if (hosting === undefined && nodes.max > COUNT_MAX)
+    yield `\`nodes.max\` is ${nodes.max}: more than ${COUNT_MAX} need \`hosting\`, so that a process hosts many`;
+  if (hosting !== undefined && hosting.default > hosting.max)
+    yield `\`hosting\` is default ${hosting.default}, max ${hosting.max}: requires default ≤ max`;
+  const names = ports.map(({ name }) => name);
+  for (const name of names.filter((name, index) => names.indexOf(name) < index)) yield `\`ports\` has "${name}" twice`;
+  const backingNames = backing?.ports.map(({ name }) => name) ?? [];
+  for (const [path, port, known] of [
+    ['metrics.port', metrics?.port, names],
+    ['links.port', links?.port, names],
+    ['backing.links.nodes', backing?.links?.nodes, backingNames],
+    ['backing.links.servers', backing?.links?.servers, backingNames],
+  ] as const) {
+    if (port !== undefined && !known.includes(port))
+      yield `\`${path}\` is "${port}": \`${path.startsWith('backing') ? 'backing.ports' : 'ports'}\` has ${known.join(', ')}${suggestion(port, known)}`;
+  }
+  const { timeoutSeconds = 1, intervalSeconds = timeoutSeconds } = metrics ?? {};
+  if (timeoutSeconds > intervalSeconds)
+    yield `\`metrics.timeoutSeconds\` is ${timeoutSeconds}, \`metrics.intervalSeconds\` is ${intervalSeconds}: requires timeout ≤ interval`;
+  for (const [name, expression] of Object.entries(metrics?.series ?? {})) yield* seriesMistake(name, expression);
+  if (start !== undefined && elsewhere !== undefined) {
+    yield 'it has both `start` and `elsewhere`: remove one. To use running nodes for once, keep `start` and use `--targets URL,…`';
+    return;
+  }
+  for (const kind of manifest.faults ?? []) yield* hooksOf(kind, manifest);
+  for (const target of elsewhere?.targets ?? []) yield* portOf(target, manifest);
+  for (const mistake of sameTwice(elsewhere?.targets ?? [])) yield `\`elsewhere.targets\`: ${mistake}`;
+}
+
+function* hooksOf(kind: ProcessFaultKind, manifest: SystemManifest): Iterable<string> {
+  if (manifest.elsewhere === undefined) return;
+  const missing = missingHooks(kind, manifest.elsewhere);
+  if (missing === null) yield `\`faults\` has "${kind}", which needs \`start\``;
+  else if (missing.length > 0)
+    yield `\`faults\` has "${kind}", which needs ${listText(missing.map((name) => `\`elsewhere.${name}\``))}`;
+  else if (kind === 'pause' && manifest.paths?.health === undefined && manifest.paths?.ready === undefined)
+    yield '`faults` has "pause", which needs `paths.health` for nodes that Gameday does not start: a paused node still accepts connections';
+}
+
+function* seriesMistake(name: string, expression: string): Iterable<string> {
+  try {
+    const reads = selectorsOf(parseExpression(expression));
+    // What is recorded would be read again, and doubled, say, at each evaluation.
+    if (reads.some((selector) => selector.name === name))
+      yield `\`metrics.series.${name}\` refers to itself: give the recorded series another name`;
+  } catch (error) {
+    yield `\`metrics.series.${name}\` is ${messageOf(error)}`;
+  }
+}
+
+function* lostFiles({ files }: SystemManifest, home: string): Iterable<string> {
+  for (const [field, entry] of Object.entries(files)) {
+    for (const path of [entry].flat())
+      if (!existsSync(join(home, path))) yield `\`files.${field}\` lists ${path}, which does not exist in ${home}`;
+  }
+}

@@ -1,0 +1,41 @@
+/** What must hold for the addresses of nodes that run elsewhere. */
+import type { ElsewhereTarget, SystemManifest } from '../../../kit/system.ts';
+import { baseUrl, urlOf } from '../../model/node_address.ts';
+
+/** Where nodes run elsewhere, only the URL's port is known. */
+export function* portOf(target: ElsewhereTarget, { metrics, ports }: SystemManifest): Iterable<string> {
+  const port = metrics?.port;
+  if (port === undefined || port === ports[0]!.name) return;
+  if (typeof target === 'object' && target.ports?.[port] !== undefined) return;
+  const url = withoutPassword(urlOf(target));
+  yield `the metrics of ${url} are on its port "${port}", whose number is missing: write the target as { url: '${url}', ports: { ${port}: 9100 } } in \`elsewhere.targets\``;
+}
+
+/** What `isBaseUrl` accepts, for messages. */
+export const BASE_URL_FORM = 'without `?` or `#`, and with a user and a password percent-encoded';
+
+/** Scripts and the manifest's functions add paths to it, so it can have no query. */
+export function isBaseUrl(it: unknown): boolean {
+  if (typeof it !== 'string' || !URL.canParse(it)) return false;
+  const { protocol, pathname, search, hash, username, password } = new URL(it);
+  // An `@` after the host is the end of a password that has a slash in it.
+  if (!/^https?:$/.test(protocol) || search !== '' || hash !== '' || pathname.includes('@')) return false;
+  try {
+    decodeURIComponent(`${username}:${password}${pathname}`);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** For a message about an address that was refused: its password, or a key in its query, is not shown. */
+export function withoutPassword(text: string): string {
+  return text.replaceAll(/\/\/\S*@/g, '//…@').replaceAll(/(\/\/[^\s?"]*\?)[^\s"]+/g, '$1…');
+}
+
+/** Nodes that are one and the same agree on everything. */
+export function* sameTwice(targets: readonly ElsewhereTarget[]): Iterable<string> {
+  const urls = targets.map((target) => baseUrl(urlOf(target)));
+  for (const [index, url] of urls.entries())
+    if (urls.indexOf(url) < index) yield `${url} is there twice: give each node once`;
+}

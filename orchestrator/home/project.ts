@@ -1,0 +1,56 @@
+/** The project's folders as the scenario loader sees them. */
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { SystemManifest } from '../../kit/system.ts';
+import { scrapeTimes } from '../model/scrape_times.ts';
+import { lostImports } from '../programs/k6/imports.ts';
+import { loadScripts, ruleFiles, type Systems } from './manifest/systems.ts';
+import { alertShapes, EVALUATION_INTERVAL_MS, readRules, whyUnjudged } from './rules/catalogue.ts';
+import { HomeRules } from './rules/home_rules.ts';
+import type { RuleSet } from './rules/rule_set.ts';
+import { seriesRules } from './rules/series_rules.ts';
+import { shortRangeOfNodes } from './rules/short_range.ts';
+import { limitsOf } from './scenario/limits.ts';
+import { ScenarioLoader } from './scenario/load.ts';
+
+/** Two folders above this file. */
+export const PROJECT_ROOT = resolve(import.meta.dirname, '../..');
+
+/** Where runbooks are in a home whose manifest does not say. */
+export const RUNBOOKS = 'docs/runbooks';
+
+export function scenarioLoader(
+  root: string,
+  systems: Systems,
+  rules = new HomeRules(root, systems.home),
+): ScenarioLoader {
+  return new ScenarioLoader({
+    ...{ root, home: systems.home },
+    systemNames: () => systems.names(),
+    manifest: (name) => systems.manifest(name),
+    alerts: (manifest) => rules.alerts(manifest),
+    loadScripts: (manifest) => loadScripts(systems.home, manifest),
+    scriptProblems: async (script) => {
+      const lost = await lostImports(systems.home, join(systems.home, 'loadtests', script));
+      return lost.map((each) => ({ severity: 'error', ...each }));
+    },
+    evaluationIntervalMs: EVALUATION_INTERVAL_MS,
+  });
+}
+
+/** All rules that a run of the system has. */
+export function rulesOf(root: string, home: string, manifest: SystemManifest): Promise<RuleSet> {
+  return readRules(root, ruleFiles(root, home, manifest.files.rules), seriesRules(manifest));
+}
+
+/** One sentence for each thing that cannot be judged, or not be done, since the manifest is as it is. */
+export function limitsOfSystem(manifest: SystemManifest, rules: RuleSet): string[] {
+  const { intervalMs } = scrapeTimes(manifest.metrics);
+  const judged = [...rules.alerts.values()].flat().filter((rule) => whyUnjudged(rule, rules) === null);
+  const short = judged.flatMap((rule) => shortRangeOfNodes(rule, rules, intervalMs) ?? []);
+  return [...limitsOf(manifest, alertShapes(rules)), ...short];
+}
+
+export function projectVersion(root: string): string {
+  return (JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string }).version;
+}

@@ -1,0 +1,35 @@
+/** Ranges and offsets in PromQL, which may be computed: `[2 * 30s]`. A number without a unit is seconds. */
+import type { SyntaxNode } from '@lezer/common';
+import { parseDuration } from '../../model/duration.ts';
+
+const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
+  Add: (a, b) => a + b,
+  Sub: (a, b) => a - b,
+  Mul: (a, b) => a * b,
+  Div: (a, b) => a / b,
+  Mod: (a, b) => a % b,
+  Pow: (a, b) => a ** b,
+};
+
+/** Milliseconds; null when it depends on the query, as `step()` does. */
+export function computedDuration(node: SyntaxNode, text: string): number | null {
+  const seconds = secondsOf(node, text);
+  return Number.isFinite(seconds) ? Math.round(seconds * 1000) : null;
+}
+
+function secondsOf(node: SyntaxNode, text: string): number {
+  const written = text.slice(node.from, node.to);
+  if (node.name === 'NumberDurationLiteralInDurationContext') {
+    const ms = parseDuration(written);
+    return ms === null ? Number(written) : ms / 1000;
+  }
+  const values: number[] = [];
+  let operator: string | undefined;
+  for (let child = node.firstChild; child !== null; child = child.nextSibling) {
+    if (child.name in OPERATORS) operator = child.name;
+    else if (child.name !== 'UnaryOp') values.push(secondsOf(child, text));
+  }
+  const [a = Number.NaN, b] = values;
+  if (operator !== undefined && b !== undefined) return OPERATORS[operator]!(a, b);
+  return node.firstChild?.name === 'UnaryOp' && written.startsWith('-') ? -a : a;
+}

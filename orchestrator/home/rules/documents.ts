@@ -1,0 +1,66 @@
+/** Which YAML documents of a rule file hold rules, and what is said about the others. */
+import { type Document, isMap, isNode, isSeq, type YAMLMap } from 'yaml';
+import { isEmpty } from '../../files/yaml_fields.ts';
+
+/** A mapping with the field `groups`, or what has to be one. */
+export interface RuleContent {
+  readonly node: unknown;
+  /** Whether it is the `spec` of a PrometheusRule. */
+  readonly isResource: boolean;
+}
+
+interface DocumentWarning {
+  readonly offset: number;
+  readonly message: string;
+}
+
+export interface RuleDocuments {
+  readonly contents: readonly RuleContent[];
+  /** Whether the file begins with a resource of Kubernetes. */
+  readonly areResources: boolean;
+  readonly warnings: readonly DocumentWarning[];
+}
+
+/** A rule somewhere in a resource, such as in the text of a ConfigMap. */
+const A_RULE = /\b(?:alert|record)"?: /;
+
+/** Prometheus reads the first document of a file. Here all are read, so that no rule goes unjudged or is missing in an export. */
+export function ruleDocuments(documents: readonly Document.Parsed[], text: string): RuleDocuments {
+  const filled = documents.filter(({ contents }) => isNode(contents) && !isEmpty(contents));
+  const areResources = isResource(filled[0]?.contents);
+  const contents: RuleContent[] = [];
+  const warnings: DocumentWarning[] = [];
+  for (const document of filled.filter(({ errors }) => errors.length === 0)) {
+    const node = document.contents;
+    const [offset] = document.range;
+    if (isResource(node)) {
+      for (const resource of resourcesIn(node)) {
+        const kind = resource.get('kind');
+        const [from = 0, to] = resource.range ?? [];
+        if (kind === 'PrometheusRule') contents.push({ node: resource.get('spec'), isResource: true });
+        else if (A_RULE.test(text.slice(from, to)))
+          warnings.push({
+            offset: from,
+            message: `the rules of this ${kind} are left out: only PrometheusRules are read`,
+          });
+      }
+    } else if (document === filled[0] || (isMap(node) && node.has('groups'))) {
+      contents.push({ node, isResource: false });
+      if (document !== documents[0]) warnings.push({ offset, message: LATER_DOCUMENT });
+    } else warnings.push({ offset, message: 'this document is left out: it has no `groups`' });
+  }
+  return { contents, areResources, warnings };
+}
+
+export const LATER_DOCUMENT =
+  'Prometheus reads only the first document of a file. Gameday reads this one, too: for production, join them with `gameday rules export`';
+
+function isResource(node: unknown): node is YAMLMap {
+  return isMap(node) && node.has('kind');
+}
+
+/** The resource itself, or the items of a list of resources. */
+function resourcesIn(resource: YAMLMap): YAMLMap[] {
+  const items = resource.get('items');
+  return isSeq(items) ? items.items.filter(isMap).flatMap(resourcesIn) : [resource];
+}

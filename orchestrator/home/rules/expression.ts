@@ -1,0 +1,349 @@
+/** What a PromQL expression reads: its vector selectors, how far back each looks, and which of them it cannot do without. */
+import type { SyntaxNode, Tree } from '@lezer/common';
+import { parser } from '@prometheus-io/lezer-promql';
+import { VerdictError } from '../../programs/prometheus/errors.ts';
+import { computedDuration } from './computed_duration.ts';
+
+export interface Expression {
+  readonly text: string;
+  readonly root: SyntaxNode;
+  /** The character, from 1, at which this parser gave up, and Prometheus' may not. Then nothing is known of what the expression reads. */
+  readonly unreadAt?: number;
+}
+
+export interface Selector {
+  /** The instant selector as written, without range and offset: `up{job="kv"}`. */
+  readonly text: string;
+  /** The metric's name, or null when the selector does not pin it to one. */
+  readonly name: string | null;
+  /** How far back from the moment of evaluation it looks: its range, its offset and those of the subqueries around it. */
+  readonly reachMs: number;
+  /** Its range and offset as written, for asking whether it has data: `[30s]`, ` offset 5m`. */
+  readonly range: string;
+  readonly offset: string;
+  /** The length of `range`; null without one. */
+  readonly rangeMs: number | null;
+  /** False when the rule can fire although the selector matches nothing; see docs/adr/0003. */
+  readonly required: boolean;
+}
+
+/** @throws VerdictError EXPRESSION_INVALID, which says where */
+export function parseExpression(text: string): Expression {
+  const tooLarge = pastLimit(text);
+  if (tooLarge !== null) throw new VerdictError('EXPRESSION_INVALID', `too large: ${tooLarge}`);
+  const expression = readExpression(text);
+  if (expression.unreadAt === undefined) return expression;
+  throw new VerdictError('EXPRESSION_INVALID', `not PromQL: \`${text}\` (at character ${expression.unreadAt})`);
+}
+
+const CHARACTERS_MAX = 100_000;
+/** Each operator, call and pair of parentheses is a level; so is each `or` of a row. What reads an expression recurses. */
+const LEVELS_MAX = 500;
+
+/** Which limit the expression is past, as a sentence; null when it is within both. */
+export function pastLimit(text: string): string | null {
+  if (text.length > CHARACTERS_MAX)
+    return `the expression is longer than ${CHARACTERS_MAX} characters, which is the limit: move parts into recording rules`;
+  // Each level takes a character.
+  if (text.length <= LEVELS_MAX || levelsOf(treeOf(text)) <= LEVELS_MAX) return null;
+  return `the expression is nested more than ${LEVELS_MAX} levels deep, which is the limit: move parts into recording rules`;
+}
+
+function levelsOf(tree: Tree): number {
+  let level = 0;
+  let deepest = 0;
+  tree.iterate({
+    enter({ type }) {
+      if (type.is('Expr')) level += 1;
+      deepest = Math.max(deepest, level);
+    },
+    leave({ type }) {
+      if (type.is('Expr')) level -= 1;
+    },
+  });
+  return deepest;
+}
+
+function treeOf(text: string): Tree {
+  // `5.` is a number to Prometheus and not to this parser, which only has to say where things are.
+  return parser.parse(text.replaceAll(/(?<=\d)\.(?!\d)/g, '0'));
+}
+
+/** Of a rule, whose expression Prometheus has to read. It has to be within the limits of `pastLimit`. */
+export function readExpression(text: string): Expression {
+  const tree = treeOf(text);
+  let errorAt = -1;
+  tree.iterate({
+    enter(node) {
+      if (node.type.isError && errorAt < 0) errorAt = node.from;
+    },
+  });
+  // Comments may stand before it.
+  const root = children(tree.topNode).find((node) => node.type.is('Expr'));
+  if (errorAt >= 0 || root === undefined) return { text, root: NOTHING, unreadAt: Math.max(errorAt, 0) + 1 };
+  const [from, to] = misplacedModifier(root) ?? [];
+  return from === undefined
+    ? { text, root }
+    : readExpression(`${text.slice(0, from)}(${text.slice(from, to)})${text.slice(to)}`);
+}
+
+/** A node without anything in it. */
+const NOTHING = parser.parse('').topNode;
+
+const MODIFIED = new Set(['OffsetExpr', 'StepInvariantExpr']);
+
+/** This parser takes `a - b offset 5m` for `(a - b) offset 5m`, and Prometheus for `a - (b offset 5m)`: where those parentheses belong. */
+function misplacedModifier(node: SyntaxNode): [from: number, to: number] | undefined {
+  let inner = node;
+  while (MODIFIED.has(inner.name)) inner = operands(inner)[0]!;
+  if (inner === node || inner.name !== 'BinaryExpr')
+    return children(node).reduce<ReturnType<typeof misplacedModifier>>(
+      (found, child) => found ?? misplacedModifier(child),
+      undefined,
+    );
+  while (inner.name === 'BinaryExpr') inner = binaryOperands(inner)[1];
+  return [inner.from, node.to];
+}
+
+export function children(node: SyntaxNode): SyntaxNode[] {
+  const list: SyntaxNode[] = [];
+  for (let child = node.firstChild; child !== null; child = child.nextSibling) list.push(child);
+  return list;
+}
+
+export function textOf(node: SyntaxNode, text: string): string {
+  return text.slice(node.from, node.to);
+}
+
+/** The children that are expressions themselves, in order; for a call or an aggregation, its arguments. */
+export function operands(node: SyntaxNode): SyntaxNode[] {
+  const body = node.getChild('FunctionCallBody');
+  return children(body ?? node).filter((child) => child.type.is('Expr'));
+}
+
+/** Name of the function that a `FunctionCall` calls. */
+export function calledFunction(node: SyntaxNode, text: string): string {
+  const identifier = node.getChild('FunctionIdentifier');
+  return identifier === null ? '' : textOf(identifier, text);
+}
+
+const ABSENT = new Set(['absent', 'absent_over_time']);
+export function isAbsent(node: SyntaxNode, text: string): boolean {
+  return node.name === 'FunctionCall' && ABSENT.has(calledFunction(node, text));
+}
+
+const COMPARISONS = new Set(['Eql', 'Neq', 'Gte', 'Gtr', 'Lte', 'Lss']);
+export function isComparison(node: SyntaxNode): boolean {
+  return node.name === 'BinaryExpr' && children(node).some((child) => COMPARISONS.has(child.name));
+}
+
+/**
+ * True when the expression has a value whenever its own selectors have one: nothing in it filters. Such an expression on the right
+ * of `or` is a default value, and what stands on the left may be missing.
+ */
+export function isUnfiltered(node: SyntaxNode, text: string): boolean {
+  if (isComparison(node) && node.getChild('BoolModifier') === null) return false;
+  if (node.getChild('And') !== null || node.getChild('Unless') !== null) return false;
+  if (isAbsent(node, text)) return false;
+  return operands(node).every((operand) => isUnfiltered(operand, text));
+}
+
+type Place = Omit<Selector, 'text' | 'name'>;
+
+/** Every vector selector of the expression, in the order of the text. */
+export function selectorsOf(expression: Expression): Selector[] {
+  const found: Selector[] = [];
+  const { text } = expression;
+  const visit = (node: SyntaxNode, place: Place): void => {
+    if (node.name === 'VectorSelector') {
+      found.push({ ...place, text: textOf(node, text), name: selectedName(node, text) });
+      return;
+    }
+    const inside = reached(node, text, place);
+    if (node.name === 'BinaryExpr') {
+      const [left, right] = binaryOperands(node);
+      visit(left, {
+        ...inside,
+        required: inside.required && !(node.getChild('Or') !== null && isUnfiltered(right, text)),
+      });
+      visit(right, { ...inside, required: inside.required && node.getChild('Unless') === null });
+      return;
+    }
+    const required = inside.required && !isAbsent(node, text);
+    for (const operand of operands(node)) visit(operand, { ...inside, required });
+  };
+  visit(expression.root, { required: true, reachMs: 0, range: '', rangeMs: null, offset: '' });
+  return found;
+}
+
+/**
+ * What of the expression means something else when it is asked for over a range of time, as the judge does: as written, with the reason. Null when
+ * there is nothing.
+ */
+export function boundToOneQuery({ root, text }: Expression): string | null {
+  const visit = (node: SyntaxNode, inSubquery: boolean): string | null => {
+    const shown = `\`${textOf(node, text)}\``;
+    if (node.name === 'StepInvariantExpr' && (inSubquery || !isNow(node)))
+      return `${shown}, which is the same at every evaluation: write it without \`@\``;
+    if (node.name === 'AnchoredExpr' || node.name === 'SmoothedExpr')
+      return `${shown}, which Prometheus does not know without a feature flag`;
+    if (node.name === 'DurationStep' || node.name === 'DurationRange')
+      return `${shown}, which depends on who asks: write the duration out, such as 5m`;
+    for (const child of children(node)) {
+      const found = visit(child, inSubquery || node.name === 'SubqueryExpr');
+      if (found !== null) return found;
+    }
+    return null;
+  };
+  return visit(root, false);
+}
+
+/** `@ end()` and `@ start()`: the moment at which a rule is evaluated. */
+function isNow(node: SyntaxNode): boolean {
+  return node.name === 'StepInvariantExpr' && node.getChild('AtModifierPreprocessors') !== null;
+}
+
+export function binaryOperands(node: SyntaxNode): [SyntaxNode, SyntaxNode] {
+  const [left, right] = operands(node);
+  if (left === undefined || right === undefined)
+    throw new VerdictError('EXPRESSION_INVALID', 'a binary operator without two operands');
+  return [left, right];
+}
+
+/** How the node widens the reach of what is inside it. */
+function reached(node: SyntaxNode, text: string, place: Place): Place {
+  if (node.name === 'MatrixSelector' || node.name === 'SubqueryExpr') {
+    const range = node.getChild('DurationExpr');
+    if (range === null) return place;
+    const rangeMs = computedDuration(range, text) ?? 0;
+    const reachMs = place.reachMs + rangeMs;
+    // A subquery asks its inside at many moments, so for the inside the outer range only adds reach.
+    if (node.name === 'SubqueryExpr') return { ...place, reachMs, range: '', rangeMs: null };
+    return { ...place, reachMs, range: `[${textOf(range, text)}]`, rangeMs };
+  }
+  if (node.name === 'OffsetExpr') {
+    const offset = node.getChild('OffsetDurationExpr');
+    if (offset === null) return place;
+    return {
+      ...place,
+      reachMs: place.reachMs + Math.max(0, computedDuration(offset, text) ?? 0),
+      offset: ` offset ${textOf(offset, text)}`,
+    };
+  }
+  return place;
+}
+
+interface NamePart {
+  readonly node: SyntaxNode;
+  readonly name: string;
+  readonly quoted: boolean;
+}
+
+function selectedName(selector: SyntaxNode, text: string): string | null {
+  return namePart(selector, text)?.name ?? null;
+}
+
+/** Where a selector says its metric's name: `name{…}`, `{"name", …}` or `{__name__="name"}`. */
+function namePart(selector: SyntaxNode, text: string): NamePart | null {
+  const identifier = selector.getChild('Identifier');
+  if (identifier !== null) return { node: identifier, name: textOf(identifier, text), quoted: false };
+  const matchers = selector.getChild('LabelMatchers');
+  if (matchers === null) return null;
+  for (const matcher of children(matchers)) {
+    const string = matcher.getChild('StringLiteral');
+    if (string === null) continue;
+    const label = matcher.getChild('LabelName');
+    const equals = matcher.getChild('MatchOp')?.getChild('EqlSingle') ?? null;
+    const pinned =
+      matcher.name === 'QuotedLabelName' || (label !== null && textOf(label, text) === '__name__' && equals !== null);
+    if (pinned) return { node: string, name: unquote(textOf(string, text)), quoted: true };
+  }
+  return null;
+}
+
+export interface LabelMatcher {
+  readonly label: string;
+  /** `=`, `!=`, `=~` or `!~`. */
+  readonly operator: string;
+  readonly value: string;
+  /** As written. */
+  readonly text: string;
+}
+
+/** Label matchers of a selector, as written; its name, however it is written, is none of them. */
+export function labelMatchers(selector: string): LabelMatcher[] {
+  const { root, text } = parseExpression(selector);
+  const list = root.name === 'VectorSelector' ? root.getChild('LabelMatchers') : null;
+  if (root.name !== 'VectorSelector') throw new VerdictError('EXPRESSION_INVALID', `\`${selector}\` is no selector`);
+  return (list === null ? [] : children(list)).flatMap((matcher) => {
+    const operator = matcher.getChild('MatchOp');
+    const value = matcher.getChild('StringLiteral');
+    const quoted = matcher.getChild('QuotedLabelName');
+    const label = matcher.getChild('LabelName') ?? quoted;
+    if (operator === null || value === null || label === null) return [];
+    const name = quoted === null ? textOf(label, text) : unquote(textOf(label, text));
+    if (name === '__name__') return [];
+    return [
+      {
+        label: name,
+        operator: textOf(operator, text),
+        value: unescaped(textOf(value, text)),
+        text: textOf(matcher, text),
+      },
+    ];
+  });
+}
+
+/** The string that a literal stands for. */
+function unescaped(literal: string): string {
+  if (!literal.includes('\\') || literal.startsWith('`')) return unquote(literal);
+  try {
+    return JSON.parse(`"${unquote(literal).replaceAll("\\'", "'")}"`) as string;
+  } catch {
+    return unquote(literal);
+  }
+}
+
+function unquote(literal: string): string {
+  return literal.slice(1, -1);
+}
+
+export interface OverTime {
+  /** The name to read instead; null for one that stays. */
+  readonly rename: (metric: string) => string | null;
+  /** The step of subqueries that have none, which is a setting of each Prometheus. */
+  readonly subqueryStepMs: number;
+}
+
+/** The expression as it is asked over a range of time to get what a rule has at each moment: there `@ end()` is the end of the range. */
+export function askedOverTime({ root, text }: Expression, { rename, subqueryStepMs }: OverTime): string {
+  const edits: Edit[] = [];
+  const visit = (node: SyntaxNode): void => {
+    for (const child of children(node)) visit(child);
+    if (isNow(node)) edits.push({ from: node.getChild('At')!.from, to: node.to, text: '' });
+    if (node.name === 'SubqueryExpr' && node.getChildren('DurationExpr').length === 1)
+      edits.push({ from: node.to - 1, to: node.to - 1, text: `${subqueryStepMs}ms` });
+    const part = node.name === 'VectorSelector' ? namePart(node, text) : null;
+    const name = part === null ? null : rename(part.name);
+    if (part !== null && name !== null)
+      edits.push({ from: part.node.from, to: part.node.to, text: part.quoted ? JSON.stringify(name) : name });
+  };
+  visit(root);
+  return edited(text, edits);
+}
+
+export interface Edit {
+  readonly from: number;
+  readonly to: number;
+  readonly text: string;
+}
+
+export function edited(text: string, edits: readonly Edit[]): string {
+  let result = '';
+  let copied = 0;
+  for (const { from, to, text: instead } of [...edits].sort((a, b) => a.from - b.from)) {
+    result += text.slice(copied, from) + instead;
+    copied = to;
+  }
+  return result + text.slice(copied);
+}

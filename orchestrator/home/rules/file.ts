@@ -1,0 +1,248 @@
+/**
+ * A rule file as Prometheus reads it (`model/rulefmt`): strictly, and texts as they are written. The PrometheusRule resources of its
+ * Kubernetes operator are read, too, and so are documents after the first.
+ */
+import { Document, isNode, visit } from 'yaml';
+import { isEmpty, type Shape, YamlFields } from '../../files/yaml_fields.ts';
+import { LimitError, type ParsedYaml, parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
+import { parseDuration } from '../../model/duration.ts';
+import { formatProblem, type Problem } from '../../model/problems.ts';
+import { VerdictError } from '../../programs/prometheus/errors.ts';
+import { syntaxProblems } from '../scenario/yaml_text.ts';
+import { type RuleContent, ruleDocuments } from './documents.ts';
+import { pastLimit } from './expression.ts';
+
+type Texts = Readonly<Record<string, string>>;
+
+export interface FileRule {
+  readonly record?: string;
+  readonly alert?: string;
+  readonly expr: string;
+  readonly for?: string;
+  readonly keep_firing_for?: string;
+  readonly labels?: Texts;
+  readonly annotations?: Texts;
+}
+
+export interface FileGroup {
+  readonly name: string;
+  readonly interval?: string;
+  readonly query_offset?: string;
+  readonly limit?: number;
+  readonly labels?: Texts;
+  readonly rules: readonly FileRule[];
+}
+
+/** A group as it is read. */
+interface WrittenGroup extends FileGroup {
+  /** Prometheus does not know it, and its operator does, for Thanos. */
+  readonly partial_response_strategy?: string;
+}
+
+/** A rule file's name, as messages show it, and its text. */
+export interface RuleSource {
+  readonly name: string;
+  readonly text: string;
+  /** Where it is on the disk. */
+  readonly path?: string;
+  /** Why not all of the text could be read. */
+  readonly unread?: { readonly line: number; readonly message: string };
+  /** Whether it is the copy in a run directory, to which no limit of size applies. */
+  readonly isStored?: boolean;
+}
+
+export interface RuleFile extends Pick<RuleSource, 'name' | 'path'> {
+  readonly groups: readonly FileGroup[];
+  /** Whether it has resources of Kubernetes, which Prometheus itself does not read. */
+  readonly areResources: boolean;
+  /** Names of the groups whose `partial_response_strategy` is not in `groups`. */
+  readonly withStrategy: readonly string[];
+  /** Errors are what Prometheus refuses; `groups` has the rest. Warnings are about what it does not read. */
+  readonly problems: readonly Problem[];
+  /** Where a rule begins. */
+  at(rule: FileRule): Pick<Problem, 'file' | 'line' | 'column'>;
+}
+
+/** What Prometheus refuses in rule files, all of it. */
+export class RuleFileError extends VerdictError {
+  readonly problems: readonly Problem[];
+  constructor(problems: readonly Problem[]) {
+    super('RULES_INVALID', problems.map(formatProblem).join('\n'));
+    this.problems = problems;
+  }
+}
+
+export function readRuleFile(source: RuleSource): RuleFile {
+  try {
+    return readWithinLimits(source);
+  } catch (error) {
+    if (!(error instanceof LimitError)) throw error;
+    return readWithinLimits({ ...source, text: '', unread: error });
+  }
+}
+
+function readWithinLimits({ name: file, text: saved, path, unread, isStored }: RuleSource): RuleFile {
+  // The line ends of an old Mac.
+  const text = saved.replace(/\r(?!\n)/g, '\n');
+  const limits = isStored ? YAML_LIMITS.stored : YAML_LIMITS.rules;
+  const { documents: all, lines, aliases } = parseYaml(text, limits, { schema: 'failsafe' });
+  // The run's Prometheus has read only the first.
+  const documents = isStored ? all.slice(0, 1) : all;
+  const problems: Problem[] = [];
+  const at = (offset: number) => {
+    const { line, col } = lines.linePos(offset);
+    return { file, line: Math.max(line, 1), column: Math.max(col, 1) };
+  };
+  const report = (offset: number, message: string, severity: Problem['severity'] = 'error'): void => {
+    problems.push({ severity, ...at(offset), message });
+  };
+  if (unread !== undefined)
+    problems.push({ severity: 'error', file, line: unread.line, column: 1, message: unread.message });
+  for (const { offset, message } of documents.flatMap((document) => syntaxProblems(document, text)))
+    report(offset, message);
+  const { contents, areResources, warnings } = ruleDocuments(documents, text);
+  for (const { offset, message } of warnings) report(offset, message, 'warning');
+  const places = new Map<FileRule, number>();
+  const read = contents.map((content) => new GroupReader(content, aliases, report, places).read());
+  if (read.flat().length === 0 && problems.length === 0)
+    report(0, `the file has no rules${areResources ? ': its resources are no PrometheusRules' : ''}`, 'warning');
+  // Within one document, a name that is there twice has been reported.
+  const groups = read.length > 1 ? withDistinctNames(read.flat()) : read.flat();
+  return {
+    name: file,
+    path,
+    groups: groups.map(({ partial_response_strategy: _, ...group }) => group),
+    areResources,
+    withStrategy: groups.filter((group) => group.partial_response_strategy !== undefined).map(({ name }) => name),
+    problems,
+    at: (rule) => at(places.get(rule) ?? 0),
+  };
+}
+
+/** The warnings of the files: what of them is not read, or not read by Prometheus. */
+export function warningsOf(files: readonly RuleFile[]): Problem[] {
+  return files.flatMap(({ problems }) => problems.filter(({ severity }) => severity === 'warning'));
+}
+
+/** @throws RuleFileError */
+export function refuseMistakes(files: readonly RuleFile[]): void {
+  const mistakes = files.flatMap(({ problems }) => problems.filter(({ severity }) => severity === 'error'));
+  if (mistakes.length > 0) throw new RuleFileError(mistakes);
+}
+
+/** Groups of several files as those of one, where each needs a name of its own: `disk`, `disk (2)`. */
+export function withDistinctNames<Group extends { readonly name: string }>(groups: readonly Group[]): Group[] {
+  const taken = new Set<string>();
+  const counts = new Map<string, number>();
+  return groups.map((group) => {
+    let { name } = group;
+    let count = counts.get(name) ?? 1;
+    while (taken.has(name)) {
+      count += 1;
+      name = `${group.name} (${count})`;
+    }
+    counts.set(group.name, count);
+    taken.add(name);
+    return { ...group, name };
+  });
+}
+
+/** Kubernetes reads YAML 1.1, where `yes` without quotes is no text. */
+export function rulesYaml(content: object): string {
+  const document = new Document(content, { compat: 'yaml-1.1', aliasDuplicateObjects: false });
+  visit(document, {
+    Scalar: (_, scalar) => {
+      if (NEEDS_ESCAPES.test(String(scalar.value))) scalar.type = 'QUOTE_DOUBLE';
+    },
+  });
+  const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return document.toString({ lineWidth: 0 }).replace(ODD_CHARACTERS, escaped);
+}
+
+/** To other readers of YAML these end a line, or are not allowed. */
+const ODD_CHARACTERS = /[\x7f-\x9f\u2028\u2029\ufffe\uffff]/g;
+/** Nor is a text that begins with a tab, unless it is in quotes. */
+const NEEDS_ESCAPES = new RegExp(`^\\s*\\t|${ODD_CHARACTERS.source}`);
+
+type Report = (offset: number, message: string, severity?: Problem['severity']) => void;
+
+/** The groups of one document or resource. */
+class GroupReader {
+  readonly #content: RuleContent;
+  readonly #fields: YamlFields;
+  readonly #places: Map<FileRule, number>;
+
+  constructor(content: RuleContent, aliases: ParsedYaml['aliases'], report: Report, places: Map<FileRule, number>) {
+    this.#content = content;
+    this.#fields = new YamlFields(aliases, report);
+    this.#places = places;
+  }
+
+  read(): readonly WrittenGroup[] {
+    const { node: content, isResource } = this.#content;
+    const what = isResource ? '`spec`' : 'the file';
+    if (!isNode(content) || isEmpty(content)) return [];
+    const names = new Set<string>();
+    const group: Shape<WrittenGroup> = (node, place) => {
+      const found = this.#group(node, place);
+      if (found !== undefined && names.has(found.name))
+        this.#fields.mistake(node, `the file has two groups "${found.name}": give each its own name`);
+      names.add(found?.name ?? '');
+      return found;
+    };
+    const read = this.#fields.object<{ groups: readonly WrittenGroup[] }>(content, what, {
+      groups: this.#fields.list(group, 'a group'),
+    });
+    return read?.groups ?? [];
+  }
+
+  readonly #group: Shape<WrittenGroup> = (node, what) => {
+    const { text, texts } = this.#fields;
+    const shapes = {
+      ...{ name: text, interval: this.#duration, query_offset: this.#duration, limit: this.#whole, labels: texts },
+      rules: this.#fields.list(this.#rule, 'a rule'),
+      ...(this.#content.isResource && { partial_response_strategy: text }),
+    };
+    const { mistakes: before } = this.#fields;
+    const found = this.#fields.object<FileGroup>(node, what, shapes);
+    if (found === undefined) return undefined;
+    if (!found.name)
+      return this.#fields.mistakes === before ? this.#fields.mistake(node, `${what} has no \`name\``) : undefined;
+    return { ...found, name: found.name, rules: found.rules ?? [] };
+  };
+
+  readonly #rule: Shape<FileRule> = (node, what) => {
+    const { text, texts, mistakes: before } = this.#fields;
+    const found = this.#fields.object<FileRule>(node, what, {
+      ...{ record: text, alert: text, expr: text },
+      ...{ for: this.#duration, keep_firing_for: this.#duration, labels: texts, annotations: texts },
+    });
+    const { alert, record, expr } = found ?? {};
+    // One that is misspelt has been reported.
+    const isWhole = this.#fields.mistakes === before;
+    if (!alert === !record)
+      return isWhole ? this.#fields.mistake(node, `${what} needs exactly one of \`alert\` and \`record\``) : undefined;
+    if (!expr) return isWhole ? this.#fields.mistake(node, `${alert ?? record} has no \`expr\``) : undefined;
+    const tooLarge = pastLimit(expr);
+    if (tooLarge !== null) return this.#fields.mistake(node, `${alert ?? record}: ${tooLarge}`);
+    const rule = { ...found, expr };
+    this.#places.set(rule, node.range?.[0] ?? 0);
+    return rule;
+  };
+
+  readonly #duration: Shape<string> = (node, what) => {
+    const text = this.#fields.text(node, what);
+    // A number without a unit is for PromQL.
+    if (text !== undefined && text !== '0' && (parseDuration(text) === null || /\d$/.test(text)))
+      this.#fields.mistake(node, `${what} is \`${text}\`: expected a duration like 30s or 1m30s`);
+    return text;
+  };
+
+  readonly #whole: Shape<number> = (node, what) => {
+    const text = this.#fields.text(node, what) ?? '';
+    const number = Number(text.replaceAll('_', '') || Number.NaN);
+    return Number.isNaN(number)
+      ? this.#fields.mistake(node, `${what} is \`${text}\`: expected a whole number`)
+      : Math.trunc(number);
+  };
+}

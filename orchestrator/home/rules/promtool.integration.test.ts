@@ -1,0 +1,62 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { obtain } from '../../../tools/obtain.ts';
+import { formatProblem } from '../../model/problems.ts';
+import { readRuleFile } from './file.ts';
+import { refusedByPrometheus } from './promtool.ts';
+
+let directory: string;
+beforeAll(async () => {
+  await obtain(['promtool']);
+  directory = mkdtempSync(join(tmpdir(), 'gameday-promtool-'));
+});
+afterAll(() => rmSync(directory, { recursive: true }));
+
+test('mistakes that only Prometheus knows have their place, in whatever file they are', async () => {
+  const good = 'groups: [{ name: g, rules: [{ alert: A, expr: up @ end() > 5., labels: { at: "{{ $value }}" } }] }]';
+  const bad = `apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+spec:
+  groups:
+    - name: g
+      rules:
+        - { record: 'a:b', expr: 'rate(a[2 * 30s])' }
+        - { alert: "A", expr: rate(up) > 1, annotations: { summary: '{{ $label.x }}' } }
+        - { record: c, expr: humm(a) }
+`;
+  const files = [
+    { name: 'good.yml', text: good },
+    { name: 'bad.yml', text: bad },
+  ].map(readRuleFile);
+  expect((await refusedByPrometheus(files))?.map(formatProblem)).toEqual([
+    expect.stringMatching(/^bad.yml:8:11: A: could not parse expression: .*expected type range vector/),
+    'bad.yml:8:11: A: annotation "summary": undefined variable "$label" — did you mean "$labels"?',
+    expect.stringMatching(/^bad.yml:9:11: c: .*unknown function with name "humm"/),
+  ]);
+});
+
+test('a file that only its reader of YAML refuses is refused, and hides no mistake in another one', async () => {
+  const texts = {
+    'quoted.yml': 'groups:\n  - name: g\n    limit: "5"\n',
+    'tab.yml': 'groups:\n  - name: g\n    rules:\n      - alert: A\n        expr: |\n          \ta\n',
+    'long.yml': 'groups: [{ name: g, interval: 9999999y }]',
+    'bad.yml': 'groups: [{ name: g, rules: [{ alert: B, expr: humm(a) }] }]',
+    'good.yml': 'groups: [{ name: g, rules: [{ alert: C, expr: offset > 0X1F }] }]',
+  };
+  const files = Object.entries(texts).map(([name, text]) => {
+    const path = join(directory, name);
+    writeFileSync(path, text);
+    return readRuleFile({ name, text, path });
+  });
+  const resource = 'kind: PrometheusRule\nspec: { groups: [{ name: g, interval: 9999999y }] }';
+  const refused = await refusedByPrometheus([...files, readRuleFile({ name: 'resource.yml', text: resource })]);
+  expect(refused?.map(formatProblem)).toEqual([
+    'quoted.yml:3:1: Prometheus cannot read it: cannot unmarshal !!str `5` into int',
+    expect.stringMatching(/^tab.yml:5:1: Prometheus cannot read it: found a tab/),
+    'long.yml:1:1: Prometheus cannot read it: duration out of range',
+    expect.stringMatching(/^bad.yml:1:29: B: .*unknown function/),
+    'resource.yml:1:1: Prometheus cannot read it: duration out of range',
+  ]);
+});

@@ -1,0 +1,219 @@
+/**
+ * What the schema cannot say: names that must exist, lengths that must fit. Every check is one function from the scenario to
+ * problems, so that a file's mistakes are all reported at once.
+ */
+
+import type { SystemManifest } from '../../../kit/system.ts';
+import { PROFILES, plannedOperations } from '../../../loadtests/profiles.ts';
+import { describeNodes, hostingMistake, processesOf } from '../../model/hosting.ts';
+import { type Problem, suggestion } from '../../model/problems.ts';
+import { percent, type Scenario } from '../../model/scenario.ts';
+import { durationLiteral, parseDuration, parseRate } from '../../model/units.ts';
+import { CRITERION_CHECKS } from './check_criteria.ts';
+import { FAULT_CHECKS } from './check_faults.ts';
+import type { Locator, Path, ScenarioSource } from './document.ts';
+import { FAULT_OBJECTIVE_CHECKS } from './fault_objectives.ts';
+
+/** What a criterion's check needs to know of an alerting rule. */
+export interface AlertShape {
+  readonly name: string;
+  /** Metrics without which the rule cannot be decided, those behind recording rules included. */
+  readonly metrics: readonly string[];
+  /** It is a rule of the system, not one of those that every run has. */
+  readonly isOwn: boolean;
+  readonly forMs: number;
+  /** How far into the past the expression looks, recording rules included. */
+  readonly rangeMs: number;
+  /** Why the rule, which Prometheus takes, cannot be judged after a run. */
+  readonly unjudged?: string;
+}
+
+export interface CheckContext {
+  readonly manifest: SystemManifest;
+  /** The rules of the system and those that all systems share. */
+  readonly alerts: ReadonlyMap<string, AlertShape>;
+  readonly evaluationIntervalMs: number;
+  readonly loadScripts: readonly string[];
+}
+
+export type Check = (input: CheckInput) => Iterable<Problem>;
+
+export interface CheckInput extends CheckContext {
+  readonly source: ScenarioSource;
+  readonly scenario: Scenario;
+  readonly at: Locator;
+}
+
+export function checkScenario(input: CheckInput): Problem[] {
+  const checks: readonly Check[] = [
+    addresses,
+    nodeCount,
+    hosting,
+    backingCount,
+    sampleSize,
+    loadScript,
+    loadSize,
+    historySize,
+    objectiveValues,
+    ...FAULT_CHECKS,
+    ...FAULT_OBJECTIVE_CHECKS,
+    overlay,
+    ...CRITERION_CHECKS,
+  ];
+  return checks.flatMap((check) => [...check(input)]);
+}
+
+/** The number of addresses is the number of nodes. */
+function* addresses({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  const count = manifest.elsewhere?.targets.length;
+  if (count === undefined || processesOf(scenario) === count) return;
+  yield at.problem(
+    scenario.overlay === 'ci' ? ['ci', 'nodes'] : ['nodes'],
+    `the scenario has ${describeNodes(scenario)}, but ${manifest.name} has ${count} addresses: leave \`nodes\` out, or give as many addresses`,
+  );
+}
+
+function* nodeCount({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  // The simulator has limits of its own.
+  if (manifest.elsewhere !== undefined || scenario.simulator !== undefined) return;
+  const { min, max } = manifest.nodes;
+  if (scenario.nodes < min || scenario.nodes > max) {
+    const path = scenario.overlay === 'ci' ? ['ci', 'nodes'] : ['nodes'];
+    yield at.problem(path, `${scenario.nodes} nodes: ${manifest.name} can have ${min} to ${max}`);
+  }
+}
+
+function* hosting({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  const mistake = hostingMistake(scenario, manifest);
+  if (mistake !== undefined) yield at.problem(['host_nodes'], mistake);
+}
+
+function* backingCount({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  if (scenario.backing === undefined) return;
+  const { backing } = manifest;
+  if (backing === undefined)
+    yield at.problem(['backing'], `${manifest.name} has no backing service: leave \`backing\` out`);
+  else if (scenario.backing < backing.count.min || scenario.backing > backing.count.max)
+    yield at.problem(
+      ['backing'],
+      `${scenario.backing} servers of ${backing.name}: ${manifest.name} can have ${backing.count.min} to ${backing.count.max}`,
+    );
+}
+
+function* sampleSize({ scenario, at }: CheckInput): Iterable<Problem> {
+  const { share = 1 } = scenario.simulator?.sampled ?? {};
+  if (share <= 0 || share > 1)
+    yield at.problem(
+      ['simulator', 'sample'],
+      `the sample is ${percent(share)}: expected more than 0% and at most 100%`,
+    );
+}
+
+function* loadScript({ scenario, loadScripts, at }: CheckInput): Iterable<Problem> {
+  const { script } = scenario.load;
+  if (loadScripts.includes(script)) return;
+  yield at.problem(['load', 'script'], `loadtests/${script} does not exist${suggestion(script, loadScripts)}`);
+}
+
+/** k6 holds a virtual user for each operation in flight; more than this no machine starts. */
+const RATE_MAX = 100_000;
+/** The judge holds a value of each rule for every second. */
+const DURATION_MAX_MS = 7 * 86_400_000;
+
+function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
+  const { ratePerSecond, durationMs, closed } = scenario.load;
+  const path = (field: 'rate' | 'duration') =>
+    scenario.overlay === 'ci' && source.ci?.load?.[field] !== undefined ? ['ci', 'load', field] : ['load', field];
+  const paced = closed === undefined || source.load.duration !== undefined;
+  if (paced && (durationMs <= 0 || durationMs > DURATION_MAX_MS))
+    yield at.problem(
+      path('duration'),
+      `the load lasts ${durationLiteral(durationMs)}: expected more than 0s and at most 7d`,
+    );
+  else if ((paced && ratePerSecond <= 0) || ratePerSecond > RATE_MAX)
+    yield at.problem(
+      path('rate'),
+      `the load has a rate of ${ratePerSecond}/s: expected more than 0/s and at most ${RATE_MAX}/s`,
+    );
+  const restarting = scenario.faults.find(({ kind }) => ['kill', 'restart', 'upgrade'].includes(kind));
+  if (scenario.load.hasOwnCore && restarting !== undefined)
+    yield at.problem(
+      ['load', 'own_core'],
+      `fault "${restarting.name}" starts a node again, which would then share the core of k6: leave out one of the two`,
+    );
+  if (scenario.load.ofPeak === 0) yield at.problem(['load', 'of_peak'], '`of_peak` is 0%: expected more, such as 200%');
+  if (!paced && scenario.faults.length > 0)
+    yield at.problem(['load'], 'the load needs a `duration`, since it has to last as long as the faults');
+}
+
+/** Operations that the checkers hold within Node's heap of 4 GB. docs/guides/soaks.md has the figures. */
+const HISTORY_MAX = { register: 5e6, replicated: 5e6, ledger: 1e6, counter: 10e6 };
+
+function* historySize({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  const { history, closed, ratePerSecond, durationMs, profile } = scenario.load;
+  if (!history || manifest.checkers === undefined || durationMs > DURATION_MAX_MS || ratePerSecond > RATE_MAX) return;
+  if (closed === undefined && !Object.hasOwn(PROFILES, profile)) return;
+  const planned = closed?.count ?? plannedOperations({ profile, ratePerSecond, durationSeconds: durationMs / 1000 });
+  const most = HISTORY_MAX[manifest.checkers.model];
+  if (planned <= most) return;
+  yield at.problem(
+    ['load'],
+    `the load has ${planned.toLocaleString('en')} operations, and the checkers take ${most.toLocaleString('en')}: shorten it, lower its rate, or set \`history: false\``,
+  );
+}
+
+/** With a limit that is always or never exceeded, a rule means nothing. */
+function* objectiveValues({ scenario, at }: CheckInput): Iterable<Problem> {
+  for (const [name, { unit, value }] of Object.entries(scenario.objectives)) {
+    if (value <= 0) yield at.problem(['objectives', name], `objective "${name}" is 0: expected more than 0`);
+    if (unit === 'ratio' && value > 1) yield at.problem(['objectives', name], `objective "${name}" is more than 100%`);
+  }
+}
+
+/** Where, how large in `ci`, how large otherwise, and that as it is written. */
+type Size = readonly [Path, number | undefined, number | undefined, string | number | undefined];
+
+function* overlay({ source, at }: CheckInput): Iterable<Problem> {
+  const ci = source.ci;
+  if (ci === undefined) return;
+  const names = (source.faults ?? []).map((fault) => fault.name);
+  for (const [index, fault] of (ci.faults ?? []).entries()) {
+    if (names.includes(fault.name)) continue;
+    yield at.problem(
+      ['ci', 'faults', index, 'name'],
+      `the scenario has no fault "${fault.name}"${suggestion(fault.name, names)}`,
+    );
+  }
+  const sizes: readonly Size[] = [
+    [['ci', 'nodes'], ci.nodes, source.nodes, source.nodes],
+    [
+      ['ci', 'load', 'duration'],
+      optional(ci.load?.duration, parseDuration),
+      optional(source.load.duration, parseDuration),
+      source.load.duration,
+    ],
+    [
+      ['ci', 'load', 'rate'],
+      optional(ci.load?.rate, parseRate),
+      optional(source.load.rate, parseRate),
+      source.load.rate,
+    ],
+    [['ci', 'load', 'count'], ci.load?.count, source.load.count, source.load.count],
+    ...(ci.faults ?? []).map((fault, index): Size => {
+      const full = source.faults?.find(({ name }) => name === fault.name)?.count;
+      return [['ci', 'faults', index, 'count'], fault.count, full, full];
+    }),
+    [['ci', 'load', 'bursts'], ci.load?.bursts, source.load.bursts, source.load.bursts],
+  ];
+  for (const [path, small, full, text] of sizes) {
+    if (small === undefined || full === undefined || small <= full) continue;
+    yield at.problem(
+      path,
+      `\`${path.join('.')}\` is larger than the scenario's ${text}: \`ci\` can only make it smaller`,
+    );
+  }
+}
+
+function optional<T>(text: string | undefined, parser: (text: string) => T | undefined): T | undefined {
+  return text === undefined ? undefined : parser(text);
+}

@@ -1,0 +1,283 @@
+/** The checks of a scenario's criteria: that the alerts exist, and that the schedule and the objectives let them be judged. */
+
+import { OTHERS, withOthers } from '../../model/other_alerts.ts';
+import { type Problem, suggestion } from '../../model/problems.ts';
+import { type Criterion, isExcused, type Objective, objectiveMetricName, type Scenario } from '../../model/scenario.ts';
+import { lastingMs, noticeMs, QUERY_OFFSET_MS, RESULTS_SEEN_MS, scrapeTimes } from '../../model/scrape_times.ts';
+import { durationLiteral } from '../../model/units.ts';
+import type { AlertShape, Check, CheckInput } from './check.ts';
+import { faultPath } from './check_faults.ts';
+import { isJudgedByName } from './criteria.ts';
+import type { Path } from './document.ts';
+import { neverJudged } from './limits.ts';
+import { plannedWindows } from './planned_faults.ts';
+
+export const CRITERION_CHECKS: readonly Check[] = [
+  names,
+  versions,
+  windows,
+  objectives,
+  objectiveNames,
+  judgeable,
+  faultLongEnough,
+  conclusive,
+  ownAlerts,
+  judgedObjectives,
+];
+
+/** Those that are judged, each with its place in the file. */
+function placed({ source, scenario }: CheckInput): { readonly criterion: Criterion; readonly path: Path }[] {
+  const places = (source.criteria ?? []).flatMap((each, place) => (isJudgedByName(each, source) ? [place] : []));
+  return scenario.criteria.map((criterion, index) => ({ criterion, path: ['criteria', places[index]!] }));
+}
+
+function* names({ source, scenario, manifest, alerts, at }: CheckInput): Iterable<Problem> {
+  const seen = new Set<string>();
+  const faults = scenario.faults.map((fault) => fault.name);
+  for (const [index, { alert, during, outside }] of (source.criteria ?? []).entries()) {
+    if (alert === OTHERS && source.version === 1) {
+      yield at.problem(
+        ['criteria', index, 'alert'],
+        '`others`, for all alerts without a criterion, needs `version: 2`',
+      );
+    } else if (alert !== OTHERS && !alerts.has(alert)) {
+      yield at.problem(
+        ['criteria', index, 'alert'],
+        `unknown alert "${alert}": neither ${manifest.name} nor the shared rules have it${suggestion(alert, alerts.keys())}`,
+      );
+    }
+    if (during !== undefined && !faults.includes(during)) {
+      const hint = suggestion(during, faults);
+      yield at.problem(['criteria', index, 'during'], `the scenario has no fault "${during}"${hint}`);
+    }
+    if (outside !== undefined && outside !== 'faults' && !faults.includes(outside)) {
+      const hint = suggestion(outside, ['faults', ...faults]);
+      yield at.problem(
+        ['criteria', index, 'outside'],
+        `\`outside\` is "${outside}": expected faults, or the name of one${hint}`,
+      );
+    }
+    const key = `${alert} ${during ?? ''}`;
+    if (seen.has(key)) yield at.problem(['criteria', index], `${alert} already has a criterion: remove one of the two`);
+    seen.add(key);
+  }
+}
+
+/** What only version 2 has. */
+function* versions({ source, at }: CheckInput): Iterable<Problem> {
+  for (const [index, { alert, not_judged, ...rest }] of (source.criteria ?? []).entries()) {
+    if (not_judged !== undefined && source.version === 1)
+      yield at.problemOfName(
+        ['criteria', index, 'not_judged'],
+        '`not_judged` needs `version: 2`: with version 1, an alert without a criterion is not judged',
+      );
+    const isPossible = rest.expect !== 'firing' && !('during' in rest || 'within' in rest || 'stretch' in rest);
+    if (alert === OTHERS && source.version === 2 && !isPossible)
+      yield at.problem(
+        ['criteria', index],
+        '`others` can have `expect: silent`, with or without `outside: faults`, or `not_judged`',
+      );
+  }
+}
+
+function* windows(input: CheckInput): Iterable<Problem> {
+  const { scenario, at } = input;
+  for (const { criterion, path } of placed(input)) {
+    const { expect, during, outside, withinMs } = criterion;
+    if (outside !== undefined && expect === 'firing') {
+      yield at.problem(
+        [...path, 'outside'],
+        '`outside: faults` needs `expect: silent`; with `expect: firing`, use `during:`',
+      );
+    }
+    if (outside !== undefined && during !== undefined) {
+      yield at.problem([...path, 'outside'], '`outside` and `during` cannot be used together');
+    }
+    // Without a fault it is the load that makes it fire, all the time.
+    if (expect === 'firing' && during === undefined && scenario.faults.length > 0) {
+      yield at.problem(path, '`expect: firing` needs `during:` with the name of the fault that makes the alert fire');
+    }
+    if (withinMs !== undefined && expect !== 'firing') {
+      yield at.problem([...path, 'within'], '`within` needs `expect: firing`');
+    }
+  }
+}
+
+const OBJECTIVE = 'gameday_objective_';
+const UNIT_NAMES = ['seconds', 'ratio', 'per_second'] as const;
+const UNITS: Readonly<Record<Objective['unit'], string>> = {
+  seconds: 'a duration such as 50ms',
+  ratio: 'a percentage such as 99.9%',
+  per_second: 'a rate such as 100/s',
+};
+
+/** A rule that compares with an objective which is not exported has no data and could never fire. */
+function* objectives(input: CheckInput): Iterable<Problem> {
+  const { scenario, alerts, at } = input;
+  const exported = Object.entries(scenario.objectives).map(([name, objective]) => objectiveMetricName(name, objective));
+  for (const { criterion, path } of placed(input)) {
+    for (const metric of alerts.get(criterion.alert)?.metrics ?? []) {
+      if (!metric.startsWith(OBJECTIVE) || exported.includes(metric)) continue;
+      const have =
+        exported.length === 0 ? 'the scenario has no objectives' : `the objectives are ${exported.join(', ')}`;
+      yield at.problem([...path, 'alert'], `${criterion.alert} needs ${metric}, but ${have}`);
+    }
+  }
+}
+
+/** An objective that no rule compares with decides nothing, as one with a slip of the pen. */
+function* objectiveNames({ source, scenario, alerts, at }: CheckInput): Iterable<Problem> {
+  const read = [...alerts.values()].flatMap(({ metrics }) => metrics.filter((metric) => metric.startsWith(OBJECTIVE)));
+  const known = new Map(
+    read.flatMap((metric) => {
+      const unit = UNIT_NAMES.find((each) => metric.endsWith(`_${each}`));
+      return unit === undefined ? [] : [[metric.slice(OBJECTIVE.length, -unit.length - 1), unit] as const];
+    }),
+  );
+  // With version 1 it has always been allowed.
+  const severity = source.version === 1 ? 'warning' : 'error';
+  for (const [name, { unit }] of Object.entries(scenario.objectives)) {
+    const expected = known.get(name);
+    if (expected === unit) continue;
+    const text = source.objectives?.[name];
+    yield expected === undefined
+      ? at.problem(
+          ['objectives', name],
+          `no alert compares with the objective "${name}"${suggestion(name, known.keys())}`,
+          severity,
+        )
+      : at.problem(['objectives', name], `the objective "${name}" is ${text}: expected ${UNITS[expected]}`, severity);
+  }
+}
+
+/** A rule without the series that it needs is never decided, however long the run; nor is one that only a running Prometheus can evaluate. */
+function* judgeable(input: CheckInput): Iterable<Problem> {
+  for (const { criterion, path } of placed(input)) {
+    const alert = input.alerts.get(criterion.alert);
+    if (alert === undefined) continue;
+    const place = [...path, 'alert'];
+    const reason = neverJudged(alert.metrics, input.manifest);
+    if (reason !== undefined) yield input.at.problem(place, `${alert.name} can never be judged: ${reason}`);
+    if (alert.unjudged !== undefined)
+      yield input.at.problem(place, `${alert.name} will be inconclusive: ${alert.unjudged}`, 'warning');
+  }
+}
+
+/** A fault that ends before a rule's `for` has passed cannot make the rule fire, however well everything works. */
+function* faultLongEnough(input: CheckInput): Iterable<Problem> {
+  const { scenario, source, alerts, at, evaluationIntervalMs, manifest } = input;
+  const { intervalMs } = scrapeTimes(manifest.metrics);
+  for (const criterion of scenario.criteria) {
+    const alert = alerts.get(criterion.alert);
+    const index = scenario.faults.findIndex((fault) => fault.name === criterion.during);
+    const fault = scenario.faults[index];
+    if (criterion.expect !== 'firing' || alert === undefined || fault === undefined) continue;
+    const shownMs = Math.max(alert.forMs - alert.rangeMs, 0) + 2 * evaluationIntervalMs;
+    const needed = lastingMs(shownMs, intervalMs) / (criterion.stretch ?? 1);
+    if (fault.healAfterMs < needed) {
+      yield at.problem(
+        faultPath(source, scenario, index, 'heal_after'),
+        `fault "${fault.name}" lasts ${durationLiteral(fault.healAfterMs)}${scaleNote(scenario)}: ${alert.name} needs at least ${durationLiteral(needed)} to fire`,
+      );
+    }
+  }
+}
+
+/** `silent` counts only where the rule could have fired: its range, its `for` and two evaluations must fit. */
+function* conclusive(input: CheckInput): Iterable<Problem> {
+  const { scenario, alerts, at } = input;
+  for (const { criterion, path } of placed(input)) {
+    const alert = alerts.get(criterion.alert);
+    const lack = alert && lackOfTime(alert, criterion, input);
+    if (lack) yield at.problem(path, `${alert.name} will be inconclusive${scaleNote(scenario)}: it ${lack}`, 'warning');
+  }
+}
+
+/** `needs 17s of run time, but has 8s`; undefined where the rule has the time to fire. */
+function lackOfTime(alert: AlertShape, criterion: Criterion, input: CheckInput): string | undefined {
+  const { scenario, evaluationIntervalMs, manifest } = input;
+  if (criterion.expect !== 'silent') return undefined;
+  const noticedMs = noticeMs(evaluationIntervalMs, scrapeTimes(manifest.metrics).intervalMs);
+  const span = (alert.rangeMs + alert.forMs + noticedMs) / (criterion.stretch ?? 1);
+  const window = longestWindow(scenario, criterion, span, judgedMs(input));
+  if (window >= span) return undefined;
+  const where = criterion.outside
+    ? `outside ${criterion.outside === 'faults' ? 'the faults' : criterion.outside}`
+    : criterion.during
+      ? `during ${criterion.during}`
+      : 'of run time';
+  return `needs ${durationLiteral(span)} ${where}, but has ${durationLiteral(window)}`;
+}
+
+/** Why none of the alerts can be judged, by the example of the quickest; undefined where one can, or none is asked for. */
+function whyNoneIsJudged(some: readonly AlertShape[], input: CheckInput): string | undefined {
+  const { scenario, manifest } = input;
+  // Without a duration, the load lasts as long as the system takes.
+  if (scenario.load.durationMs === 0) return undefined;
+  const { criteria } = withOthers(scenario, input.alerts.keys());
+  const quickestFirst = some.toSorted((a, b) => a.forMs + a.rangeMs - b.forMs - b.rangeMs);
+  const obstacles = quickestFirst.flatMap((alert) =>
+    criteria
+      .filter((criterion) => criterion.alert === alert.name)
+      .map((criterion) => {
+        const never = alert.unjudged ?? neverJudged(alert.metrics, manifest);
+        const lack = lackOfTime(alert, criterion, input);
+        return never === undefined ? lack && `${alert.name} ${lack}` : `${alert.name}: ${never}`;
+      }),
+  );
+  return obstacles.includes(undefined) ? undefined : obstacles[0];
+}
+
+/** A run passes only if one of the system's own alerts, where it has any, could have fired. */
+function* ownAlerts(input: CheckInput): Iterable<Problem> {
+  const { scenario, alerts, at } = input;
+  const own = [...alerts.values()].filter(({ isOwn }) => isOwn);
+  const why = whyNoneIsJudged(own, input);
+  if (why === undefined) return;
+  const message = `the run will be inconclusive${scaleNote(scenario)}: none of the system's own alerts can be judged (${why})`;
+  yield at.problem(['load'], message, 'warning');
+}
+
+/** Where no alert can, these are judged by what k6 and the orchestrator count. */
+const COUNTED = /^(availability|recovery|(write|read)_p\d{2,3})$/;
+
+function* judgedObjectives(input: CheckInput): Iterable<Problem> {
+  const { scenario, alerts, at } = input;
+  const waived = (scenario.notJudged ?? []).map(({ alert }) => alert);
+  for (const [name, objective] of Object.entries(scenario.objectives)) {
+    const metric = objectiveMetricName(name, objective);
+    const readers = [...alerts.values()].filter(({ metrics }) => metrics.includes(metric));
+    if (COUNTED.test(name) || readers.length === 0 || readers.some((alert) => waived.includes(alert.name))) continue;
+    const isAsked =
+      scenario.version === 2 || scenario.criteria.some(({ alert }) => readers.includes(alerts.get(alert)!));
+    const why = isAsked ? whyNoneIsJudged(readers, input) : `${readers[0]!.name} has no criterion`;
+    if (why === undefined) continue;
+    const message = `the run will be inconclusive${scaleNote(scenario)}: the objective "${name}" cannot be judged (${why})`;
+    yield at.problem(['objectives', name], message, 'warning');
+  }
+}
+
+/** From the start of the load to the last moment that rules look at. */
+function judgedMs({ scenario: { load, settleMs, simulator }, manifest }: CheckInput): number {
+  if (simulator !== undefined) return load.durationMs + settleMs;
+  return load.durationMs + Math.max(settleMs, RESULTS_SEEN_MS + scrapeTimes(manifest.metrics).lateMs) - QUERY_OFFSET_MS;
+}
+
+/** The longest stretch, in ms, in which the criterion counts. */
+function longestWindow(scenario: Scenario, criterion: Criterion, spanMs: number, end: number): number {
+  const fault = scenario.faults.find((candidate) => candidate.name === criterion.during);
+  if (fault !== undefined) return Math.min(fault.healAfterMs + spanMs, end - fault.atMs);
+  if (criterion.outside === undefined) return end;
+  const gaps = [];
+  let from = 0;
+  const excused = scenario.faults.filter((each) => isExcused(criterion.outside, each));
+  for (const { atMs, healAfterMs } of excused.flatMap(plannedWindows).sort((a, b) => a.atMs - b.atMs)) {
+    gaps.push(atMs - from);
+    from = Math.max(from, atMs + healAfterMs + spanMs);
+  }
+  return Math.max(0, ...gaps, end - from);
+}
+
+function scaleNote(scenario: Scenario): string {
+  return scenario.timeScale === 1 ? '' : ` at --time-scale ${scenario.timeScale}`;
+}

@@ -1,0 +1,343 @@
+/** The checks of a scenario's faults: that the system takes them, that they strike somebody, and that they fit into the load. */
+
+import { listText } from '../../../kit/list_text.ts';
+import { FSYNC_LIES, OBSERVERS, type SystemManifest } from '../../../kit/system.ts';
+import { processesOf } from '../../model/hosting.ts';
+import { withOthers } from '../../model/other_alerts.ts';
+import { type Problem, suggestion } from '../../model/problems.ts';
+import { processesIn, roundingOf, shareOf } from '../../model/process_share.ts';
+import { injectionName, plannedInjections } from '../../model/record.ts';
+import type { FaultGroup, FaultPlan, Scenario } from '../../model/scenario.ts';
+import { durationLiteral } from '../../model/units.ts';
+import type { Check, CheckInput } from './check.ts';
+import type { FaultSource, Path, ScenarioSource } from './document.ts';
+import {
+  FAULT_SHAPES,
+  faultsOf,
+  injectionsOf,
+  isLinkFault,
+  isProcessFault,
+  lackFor,
+  PARAMETER_NAMES,
+  type ParameterName,
+} from './fault_kinds.ts';
+import { lastHealMs } from './planned_faults.ts';
+
+const RECOVERY_OBJECTIVE = 'gameday_objective_recovery_seconds';
+
+export const FAULT_CHECKS: readonly Check[] = [
+  names,
+  kinds,
+  targets,
+  shares,
+  groups,
+  parameters,
+  repetition,
+  windows,
+  recoveries,
+];
+
+function* names({ scenario, at }: CheckInput): Iterable<Problem> {
+  for (const [index, fault] of scenario.faults.entries()) {
+    const first = scenario.faults.findIndex((other) => other.name === fault.name);
+    if (first < index) {
+      yield at.problem(['faults', index, 'name'], `there is another fault "${fault.name}": each needs its own name`);
+    }
+    const repeated = scenario.faults.find(
+      (other) => other.repeat !== undefined && injectionNames(other).includes(fault.name),
+    );
+    if (repeated !== undefined) {
+      yield at.problem(
+        ['faults', index, 'name'],
+        `"${fault.name}" is also the name of an injection of the fault "${repeated.name}": choose another name`,
+      );
+    }
+  }
+}
+
+function injectionNames(plan: FaultPlan): string[] {
+  return plannedInjections(plan).map(injectionName);
+}
+
+function* kinds({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  const taken = faultsOf(manifest);
+  if (scenario.startFrom !== undefined && !scenario.faults.some(({ kind }) => kind === 'upgrade'))
+    yield at.problem(
+      ['start_from'],
+      '`start_from` needs a fault of the kind `upgrade`: without it, the current version would never run',
+    );
+  for (const [index, { kind }] of scenario.faults.entries()) {
+    if (kind === 'upgrade' && scenario.startFrom === undefined) {
+      yield at.problemOfName(
+        ['faults', index, kind],
+        '`upgrade` needs `start_from: previous`, which starts the nodes with the previous version',
+      );
+    }
+    if (taken.includes(kind)) continue;
+    yield at.problemOfName(
+      ['faults', index, kind],
+      `${manifest.name} does not support the fault "${kind}", which needs ${lackFor(kind, manifest)} in its manifest. It supports ${taken.join(', ')}`,
+    );
+  }
+}
+
+/** Targets other than `node:N` that a manifest allows. */
+export function targetNames(manifest: SystemManifest): string[] {
+  const roles = Object.keys(manifest.roles ?? {});
+  const service = manifest.backing === undefined ? [] : [manifest.backing.name];
+  return [
+    ...new Set([...roles, ...(roles.includes('leader') ? ['follower', 'followers'] : []), 'any', 'all', ...service]),
+  ];
+}
+
+function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  for (const [index, { kind, target, groups: parts }] of scenario.faults.entries()) {
+    if (parts !== undefined) continue;
+    const path = ['faults', index, kind];
+    if (kind === 'silence') {
+      if (!OBSERVERS.some((name) => name === target))
+        yield at.problem(
+          path,
+          `unknown target "${target}" of silence: expected ${OBSERVERS.join(' or ')}${suggestion(target, OBSERVERS)}`,
+        );
+      continue;
+    }
+    const node = /^node:(\d+)$/.exec(target);
+    const isShare = shareOf(target) !== undefined;
+    if (node && Number(node[1]) >= processesOf(scenario)) {
+      yield at.problem(path, noSuchNode(target, processesOf(scenario)));
+    } else if (isServer(target, scenario, manifest)) {
+      if (!takenByServers(kind))
+        yield at.problem(
+          path,
+          `${kind} works on nodes only: ${manifest.backing!.name} can be killed, paused, restarted or partitioned`,
+        );
+    } else if (!node && !isShare && !targetNames(manifest).includes(target)) {
+      const all = [...targetNames(manifest), 'node:N'];
+      yield at.problem(path, `unknown target "${target}": expected ${all.join(', ')}${suggestion(target, all)}`);
+    } else if (kind === 'flipped_bit' && (target === 'all' || target === 'followers' || isShare)) {
+      yield at.problem(
+        path,
+        `flipped_bit needs a single node as its target: the damaged node joins again, which needs a majority`,
+      );
+    }
+  }
+}
+
+function* shares({ scenario, at }: CheckInput): Iterable<Problem> {
+  const processes = processesOf(scenario);
+  for (const [index, { kind, target }] of scenario.faults.entries()) {
+    const path = ['faults', index, kind];
+    const struck = processesIn(target, processes);
+    const rounding = roundingOf(target, processes);
+    if (struck === undefined) continue;
+    if (shareOf(target)! > 1) yield at.problem(path, `the target is ${target}: expected at most 100%`);
+    else if (struck.length === 0)
+      yield at.problem(
+        path,
+        `${target} of ${processes} processes is less than one: raise the share, or run more processes`,
+      );
+    // A smaller size is expected to round. The run's evidence says it there, too.
+    else if (rounding !== undefined && scenario.overlay !== 'ci') yield at.problem(path, rounding, 'warning');
+  }
+}
+
+function isServer(target: string, scenario: Scenario, { backing }: SystemManifest): boolean {
+  const [name, number] = target.split(':');
+  if (backing === undefined || name !== backing.name) return false;
+  return number === undefined || Number(number) < backingCount(scenario, backing);
+}
+
+function backingCount({ backing }: Scenario, service: SystemManifest['backing']): number {
+  return backing ?? service?.count.default ?? 0;
+}
+
+function takenByServers(kind: FaultPlan['kind']): boolean {
+  return isLinkFault(kind) || (isProcessFault(kind) && kind !== 'upgrade');
+}
+
+function noSuchNode(name: string, nodes: number): string {
+  return `${name} does not exist: ${nodes} nodes are node:0 to node:${nodes - 1}`;
+}
+
+function* groups({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  for (const [index, { kind, groups: parts, parameters: given }] of scenario.faults.entries()) {
+    if (parts === undefined) continue;
+    const message = impossibleGroups(parts, processesOf(scenario), backingCount(scenario, manifest.backing));
+    if (message !== undefined) yield at.problem(['faults', index, kind], message);
+    if (given.direction !== undefined)
+      yield at.problem(
+        ['faults', index, 'direction'],
+        '`direction` cannot be used with groups, between which all traffic stops',
+      );
+  }
+}
+
+function impossibleGroups(parts: readonly FaultGroup[], count: number, servers: number): string | undefined {
+  const nodes = count + servers;
+  const ratios = parts.flatMap((part) => ('share' in part ? [part.share] : []));
+  const lists = parts.flatMap((part) => ('nodes' in part ? [part.nodes] : []));
+  if (ratios.length > 0 && lists.length > 0) return 'groups are either all percentages or all lists of nodes';
+  if (ratios.length > 0 && servers > 0)
+    return 'with a backing service, groups must be lists, such as [[node:0, nats:0], [node:1, nats:1]]';
+  if (ratios.length > 0) {
+    const sum = Number((ratios.reduce((total, share) => total + share, 0) * 100).toPrecision(12));
+    if (sum !== 100) return `the groups add up to ${sum}%: expected 100%`;
+    const sizes = parts.flatMap((part) => ('size' in part ? [part.size] : []));
+    const empty = sizes.indexOf(0);
+    return empty < 0
+      ? undefined
+      : `of ${nodes} nodes, the groups get ${listText(sizes.map(String))}: each needs at least one`;
+  }
+  const all = lists.flat();
+  const unknown = all.find((node) => node >= nodes);
+  if (unknown !== undefined) return noSuchNode(`node:${unknown}`, nodes);
+  const twice = all.find((node, place) => all.indexOf(node) !== place);
+  if (twice !== undefined) return `node:${twice} is in two groups`;
+  const missing = Array.from({ length: nodes }, (_, node) => node).filter((node) => !all.includes(node));
+  const lacksServer = missing.some((node) => node >= count);
+  if (lacksServer) return 'a backing server is missing: each must be in a group';
+  return missing.length === 0
+    ? undefined
+    : `${missing.map((node) => `node:${node}`).join(', ')} missing: each node must be in a group`;
+}
+
+function* parameters({ scenario, source, manifest, at }: CheckInput): Iterable<Problem> {
+  for (const [index, plan] of scenario.faults.entries()) {
+    const given = PARAMETER_NAMES.filter((name) => source.faults?.[index]?.[name] !== undefined);
+    yield* parameterNames(plan, given, index, { at, manifest });
+    for (const [name, message] of parameterValues(plan, source.faults![index]!, manifest))
+      yield at.problem(['faults', index, name], message);
+  }
+}
+
+function* parameterNames(
+  { kind }: FaultPlan,
+  given: readonly ParameterName[],
+  index: number,
+  { at, manifest }: Pick<CheckInput, 'at' | 'manifest'>,
+): Iterable<Problem> {
+  const { needs, takes, needsOneOf } = FAULT_SHAPES[kind];
+  const known: readonly ParameterName[] = [...needs, ...takes];
+  for (const name of given) {
+    if (known.includes(name)) continue;
+    const expected = known.length === 0 ? 'it has only a target' : `it has ${known.join(', ')}`;
+    yield at.problemOfName(['faults', index, name], `${kind} has no \`${name}\`: ${expected}`);
+  }
+  for (const name of needs) {
+    const expected = name === 'as' ? `: ${valuesOfAs(kind, manifest)?.join(', ')}` : '';
+    if (!given.includes(name)) yield at.problem(['faults', index, kind], `${kind} needs \`${name}\`${expected}`);
+  }
+  if (needsOneOf && !needsOneOf.some((name) => given.includes(name)))
+    yield at.problem(['faults', index, kind], `${kind} needs \`${needsOneOf.join('` or `')}\``);
+}
+
+/** Values that a kind cannot have; the schema has seen to how they are written. */
+function* parameterValues(
+  { kind, parameters: given }: FaultPlan,
+  source: FaultSource,
+  manifest: SystemManifest,
+): Iterable<readonly [ParameterName, string]> {
+  const { probability, delayMs, jitterMs, bytesPerSecond, rate, offsetMs, as, share } = given;
+  if (probability !== undefined && (probability <= 0 || probability > 1))
+    yield ['probability', `the probability is ${source.probability}: expected more than 0% and at most 100%`];
+  if (share !== undefined && manifest.hosting === undefined)
+    yield ['share', `each node of ${manifest.name} has its own process: leave \`share\` out`];
+  if (share !== undefined && (share <= 0 || share > 1))
+    yield ['share', `the share is ${source.share}: expected more than 0% and at most 100%`];
+  if (delayMs === 0) yield ['delay', 'the delay is 0: expected more'];
+  if (jitterMs !== undefined && delayMs !== undefined && jitterMs > delayMs)
+    yield ['jitter', `the jitter of ${source.jitter} is larger than the delay of ${source.delay}`];
+  if (kind === 'bandwidth' && source.rate !== undefined && (bytesPerSecond === undefined || bytesPerSecond < 1000))
+    yield ['rate', `the bandwidth is ${source.rate}: expected at least 1KB/s, such as 100KB/s`];
+  if (kind === 'clock_skew' && source.rate !== undefined && (rate === undefined || rate === 1))
+    yield ['rate', `the rate of the clock is ${source.rate}: expected a factor other than 1, such as 1.5`];
+  if (offsetMs === 0) yield ['offset', 'the offset is 0: expected another value, such as -5s'];
+  const known = valuesOfAs(kind, manifest);
+  if (as !== undefined && known?.includes(as) === false)
+    yield ['as', `\`as\` is "${as}": expected ${known.join(', ')}${suggestion(as, known)}`];
+}
+
+function valuesOfAs(kind: FaultPlan['kind'], manifest: CheckInput['manifest']): readonly string[] | undefined {
+  if (kind === 'lying_fsync') return FSYNC_LIES;
+  if (kind === 'operate') return Object.keys(manifest.operations ?? {});
+  return kind === 'misbehave' ? (manifest.nodeFaults?.misbehaviours ?? []) : undefined;
+}
+
+function* repetition({ scenario, source, at }: CheckInput): Iterable<Problem> {
+  for (const [index, plan] of scenario.faults.entries()) {
+    const { every, count } = timing(source, scenario, index);
+    if (every === undefined && count !== undefined)
+      yield at.problem(['faults', index, 'count'], '`count` needs `every`, the time from one injection to the next');
+    if (every !== undefined && count === undefined)
+      yield at.problem(['faults', index, 'every'], '`every` needs `count`, the number of injections');
+    if (plan.repeat !== undefined && plan.repeat.count > 1 && plan.healAfterMs >= plan.repeat.everyMs) {
+      yield at.problem(
+        faultPath(source, scenario, index, 'every'),
+        `fault "${plan.name}" is injected every ${durationLiteral(plan.repeat.everyMs)} but healed only after ${durationLiteral(plan.healAfterMs)}: its injections would overlap`,
+      );
+    }
+  }
+}
+
+/** As the overlay has it, when it counts. */
+function timing(source: ScenarioSource, scenario: Scenario, index: number): Pick<FaultSource, 'every' | 'count'> {
+  const own = source.faults![index]!;
+  const change = scenario.overlay === 'ci' ? source.ci?.faults?.find(({ name }) => name === own.name) : undefined;
+  const [every, count] = [change?.every ?? own.every, change?.count ?? own.count];
+  return { every, count };
+}
+
+function* windows({ scenario, source, at }: CheckInput): Iterable<Problem> {
+  for (const [index, fault] of scenario.faults.entries()) {
+    const end = lastHealMs(fault);
+    if (fault.healAfterMs === 0)
+      yield at.problem(faultPath(source, scenario, index, 'heal_after'), 'the fault lasts 0s: expected more');
+    if (end <= scenario.load.durationMs) continue;
+    if (scenario.load.durationMs === 0) {
+      yield at.problem(
+        ['load'],
+        `the load needs a \`duration\`: without one it may end before fault "${fault.name}" is injected`,
+      );
+      continue;
+    }
+    const which = injectionsOf(fault) > 1 ? `the last injection of fault "${fault.name}"` : `fault "${fault.name}"`;
+    yield at.problem(
+      faultPath(source, scenario, index, 'at'),
+      `${which} ends at ${durationLiteral(end)}, but the load lasts only ${durationLiteral(scenario.load.durationMs)}: faults must end before the load does`,
+    );
+  }
+}
+
+/** What happens after the last evaluation is seen by no rule: a recovery that would be too slow would look like one that is not over. */
+function* recoveries({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
+  const objective = scenario.objectives.recovery;
+  const { criteria } = withOthers(scenario, alerts.keys());
+  const isJudged = criteria.some(({ alert }) => alerts.get(alert)?.metrics.includes(RECOVERY_OBJECTIVE));
+  if (objective?.unit !== 'seconds' || scenario.load.durationMs === 0 || !isJudged) return;
+  // The objective does not shrink with the schedule: whoever shrinks it has chosen not to wait so long.
+  if (scenario.overlay === 'ci' || scenario.timeScale < 1) return;
+  const judgedUntil = scenario.load.durationMs + scenario.settleMs;
+  for (const [index, fault] of scenario.faults.entries()) {
+    const healed = lastHealMs(fault);
+    const allowed = healed + objective.value * 1000;
+    if (allowed <= judgedUntil || healed > scenario.load.durationMs) continue;
+    yield at.problem(
+      ['faults', index, 'at'],
+      `fault "${fault.name}" is healed at ${durationLiteral(healed)} and has until ${durationLiteral(allowed)} to recover, but the run is judged only until ${durationLiteral(judgedUntil)}: a recovery that is too slow would be inconclusive, not a failure`,
+      'warning',
+    );
+  }
+}
+
+/** Where a fault's time was set: in the overlay when that is what counted. */
+export function faultPath(
+  source: ScenarioSource,
+  scenario: Scenario,
+  index: number,
+  field: 'at' | 'heal_after' | 'every' | 'count',
+): Path {
+  const name = scenario.faults[index]!.name;
+  const changed = source.ci?.faults?.findIndex((fault) => fault.name === name && fault[field] !== undefined) ?? -1;
+  return scenario.overlay === 'ci' && changed >= 0 ? ['ci', 'faults', changed, field] : ['faults', index, field];
+}

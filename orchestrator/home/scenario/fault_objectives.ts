@@ -1,0 +1,124 @@
+/** Objectives of one fault: what they add to a scenario, and their checks. */
+
+import type { Problem } from '../../model/problems.ts';
+import { type Criterion, type FaultPlan, objectiveMetricName, type Scenario } from '../../model/scenario.ts';
+import { noticeMs, scrapeTimes } from '../../model/scrape_times.ts';
+import { durationLiteral } from '../../model/units.ts';
+import type { AlertShape, Check, CheckInput } from './check.ts';
+import { faultPath } from './check_faults.ts';
+import { plannedWindows } from './planned_faults.ts';
+
+type Alerts = CheckInput['alerts'];
+
+export const FAULT_OBJECTIVE_CHECKS: readonly Check[] = [values, overlaps, lengths, errorBudget];
+
+/** With a criterion for each fault and each alert that compares with its objectives, so that the run has to judge them one by one. */
+export function withFaultObjectives(scenario: Scenario, alerts: Alerts): Scenario {
+  const names = new Set(scenario.faults.flatMap(({ objectives = {} }) => Object.keys(objectives)));
+  if (names.size === 0) return scenario;
+  const added = scenario.faults.flatMap((fault) =>
+    judgesOf(scenario, fault, alerts)
+      .filter(({ name }) => !scenario.criteria.some(({ alert, during }) => alert === name && during === fault.name))
+      .map(({ name }): Criterion => ({ alert: name, expect: 'silent', during: fault.name })),
+  );
+  const lookBackMs = [...names].map((name) => {
+    const reactions = readersOf(scenario, name, alerts).map(({ rangeMs, forMs }) => rangeMs + forMs);
+    // An operation fails as late as its deadline.
+    return [name, Math.max(0, ...reactions) + (name === 'availability' ? scenario.load.deadlineMs : 0)];
+  });
+  return { ...scenario, criteria: [...scenario.criteria, ...added], lookBackMs: Object.fromEntries(lookBackMs) };
+}
+
+function readersOf({ objectives }: Scenario, name: string, alerts: Alerts): AlertShape[] {
+  const objective = objectives[name];
+  if (objective === undefined) return [];
+  return [...alerts.values()].filter(({ metrics }) => metrics.includes(objectiveMetricName(name, objective)));
+}
+
+/** The availability of a fault is judged by k6's counts: its alerts need 1,000 operations, or look at the whole load. */
+function judgesOf(scenario: Scenario, { objectives = {} }: FaultPlan, alerts: Alerts): AlertShape[] {
+  const names = Object.keys(objectives).filter((name) => name !== 'availability' && objectives[name] !== null);
+  const readers = new Set(names.flatMap((name) => readersOf(scenario, name, alerts)));
+  return [...readers].filter(({ name }) => !scenario.notJudged?.some(({ alert }) => alert === name));
+}
+
+function* values({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
+  for (const [index, fault] of scenario.faults.entries()) {
+    for (const [name, objective] of Object.entries(fault.objectives ?? {})) {
+      const path = ['faults', index, 'objectives', name];
+      const usual = scenario.objectives[name];
+      if (name === 'recovery')
+        yield at.problem(path, '`recovery` is the same for all faults: state it under `objectives`');
+      else if (usual === undefined)
+        yield at.problem(
+          path,
+          `the scenario has no objective "${name}": state what holds outside the faults under \`objectives\``,
+        );
+      else if (objective === null) continue;
+      else if (objective.unit !== usual.unit)
+        yield at.problem(path, `objective "${name}" has another unit than the scenario's`);
+      else if (objective.value <= 0) yield at.problem(path, `objective "${name}" is 0: expected more than 0, or none`);
+      else if (objective.unit === 'ratio' && objective.value > 1)
+        yield at.problem(path, `objective "${name}" is more than 100%`);
+      else if (
+        name !== 'availability' &&
+        judgesOf(scenario, { ...fault, objectives: { [name]: objective } }, alerts).length === 0
+      )
+        yield at.problem(path, `no alert that is judged compares with the objective "${name}"`);
+    }
+  }
+}
+
+function* overlaps({ scenario: { faults }, at }: CheckInput): Iterable<Problem> {
+  for (const [index, fault] of faults.entries()) {
+    for (const [name, objective] of Object.entries(fault.objectives ?? {})) {
+      const other = faults.slice(0, index).find((each) => {
+        const stated = each.objectives?.[name];
+        return stated !== undefined && stated?.value !== objective?.value && overlap(each, fault);
+      });
+      if (other !== undefined)
+        yield at.problem(
+          ['faults', index, 'objectives', name],
+          `fault "${other.name}" is in force at the same time, with another objective "${name}": only one can hold`,
+        );
+    }
+  }
+}
+
+function overlap(one: FaultPlan, other: FaultPlan): boolean {
+  return plannedWindows(one).some((a) =>
+    plannedWindows(other).some((b) => a.atMs < b.atMs + b.healAfterMs && b.atMs < a.atMs + a.healAfterMs),
+  );
+}
+
+function* lengths({ scenario, source, alerts, manifest, evaluationIntervalMs, at }: CheckInput): Iterable<Problem> {
+  const noticedMs = noticeMs(evaluationIntervalMs, scrapeTimes(manifest.metrics).intervalMs);
+  for (const [index, fault] of scenario.faults.entries()) {
+    for (const { name, rangeMs, forMs } of judgesOf(scenario, fault, alerts)) {
+      const neededMs = rangeMs + forMs + noticedMs;
+      if (fault.healAfterMs < neededMs)
+        yield at.problem(
+          faultPath(source, scenario, index, 'heal_after'),
+          `the run will be inconclusive: fault "${fault.name}" lasts ${durationLiteral(fault.healAfterMs)}, and ${name} needs ${durationLiteral(neededMs)} to judge its objective`,
+          'warning',
+        );
+    }
+  }
+}
+
+const BUDGET_ALERT = 'ErrorBudgetSpent';
+
+function* errorBudget({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
+  const { objectives, faults, criteria, notJudged = [] } = scenario;
+  if (!alerts.has(BUDGET_ALERT) || [...criteria, ...notJudged].some(({ alert }) => alert === BUDGET_ALERT)) return;
+  const index = faults.findIndex((fault) => {
+    const stated = fault.objectives?.availability;
+    return stated !== undefined && (stated?.value ?? 0) < (objectives.availability?.value ?? 0);
+  });
+  if (index >= 0)
+    yield at.problem(
+      ['faults', index, 'objectives', 'availability'],
+      `${BUDGET_ALERT} counts the whole load, and also what this fault may make fail: say \`not_judged\` of it`,
+      'warning',
+    );
+}

@@ -1,0 +1,132 @@
+/** One scenario file → a checked scenario, or every mistake in it. */
+
+import { readFileSync } from 'node:fs';
+import { isAbsolute, join } from 'node:path';
+import type { SystemManifest } from '../../../kit/system.ts';
+import { EncodingError } from '../../files/read_text.ts';
+import { LimitError } from '../../files/yaml_limits.ts';
+import { withOthers } from '../../model/other_alerts.ts';
+import { inPods } from '../../model/place.ts';
+import { formatProblem, nearest, type Problem, ScenarioError, suggestion } from '../../model/problems.ts';
+import type { LoadPlan, Scenario } from '../../model/scenario.ts';
+import { type AlertShape, checkScenario } from './check.ts';
+import { type Locator, type ParsedDocument, ScenarioParser, type ScenarioSource } from './document.ts';
+import { withFaultObjectives } from './fault_objectives.ts';
+import { resolveScenario, type ScenarioOptions } from './resolve.ts';
+import { readYamlText } from './yaml_text.ts';
+
+/** What the loader asks of the rest of the project. */
+export interface ScenarioSurroundings {
+  /** The project's, where the schema is. */
+  readonly root: string;
+  /** The systems' home, where scenario files are relative to; absolute. */
+  readonly home: string;
+  systemNames(): readonly string[];
+  manifest(system: string): Promise<SystemManifest>;
+  /** Alerting rules of the system and the shared ones. */
+  alerts(manifest: SystemManifest): Promise<readonly AlertShape[]>;
+  loadScripts(manifest: SystemManifest): readonly string[];
+  /** What is wrong with a script of the home, given by its path under `loadtests/`. */
+  scriptProblems?(script: string): Promise<readonly Problem[]>;
+  readonly evaluationIntervalMs: number;
+}
+
+export interface LoadedScenario {
+  readonly scenario: Scenario;
+  readonly manifest: SystemManifest;
+  /** The system's; absolute. */
+  readonly home: string;
+  /** As given: relative to the home when inside. */
+  readonly file: string;
+  readonly warnings: readonly Problem[];
+}
+
+export class ScenarioLoader {
+  readonly #surroundings: ScenarioSurroundings;
+  readonly #parser: ScenarioParser;
+
+  constructor(surroundings: ScenarioSurroundings) {
+    this.#surroundings = surroundings;
+    const schemaFile = join(surroundings.root, 'scenarios/scenario.schema.json');
+    this.#parser = new ScenarioParser(JSON.parse(readFileSync(schemaFile, 'utf8')) as object);
+  }
+
+  /** Throws `ScenarioError` with every problem when one of them is an error. */
+  async load(file: string, options: ScenarioOptions): Promise<LoadedScenario> {
+    return this.check(this.#parse(file), file, options);
+  }
+
+  #parse(file: string): ParsedDocument {
+    const refusal = (line: number, message: string) =>
+      new ScenarioError([{ severity: 'error', file, line, column: 1, message }]);
+    try {
+      return this.#parser.parse(readYamlText(isAbsolute(file) ? file : join(this.#surroundings.home, file)), file);
+    } catch (error) {
+      if (error instanceof EncodingError || error instanceof LimitError) throw refusal(error.line, error.message);
+      throw refusal(1, `cannot be read: ${(error as Error).message}`);
+    }
+  }
+
+  async check(
+    { problems, readings, at }: ParsedDocument,
+    file: string,
+    options: ScenarioOptions,
+  ): Promise<LoadedScenario> {
+    const systems = this.#surroundings.systemNames();
+    const isUnknown = ({ system }: ScenarioSource) => !systems.includes(system);
+    // Where it is missing, the readings have different ones.
+    const [named, ...others] = new Set(readings.map(({ system }) => system));
+    const unknown = readings.every(isUnknown) && others.length === 0 ? named : undefined;
+    const meant = unknown === undefined ? systems : [nearest(unknown, systems) ?? systems].flat();
+    // Where something is wrong, what else is wrong whatever was meant.
+    const checked = await Promise.all(
+      readings.flatMap((source) =>
+        (isUnknown(source) ? meant : [source.system]).map((system) =>
+          this.#checked({ ...source, system }, at, options),
+        ),
+      ),
+    );
+    const found = [...problems, ...inAll(checked.map((each) => each.problems))];
+    if (unknown !== undefined) {
+      const message = `unknown system "${unknown}": expected ${systems.join(', ')}${suggestion(unknown, systems)}`;
+      found.push(at.problem(['system'], message));
+    }
+    found.sort((a, b) => a.line - b.line || a.column - b.column);
+    const [only] = checked;
+    if (only === undefined || found.some(({ severity }) => severity === 'error')) throw new ScenarioError(found);
+    return { scenario: only.scenario, manifest: only.manifest, home: this.#surroundings.home, file, warnings: found };
+  }
+
+  async #checked(source: ScenarioSource, at: Locator, options: ScenarioOptions): Promise<Checked> {
+    const written = await this.#surroundings.manifest(source.system);
+    const manifest = options.inPods ? inPods(written) : written;
+    const alerts = new Map((await this.#surroundings.alerts(manifest)).map((alert) => [alert.name, alert]));
+    const hostNodes = manifest.hosting?.default;
+    const addresses = manifest.elsewhere?.targets.length;
+    const scenario = resolveScenario(source, options, {
+      nodes: addresses === undefined ? manifest.nodes.default : addresses * (hostNodes ?? 1),
+      hostNodes,
+    });
+    const problems = checkScenario({
+      ...{ source, scenario, at, manifest, alerts },
+      evaluationIntervalMs: this.#surroundings.evaluationIntervalMs,
+      loadScripts: this.#surroundings.loadScripts(manifest),
+    });
+    if (!options.withoutLoad)
+      problems.push(...((await this.#surroundings.scriptProblems?.(scenario.load.script)) ?? []));
+    const load: LoadPlan =
+      manifest.checkers?.model === 'replicated' ? { ...scenario.load, readsMayLag: true } : scenario.load;
+    return {
+      scenario: withOthers(withFaultObjectives({ ...scenario, load }, alerts), alerts.keys()),
+      manifest,
+      problems,
+    };
+  }
+}
+
+type Checked = Pick<LoadedScenario, 'scenario' | 'manifest'> & { readonly problems: readonly Problem[] };
+
+function inAll([first = [], ...others]: readonly (readonly Problem[])[]): Problem[] {
+  const texts = others.map((problems) => new Set(problems.map(formatProblem)));
+  return first.filter((problem) => texts.every((known) => known.has(formatProblem(problem))));
+}

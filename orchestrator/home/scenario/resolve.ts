@@ -1,0 +1,170 @@
+/** A scenario's source → the typed scenario, with the `ci` overlay, the time scale and the command line's node count applied. */
+import type { FaultKind } from '../../../kit/system.ts';
+import { processesOf } from '../../model/hosting.ts';
+import type { FaultGroup, FaultParameters, FaultPlan, Objective, Scenario } from '../../model/scenario.ts';
+import { parseDataRate, parseDuration, parseObjective, parseOffset, parsePercent } from '../../model/units.ts';
+import { criteriaOf } from './criteria.ts';
+import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
+import { FAULT_KINDS } from './fault_kinds.ts';
+import { loadPlan } from './load_plan.ts';
+import { inVirtualTime, type SimulatorOptions } from './virtual_time.ts';
+
+export interface ScenarioOptions {
+  /** Whether another load is judged, so that k6 does not run. */
+  readonly withoutLoad?: boolean;
+  /** Apply the `ci` overlay. */
+  readonly ci: boolean;
+  /** Factor on every length of the schedule, in (0, 1]. Objectives and rules are never scaled. */
+  readonly timeScale: number;
+  /** Overrides the scenario's count. */
+  readonly nodes?: number;
+  /** Overrides how many of them a process hosts. */
+  readonly hostNodes?: number;
+  /** Run it in virtual time; these override the scenario's. */
+  readonly simulator?: SimulatorOptions;
+  /** Run it on Kubernetes, also if it is written for the simulator. */
+  readonly inPods?: boolean;
+}
+
+/** `defaults` are the system's, for a scenario that names no count. The source has passed the schema. */
+export function resolveScenario(
+  source: ScenarioSource,
+  options: ScenarioOptions,
+  defaults: Pick<Scenario, 'nodes' | 'hostNodes'>,
+): Scenario {
+  const overlay: OverlaySource = (options.ci ? source.ci : undefined) ?? {};
+  const nodes = options.nodes ?? overlay.nodes ?? source.nodes ?? defaults.nodes;
+  const hostNodes = options.hostNodes ?? source.host_nodes ?? defaults.hostNodes;
+  const size = { nodes, hostNodes };
+  const scaled = (text: string) => Math.round(duration(text) * options.timeScale);
+  const scenario: Scenario = {
+    version: source.version,
+    id: source.id,
+    title: source.title,
+    system: source.system,
+    ...size,
+    backing: source.backing,
+    startFrom: source.start_from,
+    load: loadPlan(source.load, overlay.load, options.timeScale),
+    objectives: objectives(source),
+    faults: (source.faults ?? []).map((fault) => faultPlan(fault, overlay, scaled, processesOf(size))),
+    ...criteriaOf(source),
+    // Not scaled: it covers the last scrape and the checkers, which do not get faster.
+    settleMs: duration(overlay.settle ?? source.settle),
+    overlay: options.ci && source.ci !== undefined ? 'ci' : 'none',
+    timeScale: options.timeScale,
+  };
+  if (options.inPods) return { ...scenario, inPods: true };
+  if (source.simulator === undefined && options.simulator === undefined) return scenario;
+  const { sample, ...own } = source.simulator ?? {};
+  const share = sample === undefined || scenario.overlay === 'ci' ? undefined : parsed(sample, parsePercent);
+  return inVirtualTime(scenario, {
+    network: options.simulator?.network ?? own.network,
+    mode: options.simulator?.mode ?? own.mode,
+    sample: options.simulator?.sample ?? share,
+    cores: own.cores,
+    isShared: own.one_machine,
+    costFactor: own.cost_factor,
+    entries: own.entries,
+  });
+}
+
+export function faultKind(fault: FaultSource): FaultKind {
+  const kind = FAULT_KINDS.find((candidate) => fault[candidate] !== undefined);
+  if (kind === undefined) throw new Error(`fault ${fault.name} passed the schema without a kind`);
+  return kind;
+}
+
+function faultPlan(
+  fault: FaultSource,
+  overlay: OverlaySource,
+  scaled: (text: string) => number,
+  nodes: number,
+): FaultPlan {
+  const changes = overlay.faults?.find((candidate) => candidate.name === fault.name);
+  const kind = faultKind(fault);
+  const target = fault[kind]!;
+  const [every, count] = [changes?.every ?? fault.every, changes?.count ?? fault.count];
+  return {
+    name: fault.name,
+    kind,
+    target: typeof target === 'string' ? target : groupsText(target),
+    groups: typeof target === 'string' ? undefined : faultGroups(target, nodes),
+    parameters: faultParameters(fault, kind),
+    ...(fault.objectives && { objectives: faultObjectives(fault.objectives) }),
+    atMs: scaled(changes?.at ?? fault.at),
+    healAfterMs: scaled(changes?.heal_after ?? fault.heal_after),
+    // One without the other is a problem that the checks report.
+    repeat: every === undefined || count === undefined ? undefined : { everyMs: scaled(every), count },
+  };
+}
+
+/** `50% | 50%`, `node:0 | node:1, node:2` */
+function groupsText(groups: GroupsSource): string {
+  return groups.map((group) => (typeof group === 'string' ? group : group.join(', '))).join(' | ');
+}
+
+function faultGroups(groups: GroupsSource, nodes: number): FaultGroup[] {
+  const shares = groups.map((group) => (typeof group === 'string' ? parsed(group, parsePercent) : 0));
+  const sizes = groupSizes(shares, nodes);
+  return groups.map((group, place) =>
+    typeof group === 'string'
+      ? { share: shares[place]!, size: sizes[place]! }
+      : { nodes: group.map((name) => positionOf(name, nodes)) },
+  );
+}
+
+/** Backing servers come after the nodes. */
+function positionOf(name: string, nodes: number): number {
+  const [kind, number] = name.split(':');
+  return Number(number) + (kind === 'node' ? 0 : nodes);
+}
+
+/** Largest remainder: whole numbers that sum to `nodes`, as near to the shares as can be. */
+function groupSizes(shares: readonly number[], nodes: number): number[] {
+  const exact = shares.map((share) => share * nodes);
+  const sizes = exact.map((size) => Math.floor(size + 1e-9));
+  const order = exact.map((size, place) => ({ place, rest: size - sizes[place]! })).sort((a, b) => b.rest - a.rest);
+  const left = nodes - sizes.reduce((sum, size) => sum + size, 0);
+  for (const { place } of order.slice(0, left)) sizes[place]! += 1;
+  return sizes;
+}
+
+/** Not scaled: they are what the fault is, not when it happens. */
+function faultParameters(fault: FaultSource, kind: FaultKind): FaultParameters {
+  const { direction, delay, jitter, rate, probability, offset, as, share } = fault;
+  return {
+    ...(direction === undefined ? {} : { direction }),
+    ...(delay === undefined ? {} : { delayMs: duration(delay) }),
+    ...(jitter === undefined ? {} : { jitterMs: duration(jitter) }),
+    ...(typeof rate === 'string' && kind === 'bandwidth' ? { bytesPerSecond: parsed(rate, parseDataRate) } : {}),
+    ...(typeof rate === 'number' && kind === 'clock_skew' ? { rate } : {}),
+    ...(probability === undefined ? {} : { probability: parsed(probability, parsePercent) }),
+    ...(offset === undefined ? {} : { offsetMs: parsed(offset, parseOffset) }),
+    ...(as === undefined ? {} : { as }),
+    ...(share === undefined ? {} : { share: parsed(share, parsePercent) }),
+  };
+}
+
+function objectives(source: ScenarioSource): Record<string, Objective> {
+  const entries = Object.entries(source.objectives ?? {});
+  return Object.fromEntries(entries.map(([name, text]) => [name, parsed(text, parseObjective)]));
+}
+
+function faultObjectives(texts: Readonly<Record<string, string>>): FaultPlan['objectives'] {
+  const entries = Object.entries(texts);
+  return Object.fromEntries(
+    entries.map(([name, text]) => [name, text === 'none' ? null : parsed(text, parseObjective)]),
+  );
+}
+
+function duration(text: string): number {
+  return parsed(text, parseDuration);
+}
+
+/** The schema's patterns and these parsers say the same; a difference between them is a mistake in the program. */
+function parsed<T>(text: string, parser: (text: string) => T | undefined): T {
+  const value = parser(text);
+  if (value === undefined) throw new Error(`"${text}" passed the schema and cannot be parsed`);
+  return value;
+}

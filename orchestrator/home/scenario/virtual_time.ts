@@ -1,0 +1,71 @@
+/** A scenario for the simulator: its defaults, and the shorter schedule of a sampled run. */
+import { PROFILES, plannedOperations } from '../../../loadtests/profiles.ts';
+import type { FaultPlan, Scenario, SimulatorPlan } from '../../model/scenario.ts';
+import { lastHealMs, plannedWindows } from './planned_faults.ts';
+
+export interface SimulatorOptions extends Partial<Omit<SimulatorPlan, 'sampled'>> {
+  /** In (0, 1]. */
+  readonly sample?: number;
+}
+
+/** Up to so many operations times nodes, the exact mode takes no more than a few minutes. */
+const EXACT_WORK_MAX = 5e6;
+const EXACT_NODES_MAX = 200;
+/** Simulated whole before each fault, and after it unless the objective `recovery` is longer. */
+const BEFORE_MS = 10_000;
+const AFTER_MS = 30_000;
+
+export function inVirtualTime(whole: Scenario, options: SimulatorOptions): Scenario {
+  const { network = 'region', mode, sample = 1, ...hardware } = options;
+  const scenario = sample > 0 && sample < 1 ? sampled(whole, sample) : whole;
+  const { profile, ratePerSecond, durationMs } = scenario.load;
+  const operations = Object.hasOwn(PROFILES, profile)
+    ? plannedOperations({ profile, ratePerSecond, durationSeconds: durationMs / 1000 })
+    : 0;
+  const isSmall = scenario.nodes <= EXACT_NODES_MAX && operations * scenario.nodes <= EXACT_WORK_MAX;
+  return {
+    ...scenario,
+    simulator: {
+      ...hardware,
+      network,
+      mode: mode ?? (isSmall ? 'exact' : 'scaled'),
+      sampled: sample === 1 ? undefined : { share: sample, fullMs: whole.load.durationMs },
+    },
+  };
+}
+
+/**
+ * Keeps every fault with the time around it, and the same share of each stretch between them. The load goes through its whole profile in the shorter
+ * time, so each of its rates has its part.
+ */
+function sampled(scenario: Scenario, share: number): Scenario {
+  const { faults, load, objectives } = scenario;
+  const afterMs = Math.max(AFTER_MS, 1000 * (objectives.recovery?.value ?? 0));
+  // Injections stay evenly spaced only if no other fault comes between them.
+  const kept = faults
+    .flatMap((fault) => spansOf(fault, faults.length === 1))
+    .map(([from, to]) => [Math.max(0, from - BEFORE_MS), to + afterMs] as const)
+    .sort((a, b) => a[0] - b[0]);
+  const shortened = (atMs: number) => {
+    let [wholeMs, endMs] = [0, 0];
+    for (const [from, to] of kept) {
+      wholeMs += Math.max(0, Math.min(to, atMs) - Math.max(from, endMs));
+      endMs = Math.max(endMs, to);
+    }
+    return Math.round(wholeMs + share * (atMs - wholeMs));
+  };
+  return {
+    ...scenario,
+    load: { ...load, durationMs: Math.ceil(shortened(load.durationMs) / 1000) * 1000 },
+    faults: faults.map(({ atMs, repeat, ...fault }) => ({
+      ...fault,
+      atMs: shortened(atMs),
+      repeat: repeat && { ...repeat, everyMs: shortened(atMs + repeat.everyMs) - shortened(atMs) },
+    })),
+  };
+}
+
+function spansOf(fault: FaultPlan, isAlone: boolean): (readonly [number, number])[] {
+  if (!isAlone) return [[fault.atMs, lastHealMs(fault)]];
+  return plannedWindows(fault).map(({ atMs, healAfterMs }) => [atMs, atMs + healAfterMs]);
+}

@@ -1,0 +1,80 @@
+/** YAML as people type it → a parsed document, and what is wrong with its syntax in plain words. */
+import { type Document, isScalar, type LineCounter, type YAMLError } from 'yaml';
+import { readText } from '../../files/read_text.ts';
+import { type ParsedYaml, parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
+
+export interface SyntaxProblem {
+  readonly offset: number;
+  readonly message: string;
+  /** Whether the rest of the file can be read all the same. */
+  readonly isHarmless: boolean;
+}
+
+export interface YamlText {
+  readonly document: Document.Parsed | undefined;
+  readonly lines: LineCounter;
+  readonly aliases: ParsedYaml['aliases'];
+  readonly problems: readonly SyntaxProblem[];
+}
+
+/** `parseYamlText` has limited what aliases stand for. */
+export const ALL_ALIASES = { maxAliasCount: -1 } as const;
+
+/** The text of a scenario or a price file. Throws what `readText` throws. */
+export function readYamlText(path: string): string {
+  return readText(path, YAML_LIMITS.scenario.bytes);
+}
+
+/** Offsets are those of the text as given. @throws LimitError */
+export function parseYamlText(text: string): YamlText {
+  const plain = typed(text);
+  const { documents, lines, aliases } = parseYaml(plain, YAML_LIMITS.scenario, { uniqueKeys: true, merge: true });
+  const isEmpty = ({ contents, errors }: Document.Parsed) =>
+    errors.length === 0 && (contents === null || (isScalar(contents) && contents.value === null));
+  const [document, second] = documents.filter((each) => !isEmpty(each));
+  const problems = document === undefined ? [] : syntaxProblems(document, plain);
+  if (second !== undefined)
+    problems.push({
+      offset: second.range[0],
+      message: 'a second document begins here: write each scenario into a file of its own',
+      isHarmless: true,
+    });
+  return { document, lines, aliases, problems };
+}
+
+/** What looks like a space or a line end is one, a tab at the start of a line is a level, and the fences of Markdown say nothing. */
+function typed(text: string): string {
+  const plain = text
+    .replace(/\r(?!\n)/g, '\n')
+    .replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g, ' ')
+    .replace(/^`(?=``)/gm, '#');
+  const level = /^ +(?=\S)/m.exec(plain)?.[0] ?? ' ';
+  return plain.replace(/^[ \t]*\t/gm, (indentation) => indentation.replaceAll('\t', level));
+}
+
+const MESSAGES: Readonly<Partial<Record<YAMLError['code'], string>>> = {
+  BLOCK_AS_IMPLICIT_KEY: 'there is a second colon in this line: put text with a colon into quotes',
+  MULTILINE_IMPLICIT_KEY: 'expected `name: value`, with a space after the colon',
+};
+
+/** Those that do not come from another one: after the first that is not harmless, the parser is lost. */
+export function syntaxProblems({ errors }: Document.Parsed, text: string): SyntaxProblem[] {
+  const isHarmless = ({ code }: YAMLError) => code === 'DUPLICATE_KEY';
+  const first = errors.find((error) => !isHarmless(error));
+  return errors
+    .filter((error) => isHarmless(error) || error === first)
+    .map((error) => ({ offset: error.pos[0], message: syntaxMessage(error, text), isHarmless: isHarmless(error) }));
+}
+
+/** What is wrong at the error's place in the text, in one sentence. */
+function syntaxMessage({ code, message, pos: [offset] }: YAMLError, text: string): string {
+  if (code === 'DUPLICATE_KEY') return 'this field is there twice: remove one of them';
+  const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1)[0]!;
+  if (/^ *\t/.test(line)) return 'this line is indented with a tab: use spaces';
+  if (line.includes('\u00a0')) return 'this line has a no-break space: type an ordinary one';
+  if (/^\s*\{\{/.test(line)) return 'this line is a template: render it first, for example with `helm template`';
+  if (/: +(?:\{[^}]*\}|\[[^\]]*\]|"[^"]*"|'[^']*') *[^ #,}\]]/.test(line))
+    return 'this text goes on after its closing brace or quote: put all of it in quotes';
+  const known = message.startsWith('Implicit') ? MESSAGES.MULTILINE_IMPLICIT_KEY : MESSAGES[code];
+  return known ?? message.split(/ at line \d+|\n/)[0]!;
+}

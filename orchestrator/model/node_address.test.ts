@@ -1,0 +1,34 @@
+import { expect, test } from '@jest/globals';
+import { isBaseUrl, withoutPassword } from '../home/manifest/targets.ts';
+import { nodeTarget } from '../run/prometheus/scrape.ts';
+import { baseUrl, instanceOf, withCredentials } from './node_address.ts';
+
+test.each([
+  ['HTTP://LocalHost:80/', 'http://localhost', 'localhost'],
+  ['https://[0:0::1]:443', 'https://[::1]', '[::1]'],
+  ['http://me:p%40ss@[::1]:8080/Shop/a//', 'http://[::1]:8080/Shop/a', '[::1]:8080/Shop/a'],
+])('%s', (text, url, instance) => {
+  expect([isBaseUrl(text), baseUrl(text), instanceOf(url)]).toEqual([true, url, instance]);
+});
+
+test.each(['http://h/?key=s3cret', 'http://me:1/s3cret@h', 'http://me:s3cret%@h', 'http://me:s3cret#@h'])(
+  '%s is refused, and its secret is not shown',
+  (text) => {
+    expect(isBaseUrl(text)).toBe(false);
+    expect(withoutPassword(text)).not.toContain('s3cret');
+  },
+);
+
+test('each node has its own credentials', () => {
+  const manifest = { elsewhere: { targets: ['http://a:$&@H/x/', { url: 'http://h/y' }] } };
+  expect(withCredentials(manifest, 'http://h/x')).toBe('http://a:$&@h/x');
+  expect(withCredentials(manifest, 'http://h/y')).toBe('http://h/y');
+});
+
+test("the path of a node's URL comes before that of its metrics, unless they have a port of their own", () => {
+  const node = { index: 0, url: 'http://[::1]/shop', place: { ports: { http: 80, metrics: 9100 } } };
+  const target = (port?: string) => nodeTarget(node, { path: '/m', port }, 'x');
+  expect(target()).toMatchObject({ targets: ['[::1]'], labels: { __metrics_path__: '/shop/m' } });
+  expect(target('http').labels.__metrics_path__).toBe('/shop/m');
+  expect(target('metrics')).toMatchObject({ targets: ['[::1]:9100'], labels: { __metrics_path__: '/m' } });
+});

@@ -1,0 +1,27 @@
+/** The address of a node, in the one form in which it is shown, stored and compared. */
+import type { ElsewhereTarget, SystemManifest } from '../../kit/system.ts';
+
+/** Scheme and host in lower case, without a default port, credentials and a slash at the end: `http://[::1]:8080/shop`. */
+export function baseUrl(text: string): string {
+  const { origin, pathname } = new URL(text);
+  return origin + pathname.replace(/\/+$/, '');
+}
+
+/** The label `instance` of the node. Nodes behind one proxy differ by their paths. */
+export function instanceOf(url: string): string {
+  return baseUrl(url).replace(/^\w+:\/\//, '');
+}
+
+/** The base URL with the user and password that the manifest gives for it, for requests only: it is never shown or stored. */
+export function withCredentials({ elsewhere }: Pick<SystemManifest, 'elsewhere'>, url: string): string {
+  const targets = [...(elsewhere?.targets ?? []), ...(elsewhere?.backing ?? [])];
+  const written = targets.map(urlOf).find((each) => baseUrl(each) === url);
+  if (written === undefined) return url;
+  const { username, password } = new URL(written);
+  return username === '' && password === '' ? url : url.replace('://', () => `://${username}:${password}@`);
+}
+
+/** The URL of a target as it is written. */
+export function urlOf(target: ElsewhereTarget): string {
+  return typeof target === 'string' ? target : target.url;
+}

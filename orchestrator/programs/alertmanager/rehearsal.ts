@@ -1,0 +1,157 @@
+/** A real Alertmanager between the Prometheus of a run and a receiver on this machine. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Document } from 'yaml';
+import { within } from '../../../kit/within.ts';
+import type { Notification, PagingRecord } from '../../model/paging.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { Child } from '../process/child.ts';
+import type { ProcessRegistry } from '../process/registry.ts';
+import { listeningUrl } from '../prometheus/server.ts';
+import { AlertBook, type AlertGroup } from './alert_book.ts';
+import { type Ask, findInhibitors, type InhibitRule, readInhibitRules } from './inhibitors.ts';
+import { type Receiver, startReceiver } from './receiver.ts';
+import { type Routes, RoutesError, rehearsalOf } from './routes.ts';
+
+export interface RehearsalOptions {
+  readonly binary: string;
+  readonly routes: Routes;
+  readonly registry: ProcessRegistry;
+  readonly signal: AbortSignal;
+  readonly onNotification: (notification: Notification) => void;
+}
+
+const START_MS = 30_000;
+const POLL_MS = 250;
+/** For an answer, and for a notification after its alert. */
+const ANSWER_MS = 5000;
+const LOG = join(RUN_FILES.logs, 'alertmanager.log');
+
+export class Rehearsal {
+  readonly #options: RehearsalOptions;
+  readonly #notifications: Notification[] = [];
+  readonly #book: AlertBook;
+  readonly #stopping = new AbortController();
+  #receiver: Receiver | undefined;
+  #child: Child | undefined;
+  #url = '';
+  #inhibitRules: readonly InhibitRule[] | undefined;
+  #problem: string | undefined;
+
+  constructor(options: RehearsalOptions) {
+    this.#options = options;
+    this.#book = new AlertBook(options.routes);
+  }
+
+  /** Call `stop` even if it rejects. @returns Alertmanager's URL @throws RoutesError */
+  async start(): Promise<string> {
+    const { binary, routes, registry, onNotification } = this.#options;
+    this.#receiver = await startReceiver((notification, fingerprint) => {
+      this.#book.noteNotification(fingerprint, notification);
+      this.#notifications.push(notification);
+      onNotification(notification);
+    });
+    const directory = join(registry.runDirectory, RUN_FILES.alertmanager);
+    mkdirSync(directory, { recursive: true });
+    writeFileSync(join(directory, 'alertmanager.yml'), rehearsalOf(routes, this.#receiver.url));
+    this.#child = await Child.start(
+      {
+        name: 'alertmanager',
+        command: binary,
+        // Without the last flag it listens for peers on all interfaces.
+        arguments: ['--web.listen-address=127.0.0.1:0', '--cluster.listen-address='],
+        environment: {},
+        workingDirectory: directory,
+        logFile: join(registry.runDirectory, LOG),
+      },
+      registry,
+    );
+    this.#url = await this.#listening(this.#child);
+    void this.#watch();
+    return this.#url;
+  }
+
+  /** Makes a Prometheus send its alerts here. */
+  configure(prometheus: Document): void {
+    prometheus.setIn(['global', 'external_labels', 'run_id'], this.#options.registry.runId);
+    prometheus.set('alerting', { alertmanagers: [{ static_configs: [{ targets: [new URL(this.#url).host] }] }] });
+  }
+
+  /** Fires alerts that no Prometheus sends. They get the `run_id` that the run's own have. */
+  async send(alerts: readonly Pick<Notification, 'labels' | 'annotations'>[]): Promise<void> {
+    const { registry, signal } = this.#options;
+    const posted = alerts.map((alert) => ({ ...alert, labels: { run_id: registry.runId, ...alert.labels } }));
+    const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(posted) };
+    const post = () => fetch(`${this.#url}/api/v2/alerts`, { ...request, signal });
+    const response = await within(ANSWER_MS, 'Alertmanager', post, signal);
+    if (!response.ok) this.#problem = `Alertmanager refused the alerts: ${(await response.text()).trim()}`;
+    // It puts them into their groups after it has answered.
+    const names = alerts.map(({ labels }) => labels.alertname ?? '');
+    const isListed = () => names.every((name) => name in this.#book.byName());
+    const deadline = performance.now() + ANSWER_MS;
+    while (response.ok && !isListed() && performance.now() < deadline) await delay(POLL_MS, undefined, { signal });
+  }
+
+  /** Waits for notifications that are on their way. */
+  async finish(): Promise<PagingRecord> {
+    const deadline = performance.now() + ANSWER_MS;
+    await this.#look();
+    this.#options.signal.throwIfAborted();
+    while (this.#book.isWaiting() && performance.now() < deadline)
+      await delay(POLL_MS, undefined, { signal: this.#options.signal });
+    return {
+      notifications: [...this.#notifications],
+      routed: this.#book.byName(),
+      alerts: this.#book.alerts(),
+      problem: this.#problem,
+    };
+  }
+
+  async stop(graceMs: number): Promise<void> {
+    this.#stopping.abort();
+    await this.#child?.stop(graceMs);
+    await this.#receiver?.stop();
+  }
+
+  async #listening(child: Child): Promise<string> {
+    const { routes, signal } = this.#options;
+    const deadline = performance.now() + START_MS;
+    while (child.status === undefined && performance.now() < deadline) {
+      const url = listeningUrl(child.logTail(50));
+      if (url !== null) return url;
+      await delay(20, undefined, { signal });
+    }
+    const [, refusal] = /Loading configuration file failed.* err="(.*)"$/m.exec(child.logTail(50)) ?? [];
+    if (refusal === undefined)
+      throw Object.assign(new Error(`Alertmanager did not start: see ${LOG}`), { code: 'PROCESS_START' });
+    // Its line numbers are those of the rehearsal's copy.
+    const reason = refusal.replaceAll(/\\n *(line \d+: )?/g, ' ').replaceAll('\\"', '"');
+    throw new RoutesError(routes.file, `Alertmanager refuses it: ${reason}`);
+  }
+
+  /** Alertmanager does not list an alert that has ended, so it is asked all the time. */
+  async #watch(): Promise<void> {
+    while (!this.#stopping.signal.aborted) {
+      await this.#look();
+      await delay(POLL_MS, undefined, { ref: false });
+    }
+  }
+
+  async #look(): Promise<void> {
+    const signal = AbortSignal.any([this.#options.signal, this.#stopping.signal]);
+    const ask: Ask = async <Answer>(path: string) => {
+      const get = async () => (await fetch(`${this.#url}/api/v2/${path}`, { signal })).json();
+      return (await within(ANSWER_MS, 'Alertmanager', get, signal)) as Answer;
+    };
+    try {
+      this.#inhibitRules ??= await readInhibitRules(ask);
+      const groups = await ask<readonly AlertGroup[]>('alerts/groups');
+      const seenAt = Date.now();
+      const alerts = groups.flatMap((group) => group.alerts);
+      this.#book.noteGroups(groups, await findInhibitors(ask, this.#inhibitRules, alerts), seenAt);
+    } catch {
+      this.#problem = `Alertmanager stopped, or did not answer for ${ANSWER_MS / 1000} s: see ${LOG}`;
+    }
+  }
+}

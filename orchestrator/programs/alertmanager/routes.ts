@@ -1,0 +1,105 @@
+/** An Alertmanager configuration, and its form for a rehearsal, in which nobody is notified but a receiver on this machine. */
+import { stringify } from 'yaml';
+import { messageOf } from '../../../kit/errors.ts';
+import { readText } from '../../files/read_text.ts';
+import { LimitError, parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
+import { parseDuration } from '../../model/duration.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export interface Routes {
+  /** For messages. */
+  readonly file: string;
+  readonly configuration: Fields & { readonly route: Fields; readonly receivers: readonly Fields[] };
+}
+
+export class RoutesError extends Error {
+  readonly code = 'ROUTES_INVALID';
+  constructor(file: string, reason: string) {
+    super(`${file}: ${reason}`);
+    this.name = 'RoutesError';
+  }
+}
+
+/** Only what a rehearsal changes is checked here; Alertmanager checks the rest. @throws RoutesError */
+export function readRoutes(file: string): Routes {
+  let found: unknown;
+  try {
+    found = contentOf(readText(file, YAML_LIMITS.rules.bytes));
+  } catch (error) {
+    if (error instanceof LimitError) throw new RoutesError(`${file}:${error.line}`, error.message);
+    throw new RoutesError(file, (error as NodeJS.ErrnoException).code === 'ENOENT' ? 'no such file' : messageOf(error));
+  }
+  if (!isFields(found) || !isFields(found.route) || !Array.isArray(found.receivers) || !found.receivers.every(isFields))
+    throw new RoutesError(file, 'expected an Alertmanager configuration with `route` and `receivers`');
+  for (const { name, ...integrations } of found.receivers)
+    for (const [field, value] of Object.entries(integrations))
+      if (field.endsWith('_configs') && value !== null && !Array.isArray(value))
+        throw new RoutesError(file, `\`${field}\` of the receiver "${name}" must be a list`);
+  return { file, configuration: { ...found, route: found.route, receivers: found.receivers } };
+}
+
+/** Messages do not quote the file, which may hold secrets. */
+function contentOf(text: string): unknown {
+  // Labels are text as written: `release: 1.10` is no number.
+  const { documents, lines } = parseYaml(text, YAML_LIMITS.rules, {
+    merge: true,
+    schema: 'failsafe',
+    customTags: ['null'],
+    logLevel: 'error',
+  });
+  if (documents.length > 1) throw new Error('it has several YAML documents: expected one');
+  const [error] = documents[0]?.errors ?? [];
+  if (error === undefined) return documents[0]?.toJS({ maxAliasCount: -1 });
+  const { line, col } = lines.linePos(error.pos[0]);
+  throw new Error(`${error.message} at line ${line}, column ${col}`);
+}
+
+const KEPT = ['inhibit_rules', 'time_intervals', 'mute_time_intervals'];
+
+/** The same routes, groups and inhibitions without waiting times, addresses or credentials. Without `url` nobody is notified. @returns YAML */
+export function rehearsalOf({ configuration }: Routes, url?: string): string {
+  const { route, receivers } = configuration;
+  const local = receivers.map((receiver) => ({
+    ...emptied(receiver, ['name']),
+    webhook_configs: url === undefined || dropsAlerts(receiver) ? [] : [{ url }],
+  }));
+  const rehearsed = { ...emptied(configuration, KEPT), route: withoutWaiting(route), receivers: local };
+  return stringify(rehearsed, { schema: 'failsafe', customTags: ['null'], aliasDuplicateObjects: false });
+}
+
+/** Whether the receiver has no integration. */
+export function dropsAlerts(receiver: Fields): boolean {
+  return !Object.values(receiver).some((each) => Array.isArray(each) && each.length > 0);
+}
+
+/** Alertmanager's default. */
+const GROUP_WAIT_MS = 30_000;
+
+/** The shortest `group_wait` of the routes that lead to the receiver. A route inherits both from its parent. */
+export function groupWaitMs({ configuration }: Routes, receiver: string): number {
+  const waits = (route: Fields, parentReceiver: unknown, parentWaitMs: number): number[] => {
+    const ownReceiver = route.receiver || parentReceiver;
+    const waitMs = route.group_wait ? (parseDuration(String(route.group_wait)) ?? 0) : parentWaitMs;
+    const children = Array.isArray(route.routes) ? route.routes.filter(isFields) : [];
+    const below = children.flatMap((child) => waits(child, ownReceiver, waitMs));
+    return ownReceiver === receiver ? [waitMs, ...below] : below;
+  };
+  return Math.min(...waits(configuration.route, undefined, GROUP_WAIT_MS));
+}
+
+/** The other fields keep their names, so that Alertmanager still refuses a misspelt one. */
+function emptied(fields: Fields, kept: readonly string[]): Fields {
+  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, kept.includes(name) ? value : null]));
+}
+
+/** The faults of a drill last seconds. */
+function withoutWaiting(route: unknown): unknown {
+  if (!isFields(route)) return route;
+  const routes = Array.isArray(route.routes) ? route.routes.map(withoutWaiting) : route.routes;
+  return { ...route, group_wait: '0s', group_interval: '500ms', routes };
+}
+
+function isFields(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

@@ -1,0 +1,104 @@
+/** Whether k6 will find what a load script imports: it says so itself only when the nodes run and the load begins. */
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join, parse, relative, resolve, sep } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { nearestName } from '../../../kit/schema.ts';
+import { K6_LIBRARY, k6Library, writeHomeLibrary } from '../../files/home_library.ts';
+
+export interface LostImport {
+  /** Of the file that imports it, from the home. */
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+  readonly message: string;
+}
+
+interface Import {
+  /** Absolute, of the file that imports. */
+  readonly file: string;
+  readonly source: string;
+  readonly at: number;
+  readonly path: string;
+}
+
+/** With the path as a group. `import type` is taken away before k6 looks. */
+const IMPORT = /^[ \t]*(?:import|export)\s+(?!type\s)(?:[^'";]*?\sfrom\s*)?['"]([^'"]+)['"]/gm;
+/** Or a text, in which the signs of a comment mean nothing. */
+const COMMENT = /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\.|[^`\\])*`|\/\*[\s\S]*?\*\/|\/\/[^\n]*/g;
+/** Anything else is a module of k6 or a URL, or k6 does not load it. */
+const IS_PATH = /^\.{0,2}\//;
+const IS_OF_K6 = /^(k6$|k6\/|\w+:\/\/)/;
+
+/** What the script, or a file that it imports, does not find. The home's library is written when one of them needs it. */
+export async function lostImports(home: string, script: string): Promise<LostImport[]> {
+  const imports = importsOf(script);
+  const library = join(home, K6_LIBRARY) + sep;
+  if (imports.some((each) => targetOf(each).startsWith(library))) writeHomeLibrary(home);
+  const lost: LostImport[] = [];
+  for (const each of imports) if (!isFound(each) && (await isKept(each))) lost.push(describe(home, each));
+  return lost;
+}
+
+/** The text of the script and of each file that it imports, without comments. */
+export function sourcesOf(script: string): string[] {
+  const files = new Set<string>();
+  importsOf(script, files);
+  return [...files].map((file) => withoutComments(readFileSync(file, 'utf8')));
+}
+
+/** Of the file, and of those that it imports. */
+function importsOf(script: string, seen = new Set<string>()): Import[] {
+  if (seen.has(script) || !existsSync(script)) return [];
+  seen.add(script);
+  const source = readFileSync(script, 'utf8');
+  const own = [...withoutComments(source).matchAll(IMPORT)].map((found) => {
+    const path = found[1]!;
+    return { file: script, source, at: found.index + found[0].lastIndexOf(path), path };
+  });
+  return [...own, ...own.flatMap((each) => (IS_PATH.test(each.path) ? importsOf(targetOf(each), seen) : []))];
+}
+
+/** Everything else stays at its place. */
+function withoutComments(source: string): string {
+  return source.replaceAll(COMMENT, (found) => (found.startsWith('/') ? found.replaceAll(/[^\n]/g, ' ') : found));
+}
+
+function isFound(each: Import): boolean {
+  return IS_PATH.test(each.path) ? existsSync(targetOf(each)) : IS_OF_K6.test(each.path);
+}
+
+function targetOf({ file, path }: Import): string {
+  return resolve(dirname(file), path);
+}
+
+/** k6 drops an import of which only types are used. */
+async function isKept({ source, path }: Import): Promise<boolean> {
+  const { createJiti } = await import('jiti');
+  const code = createJiti(import.meta.url, { fsCache: false }).transform({ source, ts: true });
+  return code.includes(`"${path}"`) || code.includes(`'${path}'`);
+}
+
+function describe(home: string, { file, source, at, path }: Import): LostImport {
+  const before = source.slice(0, at).split('\n');
+  const place = { file: relative(home, file), line: before.length, column: before.at(-1)!.length + 1 };
+  const what = IS_PATH.test(path) ? 'does not exist' : 'is a package, and k6 loads only files and URLs';
+  return { ...place, message: `${path} ${what}${remedy(home, file, path)}` };
+}
+
+/** Homes of earlier versions import the library from a clone of Gameday, and everything else from the package `gameday`. */
+function remedy(home: string, file: string, path: string): string {
+  if (!/(\/loadtests\/lib|\/\.gameday\/k6|^gameday\/k6)\/[^/]+$/.test(path))
+    return IS_PATH.test(path) ? similar(home, file, path) : '';
+  const name = path.split('/').at(-1)!;
+  if (!k6Library().includes(name)) return `: Gameday's library has ${k6Library().join(', ')}`;
+  return `: import ${relative(dirname(file), join(home, K6_LIBRARY, name))} instead; Gameday writes it`;
+}
+
+/** Another script of the home whose name is like that of the path. */
+function similar(home: string, file: string, path: string): string {
+  const scripts = globSync('loadtests/**/*.{ts,js}', { cwd: home, absolute: true }).filter((other) => other !== file);
+  const byName = new Map(scripts.map((other) => [parse(other).name, other]));
+  const name = nearestName(parse(path).name, [...byName.keys()]);
+  if (name === undefined) return '';
+  return ` — did you mean "${relative(dirname(file), byName.get(name)!).replace(/^(?!\.)/, './')}"?`;
+}

@@ -1,0 +1,52 @@
+/** Gives k6 a core of its own, with Linux' `taskset`: beyond the peak it would otherwise take the time that the system needs. */
+import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { promisify } from 'node:util';
+import type { ChildOptions } from '../process/child.ts';
+import { LoadError } from './k6.ts';
+
+export interface CoreSplit {
+  readonly load: number;
+  /** Of the nodes, and of all else that the run has started. */
+  readonly others: readonly number[];
+}
+
+/** Of the cores that this process may use; undefined if there is only one, or the kernel does not say. */
+export function splitCores(status = ownStatus()): CoreSplit | undefined {
+  const list = /^Cpus_allowed_list:\s*(\S+)/m.exec(status)?.[1];
+  const cores = (list?.split(',') ?? []).flatMap((range) => {
+    const [first, last = first] = range.split('-').map(Number);
+    return Array.from({ length: last! - first! + 1 }, (_, i) => first! + i);
+  });
+  return cores.length < 2 ? undefined : { load: cores.at(-1)!, others: cores.slice(0, -1) };
+}
+
+/** Moves these processes off the last core. @returns how to start k6 on it, or as it is where no core can be set aside @throws LoadError */
+export async function onOwnCore(k6: ChildOptions, pids: readonly number[], status?: string): Promise<ChildOptions> {
+  const split = splitCores(status);
+  if (split === undefined) return k6;
+  for (const pid of pids)
+    await promisify(execFile)('taskset', [
+      '--all-tasks',
+      '--pid',
+      '--cpu-list',
+      split.others.join(),
+      String(pid),
+    ]).catch((error: NodeJS.ErrnoException) => {
+      if (error.code === 'ENOENT') throw new LoadError('`own_core` needs taskset: install util-linux', null);
+      throw new LoadError(`process ${pid} could not be moved off the core of k6: ${error.message.trim()}`, null);
+    });
+  return {
+    ...k6,
+    command: 'taskset',
+    arguments: ['--cpu-list', String(split.load), k6.command, ...k6.arguments],
+  };
+}
+
+function ownStatus(): string {
+  try {
+    return readFileSync('/proc/self/status', 'utf8');
+  } catch {
+    return '';
+  }
+}

@@ -1,0 +1,139 @@
+/** Which processes belong to a node, and that signals reach all of them and nobody else. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { until } from '../../../kit/until.ts';
+import { Child } from './child.ts';
+import { identify } from './identity.ts';
+import { MARK_VARIABLE, newMark } from './mark.ts';
+import { isStopped, readProcess, readProcessTable, tableFromPs } from './process_table.ts';
+import { ProcessTree } from './process_tree.ts';
+import { ProcessRegistry } from './registry.ts';
+
+let directory: string;
+let commands: Child[];
+let strangers: ChildProcess[];
+
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'gameday-tree-'));
+  commands = [];
+  strangers = [];
+});
+afterEach(async () => {
+  await new ProcessTree(commands.map(({ root }) => root)).kill();
+  for (const stranger of strangers) stranger.kill('SIGKILL');
+  rmSync(directory, { recursive: true });
+});
+
+async function start(script: string): Promise<Child> {
+  const registry = new ProcessRegistry({
+    file: join(directory, 'processes.json'),
+    runId: 'r',
+    runDirectory: directory,
+  });
+  const options = { name: 'node 0', command: 'sh', arguments: ['-c', script], environment: {}, mark: newMark() };
+  const child = await Child.start(
+    { ...options, workingDirectory: directory, logFile: join(directory, 'log') },
+    registry,
+  );
+  commands.push(child);
+  return child;
+}
+
+/** A command that writes its pid into the file of that name, and stays. */
+function sleeper(name: string): string {
+  return `/bin/sh -c 'echo $$ > ${name}; exec /bin/sleep 60'`;
+}
+
+function pidOf(name: string): Promise<number> {
+  const file = join(directory, name);
+  return until(() => existsSync(file) && Number(readFileSync(file, 'utf8'))) as Promise<number>;
+}
+
+function stranger(...words: string[]): number {
+  const child = spawn('sh', ['-c', 'read line', ...words]);
+  strangers.push(child);
+  return child.pid!;
+}
+
+const pidsOf = (tree: ProcessTree) => tree.members().map(({ pid }) => pid);
+// The scripts need `setsid`.
+const onLinux = process.platform === 'linux' ? describe : describe.skip;
+
+onLinux.each([
+  ['/proc', readProcessTable],
+  ['ps', tableFromPs],
+])('by %s', (_, readTable) => {
+  test('a child in a session of its own, an orphan without environment, and a daemon belong to the node', async () => {
+    const { root } = await start(
+      `env -i setsid ${sleeper('worker')} & (env -i ${sleeper('orphan')} &); (setsid ${sleeper('daemon')} &); wait`,
+    );
+    const pids = await Promise.all(['worker', 'orphan', 'daemon'].map(pidOf));
+    const tree = new ProcessTree([root], readTable);
+    await until(() => pidsOf(tree).length === 4);
+    expect(pidsOf(tree).sort()).toEqual([root.pid, ...pids].sort());
+    await tree.pause();
+    expect(pids.map((pid) => isStopped(readProcess(pid)!))).toEqual([true, true, true]);
+    tree.resume();
+    expect(pids.map((pid) => isStopped(readProcess(pid)!))).toEqual([false, false, false]);
+    expect(await tree.kill()).toBe(4);
+    expect(pids.map(identify)).toEqual([undefined, undefined, undefined]);
+  });
+
+  test('another node does not, nor who only names the mark, nor who has got the number', async () => {
+    const [{ root }] = await Promise.all([start('exec sleep 60'), start('exec sleep 60')]);
+    const pid = stranger(`${MARK_VARIABLE}=${root.mark}`);
+    expect(pidsOf(new ProcessTree([root], readTable))).toEqual([root.pid]);
+    for (const reused of [pid, root.pid])
+      expect(pidsOf(new ProcessTree([{ pid: reused, started: 'long ago', mark: newMark() }], readTable))).toEqual([]);
+  });
+
+  test('the session of a process that a person started is not its own', () => {
+    const pid = stranger();
+    stranger();
+    const root = readTable().rows.find((row) => row.pid === pid)!;
+    expect(pidsOf(new ProcessTree([root], readTable))).toEqual([pid]);
+  });
+});
+
+onLinux('a tree', () => {
+  test('has a daemon without environment whose command ended before anybody looked', async () => {
+    const command = await start(`env -i setsid ${sleeper('daemon')} &`);
+    await command.exited;
+    const daemon = await pidOf('daemon');
+    expect(pidsOf(new ProcessTree([command.root]))).toEqual([daemon]);
+  });
+
+  test('that forks all the time is paused and killed whole', async () => {
+    const { root } = await start('for i in $(seq 200); do (env -i setsid sleep 60 &); done; sleep 60');
+    const tree = new ProcessTree([root]);
+    await until(() => pidsOf(tree).length > 5);
+    await tree.pause();
+    expect(new ProcessTree([root]).members().filter((member) => !isStopped(member) && member.state !== 'D')).toEqual(
+      [],
+    );
+    tree.resume();
+    await tree.kill();
+    expect(pidsOf(new ProcessTree([root]))).toEqual([]);
+  });
+
+  test('may start a process for its shutdown, which is not told to end', async () => {
+    const { root } = await start(`trap 'sleep 0.2 && touch flushed; exit' TERM; ${sleeper('server')} & wait`);
+    await pidOf('server');
+    expect(await new ProcessTree([root]).terminate(60_000)).toBe('in order');
+    expect(existsSync(join(directory, 'flushed'))).toBe(true);
+  });
+
+  test('that ignores SIGTERM is killed after its time, and sooner when Gameday is interrupted', async () => {
+    const deaf = (name: string) => start(`trap '' TERM; ${sleeper(name)}`);
+    const [first, second] = await Promise.all([deaf('first'), deaf('second')]);
+    await Promise.all(['first', 'second'].map(pidOf));
+    const endings = await Promise.all([
+      new ProcessTree([first.root]).terminate(50),
+      new ProcessTree([second.root]).terminate(3_600_000, AbortSignal.abort()),
+    ]);
+    expect(endings).toEqual(['killed', 'killed']);
+  });
+});

@@ -1,0 +1,108 @@
+/**
+ * `processes.json` of a run: which processes it started, written before anything else can go wrong, so that `down --all` finds
+ * them after the orchestrator itself was killed.
+ */
+import { readFileSync } from 'node:fs';
+import { replaceFile } from '../../files/replace_file.ts';
+import { ENDED_AT_ONCE, identify, type ProcessIdentity } from './identity.ts';
+import { isAlive, type TreeRoot } from './process_tree.ts';
+
+/** Environment variables that every child carries; on Linux they find even a child that was never registered. */
+export const RUN_ID_VARIABLE = 'GAMEDAY_RUN_ID';
+export const RUN_DIRECTORY_VARIABLE = 'GAMEDAY_RUN_DIRECTORY';
+
+export interface RegisteredProcess extends TreeRoot {
+  /** `node 1`, `prometheus`, `k6`. */
+  readonly name: string;
+}
+
+export interface RegistryContent {
+  readonly version: 1;
+  readonly runId: string;
+  /** Absent for a cluster that `up` left running on purpose. */
+  readonly orchestrator?: ProcessIdentity;
+  readonly processes: readonly RegisteredProcess[];
+}
+
+export class ProcessRegistry {
+  readonly runId: string;
+  readonly runDirectory: string;
+  readonly #file: string;
+  readonly #isShared: boolean;
+  #content: RegistryContent;
+
+  constructor(options: {
+    readonly file: string;
+    readonly runId: string;
+    readonly runDirectory: string;
+    /** Of a cluster that stays. Several commands may work on it at once, so the file has the last word. */
+    readonly detached?: boolean;
+    /** Of an earlier registry in the same place, still running. */
+    readonly inherited?: readonly RegisteredProcess[];
+  }) {
+    this.#file = options.file;
+    this.runId = options.runId;
+    this.runDirectory = options.runDirectory;
+    this.#isShared = options.detached === true;
+    const self = options.detached ? undefined : identify(process.pid);
+    this.#content = {
+      version: 1,
+      runId: this.runId,
+      orchestrator: self,
+      processes: options.inherited ?? [],
+    };
+    // Without an orchestrator there is nothing new to say before the first process.
+    if (self !== undefined) this.#write();
+  }
+
+  /** The marker for a child's environment. */
+  environment(): Record<string, string> {
+    return { [RUN_ID_VARIABLE]: this.runId, [RUN_DIRECTORY_VARIABLE]: this.runDirectory };
+  }
+
+  /** Those that have not ended. */
+  get processes(): readonly RegisteredProcess[] {
+    return this.#content.processes;
+  }
+
+  /** The processes of that name that any command has started in a cluster that stays. Empty in a run. */
+  sharedAs(name: string): readonly RegisteredProcess[] {
+    return this.#isShared ? this.#latest().filter((entry) => entry.name === name) : [];
+  }
+
+  add(name: string, pid: number, mark?: string): void {
+    const started = identify(pid)?.started ?? ENDED_AT_ONCE;
+    if (started === ENDED_AT_ONCE && mark === undefined) return;
+    this.#content = { ...this.#content, processes: [...this.#latest(), { name, pid, started, mark }] };
+    this.#write();
+  }
+
+  /** Never throws: an entry that stays on a full disk names a process that is gone, and is known to be. */
+  remove(pid: number, mark?: string): void {
+    // A node's entry may outlast its command, whose number another entry then has.
+    const others = this.#latest().filter((entry) => entry.pid !== pid || entry.mark !== mark);
+    this.#content = { ...this.#content, processes: others };
+    try {
+      this.#write();
+    } catch {}
+  }
+
+  #latest(): readonly RegisteredProcess[] {
+    const stored = this.#isShared ? readRegistry(this.#file)?.processes.filter(isAlive) : undefined;
+    return stored ?? this.#content.processes;
+  }
+
+  #write(): void {
+    replaceFile(this.#file, JSON.stringify(this.#content, null, 2));
+  }
+}
+
+/** Undefined when there is none or it is not one of ours. */
+export function readRegistry(file: string): RegistryContent | undefined {
+  try {
+    const content = JSON.parse(readFileSync(file, 'utf8')) as RegistryContent;
+    return content.version === 1 && Array.isArray(content.processes) ? content : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,110 @@
+/** Totals, shares and quantiles at the top of the report, asked of a real Prometheus that has what k6 sends: counters that begin above 0. */
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { obtain } from '../../tools/obtain.ts';
+import { judgeConfiguration, type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
+import { store } from '../verdict/materialise.ts';
+import { collectFailedAttempts } from './attempts.ts';
+import { loadDashboards } from './dashboards.ts';
+import { tileValue } from './page/tiles.ts';
+import { collectPanels, windowOf } from './panels.ts';
+
+let directory: string;
+let prometheus: Prometheus;
+const to = Math.floor(Date.now() / 1000) * 1000;
+const from = to - 30_000;
+
+/** A series with a sample each second, the first of them `delayMs` after the beginning. */
+function counter(labels: Readonly<Record<string, string>>, delayMs: number, values: readonly number[]) {
+  return { labels, samples: values.map((value, second) => ({ timeMs: from + delayMs + second * 1000, value })) };
+}
+
+beforeAll(async () => {
+  directory = await mkdtemp(join(tmpdir(), 'report-totals-'));
+  const configFile = join(directory, 'judge.yml');
+  await writeFile(configFile, judgeConfiguration());
+  prometheus = await startPrometheus({
+    binary: (await obtain(['prometheus'])).get('prometheus')!.path,
+    ...{ directory: join(directory, 'tsdb'), configFile, logFile: join(directory, 'judge.log'), mode: 'judge' },
+  });
+});
+afterAll(async () => {
+  await prometheus?.stop();
+  await rm(directory, { recursive: true, force: true });
+});
+
+test('what succeeded and failed before the first sample counts, and so does the k6 process before', async () => {
+  const operations = (segment: string, outcome: string) => ({ __name__: 'k6_operations_total', segment, outcome });
+  await store(
+    [
+      counter(operations('0', 'ok'), 2000, [200, 204]),
+      counter(operations('0', 'failed'), 2000, [390, 600]),
+      counter(operations('1', 'ok'), 15_000, [90, 100]),
+      counter(operations('1', 'failed'), 15_000, [43]),
+      counter({ __name__: 'k6_stale_reads_total', segment: '0' }, 2000, [3]),
+      counter({ __name__: 'k6_stale_reads_total', segment: '1' }, 15_000, [2]),
+      counter({ __name__: 'gameday_objective_availability_ratio' }, 0, new Array(31).fill(0.5)),
+      counter({ __name__: 'gameday_phase', phase: 'loading' }, 0, [...new Array(20).fill(1), ...new Array(11).fill(0)]),
+      counter({ __name__: 'graph_changes_total', job: 'graph', instance: 'a', outcome: 'changed' }, 0, [
+        ...Array.from({ length: 20 }, (_, second) => second * 15),
+        ...new Array(11).fill(300),
+      ]),
+    ],
+    prometheus.api,
+  );
+  const files = ['overview', 'kv', 'graph'].map((name) =>
+    fileURLToPath(new URL(`../../grafana/dashboards/${name}.json`, import.meta.url)),
+  );
+  const { dashboards } = await collectPanels(await loadDashboards(files), prometheus.api, windowOf(from, to));
+  const panels = dashboards.flatMap(({ rows }) => rows.flatMap((row) => row.panels));
+  const value = (title: string) => tileValue(panels.find((panel) => panel.kind === 'stat' && panel.title === title)!);
+  expect(value('Availability')).toMatchObject({ value: 304 / 947, text: '32.101 %' });
+  expect(value('Error budget left').value).toBeCloseTo(1 - (643 / 947) * 2);
+  expect(value('Stale reads').value).toBe(5);
+  // 300 changes in 20 seconds of load; the settling after them does not make the system slower.
+  expect(Math.round(value('Changes a second').value! / 3)).toBe(5);
+});
+
+test('of a script without the library, requests are counted by their status', async () => {
+  const requests = (status: string) => ({ __name__: 'k6_http_reqs_total', method: 'GET', status });
+  await store(
+    [
+      counter(requests('200'), 1000, [9, 9]),
+      counter(requests('503'), 1000, [2, 4]),
+      counter(requests('0'), 1000, [1, 1]),
+    ],
+    prometheus.api,
+  );
+  const found = await collectFailedAttempts(prometheus.api, windowOf(from, to));
+  expect(found.map(({ outcome, count }) => [outcome, count])).toEqual([
+    ['status 503', 4],
+    ['no answer', 1],
+  ]);
+});
+
+test('failed requests are counted by outcome and node, from the first to the last', async () => {
+  const attempts = (node: string, outcome: string) => ({ __name__: 'k6_attempts_total', segment: '0', node, outcome });
+  await store(
+    [
+      counter(attempts('0', 'timeout'), 2000, [0, 0, 3, 7, 7, 7]),
+      counter(attempts('1', 'timeout'), 2000, [1, 1, 1, 1, 1, 1]),
+      counter(attempts('1', 'refused'), 2000, [0, 0, 0, 0, 0, 0]),
+      counter(attempts('1', 'ok'), 2000, [50, 60, 70, 80, 90, 95]),
+    ],
+    prometheus.api,
+  );
+  expect(await collectFailedAttempts(prometheus.api, windowOf(from, to))).toEqual([
+    {
+      outcome: 'timeout',
+      count: 8,
+      nodes: [
+        { node: '0', count: 7 },
+        { node: '1', count: 1 },
+      ],
+      ...{ from: from + 2000, to: from + 5000 },
+    },
+  ]);
+});

@@ -1,0 +1,176 @@
+/**
+ * Everything that is stored once the load is over and all faults are healed. Where nothing else says that the nodes hold the same, each of them is
+ * read: one that has lost a write may stand beside one that has it.
+ */
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { SystemCheckers } from '../../../kit/system.ts';
+import { within } from '../../../kit/within.ts';
+import { ManifestAnswerError } from '../../home/manifest/answer.ts';
+import type { DurabilityResult, Operation } from '../../model/checkers.ts';
+import { FINAL_READER, RUN_FILES } from '../../model/record.ts';
+import { type History, operationAt } from '../../verdict/checkers/history.ts';
+import { MODELS } from '../../verdict/checkers/models.ts';
+import { readHistory } from '../../verdict/checkers/read_history.ts';
+
+/** Relative to the run directory. */
+export const FINAL_FILE = join(RUN_FILES.history, 'final.ndjson');
+
+export interface ReadNode {
+  readonly index: number;
+  readonly url: string;
+  isReady(): Promise<boolean>;
+}
+
+export interface FinalState {
+  readonly entries: ReadonlyMap<string, string>;
+  /** When it was read, and at which node. */
+  readonly start: number;
+  readonly end: number;
+  readonly node: number;
+}
+
+interface FinalReadsOptions {
+  readonly checkers: SystemCheckers;
+  readonly nodes: readonly ReadNode[];
+  /** Nodes may be behind for so long. */
+  readonly equalWithinMs: number;
+  /** Number of entries that the load knew. */
+  readonly known: number;
+  /** What of all that is stored counts. */
+  readonly select: (entries: FinalState['entries']) => FinalState['entries'];
+  readonly signal: AbortSignal;
+}
+
+const READ_MS_MAX = 30_000;
+/** Added for each entry that the load knew, and each node that is read at once: the nodes may share a machine. */
+const ENTRY_MS = 0.2;
+/** All of them may be longer than a string can be. */
+const LINES_AT_ONCE = 1000;
+const POLL_MS = 200;
+
+/** One state when the nodes hold the same, otherwise each that differs. Rejects when no node can be read. */
+export async function readFinalStates(options: FinalReadsOptions): Promise<FinalState[]> {
+  const deadline = performance.now() + options.equalWithinMs;
+  for (;;) {
+    const states = differing(await readNow(options));
+    if (states.length === 1 || performance.now() > deadline) return states;
+    await delay(POLL_MS, undefined, { signal: options.signal });
+  }
+}
+
+async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
+  const { checkers, nodes, signal } = options;
+  const ready: ReadNode[] = [];
+  for (const node of nodes) {
+    if (await node.isReady()) ready.push(node);
+    else if (MODELS[checkers.model].isReadEverywhere) throw new Error(`node ${node.index} is not ready`);
+    // The nodes say themselves whether they hold the same.
+    if (ready.length > 0 && checkers.state !== undefined && !MODELS[checkers.model].isReadEverywhere) break;
+  }
+  if (ready.length === 0) throw new Error('no node is ready');
+  const timeoutMs = READ_MS_MAX + Math.floor((ready.length * options.known * ENTRY_MS) / 1000) * 1000;
+  const read = await Promise.allSettled(ready.map((node) => readOne(node, timeoutMs, options)));
+  signal.throwIfAborted();
+  const states = read.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
+  const failed = read.find((each) => each.status === 'rejected');
+  if (failed !== undefined && MODELS[checkers.model].isReadEverywhere) throw failed.reason;
+  if (states.length === 0 || failed?.reason instanceof ManifestAnswerError) throw failed!.reason;
+  return states;
+}
+
+async function readOne(node: ReadNode, timeoutMs: number, options: FinalReadsOptions): Promise<FinalState> {
+  const { checkers, select, signal } = options;
+  const start = Date.now();
+  const entries = new Map<string, string>();
+  const limited = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
+  const read = async () => {
+    for await (const entry of checkers.readAll(node.url, limited)) {
+      if (!isEntry(entry)) throw new ManifestAnswerError('checkers.readAll', '{ key: text, value: text }', entry);
+      entries.set(entry.key, MODELS[checkers.model].withValue?.(entries.get(entry.key), entry.value) ?? entry.value);
+    }
+  };
+  await within(timeoutMs, '`checkers.readAll`', read, signal);
+  return { entries: select(entries), start, end: Date.now() + 1, node: node.index };
+}
+
+function isEntry(it: unknown): boolean {
+  const { key, value } = (it ?? {}) as { readonly key?: unknown; readonly value?: unknown };
+  return typeof key === 'string' && typeof value === 'string';
+}
+
+function differing(states: readonly FinalState[]): FinalState[] {
+  const found: FinalState[] = [];
+  for (const state of states) if (!found.some(({ entries }) => isSame(entries, state.entries))) found.push(state);
+  return found;
+}
+
+function isSame(one: FinalState['entries'], other: FinalState['entries']): boolean {
+  return one.size === other.size && [...one].every(([key, value]) => other.get(key) === value);
+}
+
+/** As operations: a read of each entry that there is, and of each that a client knew and that is gone. The history must explain them. */
+export function writeFinalReads(file: string, runId: string, states: readonly FinalState[], known: readonly string[]) {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, `${JSON.stringify({ header: { version: 1, segment: 0, runId } })}\n`);
+  for (const { entries, start, end, node } of states) {
+    const lineOf = (key: string) => {
+      const value = entries.get(key) ?? null;
+      const read: Operation = {
+        process: FINAL_READER,
+        operation: 'read',
+        start,
+        end,
+        node,
+        key,
+        value,
+        outcome: value === null ? 'absent' : 'ok',
+      };
+      return `${JSON.stringify(read)}\n`;
+    };
+    const keys = [...entries.keys(), ...known.filter((key) => !entries.has(key))];
+    for (let from = 0; from < keys.length; from += LINES_AT_ONCE)
+      appendFileSync(
+        file,
+        keys
+          .slice(from, from + LINES_AT_ONCE)
+          .map(lineOf)
+          .join(''),
+      );
+  }
+}
+
+/** What was written there. */
+export async function storedFinalStates(file: string, signal: AbortSignal): Promise<StoredState[]> {
+  const history = await readHistory(file, signal);
+  const states = new Map<number, Map<string, string>>();
+  for (let row = 0; row < history.length; row++) {
+    const { node, key, value } = operationAt(history, row);
+    if (!states.has(node)) states.set(node, new Map());
+    if (key !== null && value !== null) states.get(node)!.set(key, value);
+  }
+  // Without a read there was nothing to find.
+  return states.size === 0
+    ? [{ node: 0, entries: new Map() }]
+    : [...states].map(([node, entries]) => ({ node, entries }));
+}
+
+type StoredState = Pick<FinalState, 'entries' | 'node'>;
+
+/** By the node where most writes are missing. */
+export function worstDurability(
+  check: (history: History, finalState: FinalState['entries']) => DurabilityResult,
+  history: History,
+  states: readonly StoredState[],
+): DurabilityResult {
+  const results = states.map(({ entries, node }) => {
+    const result = check(history, entries);
+    if (states.length === 1) return result;
+    return {
+      ...result,
+      lost: result.lost.map((lost) => ({ ...lost, reason: `${lost.reason} (read at node ${node})` })),
+    };
+  });
+  return results.reduce((worst, one) => (one.lostWrites > worst.lostWrites ? one : worst));
+}

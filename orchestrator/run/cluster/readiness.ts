@@ -1,0 +1,99 @@
+/** Waits until nodes can serve, and says why they cannot. */
+import { setTimeout as delay } from 'node:timers/promises';
+import type { SystemManifest } from '../../../kit/system.ts';
+import { causeIn } from '../../programs/process/log_cause.ts';
+import type { ClusterNode, ReadyOptions } from './types.ts';
+
+/** The cluster did not come up. */
+export class ClusterStartError extends Error {
+  readonly code = 'CLUSTER_START';
+  readonly portTaken: boolean;
+  constructor(message: string, portTaken = false) {
+    super(message);
+    this.name = 'ClusterStartError';
+    this.portTaken = portTaken;
+  }
+}
+
+const READY_SECONDS = 30;
+const POLL_MS = 50;
+/** From a server's readiness to the end of a command that has only waited for it. */
+const LAUNCHER_EXIT_MS = 500;
+const FOREGROUND_ADVICE =
+  'Let `start` run the server in the foreground: `daemonize no` for Redis, `daemon off;` for nginx, `postgres` instead of `pg_ctl`, no `&` in a script';
+/** Of the end of a log, in which the cause of a failed start is looked for. */
+export const LOG_LINES = 40;
+
+/** How long the system's nodes may take until all are ready. */
+export function readyTimeoutMs({ readyWithinSeconds = READY_SECONDS }: SystemManifest): number {
+  return readyWithinSeconds * 1000;
+}
+
+/**
+ * @param advice on what to do about nodes that do not answer in time
+ * @throws ClusterStartError
+ */
+export async function waitUntilReady(
+  nodes: readonly ClusterNode[],
+  { signal, readyTimeoutMs, onReady, onMissing }: ReadyOptions,
+  advice = '',
+): Promise<void> {
+  const deadline = performance.now() + readyTimeoutMs;
+  for (let last = -1; ; ) {
+    signal.throwIfAborted();
+    assertInForeground(nodes);
+    const dead = nodes.filter((node) => node.state === 'stopped');
+    if (dead.length > 0 && (onMissing === undefined || dead.length === nodes.length)) throw deadNode(dead[0]!);
+    const ready = (await Promise.all(nodes.map((node) => node.isReady()))).filter(Boolean).length;
+    if (ready !== last) onReady(ready, nodes.length);
+    last = ready;
+    if (ready + dead.length === nodes.length) {
+      for (const node of dead) onMissing?.(node.index, deadNode(node).message);
+      return;
+    }
+    if (performance.now() > deadline) throw await notReady(nodes, readyTimeoutMs, advice);
+    await delay(POLL_MS);
+  }
+}
+
+/** @throws ClusterStartError when the command of a node has left its server in the background */
+export function assertInForeground(nodes: readonly ClusterNode[]): void {
+  const node = nodes.find(({ isInBackground }) => isInBackground);
+  if (node === undefined) return;
+  throw new ClusterStartError(
+    `${node.name} put itself into the background: its command exited with code 0 and left a server running. ${FOREGROUND_ADVICE}`,
+  );
+}
+
+/** For nodes that nobody watches from here on: a command such as `pg_ctl` exits only once its server is ready. */
+export async function staysInForeground(nodes: readonly ClusterNode[]): Promise<void> {
+  if (nodes.some((node) => node.processIds?.().some((pid) => pid !== node.pid))) await delay(LAUNCHER_EXIT_MS);
+  assertInForeground(nodes);
+}
+
+function deadNode(node: ClusterNode): ClusterStartError {
+  const status = node.exitStatus;
+  const how = status?.signal ? `was ended by ${status.signal}` : `exited with code ${status?.code}`;
+  const hint = status?.code === 0 ? `\n  Does it put itself into the background? ${FOREGROUND_ADVICE}` : '';
+  const message = `${node.name} ${how} before it was ready${causeOf(node)}${hint}`;
+  return new ClusterStartError(message, /EADDRINUSE|address already in use/i.test(node.logTail(LOG_LINES)));
+}
+
+async function notReady(nodes: readonly ClusterNode[], timeoutMs: number, advice: string): Promise<ClusterStartError> {
+  const answers = await Promise.all(nodes.map((node) => node.readiness()));
+  const lacking = nodes.flatMap((node, index) => {
+    const answer = answers[index]!;
+    return answer === true ? [] : [`${node.name}: ${answer}${causeOf(node)}`];
+  });
+  const ready = answers.length - lacking.length;
+  return new ClusterStartError(
+    `${ready} of ${answers.length} nodes are ready after ${timeoutMs / 1000} s${advice}\n${lacking.join('\n')}`,
+  );
+}
+
+/** In words, and where to read more. */
+function causeOf(node: ClusterNode): string {
+  const cause = causeIn(node.logTail(LOG_LINES));
+  const log = node.logFile === undefined ? '' : `\n  log: ${node.logFile}`;
+  return `${cause === undefined ? '' : `: ${cause}`}${log}`;
+}

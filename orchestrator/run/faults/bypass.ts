@@ -1,0 +1,162 @@
+/**
+ * Finds nodes that talk to each other past the proxies while a fault strikes the link between them. Many systems meet at the address
+ * that they were given, and then tell each other their real ones.
+ */
+import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
+import type { Link } from '../../model/links.ts';
+import type { ClusterNode } from '../cluster/types.ts';
+import { peerName, readCarried, readSockets, type Socket, socketHolders, socketName } from './connections.ts';
+import type { LinkOptions } from './links.ts';
+
+/** A direct connection from one node to a port of another. */
+export interface Bypass {
+  readonly from: ClusterNode;
+  readonly to: ClusterNode;
+  readonly port: number;
+}
+
+/** The wait between two looks. It grows with the time that a look takes: the run is not to feel them. */
+const REST_MS = { min: 250, max: 1000 };
+const REST_FACTOR = 30;
+/** A connection for a single request lives a millisecond. A hunt watches the nodes without rest for so long, to catch one. */
+const HUNT_MS = 1000;
+const HUNTS_MAX = 5;
+/** A hunt begins when so many more connections were closed at the ports behind the proxies than at the proxies. */
+const HUNT_FROM = 4;
+
+export class BypassWatch {
+  readonly #nodes: readonly ClusterNode[];
+  readonly #readProcessTable: LinkOptions['readProcessTable'];
+  readonly #struck: ReadonlySet<string>;
+  readonly #proxyPorts: ReadonlySet<number>;
+  readonly #peerPorts: ReadonlySet<number>;
+  readonly #nodeByPort: ReadonlyMap<number, ClusterNode>;
+  readonly #end = new AbortController();
+  readonly #watching: Promise<void>;
+  /** The sockets of the first look. */
+  #first: ReadonlyMap<string, Socket> | undefined;
+  /** Bytes that each direct connection had carried at the first look: one that is left over and idle bypasses nothing. */
+  readonly #bytesAtFirst = new Map<string, number>();
+  #hunts = 0;
+  /** The sockets at the start of the last hunt. */
+  #hunted: ReadonlyMap<string, Socket> | undefined;
+  #found: Bypass | undefined;
+
+  /**
+   * Begins to watch. It does not keep the program from ending.
+   * @param peerPorts the ports to which the proxies lead
+   */
+  constructor(
+    { nodes, dialled, readProcessTable }: LinkOptions,
+    struck: readonly Link[],
+    peerPorts: readonly number[],
+  ) {
+    this.#peerPorts = new Set(peerPorts);
+    this.#readProcessTable = readProcessTable;
+    this.#nodes = nodes;
+    this.#struck = new Set(struck.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
+    this.#proxyPorts = new Set(dialled.map(({ port }) => port));
+    this.#nodeByPort = new Map(
+      nodes.flatMap((node) => Object.values(node.place.ports).map((port) => [port, node] as const)),
+    );
+    this.#watching = this.#watch();
+    // `finish` reports it.
+    this.#watching.catch(() => undefined);
+  }
+
+  /** Looks no more. Call before the fault is removed. */
+  stop(): void {
+    this.#end.abort();
+  }
+
+  /** The first bypass that was seen. */
+  async finish(): Promise<Bypass | undefined> {
+    this.stop();
+    await this.#watching;
+    return this.#found;
+  }
+
+  get #goesOn(): boolean {
+    return this.#found === undefined && !this.#end.signal.aborted;
+  }
+
+  async #watch(): Promise<void> {
+    while (this.#goesOn && this.#nodes.length > 0) {
+      const started = performance.now();
+      const nodeByPid = this.#nodeByPid();
+      const sockets = await this.#look(nodeByPid);
+      const restMs = Math.min(REST_MS.max, Math.max(REST_MS.min, REST_FACTOR * (performance.now() - started)));
+      if (this.#hunts < HUNTS_MAX && this.#closedDirectly(sockets) >= HUNT_FROM) await this.#hunt(nodeByPid, sockets);
+      else await delay(restMs, undefined, { signal: this.#end.signal, ref: false }).catch(() => undefined);
+    }
+  }
+
+  /** Looks the moment that a node has a new socket. */
+  async #hunt(nodeByPid: ReadonlyMap<number, ClusterNode>, sockets: ReadonlyMap<string, Socket>): Promise<void> {
+    this.#hunts += 1;
+    this.#hunted = sockets;
+    const pids = [...nodeByPid.keys()];
+    const deadline = performance.now() + HUNT_MS;
+    for (let before = socketHolders(pids); this.#goesOn && performance.now() < deadline; await nextTurn()) {
+      const now = socketHolders(pids);
+      if ([...now.keys()].some((inode) => !before.has(inode))) await this.#look(nodeByPid);
+      before = now;
+    }
+  }
+
+  #nodeByPid(): Map<number, ClusterNode> {
+    const table = this.#readProcessTable();
+    return new Map(this.#nodes.flatMap((node) => node.processIds?.(table).map((pid) => [pid, node] as const) ?? []));
+  }
+
+  async #look(nodeByPid: ReadonlyMap<number, ClusterNode>): Promise<ReadonlyMap<string, Socket>> {
+    const sockets = await readSockets([...nodeByPid.keys()]);
+    this.#first ??= sockets;
+    const direct = this.#directAmong(sockets, nodeByPid);
+    if (direct.size === 0) return sockets;
+    const opened = [...direct].find(([socket]) => !this.#first?.has(socketName(socket)));
+    this.#found ??= opened?.[1] ?? (await this.#usedAmong(direct));
+    return sockets;
+  }
+
+  /** The sockets by which a node is connected to one on the other side of a struck link. */
+  #directAmong(sockets: ReadonlyMap<string, Socket>, nodeByPid: ReadonlyMap<number, ClusterNode>): Map<Socket, Bypass> {
+    const holderOf = (socket: Socket) => (socket.pid === undefined ? undefined : nodeByPid.get(socket.pid));
+    const direct = new Map<Socket, Bypass>();
+    for (const socket of sockets.values()) {
+      const from = holderOf(socket);
+      // The end that has accepted a connection is left out: the other end stands for both.
+      if (from === undefined || this.#nodeByPort.has(socket.port)) continue;
+      const peer = sockets.get(peerName(socket));
+      const to = this.#nodeByPort.get(socket.peerPort) ?? (peer && holderOf(peer));
+      if (to !== undefined && this.#struck.has(`${from.index} ${to.index}`))
+        direct.set(socket, { from, to, port: socket.peerPort });
+    }
+    return direct;
+  }
+
+  /** One that has carried bytes since the first look. Where bytes cannot be counted, any that is open. */
+  async #usedAmong(direct: ReadonlyMap<Socket, Bypass>): Promise<Bypass | undefined> {
+    const open = [...direct].filter(([socket]) => socket.isOpen);
+    const carried = await readCarried(open.map(([socket]) => socket.port));
+    for (const [socket, bypass] of open) {
+      if (carried === undefined) return bypass;
+      const name = socketName(socket);
+      const counts = carried.get(name);
+      if (counts === undefined) continue;
+      const bytes = counts.received + counts.sent;
+      if (bytes > (this.#bytesAtFirst.get(name) ?? bytes)) return bypass;
+      this.#bytesAtFirst.set(name, bytes);
+    }
+    return undefined;
+  }
+
+  /** See `HUNT_FROM`; since the last hunt. It proves nothing: who held a closed connection is not known. */
+  #closedDirectly(sockets: ReadonlyMap<string, Socket>): number {
+    const earlier = this.#hunted ?? this.#first;
+    const closed = [...sockets.values()].filter((socket) => !socket.isOpen && !earlier?.has(socketName(socket)));
+    const countOn = (ports: ReadonlySet<number>) =>
+      closed.filter(({ port, peerPort }) => ports.has(port) || ports.has(peerPort)).length;
+    return countOn(this.#peerPorts) - countOn(this.#proxyPorts);
+  }
+}

@@ -1,0 +1,160 @@
+/** The evidence for faults of links. Node 0 is this process, and node 1 a server in it that is known by its port. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
+import type { LinkFaultKind, LinkPlan } from '../../../kit/system.ts';
+import { until } from '../../../kit/until.ts';
+import { obtain } from '../../../tools/obtain.ts';
+import { Child } from '../../programs/process/child.ts';
+import { reservePorts } from '../../programs/process/ports.ts';
+import { readProcessTable } from '../../programs/process/process_table.ts';
+import { ProcessRegistry } from '../../programs/process/registry.ts';
+import { startToxiproxy, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
+import type { ClusterNode } from '../cluster/types.ts';
+import { readCarried, socketsFromLsof } from './connections.ts';
+import { linkFaults } from './links.ts';
+import type { Finding } from './types.ts';
+
+const accepted: Socket[] = [];
+const server = createServer((socket) => {
+  accepted.push(socket.on('error', () => {}));
+  socket.on('data', (bytes) => socket.write(bytes));
+});
+let directory: string;
+let child: Child;
+let api: ToxiproxyApi;
+let link: LinkPlan;
+let realPort: number;
+let sockets: Socket[] = [];
+/** How often the watch for bypasses has looked. */
+let looks = 0;
+
+beforeAll(async () => {
+  const tools = await obtain(['toxiproxy-server']);
+  directory = mkdtempSync(join(tmpdir(), 'gameday-link-effect-'));
+  const registry = new ProcessRegistry({
+    file: join(directory, 'processes.json'),
+    runId: 'r',
+    runDirectory: directory,
+  });
+  const reserved = await reservePorts(1);
+  await reserved.release();
+  ({ child, api } = await startToxiproxy({
+    binary: tools.get('toxiproxy-server')!.path,
+    apiPort: reserved.ports[0]!,
+    spawn: (options) => Child.start(options, registry),
+    workingDirectory: directory,
+    logFile: join(directory, 'toxiproxy.log'),
+  }));
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  realPort = (server.address() as AddressInfo).port;
+  link = (await api.openLinks([{ from: 0, to: 1, address: `127.0.0.1:${realPort}` }]))[0]!;
+});
+afterEach(async () => {
+  // Each side closes in order, so that no test leaves traffic for the next.
+  for (const socket of sockets) socket.end();
+  await until(() => [...sockets, ...accepted].every(({ closed }) => closed));
+  sockets = [];
+});
+afterAll(async () => {
+  await child?.stop(2000);
+  server.close();
+  rmSync(directory, { recursive: true, force: true });
+});
+
+/** A connection that has carried bytes both ways. */
+async function used(port: number): Promise<Socket> {
+  const socket = connect(port, '127.0.0.1').on('error', () => {});
+  sockets.push(socket);
+  await echo(socket);
+  return socket;
+}
+
+function echo(socket: Socket): Promise<unknown> {
+  return new Promise((resolve) => socket.once('data', resolve).write('hello'));
+}
+
+/** Resolves when a whole look has begun and ended, or the watch has had ample time to. */
+async function afterLook(): Promise<void> {
+  const wanted = looks + 2;
+  await until(() => looks >= wanted, { withinMs: 2000 }).catch(() => undefined);
+}
+
+async function findingOf(kind: LinkFaultKind, meanwhile: () => unknown): Promise<Finding> {
+  const processIds = () => {
+    looks += 1;
+    return [process.pid];
+  };
+  const nodes = [
+    { index: 0, name: 'node 0', place: { ports: {} }, processIds },
+    { index: 1, name: 'node 1', place: { ports: { peer: realPort } } },
+  ] as unknown as ClusterNode[];
+  const found: Finding = {};
+  const heal = await linkFaults({ api, dialled: [link], nodes, readProcessTable }, 'no links')[kind].inject({
+    name: kind,
+    nodes: [nodes[1]!],
+    parameters: { delayMs: 10 },
+    seed: 1,
+    signal: new AbortController().signal,
+    struck: () => {},
+    note: (finding) => Object.assign(found, finding),
+  });
+  await meanwhile();
+  await heal();
+  return found;
+}
+
+const NOTHING_SENT = { noEffect: expect.stringMatching(/^nothing was sent over its links while it lasted/) };
+const hasSs = (await readCarried([])) !== undefined;
+const withSs = hasSs ? test : test.skip;
+
+test('bytes from before a partition are no evidence', async () => {
+  await used(link.port);
+  expect(await findingOf('partition', () => {})).toEqual(NOTHING_SENT);
+});
+
+test('a partition has had its effect when it has dropped what only the dialled node sent', async () => {
+  await used(link.port);
+  const push = () => {
+    accepted.at(-1)!.write('news');
+    return afterLook();
+  };
+  expect(await findingOf('partition', push)).toEqual({ effect: 'traffic on its links was dropped' });
+});
+
+withSs('latency has had its effect on a connection that stays open only when that was used meanwhile', async () => {
+  const socket = await used(link.port);
+  expect(await findingOf('latency', () => {})).toEqual(NOTHING_SENT);
+  expect(await findingOf('latency', () => echo(socket))).toEqual({ effect: 'traffic on its links was delayed' });
+});
+
+withSs('a direct connection that is idle bypasses nothing', async () => {
+  const [proxied] = await Promise.all([used(link.port), used(realPort)]);
+  const found = await findingOf('latency', () => Promise.all([echo(proxied), afterLook()]));
+  expect(found).toEqual({ effect: 'traffic on its links was delayed' });
+});
+
+test('a heartbeat on the proxy does not hide a direct connection that is used', async () => {
+  const both = await Promise.all([used(link.port), used(realPort)]);
+  const talk = setInterval(() => {
+    for (const socket of both) socket.write('beat');
+  }, 20);
+  const found = await findingOf('partition', afterLook).finally(() => clearInterval(talk));
+  expect(found).toEqual({ noEffect: expect.stringContaining(`node 0 talked to node 1 directly (port ${realPort})`) });
+});
+
+test('lsof, which is asked outside Linux, names the holder of a connection', async () => {
+  const { localPort } = await used(realPort);
+  const found = await socketsFromLsof([process.pid]);
+  // Without lsof there is nothing to see.
+  if (found.length > 0)
+    expect(found).toContainEqual({
+      port: localPort,
+      peerHost: '127.0.0.1',
+      peerPort: realPort,
+      isOpen: true,
+      pid: process.pid,
+    });
+});

@@ -1,0 +1,203 @@
+/**
+ * Faults of links: what the proxies between the nodes do to the bytes. A link from A to B is two streams: what A sends on the connections
+ * that it dialled, and what it answers on those that B dialled.
+ */
+
+import { setTimeout as delay } from 'node:timers/promises';
+import { groupBy } from '../../../kit/group_by.ts';
+import { Prng } from '../../../kit/prng.ts';
+import type { LinkFaultKind, LinkPlan } from '../../../kit/system.ts';
+import type { Link } from '../../model/links.ts';
+import type { ProcessTable } from '../../programs/process/process_table.ts';
+import { proxyName, type Stream, type Toxic, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
+import type { ClusterNode } from '../cluster/types.ts';
+import { type Treatment, withLinkEffect } from './link_effect.ts';
+import { NotInForceError } from './not_in_force.ts';
+import { struckLinks } from './struck_links.ts';
+import type { Fault, Heal, Strike } from './types.ts';
+
+/** TCP's shortest retransmission time-out on Linux (TCP_RTO_MIN). */
+const STALL_MS = 200;
+
+export interface LinkOptions {
+  readonly api: ToxiproxyApi;
+  /** Who dials whom: a proxy stands on each of these links. */
+  readonly dialled: readonly LinkPlan[];
+  /** The nodes and the backing servers, whose connections past the proxies are looked for. */
+  readonly nodes: readonly ClusterNode[];
+  readonly readProcessTable: () => ProcessTable;
+}
+
+/** `links` is undefined in a cluster whose nodes dial each other directly; `why` says what to do about it. */
+export function linkFaults(links: LinkOptions | undefined, why: string): Readonly<Record<LinkFaultKind, Fault>> {
+  const fault = (
+    kind: LinkFaultKind,
+    treatment: Treatment,
+    inject: (links: LinkOptions, strike: Strike) => Promise<Heal>,
+  ): Fault => ({
+    kind,
+    available: () => (links === undefined ? why : true),
+    inject: (strike) => {
+      if (links === undefined) throw new Error(why);
+      const streams = struckStreams(links, strike);
+      return withLinkEffect(links, strike, { streams, treatment }, () => inject(links, strike));
+    },
+  });
+  return {
+    // Bytes vanish and the connection stays, as when a cable is cut; at the heal it is closed, since its stream has a hole.
+    partition: fault('partition', 'dropped', (at, strike) => poison(at, strike, 'timeout', { timeout: 0 })),
+    latency: fault('latency', 'delayed', (at, strike) => {
+      const { delayMs = 0, jitterMs = 0 } = strike.parameters;
+      return poison(at, strike, 'latency', { latency: delayMs, jitter: jitterMs });
+    }),
+    bandwidth: fault('bandwidth', 'delayed', (at, strike) => {
+      const rate = Math.max(1, Math.round((strike.parameters.bytesPerSecond ?? 0) / 1000));
+      return poison(at, strike, 'bandwidth', { rate });
+    }),
+    reset: fault('reset', 'dropped', (at, strike) => poison(at, strike, 'reset_peer', { timeout: 0 })),
+    stall: fault('stall', 'delayed', async (at, strike) => new Stalls(at, strike).begin()),
+  };
+}
+
+function streamsOf({ from, to }: Link, dialled: readonly Link[]): Stream[] {
+  const isDialled = (one: number, other: number) => dialled.some((link) => link.from === one && link.to === other);
+  const upstream: Stream = { proxy: proxyName({ from, to }), stream: 'upstream' };
+  const downstream: Stream = { proxy: proxyName({ from: to, to: from }), stream: 'downstream' };
+  return [...(isDialled(from, to) ? [upstream] : []), ...(isDialled(to, from) ? [downstream] : [])];
+}
+
+function struckStreams({ dialled }: LinkOptions, strike: Strike): Stream[] {
+  return struckLinks(strike, dialled).flatMap((link) => streamsOf(link, dialled));
+}
+
+/** The same toxic on every stream that the strike is about, read back before it counts. */
+async function poison(
+  links: LinkOptions,
+  strike: Strike,
+  type: Toxic['type'],
+  attributes: Toxic['attributes'],
+): Promise<Heal> {
+  const { api } = links;
+  const streams = struckStreams(links, strike);
+  const toxic = (stream: Stream): Toxic => ({ name: nameOn(strike, stream), type, stream: stream.stream, attributes });
+  try {
+    await inOrder(streams, (stream) => api.addToxic(stream.proxy, toxic(stream)));
+    await verify(api, streams, toxic);
+  } catch (error) {
+    await clear(api, strike, streams).catch(() => undefined);
+    throw error;
+  }
+  return async () => {
+    const lost = await clear(api, strike, streams);
+    if (lost.length > 0) throw new LostFaultError(type, lost);
+  };
+}
+
+/** A fault disappeared before it was healed, so the run had less of it than the scenario promises. */
+class LostFaultError extends NotInForceError {
+  constructor(type: Toxic['type'], lost: readonly Stream[]) {
+    const where = [...new Set(lost.map(({ proxy }) => proxy))].join(', ');
+    super(`the ${type} fault was removed from ${where} too early, by something other than Gameday`);
+  }
+}
+
+/** Streams of different proxies at once, those of one proxy one after the other. */
+async function inOrder(streams: readonly Stream[], act: (stream: Stream) => Promise<void>): Promise<void> {
+  const byProxy = groupBy(streams, ({ proxy }) => proxy);
+  await Promise.all(
+    [...byProxy.values()].map(async (own) => {
+      for (const stream of own) await act(stream);
+    }),
+  );
+}
+
+async function verify(api: ToxiproxyApi, streams: readonly Stream[], toxic: (stream: Stream) => Toxic): Promise<void> {
+  const proxies = await api.proxies();
+  for (const stream of streams) {
+    const { name, type, attributes } = toxic(stream);
+    const found = proxies[stream.proxy]?.toxics.find((candidate) => candidate.name === name);
+    if (found?.type !== type || Object.entries(attributes).some(([key, value]) => found.attributes[key] !== value))
+      throw new NotInForceError(`the proxy ${stream.proxy} did not apply the ${type} fault`);
+  }
+}
+
+/** @returns the streams on which there was nothing to remove */
+async function clear(api: ToxiproxyApi, strike: Strike, streams: readonly Stream[]): Promise<readonly Stream[]> {
+  const proxies = await api.proxies();
+  const isPoisoned = (stream: Stream) =>
+    proxies[stream.proxy]?.toxics.some(({ name }) => name === nameOn(strike, stream)) === true;
+  const [inForce, lost] = [streams.filter(isPoisoned), streams.filter((stream) => !isPoisoned(stream))];
+  await inOrder(inForce, (stream) => api.removeToxic(stream.proxy, nameOn(strike, stream)));
+  return lost;
+}
+
+function nameOn({ name }: Strike, { stream }: Stream): string {
+  return `${name}-${stream}`;
+}
+
+/**
+ * A TCP proxy cannot lose a packet, but it can do what a lost packet does to a connection: everything waits, in order, until the
+ * retransmission. Time is cut into pieces of one retransmission time-out. For each piece and each link between two nodes the seed
+ * decides, with the probability, whether the link holds back whatever comes until the piece is over. So that share of evenly sent data
+ * meets a connection at a standstill, and two pieces in a row (probability squared) are a time-out that was doubled.
+ */
+class Stalls {
+  readonly #links: LinkOptions;
+  readonly #strike: Strike;
+  readonly #pieceMs: number;
+  readonly #end = new AbortController();
+  #count = 0;
+  #error: unknown;
+
+  constructor(links: LinkOptions, strike: Strike) {
+    this.#links = links;
+    this.#strike = strike;
+    this.#pieceMs = strike.parameters.delayMs ?? STALL_MS;
+  }
+
+  begin(): Heal {
+    const struck = struckLinks(this.#strike, this.#links.dialled);
+    const disturbing = struck.map((link) => this.#disturb(link));
+    return async () => {
+      this.#end.abort();
+      await Promise.all(disturbing);
+      if (this.#error !== undefined) throw this.#error;
+      if (this.#count === 0)
+        throw new NotInForceError('no connection was stalled: make the fault longer or its probability higher');
+    };
+  }
+
+  async #disturb(link: Link): Promise<void> {
+    const random = new Prng(this.#strike.seed).fork(proxyName(link));
+    const { api, dialled } = this.#links;
+    const streams = streamsOf(link, dialled);
+    let held = false;
+    const turn = async (hold: boolean) => {
+      if (hold === held) return;
+      held = hold;
+      if (!hold) {
+        const lost = await clear(api, this.#strike, streams);
+        if (lost.length > 0) throw new LostFaultError('latency', lost);
+        return;
+      }
+      this.#count += 1;
+      // Longer than any hold: what is held is let go all at once when the toxic is removed.
+      const attributes = { latency: 60_000, jitter: 0 };
+      await inOrder(streams, (stream) =>
+        api.addToxic(stream.proxy, { name: nameOn(this.#strike, stream), type: 'latency', ...stream, attributes }),
+      );
+    };
+    try {
+      const started = performance.now();
+      for (let piece = 1; !this.#end.signal.aborted; piece += 1) {
+        await turn(random.float() < (this.#strike.parameters.probability ?? 0));
+        const wait = Math.max(0, started + piece * this.#pieceMs - performance.now());
+        await delay(wait, undefined, { signal: this.#end.signal }).catch(() => undefined);
+      }
+      await turn(false);
+    } catch (error) {
+      this.#error ??= error;
+      await clear(api, this.#strike, streams).catch(() => undefined);
+    }
+  }
+}

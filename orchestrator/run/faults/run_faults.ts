@@ -1,0 +1,190 @@
+/** The faults of one run: what must stand ready before the nodes start, the schedule, and the end of it all. */
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import { Prng } from '../../../kit/prng.ts';
+import type { LinkPlan } from '../../../kit/system.ts';
+import type { ToolName } from '../../../tools/obtain.ts';
+import { isLinkFault, isNodeFault } from '../../home/scenario/fault_kinds.ts';
+import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { DialledLink } from '../../model/links.ts';
+import { placeOf } from '../../model/place.ts';
+import { type FaultRecord, RUN_FILES } from '../../model/record.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import type { NodeProcess } from '../../programs/process/adopted.ts';
+import { Child } from '../../programs/process/child.ts';
+import { reservePorts } from '../../programs/process/ports.ts';
+import { readProcessTable } from '../../programs/process/process_table.ts';
+import type { ProcessRegistry } from '../../programs/process/registry.ts';
+import { startToxiproxy, type ToxiproxyApi, ToxiproxyError } from '../../programs/toxiproxy.ts';
+import type { ClusterNode } from '../cluster/types.ts';
+import type { Site, Tools } from '../options.ts';
+import { systemClock } from './clock.ts';
+import { createFaults } from './kinds.ts';
+import type { Silencers } from './monitoring.ts';
+import { FaultScheduler, type Schedule } from './scheduler.ts';
+
+export interface RunFaultsOptions {
+  readonly loaded: LoadedScenario;
+  readonly root: string;
+  readonly runDirectory: string;
+  readonly registry: ProcessRegistry;
+  readonly tools: Tools;
+  readonly seed: number;
+  /** Undefined where nothing observes. */
+  readonly silencers?: Silencers;
+  readonly site?: Site;
+  readonly onChange: (outcome: FaultRecord) => void;
+}
+
+export function needsLinks({ faults }: Scenario): boolean {
+  return faults.some(({ kind }) => isLinkFault(kind));
+}
+
+export function needsObedience({ faults }: Scenario): boolean {
+  return faults.some(({ kind }) => isNodeFault(kind));
+}
+
+/** The tools without which the scenario's faults cannot be injected. */
+export function faultTools({ scenario, manifest }: LoadedScenario): ToolName[] {
+  return needsLinks(scenario) && placeOf(manifest).ownsProcesses ? ['toxiproxy-server'] : [];
+}
+
+/** A secret of one cluster, in the environment of its nodes and nowhere else. */
+export function newFaultToken(): string {
+  return randomBytes(24).toString('hex');
+}
+
+interface Toxiproxy {
+  readonly child: NodeProcess;
+  readonly api: ToxiproxyApi;
+}
+
+export class RunFaults {
+  readonly #options: RunFaultsOptions;
+  readonly #abort = new AbortController();
+  #toxiproxy: Toxiproxy | undefined;
+  #dialled: readonly LinkPlan[] = [];
+  #scheduler: FaultScheduler | undefined;
+  #running: Promise<void> = Promise.resolve();
+
+  constructor(options: RunFaultsOptions) {
+    this.#options = options;
+  }
+
+  /** What the cluster must be started with. */
+  clusterOptions(): {
+    readonly openLinks?: (dialled: readonly DialledLink[]) => Promise<readonly LinkPlan[]>;
+    readonly faultToken?: string;
+  } {
+    const { scenario } = this.#options.loaded;
+    return {
+      openLinks: needsLinks(scenario) ? (dialled) => this.#openLinks(dialled) : undefined,
+      faultToken: needsObedience(scenario) ? newFaultToken() : undefined,
+    };
+  }
+
+  get toxiproxyUrl(): string | undefined {
+    return this.#toxiproxy?.api.url;
+  }
+
+  /** Goes on with the proxies of an orchestrator that was killed. */
+  adopt(toxiproxy: Toxiproxy | undefined, links: readonly LinkPlan[] = []): void {
+    this.#toxiproxy = toxiproxy;
+    this.#dialled = links;
+  }
+
+  begin(
+    nodes: readonly ClusterNode[],
+    schedule: Schedule,
+    signal: AbortSignal,
+    earlier?: readonly FaultRecord[],
+  ): void {
+    const { loaded, seed, root, runDirectory, silencers, site, onChange } = this.#options;
+    const { manifest, scenario } = loaded;
+    const spawn = {
+      spawn: this.#spawn,
+      workingDirectory: root,
+      logFile: join(runDirectory, RUN_FILES.logs, 'netem.log'),
+    };
+    const peerPort = manifest.links?.port;
+    const notPrepared = 'the cluster was started without support for it';
+    this.#scheduler = new FaultScheduler({
+      plans: scenario.faults,
+      earlier,
+      nodes,
+      faults: {
+        ...createFaults({
+          manifest,
+          silencers,
+          links: this.#toxiproxy && { api: this.#toxiproxy.api, dialled: this.#dialled, nodes, readProcessTable },
+          ...(peerPort === undefined || nodes.some(({ pid }) => pid === undefined)
+            ? {}
+            : { netem: { ...spawn, ports: nodes.map(({ place }) => place.ports[peerPort]!) } }),
+          canDisconnect: manifest.elsewhere?.disconnect !== undefined,
+          nodesObey: needsObedience(scenario),
+          remedy: { links: notPrepared, nodes: notPrepared },
+        }),
+        ...site?.faults(nodes),
+      },
+      clock: systemClock,
+      probed: manifest.paths?.probe !== undefined,
+      random: new Prng(seed).fork('faults'),
+      onChange,
+    });
+    this.#running = this.#scheduler.run(schedule, AbortSignal.any([signal, this.#abort.signal]));
+    // Awaited in `finish` or `stop`; until then a rejection is not unhandled.
+    this.#running.catch(() => undefined);
+  }
+
+  /** Throws when what stands between the nodes has ended: they are cut off from each other, and that is no fault of theirs. */
+  assertLinked(): void {
+    const status = this.#toxiproxy?.child.status;
+    if (status === undefined) return;
+    const how = status.signal ? `was ended by ${status.signal}` : `exited with code ${status.code}`;
+    throw new ToxiproxyError(
+      `toxiproxy ${how} during the run, which cut all connections between the nodes: see ${RUN_FILES.logs}/toxiproxy.log`,
+    );
+  }
+
+  /** Resolves when all faults are healed and recovered from, or it was time to give up. */
+  async finish(): Promise<void> {
+    await this.#running;
+  }
+
+  /** Plans nothing more. */
+  abort(reason: unknown): void {
+    this.#abort.abort(reason);
+  }
+
+  /** Heals what is in force. Never rejects: what could not be healed is in the outcome. */
+  async heal(): Promise<void> {
+    this.#abort.abort();
+    await this.#running.catch(() => undefined);
+    await this.#scheduler?.healAll();
+  }
+
+  /** Ends what stood between the nodes; last, since it cuts them off from each other. */
+  async stop(graceMs: number): Promise<void> {
+    await this.#toxiproxy?.child.stop(graceMs);
+  }
+
+  readonly #spawn = (child: Parameters<typeof Child.start>[0]) => Child.start(child, this.#options.registry);
+
+  /** Called again when the nodes have to take other ports: the process stays, the links are made anew. */
+  async #openLinks(dialled: readonly DialledLink[]): Promise<readonly LinkPlan[]> {
+    const { root, runDirectory, tools } = this.#options;
+    if (this.#toxiproxy === undefined) {
+      const api = await reservePorts(1);
+      await api.release();
+      this.#toxiproxy = await startToxiproxy({
+        binary: tools.get('toxiproxy-server')!.path,
+        apiPort: api.ports[0]!,
+        spawn: this.#spawn,
+        workingDirectory: root,
+        logFile: join(runDirectory, RUN_FILES.logs, 'toxiproxy.log'),
+      });
+    }
+    this.#dialled = await this.#toxiproxy.api.openLinks(dialled);
+    return this.#dialled;
+  }
+}

@@ -1,0 +1,21 @@
+/** Which links a fault strikes. */
+
+import type { Link } from '../../model/links.ts';
+import type { Strike } from './types.ts';
+
+/**
+ * Between groups all; otherwise those from (`out`), to (`in`) or both between the targets and everybody else.
+ * @param dialled who dials whom: bytes go both ways on a connection
+ */
+export function struckLinks({ nodes, groups, parameters }: Strike, dialled: readonly Link[]): Link[] {
+  const { direction = 'both' } = parameters;
+  const targets = new Set(nodes.map((node) => node.index));
+  const groupOf = (node: number) => groups?.findIndex((group) => group.includes(node));
+  const isMeant = ({ from, to }: Link) =>
+    groups
+      ? groupOf(from) !== groupOf(to)
+      : (direction !== 'in' && targets.has(from)) || (direction !== 'out' && targets.has(to));
+  const names = new Set(dialled.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
+  const all = [...names].map((name) => name.split(' ').map(Number)).map(([from, to]) => ({ from: from!, to: to! }));
+  return all.filter(isMeant).sort((a, b) => a.from - b.from || a.to - b.to);
+}

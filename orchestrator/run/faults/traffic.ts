@@ -1,0 +1,67 @@
+/**
+ * Whether traffic has met a fault of links while it lasted. Toxiproxy counts the bytes of a connection only when it is closed. That is
+ * enough for faults that drop bytes, since they close their connections. For the others the kernel's counts of open ones are added.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import type { LinkPlan } from '../../../kit/system.ts';
+import { proxyName, type Stream, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
+import { readCarried, readSockets } from './connections.ts';
+
+/** `uncounted`: connections were open, and this machine cannot tell what they carried. */
+export type Traffic = 'met' | 'none' | 'uncounted';
+
+/** Call once the fault is removed. */
+export type TrafficMeter = () => Promise<Traffic>;
+
+/** Until a proxy has counted the connections that the heal has closed. */
+const CLOSED_MS_MAX = 1000;
+/** Until a proxy has passed on what it held back. */
+const FLUSH_MS = 50;
+const POLL_MS = 25;
+
+/** For a fault that drops bytes: the proxy has received what it has not sent. Call before the fault is applied. */
+export async function meterDropped(api: ToxiproxyApi, streams: readonly Stream[]): Promise<TrafficMeter> {
+  const dropped = async () => {
+    const bytesOf = await api.closedBytes();
+    return streams.map(bytesOf).map(({ received, sent }) => received - sent);
+  };
+  const before = await dropped();
+  return async () => {
+    const deadline = performance.now() + CLOSED_MS_MAX;
+    for (;;) {
+      if ((await dropped()).some((bytes, place) => bytes !== before[place])) return 'met';
+      if (performance.now() > deadline) return 'none';
+      await delay(POLL_MS);
+    }
+  };
+}
+
+/** For a fault that delays bytes: more have passed than before. Call before the fault is applied. */
+export async function meterPassed(
+  api: ToxiproxyApi,
+  streams: readonly Stream[],
+  proxies: readonly LinkPlan[],
+): Promise<TrafficMeter> {
+  const portByProxy = new Map(proxies.map((link) => [proxyName(link), link.port]));
+  const ports = streams.map(({ proxy }) => portByProxy.get(proxy)!);
+  const passed = async () => {
+    const bytesOf = await api.closedBytes();
+    const open = await readCarried(ports);
+    const totals = streams.map((stream) => bytesOf(stream).received);
+    for (const { port, received, sent } of open?.values() ?? []) {
+      for (const [place, { stream }] of streams.entries())
+        if (ports[place] === port) totals[place]! += stream === 'upstream' ? received : sent;
+    }
+    return { totals, hasOpenOnes: open !== undefined };
+  };
+  const before = await passed();
+  const hasGrown = async () => (await passed()).totals.some((bytes, place) => bytes > before.totals[place]!);
+  return async () => {
+    if (await hasGrown()) return 'met';
+    await delay(FLUSH_MS);
+    if (await hasGrown()) return 'met';
+    if (before.hasOpenOnes) return 'none';
+    const sockets = [...(await readSockets([])).values()];
+    return sockets.some(({ port, isOpen }) => isOpen && ports.includes(port)) ? 'uncounted' : 'none';
+  };
+}

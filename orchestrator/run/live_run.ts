@@ -1,0 +1,478 @@
+/**
+ * The part of a run that is observed: nodes and Prometheus come up, k6 loads, faults strike, the last scrapes settle, everything
+ * stops. What is left is the run directory.
+ */
+import { join, relative } from 'node:path';
+import { messageOf } from '../../kit/errors.ts';
+import type { SystemManifest } from '../../kit/system.ts';
+import { startCluster } from '../backends/places.ts';
+import { manifestOf, obtainPreviousVersion } from '../backends/processes/previous_version.ts';
+import type { Orphan } from '../backends/processes/resume/orphan.ts';
+import { WARM_UP_MS, withPause } from '../backends/processes/resume/pause.ts';
+import { removeResumeState, writeResumeState } from '../backends/processes/resume/state.ts';
+import { ruleFiles, toolPaths } from '../home/manifest/systems.ts';
+import { seriesRules } from '../home/rules/series_rules.ts';
+import { processesOf } from '../model/hosting.ts';
+import { withCredentials } from '../model/node_address.ts';
+import { type FaultRecord, type PhaseName, RUN_FILES } from '../model/record.ts';
+import { RESULTS_SEEN_MS, type ScrapeTimes, scrapeTimes } from '../model/scrape_times.ts';
+import { loadFiles, segmentFiles } from '../model/segment.ts';
+import { Rehearsal } from '../programs/alertmanager/rehearsal.ts';
+import { ignoredOptions } from '../programs/k6/k6_environment.ts';
+import { splitCores } from '../programs/k6/own_core.ts';
+import { namedStatuses } from '../programs/k6/statuses.ts';
+import { receiveSpans, type SpanReceiver } from '../programs/otlp/receiver.ts';
+import type { ProcessRegistry } from '../programs/process/registry.ts';
+import { type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
+import { trustForGo } from '../programs/trust.ts';
+import { expectedCheckers, runCheckers } from './checkers/stage.ts';
+import { assertInForeground, readyTimeoutMs } from './cluster/readiness.ts';
+import { releaseOf } from './cluster/releases.ts';
+import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
+import { faultStep } from './events.ts';
+import { systemClock } from './faults/clock.ts';
+import { RunFaults } from './faults/run_faults.ts';
+import type { Journal } from './journal.ts';
+import { LoadChain } from './load/chain.ts';
+import { besideK6 } from './load/spawn.ts';
+import { ClockWatch } from './machine/clock_watch.ts';
+import { MachineWatch } from './machine/machine_watch.ts';
+import { watchProcessors } from './machine/processors.ts';
+import { createRunMetrics, type RunMetrics } from './metrics.ts';
+import { MetricsServer } from './metrics_server.ts';
+import type { ObserveOptions, Tools } from './options.ts';
+import { changesOfRun } from './prometheus/changes.ts';
+import { writePrometheusFiles, writeTargets } from './prometheus/files.ts';
+import { missingSamples, RemoteCopy } from './prometheus/remote_copy.ts';
+import { delayRules, nodeTarget, slowPages, untilScraped } from './prometheus/scrape.ts';
+import { removeScrapeCredentials, scrapeWithCredentials } from './prometheus/scrape_credentials.ts';
+import { unboundedSeries } from './prometheus/series_growth.ts';
+import { renamedMetrics } from './prometheus/taken_names.ts';
+
+/** How long a run waits at its end for the copy that goes elsewhere: in peace, and when it was interrupted. */
+const COPY_MS = { normal: 30_000, interrupted: 1000 };
+/** Operations. Checking so many can keep this thread from answering scrapes, which would make the run inconclusive. */
+const LONG_HISTORY = 100_000;
+/** How long children may take to end by themselves: in peace, and when an interrupted run has seven seconds in all. */
+const GRACE_MS = { normal: 8000, interrupted: 1500 };
+
+export async function observe(
+  options: ObserveOptions,
+  journal: Journal,
+  registry: ProcessRegistry,
+  tools: Tools,
+): Promise<void> {
+  const observation = new Observation(options, journal, registry, tools);
+  try {
+    await (options.orphan === undefined ? observation.start() : observation.takeOver(options.orphan));
+    await observation.load();
+    await observation.settle();
+  } finally {
+    try {
+      observation.enter('stopping', 0);
+    } finally {
+      await observation.stop(options.signal.aborted ? GRACE_MS.interrupted : GRACE_MS.normal);
+    }
+  }
+}
+
+class Observation {
+  readonly #options: ObserveOptions;
+  readonly #journal: Journal;
+  readonly #tools: Tools;
+  readonly #metrics: RunMetrics;
+  readonly #registry: ProcessRegistry;
+  readonly #faults: RunFaults;
+  readonly #clock = new ClockWatch();
+  readonly #machine: MachineWatch;
+  /** Where everything is sent as well. */
+  readonly #copy: RemoteCopy | undefined;
+  readonly #rehearsal: Rehearsal | undefined;
+  #server: MetricsServer | undefined;
+  #cluster: Cluster | undefined;
+  #prometheus: Prometheus | undefined;
+  #spans: SpanReceiver | undefined;
+  #load: LoadChain | undefined;
+  /** Faults count from here. A pause moves it. */
+  #loadStartedAt = 0;
+
+  constructor(options: ObserveOptions, journal: Journal, registry: ProcessRegistry, tools: Tools) {
+    const { scenario } = options.loaded;
+    this.#options = options;
+    this.#journal = journal;
+    this.#tools = tools;
+    this.#registry = registry;
+    this.#copy = options.remoteWrite && new RemoteCopy(options.remoteWrite, journal.directory);
+    this.#rehearsal =
+      options.routes &&
+      new Rehearsal({
+        ...{ binary: tools.get('alertmanager')!.path, routes: options.routes, registry, signal: options.signal },
+        onNotification: (notification) => options.emit({ type: 'notified', notification }),
+      });
+    this.#metrics = createRunMetrics({
+      runId: journal.directory.id,
+      version: journal.record.gamedayVersion,
+      scenario,
+      nodes: options.loaded.manifest.metrics === undefined ? undefined : processesOf(scenario),
+      checkers: expectedCheckers(options.loaded.manifest),
+      probed: options.loaded.manifest.paths?.probe !== undefined,
+      now: systemClock.now,
+      peak: () => journal.record.peak,
+      speed: (seconds) => this.#load?.meter?.recent(seconds),
+    });
+    const cores = scenario.load.hasOwnCore ? splitCores()?.others : undefined;
+    this.#machine = new MachineWatch({
+      cores,
+      metrics: this.#metrics.metrics,
+      pids: () => (cores ? besideK6(registry) : [...registry.processes.map(({ pid }) => pid), process.pid]),
+      probeFile: join(journal.directory.path, 'fsync-probe'),
+    });
+    this.#faults = new RunFaults({
+      ...{ loaded: options.loaded, root: options.root, seed: options.seed, registry, tools },
+      runDirectory: journal.directory.path,
+      site: options.site,
+      silencers: { orchestrator: () => this.#server!.silence(), load: () => this.#load!.k6!.pause() },
+      onChange: (outcome) => this.#faultChanged(outcome),
+    });
+  }
+
+  enter(phase: PhaseName, expectedMs: number): void {
+    this.#journal.enter(phase);
+    if (phase === 'starting' || phase === 'loading' || phase === 'settling') this.#metrics.phase(phase);
+    this.#options.emit({ type: 'phase', phase, expectedMs });
+  }
+
+  /** Nodes and Prometheus at once; then waits until Prometheus has seen every node. */
+  async start(): Promise<void> {
+    const { options, path } = { options: this.#options, path: this.#journal.directory.path };
+    options.emit({ type: 'phase', phase: 'starting', expectedMs: 0 });
+    await this.#startWatching();
+    if (this.#rehearsal) options.emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
+    const { home, manifest } = options.loaded;
+    const files = ruleFiles(options.root, home, manifest.files.rules);
+    const { configFile } = writePrometheusFiles(options.root, path, files, seriesRules(manifest), (document) => {
+      delayRules(document, manifest.metrics);
+      scrapeWithCredentials(document, manifest, path);
+      this.#copy?.configure(document);
+      this.#rehearsal?.configure(document);
+    });
+    const [cluster, prometheus] = await Promise.allSettled([
+      this.#clusterOptions().then(options.site?.startCluster ?? startCluster),
+      this.#startPrometheus(configFile),
+    ]);
+    if (cluster.status === 'fulfilled') this.#cluster = cluster.value;
+    if (prometheus.status === 'fulfilled') this.#prometheus = prometheus.value;
+    if (cluster.status === 'rejected') throw cluster.reason;
+    if (prometheus.status === 'rejected') throw prometheus.reason;
+    options.emit({ type: 'prometheus', url: prometheus.value.url });
+    this.#noteNodes();
+    writeTargets(path, this.#targets(cluster.value.nodes));
+    await this.#untilScraped();
+    const renamed = await renamedMetrics(prometheus.value.api);
+    if (renamed !== undefined) options.emit({ type: 'warning', message: renamed });
+    if (manifest.release !== undefined)
+      this.#journal.update({ release: await releaseOf(cluster.value.nodes, manifest.release, options.signal) });
+  }
+
+  /** Takes over the processes of a killed orchestrator. */
+  async takeOver(orphan: Orphan): Promise<void> {
+    const { links, otlpEndpoint } = orphan.state.plan!;
+    this.#prometheus = orphan.prometheus();
+    this.#faults.adopt(orphan.toxiproxy(), links);
+    this.#clock.seen.push(...orphan.state.clockSteps);
+    const paused = withPause(this.#journal.record, await orphan.lastSeen(), Date.now() + WARM_UP_MS);
+    // The faults stay in the record until they are undone, in case this process is killed too.
+    this.#journal.update({ pauses: paused.pauses });
+    await this.#startWatching(otlpEndpoint);
+    this.#cluster = await orphan.cluster(await this.#clusterOptions());
+    this.#journal.update(paused);
+    for (const fault of this.#journal.record.faults) this.#metrics.fault(fault);
+    writeTargets(this.#journal.directory.path, this.#targets(this.#cluster.nodes));
+  }
+
+  /** @param otlpEndpoint where nodes that are already running send their spans */
+  async #startWatching(otlpEndpoint?: string): Promise<void> {
+    const { traceShare, emit } = this.#options;
+    this.#server = await MetricsServer.start(this.#metrics);
+    await this.#machine.start();
+    // With this variable, the nodes send their spans to the user's own collector.
+    if (!traceShare || process.env.OTEL_EXPORTER_OTLP_ENDPOINT) return;
+    const onLoss = (message: string) => emit({ type: 'warning', message });
+    const file = join(this.#journal.directory.path, RUN_FILES.spans);
+    const port = otlpEndpoint === undefined ? 0 : Number(new URL(otlpEndpoint).port);
+    this.#spans = await receiveSpans({ file, port, onLoss }).catch(
+      (error) => void onLoss(`spans are not stored: ${messageOf(error)}`),
+    );
+  }
+
+  async load(): Promise<void> {
+    const { orphan, emit } = this.#options;
+    this.#warnOfOptions();
+    const chain = this.#newChain();
+    this.#load = chain;
+    const leftMs = await (orphan === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, orphan));
+    this.#startFaults();
+    this.#clock.start();
+    const warnWhenBusy = watchProcessors();
+    try {
+      await chain.follow();
+      await chain.finish(leftMs());
+      const message = warnWhenBusy();
+      if (message !== undefined) emit({ type: 'warning', message });
+    } catch (error) {
+      this.#faults.abort(error);
+      throw error;
+    } finally {
+      chain.close();
+    }
+  }
+
+  /** Resolves when k6 runs. @returns how much of the load is left when that process has ended */
+  async #beginLoad(chain: LoadChain): Promise<() => number> {
+    const { script, durationMs } = this.#options.loaded.scenario.load;
+    const statuses = namedStatuses(join(this.#options.loaded.home, 'loadtests', script));
+    await chain.calibrate();
+    const leftMs = await chain.next(durationMs);
+    this.#loadStartedAt = Date.now();
+    this.enter('loading', durationMs);
+    this.#journal.update({ load: { script, from: this.#loadStartedAt, namedStatuses: statuses, ...loadFiles(0) } });
+    return () => leftMs;
+  }
+
+  /** The same after a pause, by which the rest of the load and its faults come later. */
+  async #resumeLoad(chain: LoadChain, orphan: Orphan): Promise<() => number> {
+    const endsAt = await chain.resume(orphan);
+    const leftMs = () => Math.floor((endsAt - Date.now()) / 1000) * 1000;
+    this.#loadStartedAt = endsAt - this.#options.loaded.scenario.load.durationMs;
+    this.#metrics.phase('loading');
+    this.#options.emit({ type: 'phase', phase: 'loading', expectedMs: leftMs() });
+    return leftMs;
+  }
+
+  #newChain(): LoadChain {
+    let clockSteps = 0;
+    return new LoadChain({
+      ...{ options: this.#options, journal: this.#journal, registry: this.#registry, tools: this.#tools },
+      targets: this.#cluster!.nodes.map(({ url }) => withCredentials(this.#options.loaded.manifest, url)),
+      prometheusUrl: this.#prometheus!.url,
+      onSegment: () => this.#saveState(),
+      onLook: () => {
+        this.#faults.assertLinked();
+        assertInForeground(this.#cluster!.all);
+        if (this.#clock.seen.length > clockSteps) this.#saveState();
+        clockSteps = this.#clock.seen.length;
+      },
+    });
+  }
+
+  #saveState(): void {
+    writeResumeState(this.#journal.directory.path, {
+      ...{ version: 1, plan: this.#cluster!.plan, segment: this.#load!.segment!, traceShare: this.#options.traceShare },
+      ...{ prometheusUrl: this.#prometheus!.url, toxiproxyUrl: this.#faults.toxiproxyUrl },
+      clockSteps: this.#clock.seen,
+    });
+  }
+
+  #warnOfOptions(): void {
+    if (this.#options.loaded.scenario.load.hasOwnCore && splitCores() === undefined) {
+      const message = '`own_core` needs Linux and two cores: k6 shares the cores with the nodes here';
+      this.#options.emit({ type: 'warning', message });
+    }
+    const names = ignoredOptions(process.env);
+    if (names.length === 0) return;
+    const message = `${names.join(', ')} ${names.length === 1 ? 'is' : 'are'} not passed to k6: the scenario says what the load is`;
+    this.#options.emit({ type: 'warning', message });
+  }
+
+  /** Waits for recoveries, checkers and the last scrapes. */
+  async settle(): Promise<void> {
+    const { loaded, signal } = this.#options;
+    const { settleMs } = loaded.scenario;
+    this.enter('settling', settleMs);
+    const settledAt = Date.now() + settleMs;
+    await this.#faults.finish();
+    const broken: string[] = [];
+    this.#faults.assertLinked();
+    const isLong = (this.#journal.record.load!.planned ?? 0) >= LONG_HISTORY;
+    await (isLong ? this.#server!.whileBlocked(() => this.#check()) : this.#check());
+    const times = scrapeTimes(loaded.manifest.metrics);
+    await systemClock.until(Math.max(settledAt, Date.now() + RESULTS_SEEN_MS + times.lateMs), signal);
+    if (this.#prometheus?.hasEnded())
+      broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
+    else await this.#noteSlowPages(times);
+    if (this.#rehearsal) this.#journal.update({ paging: await this.#rehearsal.finish() });
+    broken.push(...this.#clock.stop());
+    this.#journal.update({ inconclusive: [...this.#journal.record.inconclusive, ...broken] });
+  }
+
+  /** Runs after the judged window: reading large rule files keeps this thread from answering scrapes. */
+  async #noteChanges(): Promise<void> {
+    if (this.#options.signal.aborted || this.#load === undefined || this.#prometheus!.hasEnded()) return;
+    const window = { from: this.#journal.record.startedAt, to: Date.now() };
+    const changes = await changesOfRun(this.#prometheus!.api, this.#options.loaded, window, this.#copy !== undefined);
+    if (changes.length > 0) this.#journal.update({ changes });
+  }
+
+  async #noteSlowPages(times: ScrapeTimes): Promise<void> {
+    // A hint: without it the run is judged all the same.
+    const found = await slowPages(this.#prometheus!.api, this.#loadStartedAt, times).catch((): string[] => []);
+    if (found.length > 0) this.#journal.update({ slowPages: found });
+    const growth = await unboundedSeries(this.#prometheus!.api, this.#journal.record.load!.from).catch(() => undefined);
+    for (const message of found.concat(growth ?? [])) this.#options.emit({ type: 'warning', message });
+  }
+
+  async #check(): Promise<void> {
+    const { loaded, signal, emit } = this.#options;
+    const clockSteps = this.#clock.steps();
+    if (loaded.manifest.checkers === undefined) return;
+    const { id, path } = this.#journal.directory;
+    const checkers = await runCheckers({
+      ...{ checkers: loaded.manifest.checkers, nodes: this.#cluster!.nodes, clockSteps, signal },
+      ...{ runDirectory: path, runId: id, metrics: this.#metrics.checkers },
+      ...segmentFiles(this.#journal.record.load!, loaded.scenario.load.history),
+      ranBefore: loaded.manifest.elsewhere !== undefined,
+      onProgress: (what) => emit({ type: 'checking', what }),
+    });
+    this.#journal.update({ checkers });
+    emit({ type: 'checked', checkers });
+  }
+
+  /** Heals what is in force, ends every child. May be called whenever, however far `start` came. */
+  async stop(graceMs: number): Promise<void> {
+    // One after the other and each in any case: a full disk, say, must not leave a process behind.
+    const errors: unknown[] = [];
+    for (const step of [
+      () => this.#faults.heal(),
+      () => this.#noteNodes(),
+      () => this.#drain(),
+      () => this.#noteChanges(),
+      () =>
+        Promise.all(
+          [this.#load?.k6, this.#load?.meter, this.#cluster, this.#prometheus, this.#rehearsal].map((part) =>
+            part?.stop(graceMs),
+          ),
+        ),
+      () => this.#faults.stop(graceMs),
+      () => this.#server?.stop(),
+      () => this.#options.orphan?.clearAway(this.#registry.processes, graceMs),
+      () => removeResumeState(this.#journal.directory.path),
+      () => this.#spans?.stop(),
+      () => this.#machine.stop(),
+      () => this.#copy?.remove(),
+      () => removeScrapeCredentials(this.#journal.directory.path),
+    ]) {
+      await Promise.resolve()
+        .then(step)
+        .catch((error: unknown) => errors.push(error));
+    }
+    if (errors.length > 0) throw errors[0];
+  }
+
+  /** What is not out by then is missing elsewhere, and nothing else: a warning. */
+  async #drain(): Promise<void> {
+    const { signal, emit } = this.#options;
+    if (this.#copy === undefined || this.#prometheus === undefined || this.#prometheus.hasEnded()) return;
+    const timeoutMs = signal.aborted ? COPY_MS.interrupted : COPY_MS.normal;
+    const warn = (message: string) => emit({ type: 'warning', message });
+    try {
+      const remoteWrite = await this.#copy.drain(this.#prometheus.url, timeoutMs);
+      this.#journal.update({ remoteWrite });
+      const missing = missingSamples(remoteWrite);
+      if (missing !== null) warn(missing);
+    } catch (error) {
+      warn(`cannot tell whether the remote-write copy is complete: ${messageOf(error)}`);
+    }
+  }
+
+  /** The manifest of the release that the nodes start from, when the scenario upgrades them. */
+  async #earlier(): Promise<{ readonly earlier?: SystemManifest }> {
+    const { loaded, root, directories } = this.#options;
+    if (loaded.scenario.startFrom === undefined) return {};
+    const previous = await obtainPreviousVersion(root, directories.base);
+    this.#journal.update({ startedFrom: { version: previous.version, ref: previous.ref } });
+    return { earlier: await manifestOf(previous, loaded.scenario.system) };
+  }
+
+  async #clusterOptions(): Promise<ClusterOptions> {
+    const { loaded, signal, emit } = this.#options;
+    const { manifest, home } = loaded;
+    const { path } = this.#journal.directory;
+    const onReady = (ready: number, total: number) => emit({ type: 'nodes', ready, total });
+    return {
+      ...{ manifest, home, onReady, tools: toolPaths(manifest, this.#tools) },
+      ...(await this.#earlier()),
+      count: processesOf(loaded.scenario),
+      hostNodes: loaded.scenario.hostNodes,
+      backing: loaded.scenario.backing,
+      registry: this.#registry,
+      dataDirectory: join(path, RUN_FILES.nodes),
+      logDirectory: join(path, RUN_FILES.logs),
+      readyTimeoutMs: readyTimeoutMs(manifest),
+      signal,
+      otlpEndpoint: this.#spans?.url,
+      // k6 chooses what is traced.
+      traceRatio: this.#spans && 0,
+      ...this.#faults.clusterOptions(),
+      onUnexpectedExit: (node, { code, signal: by }) =>
+        emit({
+          type: 'nodeEnded',
+          name: node.name,
+          how: by ? `was unexpectedly ended by ${by}` : `exited unexpectedly with code ${code}`,
+        }),
+    };
+  }
+
+  #startPrometheus(configFile: string): Promise<Prometheus> {
+    const { path } = this.#journal.directory;
+    return startPrometheus({
+      binary: this.#tools.get('prometheus')!.path,
+      directory: join(path, RUN_FILES.tsdb),
+      configFile,
+      logFile: join(path, RUN_FILES.logs, 'prometheus.log'),
+      mode: 'run',
+      signal: this.#options.signal,
+      environment: { ...this.#registry.environment(), ...trustForGo(process.env) },
+      onProcess: (pid) => this.#registry.add('prometheus', pid),
+    });
+  }
+
+  #startFaults(): void {
+    const { loaded, signal } = this.#options;
+    const { load, settleMs } = loaded.scenario;
+    const loadEndsAt = this.#loadStartedAt + load.durationMs;
+    const notBefore = this.#journal.record.pauses?.at(-1)?.to;
+    const schedule = { loadStartedAt: this.#loadStartedAt, notBefore, loadEndsAt, giveUpAt: loadEndsAt + settleMs };
+    this.#faults.begin(this.#cluster!.all, schedule, signal, this.#journal.record.faults);
+  }
+
+  #faultChanged(outcome: FaultRecord): void {
+    const before = this.#journal.fault(outcome);
+    this.#metrics.fault(outcome);
+    const step = faultStep(before, outcome);
+    if (step) this.#options.emit({ type: 'fault', step, outcome, loadStartedAt: this.#loadStartedAt });
+  }
+
+  /** Nodes that are not scraped make every rule about them silent: better no run than a blind one. */
+  #untilScraped(): Promise<void> {
+    const { metrics } = this.#options.loaded.manifest;
+    const nodes = metrics === undefined ? [] : this.#cluster!.nodes;
+    return untilScraped(this.#prometheus!.api, nodes.length + 1, this.#options.signal, scrapeTimes(metrics));
+  }
+
+  #targets(nodes: readonly ClusterNode[]) {
+    const own = { targets: [`127.0.0.1:${this.#server!.port}`], labels: { job: 'gameday' } };
+    const { metrics, name } = this.#options.loaded.manifest;
+    return [own, ...(metrics === undefined ? [] : nodes.map((node) => nodeTarget(node, metrics, name)))];
+  }
+
+  #noteNodes(): void {
+    const isScraped = this.#options.loaded.manifest.metrics !== undefined;
+    const nodes = this.#cluster?.nodes.map((node) => ({
+      ...{ index: node.index, url: node.url, ports: node.place.ports },
+      pid: node.pid,
+      log: node.logFile === undefined ? undefined : relative(this.#journal.directory.path, node.logFile),
+      scraped: isScraped ? undefined : (false as const),
+    }));
+    if (nodes) this.#journal.update({ nodes });
+  }
+}

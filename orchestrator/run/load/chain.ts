@@ -1,0 +1,238 @@
+/** The load of a run: one k6 process, or several that follow each other. */
+
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { plannedOperations } from '../../../loadtests/profiles.ts';
+import type { Orphan } from '../../backends/processes/resume/orphan.ts';
+import { WARM_UP_MS } from '../../backends/processes/resume/pause.ts';
+import { toolPaths } from '../../home/manifest/systems.ts';
+import { loadTimeMaxMs } from '../../home/scenario/load_plan.ts';
+import { loadedMs, RUN_FILES } from '../../model/record.ts';
+import { historyFile, loadFiles, type Segment } from '../../model/segment.ts';
+import { entryFor } from '../../programs/k6/entry.ts';
+import { type LoadEnvironmentOptions, loadEnvironment, loadInput } from '../../programs/k6/environment.ts';
+import { foundWanting, K6, LoadError, type LoadProgress } from '../../programs/k6/k6.ts';
+import { reservePorts } from '../../programs/process/ports.ts';
+import type { ProcessRegistry } from '../../programs/process/registry.ts';
+import type { Journal } from '../journal.ts';
+import type { ObserveOptions, Tools } from '../options.ts';
+import { connectedNodes } from './connected_nodes.ts';
+import { LoadFiles } from './files.ts';
+import { measurePeak } from './peak_search.ts';
+import { spawnK6 } from './spawn.ts';
+import { SpeedMeter } from './speed_meter.ts';
+
+export interface LoadChainParts {
+  readonly options: ObserveOptions;
+  readonly journal: Journal;
+  readonly registry: ProcessRegistry;
+  readonly tools: Tools;
+  readonly targets: readonly string[];
+  readonly prometheusUrl: string;
+  /** Told before each process starts. */
+  readonly onSegment: () => void;
+  /** Called every second; throws when the run cannot go on. */
+  readonly onLook: () => void;
+}
+
+const FOLLOW_MS = 1000;
+/** k6 may take so much longer than the load: the last operations' deadline and the summary. */
+const OVERTIME_MS = 60_000;
+/** For so long k6's connections are looked at, until one to a node is seen. */
+const CONNECTED_MS = 10_000;
+/** A setup() that takes longer is mentioned. */
+const SETUP_NOTICE_MS = 3000;
+/** For so long after the start of k6 the next process is not prepared: nodes that run cold code need the processors. */
+const COLD_MS = 30_000;
+/** A script refuses a shorter load. */
+const SEGMENT_MS_MIN = 1000;
+
+export class LoadChain {
+  readonly #parts: LoadChainParts;
+  readonly #files: LoadFiles;
+  #k6: K6 | undefined;
+  #meter: SpeedMeter | undefined;
+  #segment: Segment | undefined;
+  /** Of all processes, as last seen. */
+  #total: LoadProgress = { operations: 0, failed: 0 };
+
+  constructor(parts: LoadChainParts) {
+    this.#parts = parts;
+    const {
+      options: { loaded, seed, signal },
+      journal,
+      tools,
+    } = parts;
+    this.#files = new LoadFiles(loaded.manifest, {
+      ...{ script: loaded.scenario.load.script, seed, signal },
+      ...{ directory: join(journal.directory.path, RUN_FILES.load), tools: toolPaths(loaded.manifest, tools) },
+    });
+  }
+
+  /** Before the first process: sets the rate of a load with `of_peak`. @throws LoadError */
+  async calibrate(): Promise<void> {
+    const { options, journal, registry } = this.#parts;
+    const { ofPeak } = options.loaded.scenario.load;
+    if (ofPeak === undefined) return;
+    this.#meter = await SpeedMeter.start(join(journal.directory.path, RUN_FILES.logs), registry);
+    await measurePeak(this.#parts, ofPeak, this.#meter);
+  }
+
+  /** Only for a load with `of_peak`. */
+  get meter(): SpeedMeter | undefined {
+    return this.#meter;
+  }
+
+  /** Ends what is being prepared for a process that will not start. */
+  close(): void {
+    this.#files.close();
+  }
+
+  /** The last one that was started. */
+  get k6(): K6 | undefined {
+    return this.#k6;
+  }
+
+  /** Starts the next process, for a load of which `leftMs` are left. Resolves when it runs, with what is left after it. */
+  async next(leftMs: number): Promise<number> {
+    const { loaded, signal, emit } = this.#parts.options;
+    const durationMs = Math.min(leftMs, loaded.scenario.load.segmentMs ?? leftMs);
+    this.#k6 = await this.#start(durationMs);
+    let noticeAt = Date.now() + SETUP_NOTICE_MS;
+    await this.#k6.running(signal, () => {
+      if (Date.now() < noticeAt) return;
+      noticeAt = Number.POSITIVE_INFINITY;
+      emit({ type: 'setup' });
+    });
+    const nextMs = Math.min(durationMs, leftMs - durationMs);
+    if (nextMs >= SEGMENT_MS_MIN)
+      this.#files.prepare(
+        this.#segment!.number + 1,
+        plannedOperations(loadInput(this.#inputOf(nextMs))),
+        Math.min(COLD_MS, durationMs / 4),
+      );
+    return leftMs - durationMs;
+  }
+
+  get segment(): Segment | undefined {
+    return this.#segment;
+  }
+
+  /** Goes on with the process of a killed orchestrator, or with the next one, and ends the pause. @returns when the load is over */
+  async resume(orphan: Orphan): Promise<number> {
+    const { journal } = this.#parts;
+    const { record } = journal;
+    const pause = record.pauses!.at(-1)!;
+    const restMs = Math.max(0, record.scenario.load.durationMs - loadedMs(record, pause.from));
+    this.#k6 = orphan.k6();
+    this.#segment = orphan.state.segment;
+    await this.#k6.runningOrEnded(this.#parts.options.signal);
+    if (!orphan.isLoading) {
+      await this.follow();
+      await this.next(WARM_UP_MS + restMs);
+    }
+    const to = Date.now() + WARM_UP_MS;
+    journal.update({ pauses: record.pauses!.with(-1, { ...pause, to }) });
+    return to + restMs;
+  }
+
+  /** Runs further processes until `leftMs` are over. */
+  async finish(leftMs: number): Promise<void> {
+    for (let left = leftMs; left >= SEGMENT_MS_MIN; await this.follow()) left = await this.next(left);
+  }
+
+  /** Shows how the load goes on until the current process has ended. @throws LoadError */
+  async follow(): Promise<void> {
+    const { options, journal, onLook } = this.#parts;
+    const { signal, loaded, emit } = options;
+    const [k6, { number, durationMs, planned }] = [this.#k6!, this.#segment!];
+    let overdueAt = Date.now() + loadTimeMaxMs({ ...loaded.scenario.load, durationMs }) + OVERTIME_MS;
+    // A race with `exited` in each turn would add a listener to it every second.
+    const ended = new AbortController();
+    const exited = k6.exited.finally(() => ended.abort());
+    const woken = AbortSignal.any([signal, ended.signal]);
+    const earlier = this.#total;
+    let last = { operations: (await k6.progress())?.operations ?? 0, at: Date.now() };
+    while (!ended.signal.aborted) {
+      await delay(FOLLOW_MS, undefined, { signal: woken }).catch(() => undefined);
+      signal.throwIfAborted();
+      onLook();
+      await this.#noteConnections();
+      if (await k6.isInTeardown()) overdueAt = Date.now() + OVERTIME_MS;
+      if (Date.now() > overdueAt)
+        throw new LoadError(`k6 is still running ${OVERTIME_MS / 1000} s after the end of the load`, null);
+      const progress = await k6.progress();
+      if (progress === undefined) continue;
+      const now = { ...progress, at: Date.now() };
+      const ratePerSecond = ((now.operations - last.operations) * 1000) / Math.max(1, now.at - last.at);
+      last = now;
+      const times = { elapsedMs: loadedMs(journal.record, now.at), totalMs: loaded.scenario.load.durationMs };
+      this.#total = { operations: earlier.operations + progress.operations, failed: earlier.failed + progress.failed };
+      emit({ type: 'load', ...times, ...this.#total, ratePerSecond });
+    }
+    const status = await exited;
+    const before = journal.record.load!;
+    // One segment that crossed a threshold is enough.
+    const exitCode = status.code === null ? before.exitCode : Math.max(status.code, before.exitCode ?? 0);
+    const to = Date.now();
+    const segmentEnds = [...(before.segmentEnds ?? []).slice(0, number), to];
+    journal.update({ load: { ...before, ...loadFiles(number), to, segmentEnds, planned, exitCode } });
+    const { peak } = journal.record;
+    const loadSpeed = this.#meter?.recent((to - before.from) / 1000);
+    if (peak !== undefined) journal.update({ peak: { ...peak, loadSpeed } });
+    foundWanting(status, k6.logTail());
+  }
+
+  async #noteConnections(): Promise<void> {
+    const { journal, registry } = this.#parts;
+    const { load, nodes } = journal.record;
+    const k6 = registry.processes.find(({ name }) => name === 'k6');
+    if (k6 === undefined || load!.connectedNodes !== undefined || Date.now() > load!.from + CONNECTED_MS) return;
+    const connected = await connectedNodes(k6.pid, nodes);
+    if (connected.length > 0) journal.update({ load: { ...journal.record.load!, connectedNodes: connected } });
+  }
+
+  /** Of the next process. */
+  #inputOf(durationMs: number): LoadEnvironmentOptions {
+    const { options, journal, targets, prometheusUrl } = this.#parts;
+    const { loaded, seed, traceShare } = options;
+    const segment = (this.#segment?.number ?? -1) + 1;
+    const { ratePerSecond } = journal.record.scenario.load;
+    const scenario = { ...loaded.scenario, load: { ...loaded.scenario.load, durationMs, ratePerSecond } };
+    return { runId: journal.directory.id, segment, seed, targets, scenario, prometheusUrl, traceShare };
+  }
+
+  async #start(durationMs: number): Promise<K6> {
+    const {
+      options: { loaded, root },
+      journal,
+      registry,
+      tools,
+      onSegment,
+    } = this.#parts;
+    const { path } = journal.directory;
+    const input = this.#inputOf(durationMs);
+    const { segment, scenario } = input;
+    const operations = plannedOperations(loadInput(input));
+    const prepared = await this.#files.take(segment, operations);
+    const api = await reservePorts(1);
+    await api.release();
+    const apiPort = api.ports[0]!;
+    this.#segment = { number: segment, apiPort, durationMs, planned: (this.#segment?.planned ?? 0) + operations };
+    onSegment();
+    const script = join(loaded.home, 'loadtests', scenario.load.script);
+    return K6.start({
+      binary: tools.get('k6')!.path,
+      apiPort,
+      spawn: (child) => spawnK6(child, scenario.load, registry),
+      collectsFirst: scenario.load.hasOwnCore,
+      script,
+      entry: entryFor(script, root, loaded.home),
+      environment: { ...loaded.manifest.environment, ...prepared, ...loadEnvironment(input) },
+      workingDirectory: loaded.home,
+      summaryFile: join(path, loadFiles(segment).summaryPath),
+      logFile: join(path, loadFiles(segment).logPath),
+      historyFile: join(path, historyFile(segment)),
+    });
+  }
+}

@@ -1,0 +1,64 @@
+/** What the manifest's `prepareLoad` makes for each k6 process. That of the next one is made while one runs, so a chain has no long gaps. */
+import { mkdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { LoadRequest, SystemManifest } from '../../../kit/system.ts';
+
+type Variables = Readonly<Record<string, string>> | undefined;
+type Common = Omit<LoadRequest, 'operations'> & { readonly signal: AbortSignal };
+
+interface Next {
+  readonly segment: number;
+  readonly operations: number;
+  readonly variables: Promise<Variables>;
+  /** Ends the wait before it is made. */
+  readonly wanted: AbortController;
+}
+
+export class LoadFiles {
+  readonly #manifest: Pick<SystemManifest, 'prepareLoad'>;
+  readonly #common: Common;
+  readonly #closed = new AbortController();
+  #next: Next | undefined;
+
+  constructor(manifest: Pick<SystemManifest, 'prepareLoad'>, common: Common) {
+    this.#manifest = manifest;
+    this.#common = { ...common, signal: AbortSignal.any([common.signal, this.#closed.signal]) };
+  }
+
+  /** Begins after `afterMs`, or when the files are taken. */
+  prepare(segment: number, operations: number, afterMs: number): void {
+    const wanted = new AbortController();
+    const signal = AbortSignal.any([wanted.signal, this.#common.signal]);
+    const waited = delay(afterMs, undefined, { signal }).catch(() => this.#common.signal.throwIfAborted());
+    this.#next = { segment, operations, wanted, variables: waited.then(() => this.#make(segment, operations)) };
+    // `take` reports it.
+    this.#next.variables.catch(() => {});
+  }
+
+  /** Removes the files of the process before, unless that was the first: a day of them could fill the disk. */
+  async take(segment: number, operations: number): Promise<Variables> {
+    this.#next?.wanted.abort();
+    if (segment > 1) await rm(this.#directoryOf(segment - 1), { recursive: true, force: true });
+    const variables = await this.#next?.variables;
+    return this.#next?.segment === segment && this.#next.operations === operations
+      ? variables
+      : this.#make(segment, operations);
+  }
+
+  close(): void {
+    this.#closed.abort();
+  }
+
+  async #make(segment: number, operations: number): Promise<Variables> {
+    if (this.#manifest.prepareLoad === undefined) return undefined;
+    const directory = this.#directoryOf(segment);
+    await mkdir(directory, { recursive: true });
+    // No two k6 processes of a run are given the same seed.
+    return this.#manifest.prepareLoad({ ...this.#common, operations, directory, seed: this.#common.seed + segment });
+  }
+
+  #directoryOf(segment: number): string {
+    return join(this.#common.directory, segment === 0 ? '' : `segment-${segment}`);
+  }
+}

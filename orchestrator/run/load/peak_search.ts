@@ -1,0 +1,127 @@
+/** Measures the peak before a load with `of_peak`. Each step is a k6 process that pushes nothing to Prometheus, so no rule judges it. */
+import { mkdir, readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { highestRate, plannedOperations } from '../../../loadtests/profiles.ts';
+import { toolPaths } from '../../home/manifest/systems.ts';
+import { loadTimeMaxMs } from '../../home/scenario/load_plan.ts';
+import { fastestPeak, type PeakStep } from '../../model/peak.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { entryFor } from '../../programs/k6/entry.ts';
+import { type LoadInput, loadInput } from '../../programs/k6/environment.ts';
+import { foundWanting, K6, LoadError } from '../../programs/k6/k6.ts';
+import { findPeak } from '../../programs/k6/peak.ts';
+import { parseLoadSummary } from '../../programs/k6/summary.ts';
+import { reservePorts } from '../../programs/process/ports.ts';
+import { operationsOf, totalOf } from '../../verdict/load_seen.ts';
+import type { LoadChainParts } from './chain.ts';
+import { spawnK6 } from './spawn.ts';
+import type { SpeedMeter } from './speed_meter.ts';
+
+/** Long against what a system can take into its queues. */
+const STEP_SECONDS = 8;
+/** For k6 to end after a step. */
+const OVERTIME_MS = 60_000;
+/** Beyond the number of any segment of the load. */
+const FIRST_SEGMENT = 1_000_000;
+
+/** Writes the peak into the record, and the rate that follows from it into the record's scenario. @throws LoadError */
+export async function measurePeak(parts: LoadChainParts, ofPeak: number, meter: SpeedMeter): Promise<void> {
+  const { journal, options } = parts;
+  const { scenario } = journal.record;
+  const { load } = scenario;
+  let segment = FIRST_SEGMENT;
+  const offer = async (rate: number) => {
+    const step = await runStep(parts, rate, segment++);
+    options.emit({ type: 'peak', text: `${Math.round(step.succeeded / step.seconds)}/s served of ${rate}/s` });
+    return { ...step, speed: meter.recent(step.seconds) };
+  };
+  // Cold code is slow.
+  await runStep(parts, load.ratePerSecond, segment++);
+  const peak = await findPeak(load.ratePerSecond, offer);
+  const highest = highestRate({ profile: load.profile, ratePerSecond: 1, durationSeconds: load.durationMs / 1000 });
+  const ratePerSecond = Math.ceil((ofPeak * fastestPeak(peak)) / highest);
+  journal.update({ peak, scenario: { ...scenario, load: { ...load, ratePerSecond } } });
+  options.emit({
+    type: 'peak',
+    text: `${peak.perSecond}/s; the load goes up to ${Math.round(ratePerSecond * highest)}/s`,
+  });
+}
+
+async function runStep(parts: LoadChainParts, ratePerSecond: number, segment: number): Promise<PeakStep> {
+  const { journal, options, targets, prometheusUrl } = parts;
+  const directory = join(journal.directory.path, RUN_FILES.load, 'peak');
+  const input: LoadInput = {
+    ...loadInput({
+      runId: journal.directory.id,
+      segment,
+      seed: options.seed,
+      targets,
+      scenario: journal.record.scenario,
+      prometheusUrl,
+    }),
+    profile: 'steady',
+    ratePerSecond,
+    durationSeconds: STEP_SECONDS,
+    objectives: {},
+  };
+  await mkdir(directory, { recursive: true });
+  try {
+    const summaryFile = join(directory, RUN_FILES.k6Summary);
+    await runK6(parts, input, directory, summaryFile);
+    const summary = parseLoadSummary(await readFile(summaryFile, 'utf8'));
+    if (summary === null || totalOf(summary, 'operations') === 0)
+      throw new LoadError(
+        "no peak was found: `of_peak` needs a script that counts its operations with Gameday's k6 library",
+        null,
+      );
+    const { all, failed } = operationsOf(summary);
+    const seconds = Math.max(STEP_SECONDS, all / totalOf(summary, 'operations', 'rate'));
+    return { ratePerSecond, planned: plannedOperations(input), succeeded: all - failed, failed, seconds };
+  } finally {
+    await rm(directory, { recursive: true, force: true });
+  }
+}
+
+async function runK6(parts: LoadChainParts, input: LoadInput, directory: string, summaryFile: string): Promise<void> {
+  const { journal, options, registry, tools } = parts;
+  const { loaded, root, seed, signal } = options;
+  const { manifest, home, scenario } = loaded;
+  const prepared = await manifest.prepareLoad?.({
+    script: scenario.load.script,
+    operations: plannedOperations(input),
+    seed: seed + input.segment,
+    directory,
+    tools: toolPaths(manifest, tools),
+    signal,
+  });
+  const api = await reservePorts(1);
+  await api.release();
+  const script = join(home, 'loadtests', scenario.load.script);
+  const k6 = await K6.start({
+    binary: tools.get('k6')!.path,
+    apiPort: api.ports[0]!,
+    spawn: (child) => spawnK6(child, scenario.load, registry),
+    collectsFirst: scenario.load.hasOwnCore,
+    script,
+    entry: entryFor(script, root, home),
+    environment: { ...manifest.environment, ...prepared, GAMEDAY_LOAD: JSON.stringify(input) },
+    workingDirectory: home,
+    summaryFile,
+    logFile: join(journal.directory.path, RUN_FILES.logs, 'k6-peak.log'),
+    historyFile: join(directory, 'history.ndjson'),
+  });
+  const stop = () => void k6.stop(0);
+  let overdue: NodeJS.Timeout | undefined;
+  signal.addEventListener('abort', stop);
+  try {
+    await k6.running(signal);
+    overdue = setTimeout(stop, loadTimeMaxMs({ ...scenario.load, durationMs: 1000 * STEP_SECONDS }) + OVERTIME_MS);
+    const status = await k6.exited;
+    signal.throwIfAborted();
+    foundWanting(status, k6.logTail());
+  } finally {
+    clearTimeout(overdue);
+    signal.removeEventListener('abort', stop);
+    await k6.stop(0);
+  }
+}

@@ -1,0 +1,175 @@
+/**
+ * How much of the machine was left for the run. Every second: who had the processors, how long the run's own processes were ready and
+ * waited for one, how long an fsync took, and how late a timer was. A slow answer of a system says nothing where the machine was the cause.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { type FileHandle, open, rm } from 'node:fs/promises';
+import type { Metrics } from '../../../kit/metrics.ts';
+import { processStat } from '../../programs/process/process_stat.ts';
+
+export interface MachineWatchOptions {
+  readonly metrics: Metrics;
+  /** Process ids of the run's nodes and load; read every second, since faults replace them. */
+  readonly pids: () => readonly number[];
+  /** Only these count, where k6 has another one to itself. */
+  readonly cores?: readonly number[];
+  /** A file that may be written to, on the disk that the nodes use. */
+  readonly probeFile: string;
+  /** Where the kernel says how processes fare; there is none on macOS. */
+  readonly proc?: string;
+}
+
+const INTERVAL_MS = 1000;
+/** A short timer shows how late the event loop is; the longest delay of a second is kept. */
+const TIMER_MS = 50;
+/** Threads are looked at one by one, so not of a hundred nodes. */
+const PROCESSES_WITH_THREADS_MAX = 10;
+const PROBE_BYTES = Buffer.alloc(4096, 1);
+
+/** Counters since the start of the machine, or of a process or thread; in ticks, except `waitedNs`. */
+interface Reading {
+  readonly at: number;
+  readonly total: number;
+  readonly idle: number;
+  readonly stolen: number;
+  /** By process id. */
+  readonly used: ReadonlyMap<number, number>;
+  /** By thread id: how long it was ready to run and did not. */
+  readonly waitedNs: ReadonlyMap<number, number>;
+}
+
+export class MachineWatch {
+  readonly #options: MachineWatchOptions;
+  readonly #shares: ReturnType<typeof gauges>;
+  readonly #timers: NodeJS.Timeout[] = [];
+  #last: Reading | undefined;
+  #latestMs = 0;
+  #probing: Promise<void> = Promise.resolve();
+  #isProbing = false;
+  #file: FileHandle | undefined;
+
+  constructor(options: MachineWatchOptions) {
+    this.#options = options;
+    this.#shares = gauges(options.metrics);
+  }
+
+  async start(): Promise<void> {
+    this.#file = await open(this.#options.probeFile, 'w');
+    this.#last = this.#read();
+    let due = performance.now() + TIMER_MS;
+    const lateness = setInterval(() => {
+      const now = performance.now();
+      this.#latestMs = Math.max(this.#latestMs, now - due);
+      due = now + TIMER_MS;
+    }, TIMER_MS);
+    this.#timers.push(lateness.unref(), setInterval(() => this.look(), INTERVAL_MS).unref());
+  }
+
+  async stop(): Promise<void> {
+    for (const timer of this.#timers.splice(0)) clearInterval(timer);
+    await this.#probing;
+    await this.#file?.close();
+    this.#file = undefined;
+    await rm(this.#options.probeFile, { force: true });
+  }
+
+  look(): void {
+    this.#shares.timerDelay.set(this.#latestMs / 1000);
+    this.#latestMs = 0;
+    if (!this.#isProbing && this.#file !== undefined) this.#probing = this.#probe(this.#file);
+    const [before, now] = [this.#last, this.#read()];
+    this.#last = now;
+    if (before === undefined || now === undefined || now.total <= before.total) return;
+    const { processors, waiting } = this.#shares;
+    const total = now.total - before.total;
+    const ofRun = growth(before.used, now.used).reduce((sum, ticks) => sum + ticks, 0);
+    const longestWait = Math.max(0, ...growth(before.waitedNs, now.waitedNs));
+    const stolen = now.stolen - before.stolen;
+    const others = total - (now.idle - before.idle) - stolen - ofRun;
+    processors.set({ by: 'run' }, Math.min(1, ofRun / total));
+    processors.set({ by: 'others' }, Math.max(0, others / total));
+    processors.set({ by: 'hypervisor' }, stolen / total);
+    waiting.set(Math.min(1, longestWait / 1e6 / (now.at - before.at)));
+  }
+
+  async #probe(file: FileHandle): Promise<void> {
+    this.#isProbing = true;
+    const begin = performance.now();
+    try {
+      await file.write(PROBE_BYTES, 0, PROBE_BYTES.length, 0);
+      await file.datasync();
+      this.#shares.fsync.set((performance.now() - begin) / 1000);
+    } catch {
+      // A full disk is told by whoever needs it.
+    }
+    this.#isProbing = false;
+  }
+
+  /** Undefined where the kernel does not say. */
+  #read(): Reading | undefined {
+    const proc = this.#options.proc ?? '/proc';
+    try {
+      const names = this.#options.cores?.map((core) => `cpu${core}`) ?? ['cpu'];
+      const rows = readFileSync(`${proc}/stat`, 'utf8')
+        .split('\n')
+        .map((line) => line.split(/\s+/))
+        .filter(([name]) => names.includes(name!));
+      const ticks = rows[0]!.slice(1).map((_, i) => rows.reduce((sum, row) => sum + Number(row[i + 1]), 0));
+      // user nice system idle iowait irq softirq steal; what guests use is in `user`, too.
+      const [, , , idle = 0, iowait = 0, , , stolen = 0] = ticks;
+      const pids = this.#options.pids();
+      return {
+        at: performance.now(),
+        ...{ total: ticks.slice(0, 8).reduce((sum, each) => sum + each, 0), idle: idle + iowait, stolen },
+        used: new Map(pids.flatMap((pid) => usedTicks(proc, pid))),
+        waitedNs: new Map(pids.slice(0, PROCESSES_WITH_THREADS_MAX).flatMap((pid) => waits(proc, pid))),
+      };
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+/** Of those that were there before: the others began in between. */
+function growth(before: ReadonlyMap<number, number>, now: ReadonlyMap<number, number>): number[] {
+  return [...now].flatMap(([id, value]) => (before.has(id) ? [value - before.get(id)!] : []));
+}
+
+/** None for a process that has ended. */
+function usedTicks(proc: string, pid: number): [number, number][] {
+  const stat = processStat(pid, proc);
+  return stat === undefined ? [] : [[pid, stat.ticks]];
+}
+
+function waits(proc: string, pid: number): [number, number][] {
+  try {
+    return readdirSync(`${proc}/${pid}/task`).flatMap((thread) => {
+      const [, waitedNs] = readFileSync(`${proc}/${pid}/task/${thread}/schedstat`, 'utf8').split(' ');
+      return [[Number(thread), Number(waitedNs)]] as [number, number][];
+    });
+  } catch {
+    return [];
+  }
+}
+
+function gauges(metrics: Metrics) {
+  return {
+    processors: metrics.gauge({
+      name: 'gameday_machine_processors_ratio',
+      help: 'Share of the processors that was used in the last second: by the run, by others, by the hypervisor for other machines.',
+      labels: ['by'],
+    }),
+    waiting: metrics.gauge({
+      name: 'gameday_machine_waiting_ratio',
+      help: 'Longest share of the last second in which a node or k6 was ready to run and waited for a processor.',
+    }),
+    fsync: metrics.gauge({
+      name: 'gameday_machine_fsync_seconds',
+      help: "Duration of the orchestrator's own fsync of 4 KB, once a second.",
+    }),
+    timerDelay: metrics.gauge({
+      name: 'gameday_machine_timer_delay_seconds',
+      help: 'Longest delay of a timer of the orchestrator in the last second.',
+    }),
+  };
+}

@@ -1,0 +1,49 @@
+/** Gives a run directory rules and series that no Prometheus has watched live. */
+import { rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { ruleFiles } from '../../home/manifest/systems.ts';
+import { seriesRules } from '../../home/rules/series_rules.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import type { PromApi } from '../../programs/prometheus/api.ts';
+import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
+import { judgeConfiguration, startPrometheus } from '../../programs/prometheus/server.ts';
+import { store } from '../../verdict/materialise.ts';
+import type { ConductOptions, StageInput } from '../options.ts';
+import { writePrometheusFiles } from './files.ts';
+
+/** The rules are evaluated as often as there is a sample, and look at the moment itself: whatever came late has come. */
+export function writeRules({ root, loaded }: ConductOptions, runDirectory: string, intervalMs: number): void {
+  const { home, manifest } = loaded;
+  const files = ruleFiles(root, home, manifest.files.rules);
+  writePrometheusFiles(root, runDirectory, files, seriesRules(manifest), (document) => {
+    for (const key of ['scrape_interval', 'scrape_timeout', 'evaluation_interval'])
+      document.setIn(['global', key], `${intervalMs}ms`);
+    document.setIn(['global', 'rule_query_offset'], '0s');
+    document.delete('scrape_configs');
+  });
+}
+
+export async function backfill<T>(
+  runDirectory: string,
+  { signal, registry, tools }: Pick<StageInput, 'signal' | 'registry' | 'tools'>,
+  fill: (write: (series: readonly WrittenSeries[]) => Promise<void>, api: PromApi) => Promise<T>,
+): Promise<T> {
+  const configFile = join(runDirectory, RUN_FILES.prometheus, 'copy.yml');
+  await writeFile(configFile, judgeConfiguration());
+  const prometheus = await startPrometheus({
+    binary: tools.get('prometheus')!.path,
+    directory: join(runDirectory, RUN_FILES.tsdb),
+    configFile,
+    logFile: join(runDirectory, RUN_FILES.logs, 'prometheus.log'),
+    mode: 'judge',
+    signal,
+    environment: registry.environment(),
+    onProcess: (pid) => registry.add('prometheus (copy)', pid),
+  });
+  try {
+    return await fill((series) => store(series, prometheus.api), prometheus.api);
+  } finally {
+    await prometheus.stop();
+    await rm(configFile, { force: true });
+  }
+}

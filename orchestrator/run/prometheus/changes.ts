@@ -1,0 +1,176 @@
+/** What a run changes or leaves out of a system's rules and series: the entries of `RunRecord.changes`. */
+import { join, relative } from 'node:path';
+import { messageOf } from '../../../kit/errors.ts';
+import { listText } from '../../../kit/list_text.ts';
+import type { SystemManifest } from '../../../kit/system.ts';
+import { EVALUATION_INTERVAL_MS, whyUnjudged } from '../../home/rules/catalogue.ts';
+import { labelMatchers, type Selector, selectorsOf } from '../../home/rules/expression.ts';
+import { type RuleSource, readRuleFile, warningsOf } from '../../home/rules/file.ts';
+import { dependencies, parseRules, type Rule, type RuleSet, readRuleSources } from '../../home/rules/rule_set.ts';
+import { seriesRules } from '../../home/rules/series_rules.ts';
+import type { Change } from '../../model/record.ts';
+import type { Span } from '../../model/verdict.ts';
+import type { PromApi } from '../../programs/prometheus/api.ts';
+import { labelChanges, type Reader } from './label_changes.ts';
+import { nodeNumberEdits, orchestratorEdits } from './run_rules.ts';
+import { isTaken } from './taken_names.ts';
+
+export interface RuledSystem {
+  readonly name: string;
+  readonly home: string;
+  /** Its own rule files, from the home. */
+  readonly files: readonly string[];
+  /** The rules of `metrics.series`. */
+  readonly mappings: readonly RuleSource[];
+}
+
+type Api = Pick<PromApi, 'query' | 'series'>;
+
+/** What of the system's own rule files is not read as it is written. */
+export async function changesOfFiles(home: string, files: readonly string[]): Promise<Change[]> {
+  return fileChanges(await ownSources(home, files));
+}
+
+/**
+ * All changes of a run whose Prometheus has scraped the nodes.
+ * @param isCopied whether `--remote-write` sends the series elsewhere
+ */
+export function changesOfRun(
+  api: Api,
+  { home, manifest }: { readonly home: string; readonly manifest: SystemManifest },
+  window: Span,
+  isCopied: boolean,
+): Promise<Change[]> {
+  const system = { name: manifest.name, home, files: manifest.files.rules, mappings: seriesRules(manifest) };
+  return changesOfSeries(api, system, window, isCopied);
+}
+
+/** The same without a manifest. */
+export async function changesOfSeries(
+  api: Api,
+  system: RuledSystem,
+  window: Span,
+  isCopied: boolean,
+): Promise<Change[]> {
+  const sources = await ownSources(system.home, system.files);
+  // Mistakes were refused before; a file that is being edited meanwhile does not end the run.
+  const rules = parseRules([...sources, ...system.mappings], EVALUATION_INTERVAL_MS, { tolerant: true });
+  const known = [...fileChanges(sources), ...rewritings(rules)];
+  const stored = new StoredSeries(api, system.name, window);
+  try {
+    const readers = readersOf(rules);
+    const metrics = new Set(['up', ...readers.flatMap(selectorsIn).flatMap(({ name }) => name ?? [])]);
+    const series = await stored.find([...metrics].map((name) => `__name__=${JSON.stringify(name)}`));
+    const hasRunId = isCopied && (await stored.find(['run_id!=""'])).length > 0;
+    return [
+      ...known,
+      ...labelChanges(readers, series),
+      ...(await nameChanges(readers, rules, system.mappings, stored)),
+      ...(hasRunId ? [{ text: 'in the remote-write copy, the label `run_id` of the nodes is `exported_run_id`' }] : []),
+    ];
+  } catch (error) {
+    const text = `cannot tell whether the rules see the labels and names that the nodes export: ${messageOf(error)}`;
+    return [...known, { text, alerts: [...rules.alerts.keys()] }];
+  }
+}
+
+async function ownSources(home: string, files: readonly string[]): Promise<RuleSource[]> {
+  if (files.length === 0) return [];
+  const sources = await readRuleSources([...new Set(files.map((file) => join(home, file)))]);
+  return sources.map((source) => ({ ...source, name: relative(home, source.name) }));
+}
+
+function fileChanges(sources: readonly RuleSource[]): Change[] {
+  const files = sources.map(readRuleFile);
+  const delayed = files.flatMap(({ groups }) => groups.filter((group) => group.query_offset !== undefined));
+  const names = listText(delayed.map(({ name }) => `"${name}"`));
+  return [
+    ...warningsOf(files).map(({ file, line, message }) => ({ text: `${file}:${line}: ${message}` })),
+    ...(delayed.length === 0
+      ? []
+      : [{ text: `\`query_offset\` of ${names} is left out: a run sets one for all groups` }]),
+  ];
+}
+
+function rewritings({ alerts, recordings }: RuleSet): Change[] {
+  const all = [...alerts.values(), ...recordings.values()].flat();
+  const said = (editsOf: (rule: Rule) => readonly unknown[], text: string): Change[] => {
+    const names = [...new Set(all.filter((rule) => editsOf(rule).length > 0).map(({ name }) => name))];
+    return names.length === 0 ? [] : [{ text: `${listText(names)}: ${text}` }];
+  };
+  return [
+    ...said(nodeNumberEdits, 'where `instance` is dropped, so is the label `node` that Gameday attaches'),
+    ...said(orchestratorEdits, '`up` is read as `up{job!="gameday"}`, so that Gameday itself is not counted'),
+  ];
+}
+
+function readersOf(rules: RuleSet): Reader[] {
+  const judged = [...rules.alerts.values()].flat().filter((rule) => whyUnjudged(rule, rules) === null);
+  return judged.map((rule) => ({ alert: rule.name, rules: [rule, ...dependencies(rule, rules)] }));
+}
+
+function selectorsIn({ rules }: Reader): Selector[] {
+  return rules.flatMap(({ expression }) => selectorsOf(expression));
+}
+
+/** Metrics that are stored as `exported_…`, each with the alerts that would have read it under its own name. */
+async function nameChanges(
+  readers: readonly Reader[],
+  rules: RuleSet,
+  mappings: RuledSystem['mappings'],
+  stored: StoredSeries,
+): Promise<Change[]> {
+  const prefixed = await stored.find(['__name__=~"exported_.+"']);
+  const names = new Set(prefixed.map(({ __name__ = '' }) => __name__.slice('exported_'.length)));
+  const read = new Set(readers.flatMap(selectorsIn).map(({ name }) => name));
+  const mapped = parseRules(mappings, EVALUATION_INTERVAL_MS).recordings;
+  const changes: Change[] = [];
+  for (const name of [...names].filter((each) => isTaken(each) || rules.recordings.has(each)).sort()) {
+    const text = `the metric \`${name}\` that the nodes export is stored as \`exported_${name}\`, since its name is taken`;
+    // The author of the rules knows of the new name, or has put another series in its place.
+    const isKnown = read.has(`exported_${name}`) || mapped.has(name);
+    const missing = new Set<string>();
+    for (const reader of isKnown ? [] : readers)
+      for (const selector of selectorsIn(reader))
+        if (selector.name === name && (await stored.wouldSelect(selector))) missing.add(reader.alert);
+    const alerts = [...missing];
+    if (alerts.length === 0) changes.push({ text });
+    else
+      changes.push({
+        text: `${listText(alerts)}: ${text}: read \`exported_${name}\` in a rule, or rename the metric`,
+        alerts,
+      });
+  }
+  return changes;
+}
+
+/** The series of the nodes during a run. */
+class StoredSeries {
+  readonly #api: Api;
+  readonly #job: string;
+  readonly #window: Span;
+
+  constructor(api: Api, system: string, window: Span) {
+    this.#api = api;
+    this.#job = `job=${JSON.stringify(system)}`;
+    this.#window = window;
+  }
+
+  /** Label sets of the series that meet any of the matchers. */
+  find(matchers: readonly string[]): Promise<Record<string, string>[]> {
+    const selectors = matchers.map((matcher) => `{${this.#job}, ${matcher}}`);
+    return this.#api.series(selectors, this.#window.from, this.#window.to);
+  }
+
+  /** Whether the selector would have found something of consequence in the metric that is stored as `exported_…`. */
+  async wouldSelect({ name, text }: Selector): Promise<boolean> {
+    const own = labelMatchers(text);
+    const matchers = [`__name__="exported_${name}"`, ...own.map((matcher) => matcher.text)].join(', ');
+    const isOfTargets = own.every(({ label }) => ['job', 'instance', 'node'].includes(label));
+    if (name !== 'up' || !isOfTargets) return (await this.find([matchers])).length > 0;
+    // An application's `up` that is always 1 says nothing else than that of its target.
+    const { from, to } = this.#window;
+    const lowest = `min_over_time({${this.#job}, ${matchers}}[${Math.ceil(to - from)}ms])`;
+    return (await this.#api.query(`${lowest} != 1`, to)).length > 0;
+  }
+}

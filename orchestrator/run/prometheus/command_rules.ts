@@ -1,0 +1,37 @@
+/** Lets Prometheus evaluate the rules of a command on figures that the command has gathered. */
+import { mkdirSync, mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { readRules } from '../../home/rules/catalogue.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
+import type { StageInput } from '../options.ts';
+import { backfill } from './backfill.ts';
+
+/** Runs do not load them. */
+export const COMMAND_RULES = { gate: 'alerts/regression.rules.yml', scale: 'alerts/scale.rules.yml' } as const;
+
+export interface Firing {
+  readonly alert: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly value: number;
+}
+
+/** @param place `scratch` is a folder for Prometheus' data */
+export async function firingRules(
+  command: keyof typeof COMMAND_RULES,
+  seriesAt: (timeMs: number) => readonly WrittenSeries[],
+  place: Pick<StageInput, 'root' | 'registry' | 'tools' | 'signal'> & { readonly scratch: string },
+): Promise<Firing[]> {
+  const { alerts } = await readRules(place.root, [COMMAND_RULES[command]]);
+  const directory = mkdtempSync(join(place.scratch, 'judge-'));
+  mkdirSync(join(directory, RUN_FILES.prometheus));
+  return backfill(directory, place, async (write, api) => {
+    const now = Date.now();
+    await write(seriesAt(now));
+    const firing: Firing[] = [];
+    for (const { name: alert, expression } of [...alerts.values()].flat())
+      for (const { labels, value } of await api.query(expression.text, now))
+        firing.push({ alert, labels, value: value! });
+    return firing;
+  });
+}

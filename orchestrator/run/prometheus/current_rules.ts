@@ -1,0 +1,75 @@
+/** The rules of the working tree for a run that is over, treated as that run would have treated them. */
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import type { SystemManifest } from '../../../kit/system.ts';
+import { ruleFiles } from '../../home/manifest/systems.ts';
+import { type RuleSource, readRuleFile, rulesYaml } from '../../home/rules/file.ts';
+import { HomeRules } from '../../home/rules/home_rules.ts';
+import { readRuleSources } from '../../home/rules/rule_set.ts';
+import { SERIES_FILE } from '../../home/rules/series_rules.ts';
+import { type Change, RUN_FILES, type RunRecord } from '../../model/record.ts';
+import type { Verdict } from '../../model/verdict.ts';
+import type { StageInput } from '../options.ts';
+import { judgeStage, openSeries } from '../stages.ts';
+import { changesOfFiles, changesOfSeries } from './changes.ts';
+import { ruleOfRun } from './run_rules.ts';
+
+/**
+ * How metrics are mapped is in the run only.
+ * @returns the verdict, and the changes that these rules meet in the place of the run's own @throws RuleFileError
+ */
+export async function judgeByCurrentRules(
+  input: StageInput,
+  files: SystemManifest['files'],
+): Promise<{ readonly verdict: Verdict; readonly changes: RunRecord['changes'] }> {
+  const { root, record, directory } = input;
+  const home = record.home ?? root;
+  // What Prometheus refuses would judge nothing.
+  await new HomeRules(root, home).of({ files });
+  const mappings = [join(directory.path, RUN_FILES.prometheus, SERIES_FILE)].filter((file) => existsSync(file));
+  const isScraped = record.observed === undefined && record.simulated === undefined && record.load !== null;
+  const found = isScraped
+    ? await storedChanges(input, home, files.rules, mappings)
+    : await changesOfFiles(home, files.rules);
+  const changes = found.length > 0 ? found : undefined;
+  const scratch = mkdtempSync(join(tmpdir(), 'gameday-rules-'));
+  try {
+    const sources = await readRuleSources(ruleFiles(root, home, files.rules));
+    const own = sources.map((source, index) =>
+      isScraped ? fileOfRun(source, join(scratch, `${index}`)) : source.name,
+    );
+    const verdict = await judgeStage({ ...input, record: { ...record, changes }, rulesFiles: [...own, ...mappings] });
+    return { verdict, changes };
+  } finally {
+    rmSync(scratch, { recursive: true });
+  }
+}
+
+async function storedChanges(
+  input: StageInput,
+  home: string,
+  files: readonly string[],
+  mappingFiles: readonly string[],
+): Promise<Change[]> {
+  const { system, startedAt, phases, remoteWrite } = input.record;
+  const mappings = mappingFiles.length === 0 ? [] : await readRuleSources(mappingFiles);
+  const window = { from: startedAt, to: phases.at(-1)?.to ?? Date.now() };
+  const series = await openSeries(input);
+  try {
+    const isCopied = remoteWrite !== undefined;
+    return await changesOfSeries(series.api, { name: system, home, files, mappings }, window, isCopied);
+  } finally {
+    await series.stop();
+  }
+}
+
+/** The file itself, or a copy in the folder if a run rewrites one of its rules. The last two parts of its path name its groups. */
+function fileOfRun(source: RuleSource, folder: string): string {
+  const { groups } = readRuleFile(source);
+  if (groups.every(({ rules }) => rules.every((rule) => ruleOfRun(rule) === rule))) return source.name;
+  const copy = join(folder, basename(dirname(source.name)), basename(source.name));
+  mkdirSync(dirname(copy), { recursive: true });
+  writeFileSync(copy, rulesYaml({ groups: groups.map((group) => ({ ...group, rules: group.rules.map(ruleOfRun) })) }));
+  return copy;
+}

@@ -1,0 +1,86 @@
+/**
+ * What the run's Prometheus reads, in the run directory: `prometheus/prometheus.yml` after the project's template, copies of the
+ * rule files (a later change in the project does not change what this run was judged by), and the targets.
+ */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { type Document, parseDocument } from 'yaml';
+import { readText } from '../../files/read_text.ts';
+import { replaceFile } from '../../files/replace_file.ts';
+import { type RuleSource, readRuleFile } from '../../home/rules/file.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { withHeartbeats } from '../../verdict/heartbeat.ts';
+import { ruleOfRun } from './run_rules.ts';
+import { relabelNodes, restoreNodeLabel } from './taken_names.ts';
+
+const TEMPLATE = 'prometheus/prometheus.yml';
+const TARGETS = 'targets/run.json';
+
+/** One group of targets in the format of `file_sd`. */
+export interface TargetGroup {
+  readonly targets: readonly string[];
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+export interface PrometheusFiles {
+  readonly configFile: string;
+  /** The copies. */
+  readonly ruleFiles: readonly string[];
+}
+
+/** @param ruleFiles absolute, or relative to the root; a copy bears the last two parts of the name, as the rules' groups do. `more` are rules that are in no file; `change` has the last word on the configuration */
+export function writePrometheusFiles(
+  root: string,
+  runDirectory: string,
+  ruleFiles: readonly string[],
+  more: readonly RuleSource[] = [],
+  change: (configuration: Document) => void = () => undefined,
+): PrometheusFiles {
+  const directory = join(runDirectory, RUN_FILES.prometheus);
+  const sources = [...ruleFiles.map((name) => ({ name, text: readText(resolve(root, name)) })), ...more];
+  const copies = copyNames(sources.map(({ name }) => name));
+  mkdirSync(join(directory, dirname(TARGETS)), { recursive: true });
+  writeTargets(runDirectory, []);
+  const document = parseDocument(readFileSync(join(root, TEMPLATE), 'utf8'));
+  document.set('rule_files', copies);
+  document.setIn(['scrape_configs', 0, 'file_sd_configs', 0, 'files'], [TARGETS]);
+  document.setIn(['scrape_configs', 0, 'metric_relabel_configs'], relabelling(sources));
+  change(document);
+  // Series that are copied from elsewhere have nothing that a run adds.
+  const adapt = document.has('scrape_configs') ? ruleOfRun : undefined;
+  for (const [index, copy] of copies.entries()) {
+    mkdirSync(join(directory, dirname(copy)), { recursive: true });
+    // The heartbeat tells the judge when, and whether, each group was evaluated.
+    writeFileSync(join(directory, copy), withHeartbeats(sources[index]!.text, copy, adapt));
+  }
+  const configFile = join(directory, basename(TEMPLATE));
+  writeFileSync(configFile, document.toString());
+  return { configFile, ruleFiles: copies.map((copy) => join(directory, copy)) };
+}
+
+function relabelling(sources: readonly RuleSource[]): object[] {
+  const rules = sources.flatMap((source) => readRuleFile(source).groups.flatMap((group) => group.rules));
+  // Rules that read `exported_node` are written for a Prometheus whose targets have a label `node`, too.
+  const expectsRenamed = rules.some((rule) => /\bexported_node\b/.test(JSON.stringify(rule)));
+  const recorded = rules.flatMap(({ record }) => record || []);
+  return [...relabelNodes(recorded), ...(expectsRenamed ? [] : restoreNodeLabel())];
+}
+
+/** The last two parts of each name; where several files share them, the folder gets a number: `rules-2/alerts.yml`. */
+function copyNames(names: readonly string[]): string[] {
+  const taken = new Set<string>();
+  return names.map((name) => {
+    const [folder, file] = [basename(dirname(name)), basename(name)];
+    let copy = join(folder, file);
+    for (let count = 2; taken.has(copy); count += 1) copy = join(`${folder}-${count}`, file);
+    taken.add(copy);
+    return copy;
+  });
+}
+
+/** Prometheus looks again every second. */
+export function writeTargets(runDirectory: string, groups: readonly TargetGroup[]): void {
+  const file = join(runDirectory, RUN_FILES.prometheus, TARGETS);
+  // Half a file would drop every target.
+  replaceFile(file, JSON.stringify(groups, null, 2));
+}

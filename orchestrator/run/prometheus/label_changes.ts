@@ -1,0 +1,138 @@
+/** Alerts that do not see a label as the nodes export it, because a run's Prometheus has put one of its own in that place. */
+import { groupBy } from '../../../kit/group_by.ts';
+import { listText } from '../../../kit/list_text.ts';
+import { type LabelMatcher, labelMatchers, type Selector, selectorsOf } from '../../home/rules/expression.ts';
+import { groupingLabels } from '../../home/rules/label_use.ts';
+import type { Rule } from '../../home/rules/rule_set.ts';
+import type { Change } from '../../model/record.ts';
+import { nodeNumberEdits } from './run_rules.ts';
+
+type Labels = Readonly<Record<string, string>>;
+
+/** An alerting rule with the recording rules that it reads. */
+export interface Reader {
+  readonly alert: string;
+  readonly rules: readonly Rule[];
+}
+
+/** One value of a label: as it is stored, and as the node exports it. */
+interface Pair {
+  readonly stored: string;
+  readonly exported: string;
+}
+
+/** @param series label sets of the nodes' series that the alerts read, and of `up` */
+export function labelChanges(readers: readonly Reader[], series: readonly Labels[]): Change[] {
+  const byMetric = groupBy(series, (labels) => labels.__name__);
+  const numbers = new Map(byMetric.get('up')?.map(({ instance, node }) => [instance, node]));
+  const found = readers.flatMap((reader) => {
+    const metrics = new Set(selectorsIn(reader).flatMap(({ name }) => name ?? []));
+    return [...metrics].flatMap((metric) => {
+      const texts = changesOf(reader, metric, byMetric.get(metric) ?? [], numbers);
+      return texts.map((text) => ({ text, alert: reader.alert }));
+    });
+  });
+  return [...groupBy(found, ({ text }) => text)].map(([text, all]) => {
+    const alerts = [...new Set(all.map(({ alert }) => alert))];
+    return { text: `${listText(alerts)}: ${text}`, alerts };
+  });
+}
+
+/** @param numbers of the nodes, by their `instance` */
+function changesOf(
+  reader: Reader,
+  metric: string,
+  series: readonly Labels[],
+  numbers: ReadonlyMap<string | undefined, string | undefined>,
+): string[] {
+  const texts = ['job', 'instance', 'node']
+    .filter((label) => meansExported(reader, metric, label, series))
+    .map(
+      (label) =>
+        `the label \`${label}\` that the nodes export on \`${metric}\` is stored as \`exported_${label}\`, and \`${label}\` is the target's: write \`exported_${label}\` in the rule, or export the label under another name`,
+    );
+  const own = series.filter(({ instance, node }) => node !== numbers.get(instance));
+  if (own.length === 0) return texts;
+  if (own.some(({ node = '' }) => /^\d+$/.test(node))) {
+    if (reader.rules.some((rule) => nodeNumberEdits(rule).length > 0))
+      texts.push(
+        `\`${metric}\` has a label \`node\` with numbers, which cannot be told from those that Gameday gives the nodes, and is dropped with \`instance\`: write \`by (…)\` or \`on (…)\` in the rule`,
+      );
+    return texts;
+  }
+  const numbered = series.filter(({ instance, node }) => node === numbers.get(instance));
+  if (seesNodeNumbers(reader, metric, numbered))
+    texts.push(
+      `some series of \`${metric}\` have a label \`node\` and some have none, and these get the number of their node: select the series by another label, or export them as two metrics`,
+    );
+  return texts;
+}
+
+/** Whether the alert uses the label in a way that makes more sense, or another sense, with the values that the nodes export. */
+function meansExported(reader: Reader, metric: string, label: string, series: readonly Labels[]): boolean {
+  const renamed = `exported_${label}`;
+  const pairs = series.flatMap((labels): Pair[] => {
+    const exported = labels[renamed];
+    return exported === undefined ? [] : [{ stored: labels[label] ?? '', exported }];
+  });
+  if (pairs.length === 0) return false;
+  // Its author knows of both labels.
+  if (isGroupedBy(reader, renamed) || matchersOf(reader, metric, renamed).length > 0) return false;
+  const matchers = matchersOf(reader, metric, label);
+  const some = (test: (matcher: LabelMatcher, pair: Pair) => boolean) =>
+    matchers.some((matcher) => pairs.some((pair) => test(matcher, pair)));
+  if (some((matcher, { stored, exported }) => names(matcher, exported) && !names(matcher, stored))) return true;
+  // `job="store"` says that the target's label is meant.
+  if (some((matcher, { stored, exported }) => names(matcher, stored) && !names(matcher, exported))) return false;
+  return isGroupedBy(reader, label) && !groupsAlike(pairs);
+}
+
+/** Whether the alert treats series with the number of a node otherwise than series without the label. */
+function seesNodeNumbers(reader: Reader, metric: string, numbered: readonly Labels[]): boolean {
+  const matchers = matchersOf(reader, metric, 'node');
+  const selects = (value: string) => matchers.every((each) => names(each, value) !== each.operator.startsWith('!'));
+  const seen = numbered.filter((labels) => isSelectable(reader, metric, labels));
+  return seen.some(({ node = '' }) => selects(node) !== selects('') || (selects(node) && isGroupedBy(reader, 'node')));
+}
+
+/** Whether a selector of the alert takes the series, its label `node` aside. */
+function isSelectable(reader: Reader, metric: string, labels: Labels): boolean {
+  const accepts = (matcher: LabelMatcher) =>
+    matcher.label === 'node' || names(matcher, labels[matcher.label] ?? '') !== matcher.operator.startsWith('!');
+  return selectorsIn(reader).some(({ name, text }) => name === metric && labelMatchers(text).every(accepts));
+}
+
+/** Whether grouping by the stored values makes the same groups as by the exported ones. */
+function groupsAlike(pairs: readonly Pair[]): boolean {
+  const count = (keyOf: (pair: Pair) => string) => new Set(pairs.map(keyOf)).size;
+  const both = count((pair) => JSON.stringify(pair));
+  return both === count(({ stored }) => stored) && both === count(({ exported }) => exported);
+}
+
+function isGroupedBy({ rules }: Reader, label: string): boolean {
+  return rules.some(({ expression }) => groupingLabels(expression).has(label));
+}
+
+function selectorsIn({ rules }: Reader): Selector[] {
+  return rules.flatMap(({ expression }) => selectorsOf(expression));
+}
+
+/** The matchers on the label, in selectors of the metric and of what is recorded on the way. */
+function matchersOf(reader: Reader, metric: string, label: string): LabelMatcher[] {
+  const recorded = reader.rules.filter(({ kind }) => kind === 'recording').map(({ name }) => name);
+  return selectorsIn(reader)
+    .filter(({ name }) => name === metric || recorded.includes(name ?? ''))
+    .flatMap(({ text }) => labelMatchers(text))
+    .filter((matcher) => matcher.label === label);
+}
+
+/** Whether the matcher is about this value, to select it or to exclude it. */
+function names({ operator, value }: LabelMatcher, candidate: string): boolean {
+  if (!operator.endsWith('~')) return value === candidate;
+  try {
+    // JavaScript has RE2's `(?i)` as a flag only.
+    return new RegExp(`^(?:${value.replace('(?i)', '')})$`, value.includes('(?i)') ? 'is' : 's').test(candidate);
+  } catch {
+    return false;
+  }
+}

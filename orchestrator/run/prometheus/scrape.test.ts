@@ -1,0 +1,55 @@
+import { expect, test } from '@jest/globals';
+import { parseDocument } from 'yaml';
+import type { PromApi, ScrapeTarget } from '../../programs/prometheus/api.ts';
+import { delayRules, nodeTarget, untilScraped } from './scrape.ts';
+
+const place = { index: 1, host: '10.0.0.1', ports: { http: 80, metrics: 9100 }, dataDirectory: '' };
+
+test('a node is the instance of its first port, whatever port its metrics are on', () => {
+  const node = { index: 1, url: 'http://10.0.0.1', place };
+  expect(nodeTarget(node, { path: '/m' }, 'x')).toMatchObject({
+    targets: ['10.0.0.1'],
+    labels: { job: 'x', node: '1', instance: '10.0.0.1', __metrics_path__: '/m' },
+  });
+  expect(nodeTarget(node, { path: '/m', port: 'metrics' }, 'x')).toMatchObject({
+    targets: ['10.0.0.1:9100'],
+    labels: { instance: '10.0.0.1' },
+  });
+  expect(nodeTarget(node, { path: '/v1/metrics?format=prometheus' }, 'x').labels).toMatchObject({
+    ...{ __metrics_path__: '/v1/metrics', __param_format: 'prometheus' },
+  });
+  expect(nodeTarget({ ...node, url: 'https://10.0.0.1:1' }, { path: '/m' }, 'x').labels.__scheme__).toBe('https');
+});
+
+test.each([
+  [{}, '1000ms', '1000ms', '3000ms'],
+  [{ timeoutSeconds: 4 }, '4000ms', '4000ms', '6000ms'],
+  [{ intervalSeconds: 5 }, '5000ms', '5000ms', '7000ms'],
+  [{ intervalSeconds: 5, timeoutSeconds: 2 }, '5000ms', '2000ms', '4000ms'],
+])('%j: a scrape has its time, and rules wait for the slowest', (times, interval, timeout, offset) => {
+  const metrics = { path: '/m', ...times };
+  const { labels } = nodeTarget({ index: 1, url: 'http://10.0.0.1', place }, metrics, 'x');
+  expect([labels.__scrape_interval__, labels.__scrape_timeout__]).toEqual([interval, timeout]);
+  const configuration = parseDocument('global: { rule_query_offset: 3s }');
+  delayRules(configuration, metrics);
+  expect(configuration.getIn(['global', 'rule_query_offset'])).toBe(offset);
+});
+
+const target = (lastError: string, health: ScrapeTarget['health'] = 'down'): ScrapeTarget => ({
+  ...{ labels: { node: '1' }, scrapeUrl: 'http://n1/metrics', health, lastError },
+});
+const scraped = (targets: readonly ScrapeTarget[]) =>
+  untilScraped({ targets: async () => targets } as unknown as PromApi, targets.length, new AbortController().signal);
+
+test('an answer that does not parse is said in the words of Prometheus, or in plainer ones', async () => {
+  const broken = target('expected value after metric, got "is"');
+  const html = target('expected a valid start token, got "<" ("INVALID") while parsing: "<"');
+  const late = target('Get "http://n1/metrics": context deadline exceeded');
+  await expect(scraped([target('', 'up'), broken, html, late])).rejects.toThrow(
+    'Prometheus gets metrics from only 1 of 4 targets: check `metrics` in the manifest, and what these answer\n' +
+      'node 1 (http://n1/metrics): its metrics cannot be parsed: expected value after metric, got "is"\n' +
+      'node 1 (http://n1/metrics): it answers with HTML, not with metrics: check `metrics.path`\n' +
+      'node 1 (http://n1/metrics): its metrics took longer than the 1 s that a scrape may take: raise `metrics.timeoutSeconds`',
+  );
+  await scraped([target('', 'up')]);
+});

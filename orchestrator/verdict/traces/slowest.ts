@@ -1,0 +1,85 @@
+/** From a failed criterion about latency or errors to the slowest traces of the time that made its alert fire. */
+
+import { groupBy } from '../../../kit/group_by.ts';
+import { parseDuration } from '../../model/duration.ts';
+import { describeFaultRecord, type FaultRecord, injectionName } from '../../model/record.ts';
+import { isExcused } from '../../model/scenario.ts';
+import type { SlowTraces, TraceSpan } from '../../model/traces.ts';
+import type { CriterionResult, Span } from '../../model/verdict.ts';
+import { waterfallOf } from './waterfall.ts';
+
+const SHOWN = 3;
+/** In the name of an alert, or in its expression. */
+const LATENCY_OR_ERRORS = /latency|duration|quantile|availability|error|success_ratio|(?<!Too)Slow/i;
+/** Such a rule measures requests. Others measure work that goes on after the answer, such as convergence. */
+const OF_REQUESTS = /k6_|http_|grpc_|availability|error/i;
+/** For a rule that has no range of its own, but reads a recorded one. */
+const RANGE_MS_DEFAULT = 15_000;
+
+interface Extent {
+  /** From the first span to the last. */
+  readonly whole: Span;
+  /** Of the span without a parent. */
+  readonly request: Span | undefined;
+}
+
+type Found = Span & { readonly trace: string };
+
+/** @param eachSpan reads all spans of the run; it is called twice, so that only the shown traces are held */
+export async function slowTraces(
+  criteria: readonly CriterionResult[],
+  faults: readonly FaultRecord[],
+  eachSpan: (take: (span: TraceSpan) => void) => Promise<void>,
+): Promise<SlowTraces[]> {
+  // An alert that fired on a busy machine is inconclusive, and its traces show where the time went.
+  const red = criteria.filter(
+    ({ result, expect, alert, expr, firing }) =>
+      result !== 'pass' && firing.length > 0 && expect === 'silent' && LATENCY_OR_ERRORS.test(alert + expr),
+  );
+  if (red.length === 0) return [];
+  const extents = new Map<string, Extent>();
+  await eachSpan(({ trace, parent, from, to }) => {
+    const { whole = { from, to }, request } = extents.get(trace) ?? {};
+    extents.set(trace, {
+      whole: { from: Math.min(whole.from, from), to: Math.max(whole.to, to) },
+      request: parent === undefined ? { from, to } : request,
+    });
+  });
+  const chosen = red
+    .map((criterion) => ({ alert: criterion.alert, found: slowest(criterion, faults, extents) }))
+    .filter(({ found }) => found.length > 0);
+  const spans = new Map(chosen.flatMap(({ found }) => found.map(({ trace }) => [trace, [] as TraceSpan[]])));
+  if (spans.size > 0) await eachSpan((span) => spans.get(span.trace)?.push(span));
+  // Alerts with one cause have the same traces.
+  return [...groupBy(chosen, ({ found }) => found[0]!.trace).values()].map((same) => ({
+    alerts: [...new Set(same.map(({ alert }) => alert))],
+    faults: faults
+      .filter((fault) => same[0]!.found.some((trace) => isDuring(trace, fault)))
+      .map((fault) => `${injectionName(fault)}: ${describeFaultRecord(fault)}`),
+    traces: same[0]!.found.map((found) => waterfallOf(spans.get(found.trace)!, found)),
+  }));
+}
+
+function slowest(
+  criterion: CriterionResult,
+  faults: readonly FaultRecord[],
+  extents: ReadonlyMap<string, Extent>,
+): Found[] {
+  const { alert, expr, firing, outside, during } = criterion;
+  const ranges = [...expr.matchAll(/\[(\w+)[\]:]/g)].flatMap(([, text]) => parseDuration(text!) ?? []);
+  const beforeMs = criterion.for + (ranges.length === 0 ? RANGE_MS_DEFAULT : Math.max(...ranges));
+  const isJudged = (span: Span) =>
+    firing.some(({ from, to }) => span.to >= from - beforeMs && span.from <= to) &&
+    !faults.some((fault) => isExcused(outside, fault) && isDuring(span, fault)) &&
+    (during === undefined || faults.some((fault) => fault.name === during && isDuring(span, fault)));
+  const ofRequests = OF_REQUESTS.test(alert + expr);
+  return [...extents]
+    .map(([trace, { whole, request = whole }]) => ({ trace, ...(ofRequests ? request : whole) }))
+    .filter(isJudged)
+    .sort((a, b) => b.to - b.from - (a.to - a.from))
+    .slice(0, SHOWN);
+}
+
+function isDuring({ from, to }: Span, { injectedAt, healedAt, recoveredAt }: FaultRecord): boolean {
+  return injectedAt !== undefined && to >= injectedAt && from <= (recoveredAt ?? healedAt ?? Number.POSITIVE_INFINITY);
+}

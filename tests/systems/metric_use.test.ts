@@ -1,0 +1,62 @@
+/** Each metric that the code emits is on a panel or in a rule, and each that a panel or a rule reads is emitted. */
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { expect, test } from '@jest/globals';
+import { globSync } from 'tinyglobby';
+import { createMetrics } from '../../kit/metrics.ts';
+import { parseExpression, selectorsOf } from '../../orchestrator/home/rules/expression.ts';
+import { readRuleFile } from '../../orchestrator/home/rules/file.ts';
+import { interpolate } from '../../orchestrator/report/interpolate.ts';
+
+const cwd = resolve(import.meta.dirname, '../..');
+const texts = (pattern: string) =>
+  globSync(pattern, { cwd, absolute: true, ignore: ['**/*.test.ts', '**/test{ing,data}/**', '**/bench.ts'] }).map(
+    (file) => readFileSync(file, 'utf8'),
+  );
+const found = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map((match) => match[1]!);
+
+const rules = texts('{alerts,prometheus/recording}/*.rules.yml').flatMap((text) =>
+  readRuleFile({ name: 'rules', text }).groups.flatMap((group) => group.rules),
+);
+const queries = texts('grafana/dashboards/*.json')
+  .flatMap((text) => found(text, /"expr": (".*")/g))
+  .map((expr) => interpolate(JSON.parse(expr), { from: 0, to: 1000, stepMs: 1000, scrapeIntervalMs: 1000 }, {}));
+const read = new Set(
+  [...rules.map(({ expr }) => expr), ...queries]
+    .flatMap((expr) => selectorsOf(parseExpression(expr)))
+    .map(({ name }) => name!.replace(/_(bucket|sum|count)$/, '')),
+);
+
+const sources = texts('{kit,services,orchestrator}/**/*.ts').filter((text) =>
+  /\b(counter|gauge|histogram)\(/.test(text),
+);
+const K6_ENDINGS = { Counter: '_total', Gauge: '', Trend: '_seconds' };
+const emitted = [
+  ...sources.flatMap((text) => found(text, /[' ]((?:raft|kv|counter|graph|avalanche|gameday|http)_\w+)(?:'|: \[)/g)),
+  ...texts('loadtests/*/*.ts').flatMap((text) =>
+    Object.entries(K6_ENDINGS).flatMap(([kind, ending]) =>
+      found(text, new RegExp(`new ${kind}\\('(\\w+)'`, 'g')).map((name) => `k6_${name}${ending}`),
+    ),
+  ),
+];
+
+/** Of Prometheus, of k6 itself, of the collector, and the objectives of scenarios. */
+const OF_OTHERS =
+  /^(up|ALERTS|scrape_(duration_seconds|samples_scraped)|k6_(vus|vus_max|http_req_duration_seconds|iterations_total|dropped_iterations_total)|traces_span_metrics_(calls_total|duration_seconds)|gameday_objective_\w+)$/;
+
+test('every metric that is emitted is on a panel or in a rule', () => {
+  expect(emitted.length).toBeGreaterThan(100);
+  expect(emitted.filter((name) => !read.has(name))).toEqual([]);
+});
+
+test('every metric that a panel or a rule reads is emitted', async () => {
+  const { body } = await createMetrics({ info: { system: 's', node: '0', version: '1' } }).exposition();
+  const ofLinux = ['process_open_fds', 'process_max_fds'];
+  const known = new Set([
+    ...emitted,
+    ...found(body, /^# TYPE (\S+)/gm),
+    ...ofLinux,
+    ...rules.map(({ record }) => record),
+  ]);
+  expect([...read].filter((name) => !known.has(name) && !OF_OTHERS.test(name))).toEqual([]);
+});

@@ -1,0 +1,36 @@
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { expect, test } from '@jest/globals';
+import { marked, type Tokens } from 'marked';
+import { Systems } from '../../orchestrator/home/manifest/systems.ts';
+import { scenarioLoader } from '../../orchestrator/home/project.ts';
+
+const ROOT = resolve(import.meta.dirname, '../..');
+
+/** Blocks that are a whole file; the guide for a user's own system is carried out by a test beside it. */
+function scenariosIn(page: string): string[] {
+  return marked
+    .lexer(readFileSync(join(ROOT, page), 'utf8'))
+    .filter((token): token is Tokens.Code => token.type === 'code' && token.lang === 'yaml')
+    .map(({ text }) => text)
+    .filter((text) => /^id: /m.test(text));
+}
+
+test('every whole scenario that the documentation shows can be run', async () => {
+  const loader = scenarioLoader(ROOT, await Systems.project(ROOT));
+  const directory = mkdtempSync(join(tmpdir(), 'gameday-pages-'));
+  const file = join(directory, 'scenario.yaml');
+  try {
+    const scenarios = ['README.md', 'scenarios/README.md', ...globSync('docs/**/*.md', { cwd: ROOT })].flatMap(
+      scenariosIn,
+    );
+    expect(scenarios.length).toBeGreaterThan(2);
+    for (const text of scenarios) {
+      writeFileSync(file, text);
+      expect((await loader.load(file, { ci: false, timeScale: 1 })).warnings).toEqual([]);
+    }
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+});

@@ -1,0 +1,3 @@
+import { testScenarios } from '../../orchestrator/testing/scenarios.ts';
+
+testScenarios({ judgeSpeed: false });
