@@ -76,8 +76,13 @@ async function run(
   const path = join(directory, runId);
   await mkdir(join(path, 'history'), { recursive: true });
   const input = {
-    ...{ runId, segment: 0, seed: 7, targets },
-    ...{ profile: 'steady', ratePerSecond: 300, durationSeconds: 4 },
+    runId,
+    segment: 0,
+    seed: 7,
+    targets,
+    profile: 'steady',
+    ratePerSecond: 300,
+    durationSeconds: 4,
     objectives: { availability: { unit: 'ratio', value: 0.999 } },
     ...change,
   };
@@ -116,14 +121,12 @@ async function run(
 async function check(load: Load) {
   const scenario = { id: 'x', system: 'kv', objectives: {}, faults: [] } as unknown as Scenario;
   const metrics = createRunMetrics({
-    ...{
-      runId: 'r',
-      version: '1',
-      scenario,
-      nodes: 3,
-      checkers: CHECKERS.filter((name) => name !== 'reads'),
-      probed: true,
-    },
+    runId: 'r',
+    version: '1',
+    scenario,
+    nodes: 3,
+    checkers: CHECKERS.filter((name) => name !== 'reads'),
+    probed: true,
     now: Date.now,
   });
   const server = await MetricsServer.start(metrics);
@@ -131,10 +134,17 @@ async function check(load: Load) {
   const targets = servers.map(({ port }) => ({ targets: [`127.0.0.1:${port}`], labels: { job: 'gameday' } }));
   writeTargets(directory, targets);
   const result = await runCheckers({
-    ...{ checkers: manifest.checkers!, runDirectory: load.path, runId: 'r', historyFiles: [HISTORY], clockSteps: [] },
+    checkers: manifest.checkers!,
+    runDirectory: load.path,
+    runId: 'r',
+    historyFiles: [HISTORY],
+    clockSteps: [],
     summaryFiles: ['k6-summary.json'],
     nodes: load.targets.map((url, index) => ({ index, url, isReady: async () => true })),
-    ...{ metrics: metrics.checkers, ranBefore: false, signal: new AbortController().signal, onProgress: () => {} },
+    metrics: metrics.checkers,
+    ranBefore: false,
+    signal: new AbortController().signal,
+    onProgress: () => {},
   });
   const instance = `127.0.0.1:${server.port}`;
   /** Alerts on the checkers that fire, once the rules have seen the results. */

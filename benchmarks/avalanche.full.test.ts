@@ -14,8 +14,12 @@ afterEach(() => rmSync(directory, { recursive: true, force: true }));
 test('one short pair: plausible figures of both cores and of a process, nothing left running', async () => {
   const only = ['queries_per_second_100', 'rounds_100', 'memory_bytes_per_node', 'violations'];
   const { metrics, notes } = await avalanche.run({
-    ...{ root: resolve(import.meta.dirname, '..'), directory, runId: 'bench-test', onProgress: () => {} },
-    ...{ signal: new AbortController().signal, settings: { only, pairs: 1, seconds: 1, seeds: 4 } },
+    root: resolve(import.meta.dirname, '..'),
+    directory,
+    runId: 'bench-test',
+    onProgress: () => {},
+    signal: new AbortController().signal,
+    settings: { only, pairs: 1, seconds: 1, seeds: 4 },
   });
   expect(metrics.map(({ name }) => name)).toEqual(only);
   const [queries, rounds, memory, violations] = metrics;

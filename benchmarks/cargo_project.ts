@@ -17,7 +17,10 @@ export async function buildCargoProject(name: string, binary: string): Promise<s
   const project = join(import.meta.dirname, name);
   const directory = join(cacheDirectory(surroundings.environment), name);
   return buildOnce({
-    ...{ project, directory, binary, sources: ['Cargo.toml', 'Cargo.lock', 'src/main.rs'] },
+    project,
+    directory,
+    binary,
+    sources: ['Cargo.toml', 'Cargo.lock', 'src/main.rs'],
     command: cargo,
     // What it compiles on the way stays with the result, and not in the project.
     arguments: (target) => ['build', '--release', '--locked', '--quiet', '--target-dir', target],

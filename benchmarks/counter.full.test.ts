@@ -14,8 +14,12 @@ afterEach(() => rmSync(directory, { recursive: true, force: true }));
 test('one short pair: plausible figures, a node that refuses nothing under load, nothing left running', async () => {
   const only = ['http_increments_per_second', 'durable_increments_per_second', 'convergence_p99_seconds'];
   const { metrics, notes } = await counter.run({
-    ...{ root: resolve(import.meta.dirname, '..'), directory, runId: 'bench-test', onProgress: () => {} },
-    ...{ signal: new AbortController().signal, settings: { only, pairs: 1, seconds: 2 } },
+    root: resolve(import.meta.dirname, '..'),
+    directory,
+    runId: 'bench-test',
+    onProgress: () => {},
+    signal: new AbortController().signal,
+    settings: { only, pairs: 1, seconds: 2 },
   });
   const found = Object.fromEntries(metrics.map((metric) => [metric.name, metric]));
   expect(Object.keys(found)).toEqual(expect.arrayContaining(only));

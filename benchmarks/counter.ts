@@ -47,13 +47,17 @@ export const counter: Bench = {
   async run(context) {
     const { root, directory, runId, signal, settings } = context;
     const tools = await obtain(['k6', 'nats-server'], { signal });
-    const [k6, nats] = [tools.get('k6')!, tools.get('nats-server')!];
+    const k6 = tools.get('k6')!;
+    const nats = tools.get('nats-server')!;
     const registry = new ProcessRegistry({ file: join(directory, 'processes.json'), runId, runDirectory: directory });
     const plan: CounterPlan = {
-      ...{ context, registry, tools: { 'nats-server': nats.path } },
+      context,
+      registry,
+      tools: { 'nats-server': nats.path },
       manifest: (await systems.counter!()).default,
       programs: new Programs({ k6: k6.path, root, registry, signal }),
-      ...{ pairs: settings.pairs ?? PAIRS, seconds: settings.seconds ?? SECONDS },
+      pairs: settings.pairs ?? PAIRS,
+      seconds: settings.seconds ?? SECONDS,
       wants: (metric) => settings.only?.includes(metric) ?? true,
     };
     const findings: Findings[] = [];

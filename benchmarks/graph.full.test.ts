@@ -14,8 +14,12 @@ afterEach(() => rmSync(directory, { recursive: true, force: true }));
 test('one short pair: plausible figures of the graph and of a peer, nothing left running', async () => {
   const only = ['sync_p99_seconds', 'burst_seconds'];
   const { metrics, notes } = await graph.run({
-    ...{ root: resolve(import.meta.dirname, '..'), directory, runId: 'bench-test', onProgress: () => {} },
-    ...{ signal: new AbortController().signal, settings: { only, pairs: 1, seconds: 2 } },
+    root: resolve(import.meta.dirname, '..'),
+    directory,
+    runId: 'bench-test',
+    onProgress: () => {},
+    signal: new AbortController().signal,
+    settings: { only, pairs: 1, seconds: 2 },
   });
   const of = (name: string, peer: string) => metrics.find((metric) => metric.name === name && metric.peer === peer)!;
   // Everything arrived, or the measurement would have failed. Nothing here is faster than a millisecond, or takes a minute.

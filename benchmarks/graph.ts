@@ -42,7 +42,8 @@ export const graph: Bench = {
       context,
       registry: new ProcessRegistry({ file: join(directory, 'processes.json'), runId, runDirectory: directory }),
       manifest: (await systems.graph!()).default,
-      ...{ pairs: settings.pairs ?? PAIRS, seconds: settings.seconds ?? SECONDS },
+      pairs: settings.pairs ?? PAIRS,
+      seconds: settings.seconds ?? SECONDS,
     };
     const wants = (metric: string) => settings.only?.includes(metric) ?? true;
     const findings: Findings[] = [];

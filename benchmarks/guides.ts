@@ -16,8 +16,10 @@ const TARGETS = [...KV_TARGETS, ...COUNTER_TARGETS, ...GRAPH_TARGETS, ...AVALANC
 
 /** @throws when the guide has no such marks */
 export function replacePart(guide: string, name: string, content: string): string {
-  const [begin, end] = [`<!-- begin ${name} -->`, `<!-- end ${name} -->`];
-  const [from, to] = [guide.indexOf(begin), guide.indexOf(end)];
+  const begin = `<!-- begin ${name} -->`;
+  const end = `<!-- end ${name} -->`;
+  const from = guide.indexOf(begin);
+  const to = guide.indexOf(end);
   if (from < 0 || to < from) throw new Error(`the guide has no part between "${begin}" and "${end}"`);
   return `${guide.slice(0, from + begin.length)}\n${content.trim()}\n${guide.slice(to)}`;
 }

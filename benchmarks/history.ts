@@ -57,16 +57,15 @@ async function* readAll() {
 const runDirectory = mkdtempSync(join(tmpdir(), 'gameday-history-'));
 try {
   writeHistory(runDirectory);
-  const [start, cpu] = [performance.now(), process.cpuUsage()];
+  const start = performance.now();
+  const cpu = process.cpuUsage();
   const { linearizability, reads, durability, problems } = await runCheckers({
-    ...{
-      runDirectory,
-      runId: 'bench',
-      historyFiles: [historyFile(0)],
-      summaryFiles: ['summary.json'],
-      clockSteps: [],
-      ranBefore: false,
-    },
+    runDirectory,
+    runId: 'bench',
+    historyFiles: [historyFile(0)],
+    summaryFiles: ['summary.json'],
+    clockSteps: [],
+    ranBefore: false,
     checkers: { model, readAll },
     nodes: [{ index: 0, url: '', isReady: async () => true }],
     metrics: createCheckerMetrics(createMetrics({ info: { system: '', node: '', version: '' }, runtime: false }), []),
@@ -75,7 +74,8 @@ try {
   });
   if (!(linearizability?.linearizable ?? reads?.possible) || !durability?.durable)
     throw new Error(JSON.stringify(problems));
-  const [seconds, cpuSeconds] = [(performance.now() - start) / 1000, process.cpuUsage(cpu).user / 1e6];
+  const seconds = (performance.now() - start) / 1000;
+  const cpuSeconds = process.cpuUsage(cpu).user / 1e6;
   const bytes = process.resourceUsage().maxRSS * 1024;
   process.stdout.write(`${JSON.stringify({ operations: rounds * steps.length, seconds, cpuSeconds, bytes })}\n`);
 } finally {

@@ -14,8 +14,11 @@ export function startCluster(
 ): Promise<ProcessCluster> {
   mkdirSync(directory, { recursive: true });
   return ProcessCluster.start({
-    ...{ home: root, signal, readyTimeoutMs: READY_TIMEOUT_MS },
-    ...{ dataDirectory: join(directory, 'nodes'), logDirectory: join(directory, 'logs') },
+    home: root,
+    signal,
+    readyTimeoutMs: READY_TIMEOUT_MS,
+    dataDirectory: join(directory, 'nodes'),
+    logDirectory: join(directory, 'logs'),
     onReady: () => {},
     onUnexpectedExit: () => {},
     ...options,

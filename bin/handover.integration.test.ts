@@ -114,7 +114,8 @@ test.each<[string, object]>([
 ])('one that uses proxies, by %s, reaches loopback without them', (_, proxied) => {
   const env = { ...process.env, NO_PROXY: '', no_proxy: '', ...proxied };
   const { stdout } = spawnSync(process.execPath, [join(project, 'bin/stress_node.mjs'), 'exit', '--port', '1'], {
-    ...{ env, encoding: 'utf8' as const },
+    env,
+    encoding: 'utf8' as const,
   });
   expect(JSON.parse(stdout)).toMatchObject({ direct: true, rest: ['--port', '1'] });
 });

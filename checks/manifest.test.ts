@@ -90,7 +90,10 @@ describe('the rules for manifests and alerts can fail', () => {
     alert: 'KvBad',
     labels: { severity: 'critical' },
     annotations: {
-      ...{ summary: 's', description: 'd', runbook_url: 'x/docs/runbooks/KvBad.md', dashboard_url: 'u' },
+      summary: 's',
+      description: 'd',
+      runbook_url: 'x/docs/runbooks/KvBad.md',
+      dashboard_url: 'u',
       drill: 'kv/drills/bad',
     },
   };

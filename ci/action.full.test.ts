@@ -14,9 +14,15 @@ const file = (name: string) => join(project.directory, name);
 function act(inputs: Record<string, string>) {
   const { steps } = parse(readFileSync(join(root, 'action.yml'), 'utf8')).runs;
   const env = {
-    ...{ ...process.env, GITHUB_ACTIONS: 'true', GITHUB_ACTION_PATH: root, GAMEDAY_REPORTS: file('reports') },
-    ...{ GITHUB_OUTPUT: file('output'), GITHUB_STEP_SUMMARY: file('summary') },
-    ...{ INPUT_SYSTEM: 'my home/system.ts', INPUT_INCONCLUSIVE: 'fail', ...inputs },
+    ...process.env,
+    GITHUB_ACTIONS: 'true',
+    GITHUB_ACTION_PATH: root,
+    GAMEDAY_REPORTS: file('reports'),
+    GITHUB_OUTPUT: file('output'),
+    GITHUB_STEP_SUMMARY: file('summary'),
+    INPUT_SYSTEM: 'my home/system.ts',
+    INPUT_INCONCLUSIVE: 'fail',
+    ...inputs,
   };
   const script = steps.map(({ run = '' }) => run).join('\n');
   return spawnSync('bash', ['-eo', 'pipefail', '-c', script], { cwd: project.repository, env, encoding: 'utf8' });

@@ -82,10 +82,8 @@ export async function deriveAuthority(
     .replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   const key = keyOf(derive(secret, 'certificate authority'), algorithm);
   const { subtle } = webcrypto;
-  const [own, open] = [
-    key.export({ type: 'pkcs8', format: 'der' }),
-    createPublicKey(key).export({ type: 'spki', format: 'der' }),
-  ];
+  const own = key.export({ type: 'pkcs8', format: 'der' });
+  const open = createPublicKey(key).export({ type: 'spki', format: 'der' });
   await createAuthority(directory, algorithm, clusterId, {
     privateKey: await subtle.importKey('pkcs8', own, ALGORITHMS[algorithm], true, ['sign']),
     publicKey: await subtle.importKey('spki', open, ALGORITHMS[algorithm], true, ['verify']),

@@ -70,8 +70,11 @@ describe('a counted load', () => {
     expect(plannedOperations(load)).toBe(500);
     // Ten rounds, in which an operation, a look and a repeat may take 5 s each.
     expect(loadScenario(load)).toEqual({
-      ...{ executor: 'shared-iterations', vus: 50, iterations: 500 },
-      ...{ maxDuration: `${60 + 10 * 3 * 5}s`, gracefulStop: '16s' },
+      executor: 'shared-iterations',
+      vus: 50,
+      iterations: 500,
+      maxDuration: `${60 + 10 * 3 * 5}s`,
+      gracefulStop: '16s',
     });
   });
 

@@ -132,7 +132,8 @@ export function plannedOperations(input: LoadSize): number {
 /** Operations a second that an open model offers at this time of the load. */
 export function rateAt(input: LoadSize, atSeconds: number): number {
   const { rateFrom, stages } = shape(input);
-  let [from, left] = [rateFrom, atSeconds];
+  let from = rateFrom;
+  let left = atSeconds;
   for (const { seconds, rateTo } of stages) {
     if (left < seconds) return from + ((rateTo - from) * left) / seconds;
     [from, left] = [rateTo, left - seconds];

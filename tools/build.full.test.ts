@@ -21,7 +21,10 @@ test('every tool that has a pinned module builds from it, and calls itself by it
   try {
     const machine = thisMachine();
     const environment: Record<string, string | undefined> = {
-      ...{ ...machine.environment, XDG_CACHE_HOME, GOCACHE, GAMEDAY_MIRROR: nothing.url },
+      ...machine.environment,
+      XDG_CACHE_HOME,
+      GOCACHE,
+      GAMEDAY_MIRROR: nothing.url,
       ...Object.fromEntries(tools.map((tool) => [variableOf(tool), undefined])),
     };
     const built = await obtain(tools, { surroundings: { ...machine, environment } });

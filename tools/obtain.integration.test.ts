@@ -51,8 +51,11 @@ test('npm takes only what is pinned, from the registry that it is told', async (
   const server = await serveRelease(new Map(), (path, response) => answerAsRegistry(url, path, response));
   url = server.url;
   const environment = {
-    ...{ HOME: home, PATH: process.env.PATH },
-    ...{ npm_config_registry: url, npm_config_cache: join(home, 'npm'), npm_config_fetch_retries: '0' },
+    HOME: home,
+    PATH: process.env.PATH,
+    npm_config_registry: url,
+    npm_config_cache: join(home, 'npm'),
+    npm_config_fetch_retries: '0',
   };
   const { signal } = new AbortController();
   const get = () => installPackage('node', join(home, 'node'), { environment, signal, onStep: () => {} });

@@ -47,15 +47,19 @@ export class Network {
 
   /** Rejects unless every transaction becomes final. */
   async measure(load: Load): Promise<Measured> {
-    const [begunMs, usageSince] = [performance.now(), watchUsage(this.#cluster.nodes.map(({ pid }) => pid!))];
+    const begunMs = performance.now();
+    const usageSince = watchUsage(this.#cluster.nodes.map(({ pid }) => pid!));
     const summary = await this.#run(load);
     const seconds = (performance.now() - begunMs) / 1000;
     const usage = usageSince();
     const cores = Object.entries(usage).map(([who, used]) => `${who} ${(used / seconds).toFixed(2)}`);
     await until(async () => (await this.sum('avalanche_transactions_total{outcome="final"}')) === this.#sent, {
-      ...{ withinMs: FINAL_TIMEOUT_MS, everyMs: 200, what: `finality of ${this.#sent} transactions` },
+      withinMs: FINAL_TIMEOUT_MS,
+      everyMs: 200,
+      what: `finality of ${this.#sent} transactions`,
     });
-    const [waited, ended] = [summary.waited_ms!.values, summary.ended_ms!.values];
+    const waited = summary.waited_ms!.values;
+    const ended = summary.ended_ms!.values;
     return {
       perSecond: (1000 * ended.count!) / (ended.max! - ended.min! + waited.med!),
       p50Seconds: waited.med! / 1000,
@@ -79,13 +83,17 @@ export class Network {
 
   async #run({ wait, rate, clients, warmUp, count }: Load): Promise<Summary> {
     const file = (ending: string) => join(this.#directory, `k6-${this.#sent}.${ending}`);
-    const [TRANSACTIONS, SUMMARY, logFile] = [file('ndjson'), file('json'), file('log')];
+    const TRANSACTIONS = file('ndjson');
+    const SUMMARY = file('json');
+    const logFile = file('log');
     writeFileSync(TRANSACTIONS, this.#bodies.slice(this.#sent, this.#sent + warmUp + count).join('\n'), {
       flush: true,
     });
     this.#sent += warmUp + count;
     await this.#programs.run({
-      ...{ name: 'k6', command: this.#programs.k6, logFile },
+      name: 'k6',
+      command: this.#programs.k6,
+      logFile,
       arguments: [
         'run',
         '--quiet',
@@ -96,13 +104,20 @@ export class Network {
         this.#programs.script('avalanche/bench.ts'),
       ],
       environment: {
-        ...{ TRANSACTIONS, SUMMARY, TARGETS: this.#cluster.nodes.map(({ url }) => url).join(), GOGC: '400' },
-        ...{ WAIT: wait, RATE: String(rate), VUS: String(clients), WARM_UP: String(warmUp) },
+        TRANSACTIONS,
+        SUMMARY,
+        TARGETS: this.#cluster.nodes.map(({ url }) => url).join(),
+        GOGC: '400',
+        WAIT: wait,
+        RATE: String(rate),
+        VUS: String(clients),
+        WARM_UP: String(warmUp),
       },
     });
     rmSync(TRANSACTIONS);
     const { metrics } = JSON.parse(readFileSync(SUMMARY, 'utf8')) as { metrics: Summary };
-    const [failed, dropped] = [metrics.failures?.values.count ?? 0, metrics.dropped_iterations?.values.count ?? 0];
+    const failed = metrics.failures?.values.count ?? 0;
+    const dropped = metrics.dropped_iterations?.values.count ?? 0;
     if (failed + dropped === 0) return metrics;
     throw new Error(
       `${failed} transactions failed, and ${dropped} found no free client. Is the machine busy?\n${logTail(logFile)}`,

@@ -15,15 +15,13 @@ export async function measureSeeds({ onProgress, signal, settings }: BenchContex
   const begin = performance.now();
   let reported = 0;
   const { failures } = await runFleet({
-    ...{
-      system: 'avalanche',
-      bug: null,
-      from: 1,
-      count: seeds,
-      keepGoing: true,
-      workers: availableParallelism(),
-      signal,
-    },
+    system: 'avalanche',
+    bug: null,
+    from: 1,
+    count: seeds,
+    keepGoing: true,
+    workers: availableParallelism(),
+    signal,
     onProgress: (tally) => {
       const part = Math.floor((REPORTS * tally.seeds) / seeds);
       if (part === reported) return;

@@ -74,7 +74,8 @@ function measureSize(context: BenchContext, size: Size, bodies: readonly string[
   const { processes, hostNodes, figures } = size;
   const { seconds = SECONDS } = context.settings;
   const nodes = processes * hostNodes;
-  const [metrics, notes] = [[] as Metric[], [] as string[]];
+  const metrics = [] as Metric[];
+  const notes = [] as string[];
   return onNetwork(context, size, bodies, async (network) => {
     const atRest = await network.sum(RESIDENT);
     for (const figure of figures) {

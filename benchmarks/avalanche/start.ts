@@ -36,7 +36,8 @@ export async function onNetwork<T>(
   measure: (network: Network) => Promise<T>,
 ): Promise<T> {
   const { root, runId, signal, settings } = context;
-  const [nodes, system] = [processes * hostNodes, await manifestOf()];
+  const nodes = processes * hostNodes;
+  const system = await manifestOf();
   const directory = join(context.directory, `nodes-${nodes}-in-${processes}`);
   const registry = new ProcessRegistry({
     file: join(context.directory, 'processes.json'),

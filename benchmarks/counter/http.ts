@@ -18,15 +18,24 @@ export async function measureHttp(plan: CounterPlan): Promise<Findings> {
   for (let pair = 0; pair < pairs; pair++) {
     context.onProgress(`increments by HTTP, ${pair + 1} of ${pairs}`);
     await using server = await Server.start(plan);
-    const [summary, keys] = [join(server.directory, 'summary.json'), join(server.directory, 'keys.json')];
+    const summary = join(server.directory, 'summary.json');
+    const keys = join(server.directory, 'keys.json');
     writeFileSync(keys, '[""]');
     await programs.run({
       name: 'k6',
       command: programs.k6,
       arguments: ['run', '--quiet', '--no-color', '--no-usage-report', '--address', '', programs.script('bench.ts')],
       environment: {
-        ...{ API: 'counter', OPERATION: 'write', TARGETS: server.cluster.nodes[0]!.url, KEYS: keys, RUN: 'bench' },
-        ...{ VUS: String(CLIENTS), SECONDS: String(seconds), RAMP_SECONDS: '2', SUMMARY: summary, GOGC: '400' },
+        API: 'counter',
+        OPERATION: 'write',
+        TARGETS: server.cluster.nodes[0]!.url,
+        KEYS: keys,
+        RUN: 'bench',
+        VUS: String(CLIENTS),
+        SECONDS: String(seconds),
+        RAMP_SECONDS: '2',
+        SUMMARY: summary,
+        GOGC: '400',
       },
       logFile: join(server.directory, 'k6.log'),
     });

@@ -22,7 +22,10 @@ export async function resample(
     base: recorded.base,
     head: recorded.head.map((trial) => (slowdown ? slowed(trial, slowdown) : trial)),
   };
-  let [calls, block, fail, inconclusive] = [0, 0, 0, 0];
+  let calls = 0;
+  let block = 0;
+  let fail = 0;
+  let inconclusive = 0;
   // Two neighbouring pairs are drawn together, which keeps the order AB BA and what they have in common.
   const measure = async (order: readonly Side[]) => {
     if (calls % 2 === 0) block = random.integer(0, Math.floor(sides.head.length / 2));

@@ -84,7 +84,9 @@ export class Writers implements AsyncDisposable {
 
   async #ask(method: 'GET' | 'POST' | 'PATCH', url: string, body?: object): Promise<unknown> {
     const { statusCode, body: answer } = await request(url, {
-      ...{ method, dispatcher: this.#dispatcher, headers: { 'content-type': 'application/json' } },
+      method,
+      dispatcher: this.#dispatcher,
+      headers: { 'content-type': 'application/json' },
       body: body === undefined ? undefined : JSON.stringify(body),
     });
     const document = await answer.json();

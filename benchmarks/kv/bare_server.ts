@@ -10,8 +10,11 @@ const [httpPort, tlsPort, key, certificate] = process.argv.slice(2);
 const HOST = '127.0.0.1';
 const answer = JSON.stringify({
   id: '00000000-0000-0000-0000-000000000000',
-  ...{ key: 'key', value: 'abcdefghijklmnopqrstuvwxyz012345'.repeat(8) },
-  ...{ seq: 1, source_node: 0, created_at: '2000-01-01T00:00:00.000Z' },
+  key: 'key',
+  value: 'abcdefghijklmnopqrstuvwxyz012345'.repeat(8),
+  seq: 1,
+  source_node: 0,
+  created_at: '2000-01-01T00:00:00.000Z',
 });
 
 createServer((request, response) => {

@@ -24,12 +24,17 @@ export async function measureGrpc(binary: string, side: Side, load: Load, progra
   const begin = performance.now();
   const flags = {
     endpoints: side.urls.map((url) => new URL(url).host).join(','),
-    ...{ operation: load.operation, keys: load.keysFile, run, clients: load.clients },
-    ...{ duration: `${load.seconds}s`, 'warm-up': `${WARM_UP_SECONDS}s` },
+    operation: load.operation,
+    keys: load.keysFile,
+    run,
+    clients: load.clients,
+    duration: `${load.seconds}s`,
+    'warm-up': `${WARM_UP_SECONDS}s`,
   };
   const words = Object.entries(flags).flatMap(([name, value]) => [`-${name}`, String(value)]);
   await programs.run({ name: 'etcd client', command: binary, arguments: words, environment: {}, logFile });
-  const [usage, seconds] = [usageSince(), (performance.now() - begin) / 1000];
+  const usage = usageSince();
+  const seconds = (performance.now() - begin) / 1000;
   const fsyncs = (await side.fsyncs(programs.signal)) - fsyncsBefore;
   const result = parseGrpcResult(readFileSync(logFile, 'utf8'));
   if (result.failures > 0) throw new Error(`etcd by gRPC: ${result.failures} operations failed:\n${logTail(logFile)}`);

@@ -22,7 +22,8 @@ const MESSAGE_BYTES = 400;
 
 /** Servers that answer at once, in place of the store's nodes. */
 export function bareManifest(directory: string): SystemManifest {
-  const [key, certificate] = [join(directory, 'bare.key'), join(directory, 'bare.pem')];
+  const key = join(directory, 'bare.key');
+  const certificate = join(directory, 'bare.pem');
   return {
     version: 1,
     name: 'bare',

@@ -22,8 +22,15 @@ test("k6's summary: what failed, or came before, is no operation; latencies beco
     'http_reqs{scenario:load,node:1}': { count: 501 },
   });
   expect(parseSummary(text, 3, 4)).toEqual({
-    ...{ operations: 1000, failures: 3, dropped: 7, perSecond: 250, share: 0.5 },
-    ...{ p50Seconds: 0.0085, p95Seconds: 0.02, p99Seconds: 0.0275, byNode: [502, 501, 0] },
+    operations: 1000,
+    failures: 3,
+    dropped: 7,
+    perSecond: 250,
+    share: 0.5,
+    p50Seconds: 0.0085,
+    p95Seconds: 0.02,
+    p99Seconds: 0.0275,
+    byNode: [502, 501, 0],
   });
 });
 
@@ -43,7 +50,13 @@ test('a k6 that asked nothing has measured nothing', () => {
 test("the gRPC client's result is the last line of its log", () => {
   const result = { operations: 900, failures: 0, seconds: 3, p50Seconds: 0.1, p95Seconds: 0.2, p99Seconds: 0.3 };
   expect(parseGrpcResult(`{"level":"warn"}\n${JSON.stringify({ ...result, byNode: [300, 300, 300] })}\n`)).toEqual({
-    ...{ operations: 900, failures: 0, dropped: 0, perSecond: 300, byNode: [300, 300, 300] },
-    ...{ p50Seconds: 0.1, p95Seconds: 0.2, p99Seconds: 0.3 },
+    operations: 900,
+    failures: 0,
+    dropped: 0,
+    perSecond: 300,
+    byNode: [300, 300, 300],
+    p50Seconds: 0.1,
+    p95Seconds: 0.2,
+    p99Seconds: 0.3,
   });
 });

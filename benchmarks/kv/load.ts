@@ -57,20 +57,23 @@ export async function measureLoad(side: Side, load: Load, programs: Programs): P
     command: programs.k6,
     arguments: ['run', '--quiet', '--no-color', '--no-usage-report', '--address', '', programs.script('bench.ts')],
     environment: {
-      ...{ API: side.api.name, OPERATION: load.operation, TARGETS: side.urls.join(','), KEYS: load.keysFile, RUN: run },
-      ...{
-        VUS: String(load.clients),
-        SECONDS: String(load.seconds),
-        RAMP_SECONDS: String(Math.max(SCENARIO_SECONDS_MIN, RAMP * load.seconds)),
-        RATE: String(load.rate ?? 0),
-      },
+      API: side.api.name,
+      OPERATION: load.operation,
+      TARGETS: side.urls.join(','),
+      KEYS: load.keysFile,
+      RUN: run,
+      VUS: String(load.clients),
+      SECONDS: String(load.seconds),
+      RAMP_SECONDS: String(Math.max(SCENARIO_SECONDS_MIN, RAMP * load.seconds)),
+      RATE: String(load.rate ?? 0),
       SUMMARY: summaryFile,
       // The client leaves the machine to the sides: collecting its garbage at every doubling takes a fifth of its time.
       GOGC: '400',
     },
     logFile,
   });
-  const [usage, seconds] = [usageSince(), (performance.now() - begin) / 1000];
+  const usage = usageSince();
+  const seconds = (performance.now() - begin) / 1000;
   const fsyncs = (await side.fsyncs(programs.signal)) - fsyncsBefore;
   const { share, ...result } = parseSummary(readFileSync(summaryFile, 'utf8'), side.urls.length, load.seconds);
   const total = result.operations + result.failures;
@@ -101,7 +104,9 @@ export function parseSummary(text: string, nodes: number, seconds: number): Load
   const failures = counted('failures{scenario:load}');
   const operations = requests - failures;
   return {
-    ...{ operations, failures, dropped: counted('dropped_iterations{scenario:load}') },
+    operations,
+    failures,
+    dropped: counted('dropped_iterations{scenario:load}'),
     perSecond: operations / seconds,
     p50Seconds: duration.med! / 1000,
     p95Seconds: duration['p(95)']! / 1000,

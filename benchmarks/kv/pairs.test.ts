@@ -23,8 +23,17 @@ test('one bad pair does not move a median', () => {
 
 function measured(perSecond: number, nodes: number): Measured {
   return {
-    ...{ operations: 2000, failures: 0, dropped: 0, perSecond, byNode: [667, 667, 666], seconds: 4, fsyncs: 600 },
-    ...{ p50Seconds: 0.01, p95Seconds: 0.02, p99Seconds: 0.03, usage: { nodes, client: 1, others: 0 } },
+    operations: 2000,
+    failures: 0,
+    dropped: 0,
+    perSecond,
+    byNode: [667, 667, 666],
+    seconds: 4,
+    fsyncs: 600,
+    p50Seconds: 0.01,
+    p95Seconds: 0.02,
+    p99Seconds: 0.03,
+    usage: { nodes, client: 1, others: 0 },
   };
 }
 
@@ -35,8 +44,12 @@ test('figures are medians beside medians; CPU is for 1,000 operations', () => {
     measured(400, 4),
   ]);
   expect(metrics[0]).toEqual({
-    ...{ name: 'writes_per_second', value: 900, unit: 'writes/s' },
-    ...{ peer: 'etcd', peer_value: 450, ratio: 2 },
+    name: 'writes_per_second',
+    value: 900,
+    unit: 'writes/s',
+    peer: 'etcd',
+    peer_value: 450,
+    ratio: 2,
   });
   expect(metrics.find(({ name }) => name === 'cpu_seconds_per_1000_writes')).toMatchObject({ value: 1, peer_value: 2 });
 });

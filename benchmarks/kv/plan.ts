@@ -36,12 +36,15 @@ export async function planOf(context: BenchContext): Promise<Plan> {
   const { root, directory, runId, signal, settings } = context;
   const tools = await obtain(['k6', 'etcd'], { signal });
   const registry = new ProcessRegistry({ file: join(directory, 'processes.json'), runId, runDirectory: directory });
-  const [k6, etcd] = [tools.get('k6')!, tools.get('etcd')!];
+  const k6 = tools.get('k6')!;
+  const etcd = tools.get('etcd')!;
   const manifests = { kv: (await systems.kv!()).default, etcd: etcdManifest(etcd.path), bare: bareManifest(directory) };
   const sides: SidesOptions = { context, registry, manifests };
   let started = 0;
   return {
-    ...{ context, pairs: settings.pairs ?? PAIRS, seconds: settings.seconds ?? SECONDS },
+    context,
+    pairs: settings.pairs ?? PAIRS,
+    seconds: settings.seconds ?? SECONDS,
     sides,
     programs: new Programs({ k6: k6.path, root, registry, signal }),
     conditions:

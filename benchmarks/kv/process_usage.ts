@@ -77,7 +77,8 @@ export function watchUsage(pids: readonly number[]): () => Usage {
   const before = { ...look(), busy: busy() };
   return () => {
     const now = look();
-    const [nodes, client] = [now.nodes - before.nodes, now.client - before.client];
+    const nodes = now.nodes - before.nodes;
+    const client = now.client - before.client;
     return { nodes, client, others: Math.max(0, busy() - before.busy - nodes - client - (now.own - before.own)) };
   };
 }

@@ -68,7 +68,9 @@ export async function profileNodes(plan: Plan, directory: string): Promise<Findi
     const until = monotonicUs();
     const roles = await rolesOf(side, signal);
     return {
-      ...{ leader: roles.leader.index, count: side.cluster.nodes.length, perSecond: measured.perSecond },
+      leader: roles.leader.index,
+      count: side.cluster.nodes.length,
+      perSecond: measured.perSecond,
       window: { fromUs: from, untilUs: until },
     };
   }

@@ -46,7 +46,9 @@ export function summaryOf(profile: CpuProfile, window: Window, root: string): Pr
     files: new Map<string, number>(),
     functions: new Map<string, number>(),
   };
-  let [total, idle, now] = [0, 0, profile.startTime];
+  let total = 0;
+  let idle = 0;
+  let now = profile.startTime;
   profile.samples.forEach((sample, at) => {
     const delta = profile.timeDeltas[at]!;
     now += delta;
@@ -64,7 +66,8 @@ export function summaryOf(profile: CpuProfile, window: Window, root: string): Pr
   const busy = total - idle;
   if (busy === 0) throw new Error('the profile has no sample in the time of the load');
   return {
-    ...{ seconds: total / 1e6, idle: idle / total },
+    seconds: total / 1e6,
+    idle: idle / total,
     rooms: shares(totals.rooms, busy),
     files: shares(totals.files, busy).slice(0, FILES_MAX),
     functions: shares(totals.functions, busy).slice(0, FUNCTIONS_MAX),

@@ -30,7 +30,8 @@ const nodesCpu = (metric: string) => seconds(metric, ({ usage, operations }) => 
 
 export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
   writes: {
-    ...{ operation: 'write', clients: CLIENTS },
+    operation: 'write',
+    clients: CLIENTS,
     figures: [
       perSecond('writes_per_second', 'writes/s'),
       seconds('write_p50_seconds_50_clients', ({ p50Seconds }) => p50Seconds),
@@ -50,7 +51,8 @@ export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
     ],
   },
   reads: {
-    ...{ operation: 'read', clients: CLIENTS },
+    operation: 'read',
+    clients: CLIENTS,
     figures: [
       perSecond('reads_per_second', 'reads/s'),
       seconds('read_p99_seconds_50_clients', ({ p99Seconds }) => p99Seconds),
@@ -58,12 +60,14 @@ export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
     besideGrpc: [perSecond('reads_per_second_beside_grpc', 'reads/s')],
   },
   mixed: {
-    ...{ operation: 'mixed', clients: CLIENTS },
+    operation: 'mixed',
+    clients: CLIENTS,
     figures: [perSecond('mixed_per_second', 'operations/s')],
     besideGrpc: [],
   },
   alone: {
-    ...{ operation: 'write', clients: 1 },
+    operation: 'write',
+    clients: 1,
     figures: [seconds('write_latency_p50_seconds', ({ p50Seconds }) => p50Seconds)],
     besideGrpc: [],
   },

@@ -73,7 +73,8 @@ export async function predict(
     const seconds = Math.max(secondsMin, Math.min(secondsMax, Math.round(transactions / perSecond)));
     return simulate({ ...setup, perSecond, seconds, drainSeconds: 1 }, signal);
   };
-  const [slow, fast] = [await steady(low), await steady(high)];
+  const slow = await steady(low);
+  const fast = await steady(high);
   const seconds = Math.max(PEAK_SECONDS.least, Math.min(PEAK_SECONDS.most, processes));
   const busy = await simulate(
     { ...setup, perSecond: 0, clients, warmUpSeconds: seconds, seconds, drainSeconds: 0 },
@@ -107,7 +108,8 @@ export async function fitModel(measured: readonly (readonly [Setting, Result])[]
 
 /** @param logarithms of the factors */
 function modelWith(logarithms: readonly number[]): Model {
-  let [hardware, costs] = [onThisMachine(HARDWARE), COSTS];
+  let hardware = onThisMachine(HARDWARE);
+  let costs = COSTS;
   for (const [place, [, ...names]] of FACTORS.entries()) {
     const factor = Math.exp(logarithms[place]!);
     [hardware, costs] = [scaled(hardware, names, factor), scaled(costs, names, factor)];

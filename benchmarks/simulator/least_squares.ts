@@ -13,7 +13,8 @@ export async function leastSquares(count: number, errorsOf: (at: Vector) => Prom
   let at: Vector = Array(count).fill(0);
   let errors = await errorsOf(at);
   for (let round = 0; round < ROUNDS; round++) {
-    const [from, before] = [at, errors];
+    const from = at;
+    const before = errors;
     const width = round % 2 === 0 ? WIDTH : -WIDTH;
     const slopes: Vector[] = [];
     for (const [place, value] of from.entries()) {

@@ -57,7 +57,8 @@ export async function measurePrediction(context: BenchContext): Promise<Findings
   );
   const findings = [];
   for (const each of predicted) {
-    const [{ figures, lowCores }, measured] = [await predict(each, model, signal), real.get(each)!];
+    const { figures, lowCores } = await predict(each, model, signal);
+    const measured = real.get(each)!;
     findings.push({
       metrics: FIGURES.map((figure) => {
         const unit = figure === 'peak' ? 'transactions/s' : 'seconds';
@@ -102,11 +103,9 @@ export async function measureAll(context: BenchContext, all: readonly Setting[])
     context.onProgress(`${each.processes * each.hostNodes} real nodes in ${each.processes} processes`);
     await onNetwork(context, each, bodies, async (network) => {
       const loads = loadsOf(each);
-      const [peak, low, high] = [
-        await network.measure(loads[0]),
-        await network.measure(loads[1]),
-        await network.measure(loads[2]),
-      ];
+      const peak = await network.measure(loads[0]);
+      const low = await network.measure(loads[1]);
+      const high = await network.measure(loads[2]);
       const figures = {
         low_p50: low.p50Seconds,
         low_p95: low.p95Seconds,

@@ -27,7 +27,8 @@ export async function measureReal(context: BenchContext): Promise<Findings> {
   const { seconds = 15 } = context.settings;
   const load = { rate: RATE, clients: 256, count: RATE * seconds, warmUp: Math.ceil((RATE * seconds) / 4) };
   const bodies = await sign(context, 2 * (load.count + load.warmUp));
-  const [metrics, notes] = [[] as Metric[], [] as string[]];
+  const metrics = [] as Metric[];
+  const notes = [] as string[];
   for (const nodes of SIZES) {
     context.onProgress(`${nodes} real nodes`);
     const real = await onNetwork(

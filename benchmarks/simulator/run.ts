@@ -48,7 +48,8 @@ export async function simulate(setup: Setup, signal: AbortSignal) {
   startAll(machines, system);
   load.keepBusy(setup.clients ?? 0, machines.now + 1e6 * (warmUpSeconds + seconds));
   await pass(warmUpSeconds, perSecond);
-  const [begunMs, before] = [performance.now(), counts()];
+  const begunMs = performance.now();
+  const before = counts();
   await pass(seconds, perSecond);
   const after = counts();
   const during = {

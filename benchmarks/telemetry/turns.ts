@@ -45,7 +45,8 @@ export class Turns {
 
   /** Of the turns since the last call. */
   figures(): Figures {
-    const [sorted, seconds] = [Float64Array.from(this.#latencies).sort(), this.#elapsedMs / 1000];
+    const sorted = Float64Array.from(this.#latencies).sort();
+    const seconds = this.#elapsedMs / 1000;
     this.#latencies = [];
     this.#elapsedMs = 0;
     return { perSecond: sorted.length / seconds, p95Seconds: sorted[Math.floor(sorted.length * 0.95)]! / 1000 };

@@ -42,7 +42,8 @@ function changed(text: string, diff: string): string {
       .filter((line) => !line.startsWith(sign))
       .map((line) => `${line.slice(1)}\n`)
       .join('');
-  const [before, after] = [side('+'), side('-')];
+  const before = side('+');
+  const after = side('-');
   expect(text.split(before)).toHaveLength(2);
   return text.replace(before, () => after);
 }
@@ -100,8 +101,12 @@ class Reader {
     const cache = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
     return {
       ...process.env,
-      ...{ HOME: this.home, XDG_CACHE_HOME: cache, npm_command: undefined, GAMEDAY_DIRECTORY: undefined },
-      ...{ npm_config_prefix: join(this.home, 'npm'), PATH: `${join(this.home, 'npm/bin')}:${process.env.PATH}` },
+      HOME: this.home,
+      XDG_CACHE_HOME: cache,
+      npm_command: undefined,
+      GAMEDAY_DIRECTORY: undefined,
+      npm_config_prefix: join(this.home, 'npm'),
+      PATH: `${join(this.home, 'npm/bin')}:${process.env.PATH}`,
     };
   }
 }

@@ -8,7 +8,8 @@ const dashboard = JSON.parse(readFileSync(join(import.meta.dirname, 'dashboards/
   readonly panels: readonly { readonly type: string; readonly title: string }[];
 };
 const SYSTEM = './examples/etcd/system.ts';
-const [sound, careless] = [new Playground(), new Playground()];
+const sound = new Playground();
+const careless = new Playground();
 let ended: { readonly sound: Ended; readonly careless: Ended };
 
 beforeAll(async () => {
@@ -65,9 +66,12 @@ describe('a storm in which the leader is killed and another one is cut off', () 
 test('reads that ask nobody are stale while a follower is cut off, and the verdict is fail', () => {
   expect(ended.careless).toMatchObject({ code: 1 });
   expect(criteria(careless)).toMatchObject({
-    ...{ NotLinearizable: 'fail', StaleRead: 'fail' },
+    NotLinearizable: 'fail',
+    StaleRead: 'fail',
     // It is the reads that are wrong: nothing that was written is lost, and the members agree.
-    ...{ AcknowledgedWriteLost: 'pass', StatesDiverged: 'pass', CheckersMissing: 'pass' },
+    AcknowledgedWriteLost: 'pass',
+    StatesDiverged: 'pass',
+    CheckersMissing: 'pass',
   });
   const [violation] = careless.record().checkers!.linearizability!.violations;
   expect(violation!.window.some(({ operation }) => operation === 'read')).toBe(true);

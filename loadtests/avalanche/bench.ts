@@ -12,7 +12,9 @@ import type { Options } from 'k6/options';
 import { signedTransactions } from './client.ts';
 
 const urls = __ENV.TARGETS!.split(',').map((target) => `${target}/transactions?wait=${__ENV.WAIT}`);
-const [vus, rate, warmUp] = [Number(__ENV.VUS), Number(__ENV.RATE), Number(__ENV.WARM_UP)];
+const vus = Number(__ENV.VUS);
+const rate = Number(__ENV.RATE);
+const warmUp = Number(__ENV.WARM_UP);
 const bodies = signedTransactions('TRANSACTIONS');
 const parameters = { headers: { 'Content-Type': 'application/json', 'Request-Timeout': '30' } };
 const wanted = `"status":"${__ENV.WAIT}"`;
@@ -45,7 +47,8 @@ export default function iteration(): void {
   if (number >= bodies.length) return;
   // In a closed model a user stays with one process, or all would end up waiting at the slowest.
   const post = () => http.post(urls[(rate > 0 ? number : __VU) % urls.length]!, bodies[number]![0], parameters);
-  let [answer, refusedMs] = [post(), 0];
+  let answer = post();
+  let refusedMs = 0;
   for (; answer.status === 503; answer = post()) {
     refusedMs += answer.timings.duration + 1000 * REFUSED_SECONDS;
     sleep(REFUSED_SECONDS);

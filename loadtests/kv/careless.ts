@@ -20,7 +20,11 @@ const random = new Random(input.seed, __VU);
 const client = new KvClient(
   targets,
   new Operations({
-    ...{ nodes: targets.length, deadlineSeconds, attemptTimeoutSeconds, sleep, random },
+    nodes: targets.length,
+    deadlineSeconds,
+    attemptTimeoutSeconds,
+    sleep,
+    random,
     now: () => Date.now() / 1000,
     onAttempt: (node, outcome) => metrics.attempt(node, outcome),
   }),

@@ -10,7 +10,8 @@ function play(shared: number, readShare: number): string[] {
   const workload = new Workload('u', random, equalWrites(readShare));
   const contention = new Contention(
     {
-      ...{ random, workload },
+      random,
+      workload,
       perform: (step, node) => {
         done.push(`own ${step.kind} ${node}`);
         if (step.kind === 'create') workload.acknowledged({ id: step.key, key: step.key, value: step.value, node });

@@ -17,8 +17,13 @@ const read = (change: Record<string, unknown> = {}) =>
 describe('readLoadInput', () => {
   test('fills in the deadline, the time of an attempt, and that faults may happen', () => {
     expect(read()).toEqual({
-      ...{ ...input, deadlineSeconds: 5, attemptTimeoutSeconds: 2, faultsPlanned: true },
-      ...{ readShare: 0.5, history: true, summaryByOutcome: false },
+      ...input,
+      deadlineSeconds: 5,
+      attemptTimeoutSeconds: 2,
+      faultsPlanned: true,
+      readShare: 0.5,
+      history: true,
+      summaryByOutcome: false,
     });
   });
 

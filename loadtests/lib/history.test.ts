@@ -6,7 +6,10 @@ import type { OperationResult, Reply } from './operation.ts';
 const result = (status: number, change: Partial<OperationResult<Reply>> = {}): OperationResult<Reply> => ({
   ok: status >= 200 && status < 300,
   reply: { status, errorCode: 0, seconds: 0.001 },
-  ...{ node: 1, seconds: 0.001, attempts: 1, uncertain: false },
+  node: 1,
+  seconds: 0.001,
+  attempts: 1,
+  uncertain: false,
   ...change,
 });
 const outcome = (observation: Observation | null) => observation?.outcome ?? 'no operation';

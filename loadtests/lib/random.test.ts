@@ -13,7 +13,8 @@ test('one seed and stream give one sequence, another stream another one', () => 
 });
 
 test('neighbouring streams are uniform and unrelated', () => {
-  const [first, second] = [draws(7, 1), draws(7, 2)];
+  const first = draws(7, 1);
+  const second = draws(7, 2);
   const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
   expect(mean(first)).toBeCloseTo(0.5, 1);
   // Of independent sequences the product has the mean 1/4.

@@ -9,7 +9,12 @@ function traced(share: number, statuses: number[]) {
   const headers: (string | undefined)[] = [];
   let now = 0;
   const operations = new Operations({
-    ...{ nodes: 2, deadlineSeconds: 2, attemptTimeoutSeconds: 1, now: () => now, sleep: () => {}, onAttempt: () => {} },
+    nodes: 2,
+    deadlineSeconds: 2,
+    attemptTimeoutSeconds: 1,
+    now: () => now,
+    sleep: () => {},
+    onAttempt: () => {},
     random: new Random(1, 1),
     tracer: new Tracer(share, (line) => traces.push(JSON.parse(line).spans)),
   });

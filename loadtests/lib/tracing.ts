@@ -39,7 +39,11 @@ export class Tracer {
     const trace = sampled ?? newTraceId();
     const root = { trace, id: spanId(trace, 0), name: 'operation', source: 'k6', from: attempts[0]!.from, to, error };
     const requests = attempts.map(({ node, ...attempt }, place) => ({
-      ...{ trace, id: spanId(trace, place + 1), parent: root.id, name: `request to node ${node}`, source: 'k6' },
+      trace,
+      id: spanId(trace, place + 1),
+      parent: root.id,
+      name: `request to node ${node}`,
+      source: 'k6',
       ...attempt,
     }));
     this.#write(JSON.stringify({ spans: [root, ...requests] }));

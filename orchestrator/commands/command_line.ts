@@ -33,7 +33,9 @@ export async function runCommandLine(createProgram: CreateProgram): Promise<Exit
   guard(signals, (error) => write(`\n${complaint(error)}`));
   let exitCode: ExitCode = EXIT.pass;
   const context = {
-    ...{ ...place, terminal, signals },
+    ...place,
+    terminal,
+    signals,
     systems: await Systems.project(PROJECT_ROOT),
     catalogue: new ScenarioCatalogue(PROJECT_ROOT),
     directories: new RunDirectories(dataDirectory(place, process.env.GAMEDAY_DIRECTORY)),

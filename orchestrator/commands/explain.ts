@@ -38,7 +38,12 @@ export async function explainCommand(
   const now = await currentState(context.directories, alert, rule.expression.text);
   if (flags.json) {
     const documents = named.map(({ name, forMs, labels, annotations, place, expression }) => ({
-      ...{ alert: name, expr: expression.text.trim(), forMs, labels, annotations, place },
+      alert: name,
+      expr: expression.text.trim(),
+      forMs,
+      labels,
+      annotations,
+      place,
     }));
     const more = documents.length > 1 ? { rules: documents } : {};
     printJson(context, { ...documents[0], ...more, runbook, lastDrill: lastDrill ?? null, now: now ?? null });

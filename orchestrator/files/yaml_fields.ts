@@ -92,7 +92,8 @@ export class YamlFields {
     const pairs = new Map<string, Pair>();
     const merged: Node[] = [];
     for (const { key, value } of node.items) {
-      const [name, found] = [this.#resolved(key), this.#resolved(value)];
+      const name = this.#resolved(key);
+      const found = this.#resolved(value);
       if (!isScalar(name))
         this.mistake(node, `${what} has a name that is no text: put what begins with a brace in quotes`);
       else if (name.value !== '<<' || name.type !== 'PLAIN') pairs.set(String(name.value), { key: name, value: found });

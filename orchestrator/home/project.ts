@@ -25,7 +25,8 @@ export function scenarioLoader(
   rules = new HomeRules(root, systems.home),
 ): ScenarioLoader {
   return new ScenarioLoader({
-    ...{ root, home: systems.home },
+    root,
+    home: systems.home,
     systemNames: () => systems.names(),
     manifest: (name) => systems.manifest(name),
     alerts: (manifest) => rules.alerts(manifest),

@@ -30,7 +30,8 @@ export function ofLogRatios(logs: readonly number[], confidence: Confidence = 95
 
 export function estimate(trials: Trials, figure: Figure | 'control', confidence: Confidence = 95): Estimate {
   const cost = (trial: Trial) => Math.log(trial[figure]!) * (figure === 'throughput' ? -1 : 1);
-  const [base, head] = [trials.base.map(cost), trials.head.map(cost)];
+  const base = trials.base.map(cost);
+  const head = trials.head.map(cost);
   if (trials.isPaired)
     return ofLogRatios(
       head.map((each, pair) => each - base[pair]!),

@@ -15,7 +15,10 @@ beforeAll(async () => {
 });
 
 const input = (result: 'pass' | 'fail', more: Partial<ReportInput> = {}): ReportInput => ({
-  ...{ record: syntheticRecord(result), panels: null, load: null, runbooks: new Map() },
+  record: syntheticRecord(result),
+  panels: null,
+  load: null,
+  runbooks: new Map(),
   ...more,
 });
 

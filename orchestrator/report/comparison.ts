@@ -51,7 +51,10 @@ const USUAL_DIFFERENCE = 0.1;
 /** @param b what `a` is compared with: the run before */
 export function compareRuns(a: ReportInput, b: ReportInput): Comparison {
   return {
-    ...{ a, b, setup: setupOf(a.record, b.record), criteria: criteriaOf(a.record, b.record) },
+    a,
+    b,
+    setup: setupOf(a.record, b.record),
+    criteria: criteriaOf(a.record, b.record),
     figures: [...tileFigures(a, b), ...recoveries(a.record, b.record)],
   };
 }
@@ -108,14 +111,18 @@ function criteriaOf(a: RunRecord, b: RunRecord): ComparedCriterion[] {
     (record) => new Map(sortedCriteria(record).map((it) => [`${it.alert} ${expectationOf(it)}`, it])),
   ) as [Map<string, ReturnType<typeof sortedCriteria>[number]>, Map<string, ReturnType<typeof sortedCriteria>[number]>];
   const rows = [...new Set([...ofA.keys(), ...ofB.keys()])].map((key): ComparedCriterion => {
-    const [one, other] = [ofA.get(key), ofB.get(key)];
+    const one = ofA.get(key);
+    const other = ofB.get(key);
     const isWorse = BADNESS[one?.result ?? 'pass'] >= BADNESS[other?.result ?? 'pass'];
     const worse = isWorse ? one : other;
     const reason = one?.result === other?.result || worse?.result === 'pass' ? null : (worse?.reason ?? null);
     return {
-      ...{ alert: (one ?? other)!.alert, expected: expectationOf((one ?? other)!) },
-      ...{ a: one?.result ?? null, b: other?.result ?? null },
-      ...{ worse: reason === null ? null : isWorse ? 'A' : 'B', reason },
+      alert: (one ?? other)!.alert,
+      expected: expectationOf((one ?? other)!),
+      a: one?.result ?? null,
+      b: other?.result ?? null,
+      worse: reason === null ? null : isWorse ? 'A' : 'B',
+      reason,
     };
   });
   return [...rows.filter((row) => row.a !== row.b), ...rows.filter((row) => row.a === row.b)];
@@ -130,12 +137,14 @@ function tileFigures(a: ReportInput, b: ReportInput): ComparedFigure[] {
     return new Map(figures.map((tile) => [tile.title, tile]));
   }) as [Map<string, PanelData>, Map<string, PanelData>];
   return [...new Set([...ofA.keys(), ...ofB.keys()])].flatMap((name) => {
-    const [one, other] = [ofA.get(name), ofB.get(name)];
+    const one = ofA.get(name);
+    const other = ofB.get(name);
     const values = [one && tileValue(one), other && tileValue(other)] as const;
     if (values.every((it) => it?.value === 0)) return [];
     return {
       name: `${name}${objectiveText(one, a.record)}`,
-      ...{ a: one ? tileText(one, a.record) : NONE, b: other ? tileText(other, b.record) : NONE },
+      a: one ? tileText(one, a.record) : NONE,
+      b: other ? tileText(other, b.record) : NONE,
       ...differenceOf(values[0], values[1], (one ?? other)!.unit),
     };
   });
@@ -201,7 +210,8 @@ function recoveries(a: RunRecord, b: RunRecord): ComparedFigure[] {
   ) as [Map<string, number>, Map<string, number>];
   const known = (value: number | undefined) => (value === undefined || Number.isNaN(value) ? null : value);
   return [...new Set([...ofA.keys(), ...ofB.keys()])].map((name) => {
-    const [one, other] = [known(ofA.get(name)), known(ofB.get(name))];
+    const one = known(ofA.get(name));
+    const other = known(ofB.get(name));
     const text = (value: number | null) => (value === null ? NONE : formatSeconds(value));
     return {
       name,

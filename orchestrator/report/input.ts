@@ -57,7 +57,8 @@ export function bannerOf({ record, live }: ReportInput): { readonly word: string
 export function liveSentenceOf(record: RunRecord, { alerts }: NonNullable<ReportInput['live']>): string {
   const named = (wanted: string) =>
     [...new Set(alerts.filter(({ state }) => state === wanted).map(({ name }) => name))].join(', ');
-  const [firing, pending] = [named('firing'), named('pending')];
+  const firing = named('firing');
+  const pending = named('pending');
   return `${progressOf(record, endOf(record))}. ${firing ? `Firing: ${firing}` : 'No alert is firing'}.${pending && ` Pending: ${pending}.`}`;
 }
 
@@ -140,7 +141,8 @@ export function sortedCriteria(record: RunRecord): readonly CriterionResult[] {
   const reasonOf = (criterion: CriterionResult): Reason | null =>
     criterion.result === 'pass' ? null : { text: criterion.reason, result: criterion.result, criterion };
   return [...(record.verdict?.criteria ?? [])].sort((a, b) => {
-    const [one, other] = [reasonOf(a), reasonOf(b)];
+    const one = reasonOf(a);
+    const other = reasonOf(b);
     return ORDER[a.result] - ORDER[b.result] || (one && other ? compareReasons(one, other) : 0);
   });
 }
@@ -188,7 +190,8 @@ export function shownWindowOf(record: RunRecord): { readonly from: number; reado
 
 /** `+0:25 – +0:31`; `+0:25` where that is within a second. */
 export function spanText(span: Span, origin: number): string {
-  const [from, to] = [formatOffset(span.from - origin), formatOffset(span.to - origin)];
+  const from = formatOffset(span.from - origin);
+  const to = formatOffset(span.to - origin);
   return from === to ? from : `${from} – ${to}`;
 }
 

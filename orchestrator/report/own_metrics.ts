@@ -79,7 +79,8 @@ async function panelOf(
     kind === 'p99'
       ? `histogram_quantile(0.99, sum by (node, instance, le) (rate(${name}_bucket{${matcher}}[${range}])))`
       : each;
-  let [query, matrices] = [expr, await api.queryRange(expr, promGrid(window))];
+  let query = expr;
+  let matrices = await api.queryRange(expr, promGrid(window));
   if (matrices.length > LINES_MAX) {
     query = `sum by (node, instance) (${each})`;
     if (kind !== 'p99') matrices = await api.queryRange(query, promGrid(window));

@@ -14,7 +14,9 @@ function compare(
   const [like] = record.verdict!.criteria;
   const criteria = Object.entries(results).map(
     ([alert, result]): CriterionResult => ({
-      ...{ ...like!, alert, result },
+      ...like!,
+      alert,
+      result,
       expect: alert === 'Drilled' ? 'firing' : 'silent',
       ...more,
     }),
@@ -22,7 +24,10 @@ function compare(
   const panel = { title: 'Sync', unit: 's', reduce: 'max', thresholds: [], series: [{ name: '', values: [0.0003] }] };
   const panels = { dashboards: [{ rows: [{ panels: [panel as unknown as PanelData] }] }] } as unknown as Panels;
   const [found] = compareWithReference({
-    ...{ record: { ...record, verdict: { ...record.verdict!, criteria } }, panels, load: null, runbooks: new Map() },
+    record: { ...record, verdict: { ...record.verdict!, criteria } },
+    panels,
+    load: null,
+    runbooks: new Map(),
     reference: {
       rows: [{ test: 'Sync', alerts: ['Slow', 'Wrong'], documented: 0.0001, ...row }],
     },
@@ -32,7 +37,10 @@ function compare(
 
 test('a figure stands beside the published one, with the worst word of the rules on it', () => {
   expect(compare({ Slow: 'pass', Wrong: 'pass' }, { panel: 'Sync' })).toMatchObject({
-    ...{ result: '300 µs', status: 'PASS', baseline: '100 µs', ratio: '3' },
+    result: '300 µs',
+    status: 'PASS',
+    baseline: '100 µs',
+    ratio: '3',
   });
   expect(compare({ Slow: 'pass', Wrong: 'fail' }, { panel: 'Sync' })?.status).toBe('FAIL');
   expect(compare({ Slow: 'inconclusive', Wrong: 'pass' }, { panel: 'Sync' })?.status).toBe('INCONCLUSIVE');

@@ -28,7 +28,10 @@ beforeAll(async () => {
   await writeFile(configFile, judgeConfiguration());
   prometheus = await startPrometheus({
     binary: (await obtain(['prometheus'])).get('prometheus')!.path,
-    ...{ directory: join(directory, 'tsdb'), configFile, logFile: join(directory, 'judge.log'), mode: 'judge' },
+    directory: join(directory, 'tsdb'),
+    configFile,
+    logFile: join(directory, 'judge.log'),
+    mode: 'judge',
   });
 });
 afterAll(async () => {
@@ -104,7 +107,8 @@ test('failed requests are counted by outcome and node, from the first to the las
         { node: '0', count: 7 },
         { node: '1', count: 1 },
       ],
-      ...{ from: from + 2000, to: from + 5000 },
+      from: from + 2000,
+      to: from + 5000,
     },
   ]);
 });

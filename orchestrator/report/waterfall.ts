@@ -25,7 +25,9 @@ export function traceTitle({ trace, from, to, omitted }: Waterfall, origin: numb
 export function rowsOf({ spans, from, to }: Waterfall) {
   const place = (time: number) => Math.min(1, Math.max(0, (time - from) / (to - from || 1)));
   return spans.map((span) => ({
-    ...{ ...span, left: place(span.from), right: place(span.to) },
+    ...span,
+    left: place(span.from),
+    right: place(span.to),
     took: formatSeconds((span.to - span.from) / 1000),
   }));
 }

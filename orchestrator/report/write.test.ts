@@ -45,12 +45,16 @@ test('values that a script wrote are shown without the id of the run', async () 
   const record = syntheticRecord('pass');
   const lost = [{ reason: `"${record.id}-0-52#1" is lost` }];
   const checkers = {
-    ...{ linearizability: null, states: null, problems: {} },
+    linearizability: null,
+    states: null,
+    problems: {},
     durability: { durable: false, writes: 1, keys: 1, lostWrites: 1, lost, seconds: 0 },
   };
   const written = await writeReports({
-    ...{ record: { ...record, checkers } as unknown as RunRecord, runDirectory: directory },
-    ...{ dashboards: [], runbooks: [] },
+    record: { ...record, checkers } as unknown as RunRecord,
+    runDirectory: directory,
+    dashboards: [],
+    runbooks: [],
   });
   expect(await readFile(written.html, 'utf8')).toContain('…-0-52#1&quot; is lost');
 });

@@ -106,7 +106,10 @@ class Observation {
     this.#rehearsal =
       options.routes &&
       new Rehearsal({
-        ...{ binary: tools.get('alertmanager')!.path, routes: options.routes, registry, signal: options.signal },
+        binary: tools.get('alertmanager')!.path,
+        routes: options.routes,
+        registry,
+        signal: options.signal,
         onNotification: (notification) => options.emit({ type: 'notified', notification }),
       });
     this.#metrics = createRunMetrics({
@@ -128,7 +131,11 @@ class Observation {
       probeFile: join(journal.directory.path, 'fsync-probe'),
     });
     this.#faults = new RunFaults({
-      ...{ loaded: options.loaded, root: options.root, seed: options.seed, registry, tools },
+      loaded: options.loaded,
+      root: options.root,
+      seed: options.seed,
+      registry,
+      tools,
       runDirectory: journal.directory.path,
       site: options.site,
       silencers: { orchestrator: () => this.#server!.silence(), load: () => this.#load!.k6!.pause() },
@@ -252,7 +259,10 @@ class Observation {
   #newChain(): LoadChain {
     let clockSteps = 0;
     return new LoadChain({
-      ...{ options: this.#options, journal: this.#journal, registry: this.#registry, tools: this.#tools },
+      options: this.#options,
+      journal: this.#journal,
+      registry: this.#registry,
+      tools: this.#tools,
       targets: this.#cluster!.nodes.map(({ url }) => withCredentials(this.#options.loaded.manifest, url)),
       prometheusUrl: this.#prometheus!.url,
       onSegment: () => this.#saveState(),
@@ -267,8 +277,12 @@ class Observation {
 
   #saveState(): void {
     writeResumeState(this.#journal.directory.path, {
-      ...{ version: 1, plan: this.#cluster!.plan, segment: this.#load!.segment!, traceShare: this.#options.traceShare },
-      ...{ prometheusUrl: this.#prometheus!.url, toxiproxyUrl: this.#faults.toxiproxyUrl },
+      version: 1,
+      plan: this.#cluster!.plan,
+      segment: this.#load!.segment!,
+      traceShare: this.#options.traceShare,
+      prometheusUrl: this.#prometheus!.url,
+      toxiproxyUrl: this.#faults.toxiproxyUrl,
       clockSteps: this.#clock.seen,
     });
   }
@@ -327,8 +341,13 @@ class Observation {
     if (loaded.manifest.checkers === undefined) return;
     const { id, path } = this.#journal.directory;
     const checkers = await runCheckers({
-      ...{ checkers: loaded.manifest.checkers, nodes: this.#cluster!.nodes, clockSteps, signal },
-      ...{ runDirectory: path, runId: id, metrics: this.#metrics.checkers },
+      checkers: loaded.manifest.checkers,
+      nodes: this.#cluster!.nodes,
+      clockSteps,
+      signal,
+      runDirectory: path,
+      runId: id,
+      metrics: this.#metrics.checkers,
       ...segmentFiles(this.#journal.record.load!, loaded.scenario.load.history),
       ranBefore: loaded.manifest.elsewhere !== undefined,
       onProgress: (what) => emit({ type: 'checking', what }),
@@ -399,7 +418,10 @@ class Observation {
     const { path } = this.#journal.directory;
     const onReady = (ready: number, total: number) => emit({ type: 'nodes', ready, total });
     return {
-      ...{ manifest, home, onReady, tools: toolPaths(manifest, this.#tools) },
+      manifest,
+      home,
+      onReady,
+      tools: toolPaths(manifest, this.#tools),
       ...(await this.#earlier()),
       count: processesOf(loaded.scenario),
       hostNodes: loaded.scenario.hostNodes,
@@ -468,7 +490,9 @@ class Observation {
   #noteNodes(): void {
     const isScraped = this.#options.loaded.manifest.metrics !== undefined;
     const nodes = this.#cluster?.nodes.map((node) => ({
-      ...{ index: node.index, url: node.url, ports: node.place.ports },
+      index: node.index,
+      url: node.url,
+      ports: node.place.ports,
       pid: node.pid,
       log: node.logFile === undefined ? undefined : relative(this.#journal.directory.path, node.logFile),
       scraped: isScraped ? undefined : (false as const),

@@ -27,7 +27,9 @@ export async function judgeStage(input: StageInput & { readonly rulesFiles?: rea
   const { record, directory, tools, signal, onProgress, registry, rulesFiles } = input;
   const prometheus = tools.get('prometheus');
   const verdict = await judge({
-    ...{ record, signal, onProgress },
+    record,
+    signal,
+    onProgress,
     rulesFiles,
     runDirectory: directory.path,
     tools: prometheus ? new Map([['prometheus' as const, prometheus]]) : new Map(),
@@ -72,7 +74,9 @@ export async function liveStage(input: Shown, version: number): Promise<string |
 function reportOptions({ directory, root, program, ...input }: Shown, prometheus?: PromApi): ReportOptions {
   const record = inOrder(input.record);
   return {
-    ...{ record, prometheus, program },
+    record,
+    prometheus,
+    program,
     runDirectory: directory.path,
     dashboards: dashboards(root, record),
     ownMetricsOf: hasOwnDashboard(record) ? undefined : record.system,
@@ -106,7 +110,10 @@ function storedOptions({
   registry,
 }: Pick<StageInput, 'directory' | 'tools' | 'signal' | 'registry'>): StoredOptions {
   return {
-    ...{ binary: tools.get('prometheus')!.path, runDirectory: directory.path, name: 'stored-series', signal },
+    binary: tools.get('prometheus')!.path,
+    runDirectory: directory.path,
+    name: 'stored-series',
+    signal,
     environment: registry.environment(),
     onProcess: (pid) => registry.add('prometheus (stored series)', pid),
   };

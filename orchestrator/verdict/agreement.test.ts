@@ -79,7 +79,8 @@ test('a Prometheus that sees samples late and skips evaluations agrees, and one 
   let noticed = 0;
   for (let seed = 1; seed <= 300; seed++) {
     const random = new Prng(seed);
-    const [slack, forMs] = [random.integer(0, 3), random.integer(0, 4) * STEP_MS];
+    const slack = random.integer(0, 3);
+    const forMs = random.integer(0, 4) * STEP_MS;
     let level = false;
     const active = Array.from({ length: 80 }, () => {
       if (random.float() < 0.15) level = !level;

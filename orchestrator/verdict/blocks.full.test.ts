@@ -60,7 +60,8 @@ function openMetrics({ without = [], alerts, missed }: Evidence): string {
   const inside = (second: number, span: Evidence['alerts']): boolean =>
     span !== undefined && second >= span.from && second < span.to;
   const [errors, requests] = [['errors_total'], ['requests_total']].map(() => [] as string[]);
-  let [failed, asked] = [0, 0];
+  let failed = 0;
+  let asked = 0;
   for (let second = 0; second <= HOURS * 3600; second += STEP_S) {
     asked += 100 * STEP_S;
     if (inside(second, BAD)) failed += 20 * STEP_S;
@@ -117,13 +118,11 @@ async function judgeRun(
 ) {
   const to = o.to ?? SILENT.from;
   const record = await writeRecord(directory, {
-    ...{
-      criteria,
-      startedAt: at(0),
-      loading: { from: at(600), to: at(to - 60) },
-      settledAt: at(to),
-      nodeUrls: ['http://127.0.0.1:8080'],
-    },
+    criteria,
+    startedAt: at(0),
+    loading: { from: at(600), to: at(to - 60) },
+    settledAt: at(to),
+    nodeUrls: ['http://127.0.0.1:8080'],
     changes: { faults: o.faults ?? [] },
   });
   return judge({

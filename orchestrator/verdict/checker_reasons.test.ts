@@ -28,12 +28,13 @@ test('a run without checkers is left as it is', () => {
 
 const raisedBy = (checker: string, result: CriterionResult['result'], reason: string) =>
   ({
-    ...{ alert: 'A', result, reason, expr: `gameday_checker_pending{checker="${checker}"}` },
-    ...{
-      firing: [{ from: 40_000, to: 43_000, labels: {}, peak: 1 }],
-      window: { from: 0, to: 45_000 },
-      faultsActive: [],
-    },
+    alert: 'A',
+    result,
+    reason,
+    expr: `gameday_checker_pending{checker="${checker}"}`,
+    firing: [{ from: 40_000, to: 43_000, labels: {}, peak: 1 }],
+    window: { from: 0, to: 45_000 },
+    faultsActive: [],
   }) as unknown as CriterionResult;
 
 const run = (checkers: object) =>

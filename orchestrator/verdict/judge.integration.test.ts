@@ -248,7 +248,8 @@ test('an alert that saw recorded series late is judged all the same', async () =
   const { result, firing, alertsSeries, window } = find(criteria, BEHIND);
   const later = firing.map(({ from, to, ...rest }) => ({
     ...rest,
-    ...{ from: from + 2 * INTERVAL_MS, to: to + 2 * INTERVAL_MS },
+    from: from + 2 * INTERVAL_MS,
+    to: to + 2 * INTERVAL_MS,
   }));
   expect(shown(later, window).length).toBeGreaterThan(10);
   expect(shown(alertsSeries, window)).toEqual(shown(later, window));
@@ -345,7 +346,10 @@ test('an interruption ends the judgement and its process', async () => {
   const aborter = new AbortController();
   let pid = 0;
   const judging = judge({
-    ...{ record, runDirectory: directory, tools: tools(), signal: aborter.signal },
+    record,
+    runDirectory: directory,
+    tools: tools(),
+    signal: aborter.signal,
     onProcess: (id) => {
       pid = id;
     },

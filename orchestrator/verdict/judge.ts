@@ -218,7 +218,11 @@ async function asItWas(
       : { machine: await machineSeries(api, window, !record.nodes.some(({ pid }) => pid !== undefined)) }),
   };
   return {
-    ...{ api, rules, live, data, run },
+    api,
+    rules,
+    live,
+    data,
+    run,
     ...(observed && { observed: new ObservedSystem({ api, rules, data, window, standIns: observed.standIns }) }),
     onProgress,
   };
@@ -339,7 +343,8 @@ class Trial {
     if ('because' in observed) return { rule: ruleFacts(rule, 0), observed, run };
     const { facts, observation } = observed.value;
     if (system === undefined) return { rule: facts, observed: observation, run };
-    const [unmatched, scrapeGaps] = [await system.unmatched(rule), await system.scrapeGaps(rule)];
+    const unmatched = await system.unmatched(rule);
+    const scrapeGaps = await system.scrapeGaps(rule);
     return { rule: facts, observed: { ...observation, ...unmatched }, run: { ...run, scrapeGaps } };
   }
 }

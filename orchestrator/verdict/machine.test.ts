@@ -62,7 +62,12 @@ function judged(annotations: Record<string, string>, ...more: (typeof fired)[]) 
     { alert: 'A', expect: 'silent' },
     { ...facts, annotations },
     {
-      ...{ life, recorded: [], disagreement: null, missing: [], evidence: [], missedEvaluations: [] },
+      life,
+      recorded: [],
+      disagreement: null,
+      missing: [],
+      evidence: [],
+      missedEvaluations: [],
       grid: { fromMs: 0, toMs: 70_000, stepMs: 1000 },
     },
     { ...run, scrapeGaps: [], scrapeIntervalMs: 1000, interrupted: false, machine: BUSY },

@@ -67,7 +67,8 @@ export function starvation(machine: MachineSeries, span: Span, faults: readonly 
 }
 
 function busy(machine: MachineSeries, span: Span, from: { readonly waiting: number; readonly others: number }) {
-  const [waiting, others] = [usual(machine.waiting, span), usual(machine.others, span)];
+  const waiting = usual(machine.waiting, span);
+  const others = usual(machine.others, span);
   return waiting >= from.waiting && others >= from.others
     ? `other programs used ${percent(others)} of the processors, and the run's processes waited ${percent(waiting)} of the time for one`
     : null;

@@ -94,7 +94,11 @@ test('a native histogram of an answer becomes the stored one', () => {
     ],
   });
   expect(histogram).toEqual({
-    ...{ schema: 2, count: 10.5, sum: 12, zeroThreshold: 0.001, zeroCount: 2 },
+    schema: 2,
+    count: 10.5,
+    sum: 12,
+    zeroThreshold: 0.001,
+    zeroCount: 2,
     positiveSpans: [
       { offset: 0, length: 2 },
       { offset: 7, length: 1 },
@@ -121,7 +125,8 @@ test('more results at once than the limit of the group allows are none, as for P
   const { alerts } = parseRules([{ name: 'x.yml', text }], 1000);
   const results = (...times: number[]) =>
     times.map((time) => ({ labels: {}, points: [[time, 1]] as const, histograms: [] }));
-  const [[limited], [free]] = [alerts.get('A')!, alerts.get('B')!];
+  const [limited] = alerts.get('A')!;
+  const [free] = alerts.get('B')!;
   expect(() => refuseOverLimit(limited!, results(1000, 1000))).toThrow('more than 1 results at once');
   expect(() => refuseOverLimit(limited!, results(1000, 2000))).not.toThrow();
   expect(() => refuseOverLimit(free!, results(1000, 1000))).not.toThrow();

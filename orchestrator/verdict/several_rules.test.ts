@@ -9,17 +9,29 @@ const RUN: RunFacts = {
   window: { from: 0, to: s(70) },
   loading: { from: 0, to: s(60) },
   faults: [{ name: 'kill', from: s(20), to: s(30) }],
-  ...{ objectives: {}, scrapeGaps: [], interrupted: false, scrapeIntervalMs: 1000 },
+  objectives: {},
+  scrapeGaps: [],
+  interrupted: false,
+  scrapeIntervalMs: 1000,
 };
 const RULE: RuleFacts = {
-  ...{ expr: 'x > 1', forMs: s(3), keepFiringForMs: 0, spanMs: s(5), intervalMs: s(1), lowIsBad: false },
-  ...{ labels: {}, annotations: {} },
+  expr: 'x > 1',
+  forMs: s(3),
+  keepFiringForMs: 0,
+  spanMs: s(5),
+  intervalMs: s(1),
+  lowIsBad: false,
+  labels: {},
+  annotations: {},
 };
 const QUIET: Observation = {
   grid: { fromMs: s(-5), toMs: s(70), stepMs: s(1) },
   life: { pending: [], firing: [] },
   evidence: [[{ from: s(-5), to: s(71) }]],
-  ...{ recorded: [], disagreement: null, missing: [], missedEvaluations: [] },
+  recorded: [],
+  disagreement: null,
+  missing: [],
+  missedEvaluations: [],
 };
 const fired = (from: number, to: number): Interval => ({ from: s(from), to: s(to), labels: { i: 'a' }, peak: 7 });
 

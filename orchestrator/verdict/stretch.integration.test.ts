@@ -41,7 +41,10 @@ async function storeRun<T>(failed: (second: number) => number, work: (api: PromA
   const configFile = join(directory, 'store.yml');
   await writeFile(configFile, judgeConfiguration());
   const prometheus = await startPrometheus({
-    ...{ binary, configFile, directory: join(directory, 'tsdb'), mode: 'judge' as const },
+    binary,
+    configFile,
+    directory: join(directory, 'tsdb'),
+    mode: 'judge' as const,
     logFile: join(directory, 'logs/store.log'),
   });
   const series = (name: string, labels: object, value: (second: number) => number) => ({
@@ -97,7 +100,9 @@ async function verdict(criteria: Criterion[]) {
   const healthy = { name: 'outage', kind: 'pause' as const, target: 'all' };
   const fault = { ...healthy, injectedAt: at(OUTAGE.from), healedAt: at(OUTAGE.to), recoveredAt: at(OUTAGE.to) };
   const record = await writeRecord(directory, {
-    ...{ criteria, startedAt, nodeUrls: [] },
+    criteria,
+    startedAt,
+    nodeUrls: [],
     loading: { from: startedAt, to: at(SECONDS) },
     settledAt: at(SECONDS),
     changes: { faults: [fault] },

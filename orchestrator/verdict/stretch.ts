@@ -113,7 +113,10 @@ export async function withStretchedSeries<T>(
     const configFile = join(directory, 'prometheus.yml');
     await writeFile(configFile, judgeConfiguration());
     const prometheus = await startPrometheus({
-      ...{ binary: options.binary, configFile, directory: join(directory, 'tsdb'), mode: 'judge' as const },
+      binary: options.binary,
+      configFile,
+      directory: join(directory, 'tsdb'),
+      mode: 'judge' as const,
       logFile: join(options.runDirectory, RUN_FILES.logs, `${options.name}-${stretch.factor}.log`),
       signal: options.signal,
       environment: options.environment,

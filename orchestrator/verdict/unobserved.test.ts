@@ -26,7 +26,11 @@ test('a rule that could not be asked may have fired; one that nobody can judge c
 test('an alert that fires though some of its series are missing is not left open; one without any is', () => {
   const seen = {
     life: { pending: [], firing: [{ from: 5000, to: 9000, labels: {}, peak: 7 }] },
-    ...{ recorded: [], disagreement: null, missing: [], evidence: [], missedEvaluations: [] },
+    recorded: [],
+    disagreement: null,
+    missing: [],
+    evidence: [],
+    missedEvaluations: [],
     grid: { fromMs: 0, toMs: 70_000, stepMs: 1000 },
     unmatched: ['maintenance_mode'],
   };

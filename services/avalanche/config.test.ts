@@ -12,7 +12,9 @@ test('a process alone, and one of three', () => {
   expect(parseAvalancheConfig([...needed, ...three, '--process', '1'], {})).toMatchObject({
     kind: 'config',
     config: {
-      ...{ processes: 3, peerPort: 9091, dataDirectory: expect.stringMatching(/\/data\/avalanche_1$/) },
+      processes: 3,
+      peerPort: 9091,
+      dataDirectory: expect.stringMatching(/\/data\/avalanche_1$/),
       peers: [
         { process: 0, address: '127.0.0.1:9090' },
         { process: 2, address: '127.0.0.1:9092' },

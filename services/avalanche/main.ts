@@ -28,7 +28,9 @@ await runProgram({
 async function open(config: AvalancheConfig, { version, logger, lifecycle, onFailure }: Running): Promise<void> {
   const instance = String(config.nodeId);
   const telemetry = await startTelemetry({
-    ...{ endpoint: config.otlpEndpoint ?? null, ratio: config.traceRatio, logger },
+    endpoint: config.otlpEndpoint ?? null,
+    ratio: config.traceRatio,
+    logger,
     service: { name: 'gameday-avalanche', instance, version },
   });
   lifecycle.opened('telemetry', () => telemetry.stop());
@@ -39,7 +41,11 @@ async function open(config: AvalancheConfig, { version, logger, lifecycle, onFai
   if (faults !== null)
     logger.warn({ seed: random.seed }, 'faults can be injected at this process: PUT /_gameday/faults');
   const node = await AvalancheNode.open(config, {
-    ...{ logger, metrics, version, random, onFailure },
+    logger,
+    metrics,
+    version,
+    random,
+    onFailure,
     openTransport: await chooseTransport(config.transport, config.natsUrl),
     decorators: faults?.decorators,
   });

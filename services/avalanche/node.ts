@@ -93,7 +93,12 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       if (config.peers.length > 0)
         parts.logger.info({ processes, shared: sharedDirectory }, 'waiting for all processes');
       const validators = await openValidators({
-        ...{ process, processes, hostNodes, dataDirectory, sharedDirectory, share },
+        process,
+        processes,
+        hostNodes,
+        dataDirectory,
+        sharedDirectory,
+        share,
         withinMs: joinSeconds * 1000,
       });
       archive = await Archive.open(`${dataDirectory}/archive`, {
@@ -139,8 +144,17 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     );
     const observation = new Observation(metrics);
     this.#host = new Host({
-      ...{ validators, parameters, recovered, archive, tolerantArchive: this.#tolerantArchive, verifier, outbox },
-      ...{ accepting, random: parts.random, deliver: decorators?.deliver, hinder: decorators?.hinder },
+      validators,
+      parameters,
+      recovered,
+      archive,
+      tolerantArchive: this.#tolerantArchive,
+      verifier,
+      outbox,
+      accepting,
+      random: parts.random,
+      deliver: decorators?.deliver,
+      hinder: decorators?.hinder,
       onFailure: (error) => {
         // All that is under way fails as well; and what is under way at the end finds the archive closed.
         if (this.#hasFailed || this.#isClosing) return;
@@ -158,13 +172,20 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       onMessageRefused: (process, reason, problem) => this.#onMessageRefused(process, reason, problem),
     });
     this.#clients = new Clients({
-      ...{ host: this.#host, transactions: this.#transactions, verifier, metrics },
-      ...{ unfinishedMax: config.unfinishedMax, rememberedMax: config.rememberedMax },
+      host: this.#host,
+      transactions: this.#transactions,
+      verifier,
+      metrics,
+      unfinishedMax: config.unfinishedMax,
+      rememberedMax: config.rememberedMax,
     });
     parts.metrics.beforeScrape(() => observation.showDisk(config.dataDirectory));
     parts.metrics.beforeScrape(() =>
       observation.show({
-        ...{ host: this.#host, transactions: this.#transactions, outbox, verifier },
+        host: this.#host,
+        transactions: this.#transactions,
+        outbox,
+        verifier,
         peers: this.peers(),
       }),
     );
@@ -233,7 +254,11 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
 
   peers(): readonly PeerView[] {
     return (this.#transport?.peers() ?? []).map(({ process, address, connected, group, protocol }) => ({
-      ...{ process, address, connected, group, protocol },
+      process,
+      address,
+      connected,
+      group,
+      protocol,
     }));
   }
 
@@ -277,7 +302,11 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     const { logger } = this.#parts;
     const { receivedBytes } = this.#opened.metrics;
     this.#transport = await this.#parts.openTransport({
-      ...{ process, host, port: peerPort, peers, logger },
+      process,
+      host,
+      port: peerPort,
+      peers,
+      logger,
       directory: `${sharedDirectory}/authority`,
       onFrame: (peer, frame) => {
         receivedBytes.inc(frame.length);

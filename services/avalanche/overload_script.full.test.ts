@@ -25,7 +25,8 @@ async function load(statuses: readonly number[], shape: object) {
     response.writeHead(status).end(JSON.stringify(body));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const [transactions, summary] = [join(directory, 'transactions'), join(directory, 'summary.json')];
+  const transactions = join(directory, 'transactions');
+  const summary = join(directory, 'summary.json');
   writeFileSync(transactions, Array.from({ length: 1000 }, (_, line) => line).join('\n'));
   const input = {
     runId: 'test',

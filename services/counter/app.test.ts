@@ -34,7 +34,8 @@ beforeEach(async () => {
     ready: () => ({ ready: true }),
   };
   app = await createCounterApp({
-    ...{ config: { nodeId: 1, adminToken: null, requestsMax: 10 }, node },
+    config: { nodeId: 1, adminToken: null, requestsMax: 10 },
+    node,
     logger: createLogger({ level: 'silent', bindings: {} }),
     metrics: createMetrics({ info: { system: 'counter', node: '1', version: '0' }, runtime: false }),
   });

@@ -22,7 +22,9 @@ await runProgram({
 async function open(config: CounterConfig, { version, logger, lifecycle, onFailure }: Running): Promise<void> {
   const instance = String(config.nodeId);
   const telemetry = await startTelemetry({
-    ...{ endpoint: config.otlpEndpoint ?? null, ratio: config.traceRatio, logger },
+    endpoint: config.otlpEndpoint ?? null,
+    ratio: config.traceRatio,
+    logger,
     service: { name: 'gameday-counter', instance, version },
   });
   lifecycle.opened('telemetry', () => telemetry.stop());
@@ -32,7 +34,10 @@ async function open(config: CounterConfig, { version, logger, lifecycle, onFailu
   });
   const faults = config.adminToken === null ? null : createFaults(logger, metrics);
   const node = await CounterNode.open(config, {
-    ...{ logger, metrics, version, onFailure },
+    logger,
+    metrics,
+    version,
+    onFailure,
     decorators: faults?.decorators,
   });
   lifecycle.opened('node', () => node.close());

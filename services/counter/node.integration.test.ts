@@ -45,7 +45,8 @@ describe('three nodes', () => {
   });
 
   test('a repeated operation counts once, at whichever node; its key is for nothing else', async () => {
-    const [one, other] = [node(0, 'keys'), node(1, 'keys')];
+    const one = node(0, 'keys');
+    const other = node(1, 'keys');
     await Promise.all([one.ready(), other.ready()]);
     const headers = { 'idempotency-key': 'order 7' };
     // Both at once: neither knows of the other's.
@@ -268,7 +269,8 @@ test('a new node begins with the newest snapshot that it can read; the stream ke
 
 test('a node that is silent for long is retired; when it wakes it begins a new life, and its clients notice nothing', async () => {
   const flags = { 'retire-seconds': 1, 'lease-seconds': 1 };
-  const [one, other] = [node(0, 'retired', flags), node(1, 'retired', flags)];
+  const one = node(0, 'retired', flags);
+  const other = node(1, 'retired', flags);
   await Promise.all([one.ready(), other.ready()]);
   await other.add('c', 5);
   const actor = async () => (await one.status()).actors.find(({ node_id }) => node_id === 1)!;

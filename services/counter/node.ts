@@ -76,11 +76,16 @@ export class CounterNode implements CounterNodeApi {
     this.#owner = opened.owner;
     const replica = new Replica();
     this.#author = new Author<PendingOperation>({
-      ...{ node: config.nodeId, life: this.#life, replica },
+      node: config.nodeId,
+      life: this.#life,
+      replica,
       settle: (operation, outcome) => operation.settle?.(outcome),
     });
     this.#reader = new Reader(replica, {
-      ...{ node: config.nodeId, author: this.#author, logger: parts.logger, metrics: this.#metrics },
+      node: config.nodeId,
+      author: this.#author,
+      logger: parts.logger,
+      metrics: this.#metrics,
       snapshotMessages: config.snapshotMessages,
       onApplied: () => this.#schedule(),
       onSnapshot: (...snapshot) => this.#session?.storeSnapshot(...snapshot),
@@ -108,7 +113,8 @@ export class CounterNode implements CounterNodeApi {
   async add(name: string, amount: number, options: RequestOptions): Promise<CounterAnswer> {
     const { idempotencyKey } = options;
     const operation: Operation = {
-      ...{ name, amount },
+      name,
+      amount,
       key: idempotencyKey === undefined ? undefined : wordsOf(idempotencyKey, name, amount),
     };
     try {
@@ -137,7 +143,8 @@ export class CounterNode implements CounterNodeApi {
     }
     const { pending, answer } = awaitOutcome(
       {
-        ...{ operation, options },
+        operation,
+        options,
         value: () => this.#valueOf(name),
         withdraw: (it) => this.#author.withdraw(it),
       },
@@ -217,7 +224,11 @@ export class CounterNode implements CounterNodeApi {
     while (!this.#isClosing) {
       try {
         this.#session = await Session.open(this.#config, {
-          ...{ owner: this.#owner, life: this.#life, reader: this.#reader, logger, metrics: this.#metrics },
+          owner: this.#owner,
+          life: this.#life,
+          reader: this.#reader,
+          logger,
+          metrics: this.#metrics,
           onFailure,
           onUsable: () => this.#schedule(),
           // The last publication may be lost.
@@ -350,7 +361,8 @@ function wordsOf(key: string, name: string, amount: number): KeyWords {
 
 /** Index of the first name after this one. */
 function firstAfter(names: readonly string[], after: string): number {
-  let [low, high] = [0, names.length];
+  let low = 0;
+  let high = names.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (names[middle]! <= after) low = middle + 1;

@@ -218,7 +218,8 @@ export class Session {
   async #examine(): Promise<Extent | null> {
     const { reader } = this.#options;
     // The node reads on while it waits for the answer.
-    const [sequence, storedMs] = [reader.replica.sequence, reader.storedMs];
+    const sequence = reader.replica.sequence;
+    const storedMs = reader.storedMs;
     const extent = await this.#stream.extent();
     const { stream } = this.#config;
     if (extent === null) {

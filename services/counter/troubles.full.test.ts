@@ -59,7 +59,9 @@ test('a node waits while the server that has JetStream is away behind a leaf nod
   const hub = await cluster.serve({ server_name: 'hub', jetstream: remote, leafnodes: { listen } });
   await hub.kill('SIGTERM');
   const leaf = await cluster.serve({
-    ...{ server_name: 'leaf', jetstream: false, default_js_domain: { $G: 'hub' } },
+    server_name: 'leaf',
+    jetstream: false,
+    default_js_domain: { $G: 'hub' },
     leafnodes: { remotes: [{ url: `nats://${listen}` }], reconnect: 1 },
   });
   const only = cluster.node(0, 'leaf', { nats: leaf.address });
@@ -118,7 +120,8 @@ test('what JetStream refuses will certainly not count, and the node is not ready
 
 describe('messages that are deleted in the middle of the stream', () => {
   test('are in a snapshot of the nodes that have read them, and new nodes begin with it', async () => {
-    const [one, other] = [cluster.node(0, 'hole'), cluster.node(1, 'hole')];
+    const one = cluster.node(0, 'hole');
+    const other = cluster.node(1, 'hole');
     await Promise.all([one.ready(), other.ready()]);
     for (let i = 0; i < 5; i++) {
       await one.add('c', 1);
@@ -148,8 +151,12 @@ describe('messages that are deleted in the middle of the stream', () => {
 
 test('the size of messages has a limit while there is no connection, too', async () => {
   const stream = await DeltaStream.open({
-    ...{ servers: [cluster.nats.address], natsUser: undefined, natsPassword: undefined },
-    ...{ stream: 'closed', streamReplicas: 1, nodeId: 0 },
+    servers: [cluster.nats.address],
+    natsUser: undefined,
+    natsPassword: undefined,
+    stream: 'closed',
+    streamReplicas: 1,
+    nodeId: 0,
   });
   const { bytesMax } = stream;
   await stream.close();

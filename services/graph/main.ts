@@ -22,7 +22,9 @@ await runProgram({
 async function open(config: GraphConfig, { version, logger, lifecycle, onFailure }: Running): Promise<void> {
   const instance = config.nodeId;
   const telemetry = await startTelemetry({
-    ...{ endpoint: config.otlpEndpoint ?? null, ratio: config.traceRatio, logger },
+    endpoint: config.otlpEndpoint ?? null,
+    ratio: config.traceRatio,
+    logger,
     service: { name: 'gameday-graph', instance, version },
   });
   lifecycle.opened('telemetry', () => telemetry.stop());
@@ -30,7 +32,10 @@ async function open(config: GraphConfig, { version, logger, lifecycle, onFailure
   const faults = config.adminToken === null ? null : createFaults(logger, metrics);
   const { GraphNode } = await greeted(logger, () => import('./node.ts'));
   const node = await GraphNode.open(config, {
-    ...{ logger, metrics, version, onFailure },
+    logger,
+    metrics,
+    version,
+    onFailure,
     decorators: faults?.decorators,
   });
   lifecycle.opened('node', () => node.close());

@@ -114,16 +114,14 @@ export class GraphNode implements GraphNodeApi {
     this.#history = opened.history;
     this.#stored = stored;
     this.#synchroniser = new Synchroniser({
-      ...{
-        name: config.nodeId,
-        relays: config.relays,
-        relayToken: config.relayToken,
-        retentionSeconds: config.retentionSeconds,
-        stored,
-        hashText,
-        logger,
-        metrics,
-      },
+      name: config.nodeId,
+      relays: config.relays,
+      relayToken: config.relayToken,
+      retentionSeconds: config.retentionSeconds,
+      stored,
+      hashText,
+      logger,
+      metrics,
       decorators,
     });
     this.#writer = new Writer({

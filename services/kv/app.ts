@@ -36,8 +36,13 @@ export async function createKvApp({
   const node = faults === null ? honest : misbehaving(honest, faults.misbehaves);
   const { bodyBytesMax, requestsMax, nodeId } = config;
   const app = await createApp({
-    ...{ logger, metrics, tracing, ready: () => node.ready() },
-    ...{ bodyBytesMax, requestsMax, nodeId },
+    logger,
+    metrics,
+    tracing,
+    ready: () => node.ready(),
+    bodyBytesMax,
+    requestsMax,
+    nodeId,
   });
   addWriteRoutes(app, node);
   addReadRoutes(app, node);

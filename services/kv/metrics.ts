@@ -25,7 +25,8 @@ export type KvMetrics = ReturnType<typeof createKvMetrics>;
 export function createKvMetrics(metrics: Metrics) {
   const raft = createRaftMetrics(metrics);
   showAllSeries(raft);
-  const [wal, store] = [createWalMetrics(metrics), createStoreMetrics(metrics)];
+  const wal = createWalMetrics(metrics);
+  const store = createStoreMetrics(metrics);
   const { beforeScrape, tally, samples } = metrics;
   /** The series that writes change. */
   const frequent = {

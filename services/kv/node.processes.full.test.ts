@@ -235,12 +235,14 @@ test('an idle cluster does next to nothing', async () => {
   const cpu = () => Promise.all(nodes.map((node) => node.metric('process_cpu_seconds_total')));
   const synced = () => Promise.all(nodes.map((node) => node.metric('kv_wal_bytes_written_total')));
   const wakings = () => Promise.all(nodes.map(({ child }) => wakingsOf(child.pid!)));
-  const [cpuBefore, syncedBefore] = [await cpu(), await synced()];
+  const cpuBefore = await cpu();
+  const syncedBefore = await synced();
   const wakingsBefore = await wakings();
   const seconds = 4;
   await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
   const wakingsAfter = await wakings();
-  const [cpuAfter, syncedAfter] = [await cpu(), await synced()];
+  const cpuAfter = await cpu();
+  const syncedAfter = await synced();
   for (const i of nodes.keys()) expect((cpuAfter[i]! - cpuBefore[i]!) / seconds).toBeLessThan(0.15);
   // However busy the machine: a heartbeat and its answer every 200 ms, and one look around; not each of Raft's 50 ticks a second.
   for (const i of nodes.keys()) expect((wakingsAfter[i]! - wakingsBefore[i]!) / seconds).toBeLessThan(45);

@@ -71,8 +71,13 @@ export class Conspiracy {
       return place < 0 ? null : place % 2 === 0 ? 0 : 1;
     });
     this.#scheduler = new Scheduler({
-      ...{ setup, schedule: this.#adversary.schedule, electorate: this.#electorate, processes: this.processes },
-      ...{ insight: this.#insight, random: this.#random, sides: this.#sides },
+      setup,
+      schedule: this.#adversary.schedule,
+      electorate: this.#electorate,
+      processes: this.processes,
+      insight: this.#insight,
+      random: this.#random,
+      sides: this.#sides,
     });
     this.steering = this.#adversary.schedule === 'steer' ? new Steering(this.#insight, this.#adversary.nodes) : null;
   }

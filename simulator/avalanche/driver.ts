@@ -40,7 +40,9 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     const { processes, secondFaces } = this.#conspiracy;
     for (const nodes of processes) for (const index of nodes) this.#firsts[index] = nodes[0]!;
     const parts: NodeParts = {
-      ...{ setup, variation, firsts: this.#firsts },
+      setup,
+      variation,
+      firsts: this.#firsts,
       makeCore: (node) => this.#makeCore(node),
       send: (from, to, letter) => this.#send(from, to, letter, world.now, this.#conspiracy.delay(from, to, letter)),
       stepped: (node, output) => this.#stepped(node, output),
@@ -208,7 +210,9 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     const { rules, remembers, votesMissing = 0 } = this.#variation;
     const planned = this.#plan.setup.core;
     const config = {
-      ...{ ...planned, index: node.index, nodes: node.nodes },
+      ...planned,
+      index: node.index,
+      nodes: node.nodes,
       alphaPreference: planned.alphaPreference - votesMissing,
       alphaConfidence: planned.alphaConfidence - votesMissing,
     };

@@ -136,7 +136,8 @@ export class Insight {
     const inputs = inputsOf(transaction);
     const rivals = new Set(inputs.flatMap((input) => this.#spenders.get(input) ?? []));
     const seen: Seen = {
-      ...{ transaction, place: null },
+      transaction,
+      place: null,
       rivals: [...rivals].map((rival) => rival.transaction.id),
       isBait: ![...rivals].some(({ isBait }) => isBait),
     };

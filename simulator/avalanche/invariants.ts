@@ -176,7 +176,8 @@ export class Invariants {
       this.#rejected.set(transaction.id, index);
     }
     for (const input of inputsOf(transaction)) {
-      const [accepted, final] = [this.#acceptedSpenders.get(input), this.#finals.get(input)];
+      const accepted = this.#acceptedSpenders.get(input);
+      const final = this.#finals.get(input);
       if (accepted !== undefined && final !== undefined && final.transaction !== accepted)
         this.#isReversed(accepted, `its rival ${final.transaction} is final at node ${final.by}`);
     }

@@ -73,9 +73,15 @@ const KINDS: readonly Kind[] = [
 
 const USUAL = [4, 4, 4, 5, 6, 7, 7, 8, 10, 13];
 const SIZES: Readonly<Record<Kind, readonly number[]>> = {
-  ...{ faults: USUAL, adaptive: USUAL, acceptance: [7, 7, 7, 8, 8, 13], sybils: [8, 12] },
-  ...{ steered: [4, 5, 7, 7, 7, 8, 10, 13], absence: [4, 4, 5, 7] },
-  ...{ silence: [3, 4, 5, 6, 7, 8, 9], twins: [3, 6, 6, 9], fork: [4, 7, 10] },
+  faults: USUAL,
+  adaptive: USUAL,
+  acceptance: [7, 7, 7, 8, 8, 13],
+  sybils: [8, 12],
+  steered: [4, 5, 7, 7, 7, 8, 10, 13],
+  absence: [4, 4, 5, 7],
+  silence: [3, 4, 5, 6, 7, 8, 9],
+  twins: [3, 6, 6, 9],
+  fork: [4, 7, 10],
 };
 
 function generateAdversary(random: Prng, kind: Kind, nodes: number): Adversary | null {

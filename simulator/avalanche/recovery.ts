@@ -22,7 +22,8 @@ export function recover(
     const certificates = archive.certificates(node.height + 1);
     if (certificates.length === 0)
       return {
-        ...{ ...restored, chain: node.snapshot() },
+        ...restored,
+        chain: node.snapshot(),
         certificates: archive.certificates(Math.max(1, node.height - RECENT_HEIGHTS_MAX + 1)),
       };
     const steps = replay(node, certificates, 2 * config.repeatTicks);

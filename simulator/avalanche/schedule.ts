@@ -40,7 +40,8 @@ export class Scheduler {
     this.#victim = sides.indexOf(0);
     let stake = 0;
     for (const nodes of processes) {
-      const [index, each] = [nodes[0]!, electorate.stakeOf(nodes)];
+      const index = nodes[0]!;
+      const each = electorate.stakeOf(nodes);
       if (sides[index] === null || 3 * (stake + each) > 2 * electorate.total) continue;
       stake += each;
       this.#deceived.add(index);

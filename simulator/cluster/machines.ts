@@ -59,7 +59,8 @@ export class Machines {
   }
 
   runUntil(endUs: Micros): void {
-    const [wheel, hashes] = [this.#wheel, this.#hashes];
+    const wheel = this.#wheel;
+    const hashes = this.#hashes;
     while (wheel.next(endUs)) {
       const { code, value, reference } = wheel;
       const machine = (code >> 4) & NOBODY;

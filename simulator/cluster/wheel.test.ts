@@ -3,7 +3,8 @@ import { Prng } from '../../kit/prng.ts';
 import { SLOT_US, Wheel } from './wheel.ts';
 
 test('every event comes once, within a slot of its time: in crowded slots, and many laps ahead', () => {
-  const [wheel, random] = [new Wheel(), new Prng(1)];
+  const wheel = new Wheel();
+  const random = new Prng(1);
   const times: number[] = [];
   const add = () => {
     const atUs = wheel.now + random.integer(0, random.pick([1, 100, 1e6, 1e7]));

@@ -111,7 +111,8 @@ export class Wheel {
   }
 
   #grow(): void {
-    const [fields, nextBlocks] = [this.#fields, this.#nextBlocks];
+    const fields = this.#fields;
+    const nextBlocks = this.#nextBlocks;
     const blocks = Math.max(64, 2 * nextBlocks.length);
     this.#fields = new Int32Array(3 * BLOCK * blocks);
     this.#fields.set(fields);

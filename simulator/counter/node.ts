@@ -151,8 +151,13 @@ export class SimulatedNode {
     if (member?.index === undefined) return;
     const bytes = new Uint8Array(encodeMessage({ kind: 'retire', node, actor: member.actor }));
     this.#world.send(this.number, SERVER, {
-      ...{ type: 'publish', from: this.number, ticket: -1, subject: node },
-      ...{ after: member.last, id: `retire ${member.actor} by ${this.number} after ${member.last}`, bytes },
+      type: 'publish',
+      from: this.number,
+      ticket: -1,
+      subject: node,
+      after: member.last,
+      id: `retire ${member.actor} by ${this.number} after ${member.last}`,
+      bytes,
     });
   }
 
@@ -166,11 +171,9 @@ export class SimulatedNode {
     this.replica = new Replica(this.#keysMax());
     this.#inbox = new Inbox(0);
     this.#author = new Author({
-      ...{
-        node: this.number,
-        life: `${this.number}.${++this.#lives}`,
-        replica: this.replica,
-      },
+      node: this.number,
+      life: `${this.number}.${++this.#lives}`,
+      replica: this.replica,
       settle: (operation, outcome) => operation.answer(outcome),
     });
     const isKnown = this.#variation.knowsJournal !== false;
@@ -197,7 +200,10 @@ export class SimulatedNode {
     this.#sentAt = this.#world.now;
     this.#ticket += 1;
     this.#world.send(this.number, SERVER, {
-      ...{ type: 'publish', from: this.number, ticket: this.#ticket, subject: this.number },
+      type: 'publish',
+      from: this.number,
+      ticket: this.#ticket,
+      subject: this.number,
       ...publication,
     });
   }

@@ -11,8 +11,12 @@ const COUNTERS_MAX = 12;
 
 export function generateCounterPlan(seed: number): CounterPlan {
   return generateStarPlan(seed, {
-    ...{ name: 'counter', spanUs: SPAN_US, faultsMax: 7 },
-    ...{ setup: generateSetup, operations: generateOperations, fault: generateFault },
+    name: 'counter',
+    spanUs: SPAN_US,
+    faultsMax: 7,
+    setup: generateSetup,
+    operations: generateOperations,
+    fault: generateFault,
   });
 }
 
@@ -36,7 +40,8 @@ function generateOperations(random: Prng): CounterOperation[] {
   const at = () => START_US + (isBurst ? 500 * MS * random.integer(0, 12) : random.integer(0, SPAN_US));
   const node = (): Target => ({ role: 'follower', nth: random.integer(0, 60) });
   const adds = Array.from({ length: counters * DIGITS }, (_, place): CounterOperation => {
-    const [counter, digit] = [place % counters, Math.floor(place / counters)];
+    const counter = place % counters;
+    const digit = Math.floor(place / counters);
     return { atUs: at(), type: 'add', counter, digit, node: node(), idempotent: random.integer(0, 4) > 0 };
   });
   const reads = adds.map(

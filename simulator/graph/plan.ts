@@ -12,8 +12,12 @@ const SHARED = 10;
 
 export function generateGraphPlan(seed: number): GraphPlan {
   return generateStarPlan(seed, {
-    ...{ name: 'graph', spanUs: SPAN_US, faultsMax: 8 },
-    ...{ setup: generateSetup, operations: generateOperations, fault: generateFault },
+    name: 'graph',
+    spanUs: SPAN_US,
+    faultsMax: 8,
+    setup: generateSetup,
+    operations: generateOperations,
+    fault: generateFault,
   });
 }
 

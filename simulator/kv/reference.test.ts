@@ -96,8 +96,14 @@ describe('writes', () => {
     expect(commit(reference.track('write b', undefined), 'b').outcome).toBe('updated');
     reference.attempted('repeat', request);
     const data = encodeCommand({
-      ...{ type: 'create', id, key: 'k', value: 'a', requestId: 'repeat' },
-      ...{ idempotencyKey: 'key', timestampMs: 0, sourceNode: 1 },
+      type: 'create',
+      id,
+      key: 'k',
+      value: 'a',
+      requestId: 'repeat',
+      idempotencyKey: 'key',
+      timestampMs: 0,
+      sourceNode: 1,
     } as const);
     reference.committed({ index: 3, term: 1, kind: 'command', data });
     const repeated = { ...first, requestId: 'repeat' };

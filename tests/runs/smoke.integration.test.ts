@@ -70,8 +70,10 @@ describe('a run without faults', () => {
   test('has every operation of its clients checked', () => {
     const { checkers } = playground.record();
     expect(checkers).toMatchObject({
-      ...{ problems: {}, states: { result: 'equal' } },
-      ...{ linearizability: { linearizable: true }, durability: { durable: true } },
+      problems: {},
+      states: { result: 'equal' },
+      linearizability: { linearizable: true },
+      durability: { durable: true },
     });
     // 120 a second for 20 s, and what was looked at besides.
     expect(checkers!.linearizability!.operations).toBeGreaterThan(2200);

@@ -61,7 +61,8 @@ test('so are routes and rule files, but not the rules that a run has stored', as
   expect(() => readRoutes(written(`route: ${flow(5000)}`))).toThrow(/given.yml:1: lists and mappings are nested/);
   const file = written(`groups: []\n#${'x'.repeat(YAML_LIMITS.rules.bytes)}`);
   expect(() => readRoutes(file)).toThrow('larger than 4 MiB');
-  const [given, stored] = [await readRuleSources([file]), await readRuleSources([file], { isStored: true })];
+  const given = await readRuleSources([file]);
+  const stored = await readRuleSources([file], { isStored: true });
   expect(() => parseRules(given, 1000)).toThrow('given.yml:1:1: the file is larger than 4 MiB');
   expect(() => parseRules(stored, 1000)).not.toThrow();
 });

@@ -31,7 +31,8 @@ export interface Agreement {
 export function agree(nodes: number, random: Prng): Agreement {
   const voters = Array.from({ length: nodes }, (_, node) => voter(node % 2 === 0));
   const sampler = new StakeSampler(voters.map(() => 1));
-  let [polls, rounds] = [0, 0];
+  let polls = 0;
+  let rounds = 0;
   for (let undecided = voters; undecided.length > 0; rounds++) {
     polls += undecided.length;
     undecided = undecided.filter((asker) => !poll(asker, voters, sampler, random));
@@ -49,7 +50,8 @@ function voter(heardOfRedFirst: boolean): Voter {
 
 /** @returns whether the asker has accepted one of the two by this */
 function poll({ conflicts, red, blue }: Voter, voters: readonly Voter[], sampler: StakeSampler, random: Prng): boolean {
-  let [reds, blues] = [0, 0];
+  let reds = 0;
+  let blues = 0;
   for (const node of sampler.draw(SAMPLE_SIZE, random)) {
     const asked = voters[node]!;
     if (asked.red.isPreferred && asked.red.isStored) reds += 1;
@@ -73,7 +75,8 @@ export interface Speed {
 export function agreeRepeatedly(nodes: number, seconds: number, seed: number): Speed {
   const random = new Prng(seed);
   const rounds: number[] = [];
-  let [queries, spent] = [0, 0];
+  let queries = 0;
+  let spent = 0;
   for (const before = process.cpuUsage(); spent < seconds; ) {
     const agreement = agree(nodes, random);
     queries += agreement.queries;

@@ -32,8 +32,10 @@ export function mergesPerSecond(): number {
     for (let actor = 0; actor < ACTORS; actor++) counter.increment(actor, 1 + ((actor + from) % 3));
     return counter;
   };
-  const [one, other] = [state(0), state(1)];
-  let [merges, spentMs] = [0, 0];
+  const one = state(0);
+  const other = state(1);
+  let merges = 0;
+  let spentMs = 0;
   while (spentMs < MEASURE_MS) {
     const copies = Array.from({ length: BATCH }, () => {
       const copy = new PnCounter();

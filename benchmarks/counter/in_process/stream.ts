@@ -66,7 +66,10 @@ export async function ownCountersPerSecond(
   try {
     const manager = await jetstreamManager(connection);
     await manager.streams.add({
-      ...{ name: `own-${run}`, subjects: [`own-${run}.>`], allow_msg_counter: true, allow_direct: true },
+      name: `own-${run}`,
+      subjects: [`own-${run}.>`],
+      allow_msg_counter: true,
+      allow_direct: true,
     });
     const client = jetstream(connection);
     const increment = headers();

@@ -57,7 +57,8 @@ export async function inContainers(manifest: SystemManifest, home: string): Prom
     Object.entries(services)
       .filter(([, { labels }]) => labels?.['gameday.system'] === manifest.name && labels[label] !== undefined)
       .sort(([, a], [, b]) => Number(a.labels![label]) - Number(b.labels![label]));
-  const [nodes, backing] = [labelled('gameday.node'), labelled('gameday.backing')];
+  const nodes = labelled('gameday.node');
+  const backing = labelled('gameday.backing');
   const all = [...nodes, ...backing];
   if (nodes.length === 0)
     throw new ComposeError(

@@ -15,8 +15,11 @@ test('a node that something else starts again was not down for as long as the fa
   const elsewhere = { targets: [`http://127.0.0.1:${port}`], kill: set(503), start: set(200) };
   const manifest = { name: 'm', ports: [{ name: 'http', first: 1 }], paths: { ready: '/' }, elsewhere };
   const { nodes } = await connectElsewhere({
-    ...{ manifest: manifest as unknown as SystemManifest, readyTimeoutMs: 1000, logDirectory: '' },
-    ...{ signal: new AbortController().signal, onReady: () => {} },
+    manifest: manifest as unknown as SystemManifest,
+    readyTimeoutMs: 1000,
+    logDirectory: '',
+    signal: new AbortController().signal,
+    onReady: () => {},
   });
   const node = nodes[0]!;
   try {

@@ -25,7 +25,8 @@ export async function connectElsewhere(
   const { targets, backing = [], up, down } = manifest.elsewhere ?? { targets: [] };
   const nodes = targets.map((target, index) => new ElsewhereNode({ manifest, index, target, signal }));
   const servers = backing.map((target, place) => {
-    const [service, index] = [manifest.backing, nodes.length + place];
+    const service = manifest.backing;
+    const index = nodes.length + place;
     return new ElsewhereNode({
       manifest: manifestOfServers(manifest, service!),
       index,

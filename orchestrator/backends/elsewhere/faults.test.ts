@@ -27,7 +27,9 @@ async function inject(
 ) {
   const { port } = server.address() as AddressInfo;
   const manifest = {
-    ...{ name: 'x', ports: [{ name: 'http', first: 1 }], paths: { ready: '/ready' } },
+    name: 'x',
+    ports: [{ name: 'http', first: 1 }],
+    paths: { ready: '/ready' },
     elsewhere: { targets: [`http://127.0.0.1:${port}`], ...hooks },
   } as unknown as SystemManifest;
   const { nodes } = await connectElsewhere({

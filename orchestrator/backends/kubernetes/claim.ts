@@ -9,7 +9,8 @@ import { type KubernetesObject, RUN_LABEL } from './types.ts';
 
 /** A ConfigMap. Only one run can create it. */
 const LOCK = 'gameday-run';
-const [RUN_ID, CLEAN_UP] = ['gameday/run-id', 'gameday/clean-up'];
+const RUN_ID = 'gameday/run-id';
+const CLEAN_UP = 'gameday/clean-up';
 const CHAOS = `networkchaos.${CHAOS_MESH}`;
 const IN_USE = 'pods,services,statefulsets.apps,persistentvolumeclaims';
 const POLL_MS = 1000;
@@ -124,7 +125,8 @@ export class Claim {
     const stays = (why: string) =>
       `the run is still in the namespace ${kubectl.namespace} (${why}). Remove it: ${this.cleanUp}`;
     const goes = (what: string) => `Kubernetes is still removing ${what}. If that does not end, run: ${this.cleanUp}`;
-    let [left, isDeleted] = [stays('the cluster did not answer in time'), false];
+    let left = stays('the cluster did not answer in time');
+    let isDeleted = false;
     while (!signal.aborted) {
       try {
         if (!isDeleted) {

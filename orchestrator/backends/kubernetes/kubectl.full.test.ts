@@ -32,7 +32,9 @@ beforeAll(async () => {
     gone: 'http://127.0.0.1:1',
   });
   const config = {
-    ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'production' },
+    apiVersion: 'v1',
+    kind: 'Config',
+    'current-context': 'production',
     clusters: servers.map(([name, server]) => ({ name, cluster: { server } })),
     contexts: servers.map(([name]) => ({ name, context: { cluster: name } })),
   };

@@ -43,9 +43,15 @@ export function podsOf(
 ): { readonly nodes: PodPlace[]; readonly servers: PodPlace[] } {
   const places = (set: string, ports: readonly PortPlan[], length: number) =>
     Array.from({ length }, (_, index) => {
-      const [pod, host] = [`${set}-${index}`, `${set}-${index}.${set}.${domain}`];
+      const pod = `${set}-${index}`;
+      const host = `${set}-${index}.${set}.${domain}`;
       return {
-        ...{ index, set, pod, host, url: `http://${host}:${ports[0]!.first}`, dataDirectory: '/data/node' },
+        index,
+        set,
+        pod,
+        host,
+        url: `http://${host}:${ports[0]!.first}`,
+        dataDirectory: '/data/node',
         ports: Object.fromEntries(ports.map(({ name, first }) => [name, first])),
       };
     });

@@ -44,7 +44,9 @@ async function actAs(account: string) {
 
 const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'person' } };
 const role = (name: string) => ({
-  ...{ apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'RoleBinding', metadata: { name: 'person' } },
+  apiVersion: 'rbac.authorization.k8s.io/v1',
+  kind: 'RoleBinding',
+  metadata: { name: 'person' },
   roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name },
   subjects: [{ kind: 'ServiceAccount', name: 'person' }],
 });

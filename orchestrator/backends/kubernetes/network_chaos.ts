@@ -5,7 +5,8 @@ import type { FaultParameters } from '../../model/scenario.ts';
 export const CHAOS_MESH = 'chaos-mesh.org';
 
 /** Bytes that may pass at once, and that may wait: a large packet, and what a router buffers. */
-const [BURST_BYTES, QUEUE_BYTES] = [10_000, 1_000_000];
+const BURST_BYTES = 10_000;
+const QUEUE_BYTES = 1_000_000;
 
 const ACTIONS = {
   partition: () => ({ action: 'partition' }),

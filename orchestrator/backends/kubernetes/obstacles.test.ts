@@ -76,7 +76,9 @@ test('pressure is read from the machines, since the scheduler may not say which 
   });
   const pods = [pod('kv-0', unschedulable('0/2 nodes are available: 1 node(s) had untolerated taint(s).'))];
   expect(obstaclesOf(pods, [], [machine('a', 'False'), machine('b', 'True')] as never)[0]).toEqual({
-    ...{ text: expect.stringContaining('short of memory'), detail: 'b: little', isFinal: false },
+    text: expect.stringContaining('short of memory'),
+    detail: 'b: little',
+    isFinal: false,
   });
 });
 

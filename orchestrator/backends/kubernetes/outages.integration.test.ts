@@ -50,7 +50,8 @@ test.each([
 });
 
 test("results that broke off are fetched again; links, and the runner's list of processes, stay out", async () => {
-  const [there, here] = [join(folder, 'there'), join(folder, 'here')];
+  const there = join(folder, 'there');
+  const here = join(folder, 'here');
   for (const path of [join(there, 'tsdb'), here]) mkdirSync(path, { recursive: true });
   for (const name of ['run.json', 'processes.json', 'tsdb/wal']) writeFileSync(join(there, name), '{"id":"x"}');
   symlinkSync('wal', join(there, 'tsdb/link'));

@@ -28,7 +28,8 @@ export async function untilReady(
   { mark, pods: total, timeoutMs, signal, emit }: RolloutOptions,
 ): Promise<void> {
   const startedAt = performance.now();
-  let [since, lineAt] = [new Map<string, number>(), startedAt];
+  let since = new Map<string, number>();
+  let lineAt = startedAt;
   const said = new Set<string>();
   const pauseMs = () => Math.min(POLL_MS.max, POLL_MS.min + (performance.now() - startedAt) / 15);
   for (; ; await delay(pauseMs(), undefined, { signal })) {

@@ -70,14 +70,12 @@ class KubernetesRun {
     this.#kubectl = new Kubectl(binary, context, namespace);
     this.#faultToken = needsObedience(scenario) ? newFaultToken() : undefined;
     this.#objects = runObjects(overlay.objects, {
-      ...{
-        manifest,
-        namespace,
-        image,
-        mark: this.#mark,
-        size: sizeOf(scenario, manifest),
-        withChaosMesh: needsChaosMesh(scenario),
-      },
+      manifest,
+      namespace,
+      image,
+      mark: this.#mark,
+      size: sizeOf(scenario, manifest),
+      withChaosMesh: needsChaosMesh(scenario),
       operations: operationsOf(scenario.load),
       secrets: {
         GAMEDAY_SECRET: randomBytes(32).toString('hex'),
@@ -115,7 +113,9 @@ class KubernetesRun {
 
   /** Makes nothing. */
   async #check({ loaded, signal, emit }: ConductOptions, runId: string): Promise<Claim> {
-    const [kubectl, objects, withChaosMesh] = [this.#kubectl, this.#objects, needsChaosMesh(loaded.scenario)];
+    const kubectl = this.#kubectl;
+    const objects = this.#objects;
+    const withChaosMesh = needsChaosMesh(loaded.scenario);
     emit({ type: 'kubernetes', text: 'checking the cluster', isPassing: true });
     if (withChaosMesh) await requireChaosMesh(kubectl, signal);
     const isNew = this.#destination.namespace === undefined || (await isNewNamespace(kubectl, signal));

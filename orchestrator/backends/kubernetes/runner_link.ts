@@ -120,7 +120,9 @@ export async function fetchResults(kubectl: Kubectl, directory: string, signal: 
   for (let attempt = 1; ; attempt += 1) {
     const child = kubectl.spawn(['exec', RUNNER, '--', 'tar', '-czf', '-', '-C', `/work/${WORK.run}`, '.'], signal);
     const unpack = extract({
-      ...{ cwd: directory, strict: true, preserveOwner: false },
+      cwd: directory,
+      strict: true,
+      preserveOwner: false,
       filter: (path, entry) =>
         'type' in entry && /^(File|Directory)$/.test(entry.type) && !LOCAL_FILES.includes(path.replace(/^\.\//, '')),
     });

@@ -30,11 +30,12 @@ export async function kubernetesSources(
   const kubectl = new Kubectl(binary, flags.context, flags.namespace ?? '');
   await requireContext(kubectl, signal);
   const destination = {
-    ...{ binary, context: flags.context!, namespace: flags.namespace, version: await serverVersion(kubectl, signal) },
-    ...{
-      image: flags.image || process.env.GAMEDAY_IMAGE || undefined,
-      startTimeoutMs: flags.startTimeout ?? START_TIMEOUT_MS,
-    },
+    binary,
+    context: flags.context!,
+    namespace: flags.namespace,
+    version: await serverVersion(kubectl, signal),
+    image: flags.image || process.env.GAMEDAY_IMAGE || undefined,
+    startTimeoutMs: flags.startTimeout ?? START_TIMEOUT_MS,
   };
   const sources = new Map<LoadedScenario, SeriesSource>();
   for (const loaded of scenarios) {

@@ -229,7 +229,10 @@ describe('a port', () => {
 
 describe('a standing cluster', () => {
   const options = (firstPort: number, count = 2) => ({
-    ...{ home: directory, manifest: stubSystem(), count, firstPort },
+    home: directory,
+    manifest: stubSystem(),
+    count,
+    firstPort,
     signal: new AbortController().signal,
     onReady: () => undefined,
   });

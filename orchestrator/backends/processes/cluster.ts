@@ -146,8 +146,12 @@ function planOf(
     nodes: placesOf(dataDirectory, 'node', ports.slice(0, count)),
     hostNodes,
     backing: backing ? placesOf(dataDirectory, backing.name, ports.slice(count)) : undefined,
-    ...{ sharedDirectory: dataDirectory, tools },
-    ...{ links, faultToken, otlpEndpoint, traceRatio },
+    sharedDirectory: dataDirectory,
+    tools,
+    links,
+    faultToken,
+    otlpEndpoint,
+    traceRatio,
   };
 }
 
@@ -157,7 +161,8 @@ function makeNodes(options: NodesOptions, plan: ClusterPlan): ProcessNode[] {
   const nodes = plan.nodes.map(
     (place) =>
       new ProcessNode({
-        ...{ ...common, place },
+        ...common,
+        place,
         earlier,
         logFile: join(logDirectory, `node_${place.index}.log`),
       }),

@@ -17,7 +17,12 @@ import { ProcessCluster } from './cluster.ts';
 const root = join(import.meta.dirname, '../../..');
 
 const plan = (name: string, kind: FaultKind, target: string, more: Partial<FaultPlan> = {}): FaultPlan => ({
-  ...{ name, kind, target, atMs: 0, healAfterMs: 3000, parameters: {} },
+  name,
+  kind,
+  target,
+  atMs: 0,
+  healAfterMs: 3000,
+  parameters: {},
   ...more,
 });
 
@@ -56,11 +61,21 @@ beforeAll(async () => {
   const loaded = { manifest, scenario } as unknown as LoadedScenario;
   const tools = await obtain(['toxiproxy-server']);
   faults = new RunFaults({
-    ...{ loaded, root, registry, tools, seed: 3, runDirectory: directory },
+    loaded,
+    root,
+    registry,
+    tools,
+    seed: 3,
+    runDirectory: directory,
     onChange: (outcome) => outcomes.set(outcome.name, outcome),
   });
   cluster = await ProcessCluster.start({
-    ...{ manifest, count: 3, registry, home: root, readyTimeoutMs: 30_000, signal: end.signal },
+    manifest,
+    count: 3,
+    registry,
+    home: root,
+    readyTimeoutMs: 30_000,
+    signal: end.signal,
     dataDirectory: join(directory, 'nodes'),
     logDirectory: join(directory, 'logs'),
     onReady: () => {},
@@ -128,14 +143,17 @@ describe('a cluster under faults', () => {
       scenario.faults = step;
       const pids = cluster.nodes.map(({ pid }) => pid);
       const loadStartedAt = Date.now();
-      const [loadEndsAt, giveUpAt] = [loadStartedAt + 10_000, loadStartedAt + 40_000];
+      const loadEndsAt = loadStartedAt + 10_000;
+      const giveUpAt = loadStartedAt + 40_000;
       faults.begin(cluster.nodes, { loadStartedAt, loadEndsAt, giveUpAt }, end.signal);
       await faults.finish();
       const broken = [...outcomes.values()].flatMap(({ error, noEffect }) => error ?? noEffect ?? []);
       expect({ broken, outcomes: step.map(({ name }) => outcomes.get(name)) }).toMatchObject({
         broken: [],
         outcomes: step.map(({ name }) => ({
-          ...{ name, healthBefore: '3/3', healthAfter: '3/3' },
+          name,
+          healthBefore: '3/3',
+          healthAfter: '3/3',
           effect: expect.any(String),
           injectedAt: expect.any(Number),
           healedAt: expect.any(Number),

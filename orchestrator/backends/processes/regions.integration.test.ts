@@ -26,15 +26,22 @@ beforeAll(async () => {
   const reserved = await reservePorts(1);
   await reserved.release();
   ({ child, api } = await startToxiproxy({
-    ...{ binary: tools.get('toxiproxy-server')!.path, apiPort: reserved.ports[0]! },
+    binary: tools.get('toxiproxy-server')!.path,
+    apiPort: reserved.ports[0]!,
     spawn: (options) => Child.start(options, registry),
-    ...{ workingDirectory: directory, logFile: join(directory, 'toxiproxy.log') },
+    workingDirectory: directory,
+    logFile: join(directory, 'toxiproxy.log'),
   }));
   mkdirSync(join(directory, 'nodes'));
   cluster = await ProcessCluster.start({
     manifest: (await systems.counter!()).default,
-    ...{ count: 1, backing: 3, registry, home: resolve(import.meta.dirname, '../../..') },
-    ...{ dataDirectory: join(directory, 'nodes'), logDirectory: join(directory, 'logs'), readyTimeoutMs: 30_000 },
+    count: 1,
+    backing: 3,
+    registry,
+    home: resolve(import.meta.dirname, '../../..'),
+    dataDirectory: join(directory, 'nodes'),
+    logDirectory: join(directory, 'logs'),
+    readyTimeoutMs: 30_000,
     tools: { 'nats-server': tools.get('nats-server')!.path },
     signal: new AbortController().signal,
     onReady: () => {},

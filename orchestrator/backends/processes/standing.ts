@@ -177,7 +177,13 @@ export class StandingClusters {
     const { openLinks, faultToken, home, manifestFile, tools, onMissing } = options;
     const logDirectory = join(directory, 'logs');
     const cluster = await ProcessCluster.start({
-      ...{ manifest, count, registry, ports, logDirectory, hostNodes, otlpEndpoint: collectorOf(observers) },
+      manifest,
+      count,
+      registry,
+      ports,
+      logDirectory,
+      hostNodes,
+      otlpEndpoint: collectorOf(observers),
       home,
       dataDirectory: join(directory, 'nodes'),
       readyTimeoutMs: readyTimeoutMs(manifest),
@@ -224,15 +230,22 @@ export class StandingClusters {
     if (running.length === 0 || standing === undefined) return undefined;
     const directory = this.#folder(manifest.name);
     const registry = new ProcessRegistry({
-      ...{ file: this.#registryFile(manifest.name), runId: `up-${manifest.name}`, runDirectory: directory },
-      ...{ detached: true, inherited: running },
+      file: this.#registryFile(manifest.name),
+      runId: `up-${manifest.name}`,
+      runDirectory: directory,
+      detached: true,
+      inherited: running,
     });
     const token = existsSync(this.#tokenFile(manifest.name))
       ? { faultToken: readFileSync(this.#tokenFile(manifest.name), 'utf8') }
       : {};
     const cluster = ProcessCluster.of(
       {
-        ...{ manifest, registry, home, ...token, count: standing.nodes.length },
+        manifest,
+        registry,
+        home,
+        ...token,
+        count: standing.nodes.length,
         tools: standing.tools,
         hostNodes: standing.hostNodes,
         dataDirectory: join(directory, 'nodes'),

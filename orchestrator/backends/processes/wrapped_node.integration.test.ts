@@ -134,7 +134,8 @@ onLinux('a server behind a shell', () => {
     const clusters = new StandingClusters(directory);
     await clusters.up({ ...common(), manifest, firstPort: reservation.ports[0]! });
     const attach = () => clusters.attach(manifest, directory)!.cluster.nodes[0]!;
-    const [one, other] = [attach(), attach()];
+    const one = attach();
+    const other = attach();
     const first = serverOf(one);
     await killCommand(one);
     expect(findLeftovers(directory).leftovers).toMatchObject([{ name: 'node 0', pid: first }]);

@@ -79,7 +79,10 @@ beforeAll(async () => {
   const configFile = join(directory, 'foreign/prometheus.yml');
   await writeFile(configFile, judgeConfiguration());
   foreign = await startPrometheus({
-    ...{ binary, configFile, mode: 'judge' as const, directory: join(directory, 'foreign/tsdb') },
+    binary,
+    configFile,
+    mode: 'judge' as const,
+    directory: join(directory, 'foreign/tsdb'),
     logFile: join(directory, 'foreign/log'),
   });
   await store(history(), foreign.api);
@@ -155,13 +158,19 @@ async function judged(
   });
   const { url = foreign.url, environment = {}, ...rest } = change;
   const { record } = await conduct({
-    ...{ root: PROJECT_ROOT, systems, loaded, seed: 1, keep: false, judge: judgeStage },
+    root: PROJECT_ROOT,
+    systems,
+    loaded,
+    seed: 1,
+    keep: false,
+    judge: judgeStage,
     directories: new RunDirectories(join(directory, '.gameday')),
     signal: new AbortController().signal,
     emit: () => undefined,
     report: async () => undefined,
     source: existingSystem({
-      ...{ window, match: parseMatch('cluster="prod"') },
+      window,
+      match: parseMatch('cluster="prod"'),
       prometheus: parseEndpoint(url, '--prometheus', 'GAMEDAY_PROMETHEUS', environment),
       ...rest,
     }),
@@ -215,7 +224,9 @@ test('what is well passes, on samples every 15 s, by the objective of the scenar
   expect(found.ShopBusy![0]).toBe('inconclusive');
   expect(record.verdict!.criteria.find(({ alert }) => alert === 'ShopBusy')!.firing).toEqual([]);
   expect(record.observed).toMatchObject({
-    ...{ prometheus: foreign.url, match: ['cluster="prod"'], intervalMs: 15_000 },
+    prometheus: foreign.url,
+    match: ['cluster="prod"'],
+    intervalMs: 15_000,
     notJudged: ['ShopLate silent during killed'],
     standIns: ['gameday_objective_request_p99_seconds', 'gameday_nodes_expected', 'gameday_phase'],
   });

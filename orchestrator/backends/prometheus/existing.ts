@@ -73,7 +73,10 @@ async function copyExisting(
     prometheus: prometheus.shown,
     match: match.map(({ text }) => text),
     dataFrom: data.from,
-    ...{ series: copy.series.length, samples: copy.samples, intervalMs, notJudged },
+    series: copy.series.length,
+    samples: copy.samples,
+    intervalMs,
+    notJudged,
     standIns: substitutes.map(({ name }) => name),
     renamed: copy.renamed,
   };
@@ -140,7 +143,12 @@ async function copied(
       (rule) => judgeable(() => rawSelectors(rule, rules)) ?? [],
     );
     return await copySeries({
-      ...{ source, selectors, data, onProgress, matchers: match, system: scenario.system },
+      source,
+      selectors,
+      data,
+      onProgress,
+      matchers: match,
+      system: scenario.system,
       samplesMax,
     });
   } catch (error) {

@@ -33,7 +33,8 @@ test('a copy goes where --remote-write says; without flags a run is as always', 
   const environment = { GAMEDAY_REMOTE_WRITE_TOKEN: 't', GAMEDAY_PROMETHEUS_TOKEN: 'other' };
   expect(prometheusOptions({ remoteWrite: 'http://h/api/v1/write' }, environment, NOW)).toEqual({
     remoteWrite: {
-      ...{ url: 'http://h/api/v1/write', shown: 'http://h/api/v1/write' },
+      url: 'http://h/api/v1/write',
+      shown: 'http://h/api/v1/write',
       credentials: { kind: 'bearer', token: 't' },
     },
   });

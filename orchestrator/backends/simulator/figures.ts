@@ -34,9 +34,11 @@ export class Figures {
 
   /** After each second of the load. */
   loaded(load: SimulatedLoad): void {
-    const [before, now] = [this.#last, countsOf(this.#machines)];
+    const before = this.#last;
+    const now = countsOf(this.#machines);
     const us = 1e6 * this.#machines.count;
-    const [mainUs, threadsUs] = [sum(now.partUs) - sum(before.partUs), now.threadsUs - before.threadsUs];
+    const mainUs = sum(now.partUs) - sum(before.partUs);
+    const threadsUs = now.threadsUs - before.threadsUs;
     const { cores, isShared } = this.#machines.hardware;
     this.#last = now;
     this.#timeline.push({
@@ -67,7 +69,10 @@ export class Figures {
   /** @param parts names of the parts of the main threads' work */
   result({ ended, failed }: SimulatedLoad, nodes: number, parts: readonly string[]): SimulationFigures {
     const { accepted, final, terms, vertices, memoryBytesMax, storedBytes } = this.#system.figures();
-    const [first, last, seconds, { count }] = [this.#first, this.#last, this.#timeline.length, this.#machines];
+    const first = this.#first;
+    const last = this.#last;
+    const seconds = this.#timeline.length;
+    const { count } = this.#machines;
     return {
       version: 1,
       seconds,

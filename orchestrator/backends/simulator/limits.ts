@@ -64,8 +64,11 @@ function hostileShare(scenario: Scenario, fault: FaultPlan): number {
 function whyTooLarge(scenario: Scenario): string | undefined {
   const { nodes, load } = scenario;
   const { mode } = scenario.simulator!;
-  const [processes, operations, bytes] = [processesOf(scenario), plannedOperations(sizeOf(load)), memoryOf(scenario)];
-  const [count, memory] = [(value: number) => value.toLocaleString('en'), `about ${formatValue(bytes, 'bytes', 1)}`];
+  const processes = processesOf(scenario);
+  const operations = plannedOperations(sizeOf(load));
+  const bytes = memoryOf(scenario);
+  const count = (value: number) => value.toLocaleString('en');
+  const memory = `about ${formatValue(bytes, 'bytes', 1)}`;
   if (nodes > NODES_MAX[mode])
     return `${count(nodes)} nodes would need ${memory}: the ${mode} mode has 1 to ${count(NODES_MAX[mode])}`;
   if (processes > MACHINES_MAX)
@@ -77,7 +80,8 @@ function whyTooLarge(scenario: Scenario): string | undefined {
 /** Roughly. In the exact mode each process keeps its archive; in the scaled one each has a list of signers for each round. */
 function memoryOf(scenario: Scenario): number {
   const { nodes, load, simulator } = scenario;
-  const [processes, operations] = [processesOf(scenario), plannedOperations(sizeOf(load))];
+  const processes = processesOf(scenario);
+  const operations = plannedOperations(sizeOf(load));
   const ofRun = 2e8 + operations * 600;
   if (simulator!.mode === 'exact')
     return ofRun + processes * (200 * operations + 100 * nodes + 4000 * load.ratePerSecond);

@@ -111,7 +111,9 @@ export class SimulatedLoad {
 
   #iterate(): void {
     const { machines, clients, now, plan } = this.#parts;
-    const [process, start, startUs] = [++this.#begun, now(), machines.now];
+    const process = ++this.#begun;
+    const start = now();
+    const startUs = machines.now;
     clients.iterate((ok, acknowledged) => {
       const seconds = (machines.now - startUs) / 1e6;
       const bucket = Math.max(0, Math.ceil(Math.log2(seconds) * 2 ** SCHEMA) - BUCKET_MIN);
@@ -139,10 +141,15 @@ export class SimulatedLoad {
   #histogram(): ExponentialHistogram {
     const { length } = this.#buckets;
     return {
-      ...{ schema: SCHEMA, count: this.ended, sum: this.#seconds, zeroThreshold: 0, zeroCount: 0 },
+      schema: SCHEMA,
+      count: this.ended,
+      sum: this.#seconds,
+      zeroThreshold: 0,
+      zeroCount: 0,
       positiveSpans: length === 0 ? [] : [{ offset: BUCKET_MIN, length }],
       positiveCounts: Array.from(this.#buckets, (count = 0) => count),
-      ...{ negativeSpans: [], negativeCounts: [] },
+      negativeSpans: [],
+      negativeCounts: [],
     };
   }
 }

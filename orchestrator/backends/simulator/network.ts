@@ -14,7 +14,8 @@ export function networkOf(loaded: LoadedScenario): NetworkProfile | string {
   const word = loaded.scenario.simulator!.network;
   const known = PROFILES.get(word);
   if (known !== undefined) return known;
-  const [file, names] = [resolve(loaded.home, dirname(loaded.file), word), [...PROFILES.keys()]];
+  const file = resolve(loaded.home, dirname(loaded.file), word);
+  const names = [...PROFILES.keys()];
   if (!existsSync(file))
     return `the network "${word}" is no file, and none of ${names.join(', ')}${suggestion(word, names)}`;
   try {

@@ -73,7 +73,8 @@ class SimulatedRun {
   constructor(options: ConductOptions, journal: Journal, write: Write) {
     const { scenario, manifest } = options.loaded;
     const { system, load, settleMs, hostNodes = 1 } = scenario;
-    const [runId, count] = [journal.directory.id, processesOf(scenario)];
+    const runId = journal.directory.id;
+    const count = processesOf(scenario);
     this.#options = options;
     this.#journal = journal;
     this.#write = write;
@@ -94,8 +95,13 @@ class SimulatedRun {
     this.#clock = new VirtualClock(this.#machines, Math.floor((Date.now() - longestMs) / 60_000) * 60_000);
     this.#cluster = new SimulatedCluster(manifest, this.#machines, this.#system.processes, this.#model.startUs);
     this.#metrics = createRunMetrics({
-      ...{ runId, scenario, nodes: count, version: journal.record.gamedayVersion },
-      ...{ checkers: expectedCheckers(manifest), probed: true, now: this.#clock.now },
+      runId,
+      scenario,
+      nodes: count,
+      version: journal.record.gamedayVersion,
+      checkers: expectedCheckers(manifest),
+      probed: true,
+      now: this.#clock.now,
     });
     this.#targets = {
       own: new Target({ job: 'gameday', instance: 'simulator' }),
@@ -134,7 +140,8 @@ class SimulatedRun {
   #startFaults(): Promise<void> {
     const { loaded, seed, signal, emit } = this.#options;
     const { faults: plans, load, settleMs } = loaded.scenario;
-    const [clock, { nodes, faults }] = [this.#clock, this.#cluster];
+    const clock = this.#clock;
+    const { nodes, faults } = this.#cluster;
     const loadStartedAt = clock.now();
     const onChange = (outcome: FaultRecord) => {
       const before = this.#journal.fault(outcome);
@@ -154,7 +161,8 @@ class SimulatedRun {
 
   async #runLoad(): Promise<SimulatedLoad> {
     const { load: plan } = this.#options.loaded.scenario;
-    const [{ now }, { directory }] = [this.#clock, this.#journal];
+    const { now } = this.#clock;
+    const { directory } = this.#journal;
     const load = new SimulatedLoad({ plan, machines: this.#machines, clients: this.#system.clients, directory, now });
     const record = { script: plan.script, from: now(), planned: load.planned, ...loadFiles(0) };
     this.#load = load;
@@ -175,7 +183,8 @@ class SimulatedRun {
   async #settle(): Promise<void> {
     const { loaded, signal, emit } = this.#options;
     const { settleMs, load, simulator } = loaded.scenario;
-    const [{ nodes: all, checkers }, { id, path }] = [this.#cluster, this.#journal.directory];
+    const { nodes: all, checkers } = this.#cluster;
+    const { id, path } = this.#journal.directory;
     // The processes of the scaled mode share one ledger.
     const nodes = simulator!.mode === 'exact' ? all : [...new Set([all[0]!, all.at(-1)!])];
     this.#enter('settling', settleMs);
@@ -189,8 +198,15 @@ class SimulatedRun {
       return indices.size === 1 && !indices.has(undefined);
     });
     const found = await runCheckers({
-      ...{ checkers, nodes, signal, runDirectory: path, runId: id, metrics: this.#metrics.checkers },
-      ...{ clockSteps: [], ranBefore: false, equalWithinMs: 0 },
+      checkers,
+      nodes,
+      signal,
+      runDirectory: path,
+      runId: id,
+      metrics: this.#metrics.checkers,
+      clockSteps: [],
+      ranBefore: false,
+      equalWithinMs: 0,
       ...segmentFiles(this.#journal.record.load!, load.history),
       onProgress: (what) => emit({ type: 'checking', what }),
     });
@@ -243,7 +259,8 @@ class SimulatedRun {
     if (this.#load === undefined || performance.now() < this.#shownMs + PROGRESS_MS) return;
     this.#shownMs = performance.now();
     const { load, scenario } = this.#journal.record;
-    const [elapsedMs, totalMs] = [this.#clock.now() - load!.from, scenario.load.durationMs];
+    const elapsedMs = this.#clock.now() - load!.from;
+    const totalMs = scenario.load.durationMs;
     const { ended: operations, failed } = this.#load;
     this.#options.emit({
       type: 'load',

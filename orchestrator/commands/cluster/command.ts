@@ -54,7 +54,10 @@ export async function upCommand(command: Context, word: string | undefined, flag
   const watching = { root: context.root, home, manifest, tools, signal: context.signals.signal };
   const missing: string[] = [];
   const standing = await standingClusters(context).up({
-    ...{ home, manifest, signal: context.signals.signal, count: processesOf(size) },
+    home,
+    manifest,
+    signal: context.signals.signal,
+    count: processesOf(size),
     hostNodes,
     manifestFile,
     tools: toolPaths(manifest, tools),

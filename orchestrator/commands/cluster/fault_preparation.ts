@@ -35,7 +35,9 @@ async function linkOpener(context: Context): Promise<NonNullable<UpOptions['open
       const reserved = await reservePorts(1);
       await reserved.release();
       ({ api } = await startToxiproxy({
-        ...{ binary: tools.get('toxiproxy-server')!.path, apiPort: reserved.ports[0]!, spawn },
+        binary: tools.get('toxiproxy-server')!.path,
+        apiPort: reserved.ports[0]!,
+        spawn,
         workingDirectory: context.root,
         logFile: join(logDirectory, 'toxiproxy.log'),
       }));

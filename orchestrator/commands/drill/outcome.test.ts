@@ -20,11 +20,20 @@ beforeEach(() => {
 afterEach(() => rmSync(directory, { recursive: true }));
 
 const NO_LEADER: CriterionResult = {
-  ...{ alert: 'NoLeader', expect: 'firing', during: 'outage', result: 'pass', reason: 'fired as expected' },
+  alert: 'NoLeader',
+  expect: 'firing',
+  during: 'outage',
+  result: 'pass',
+  reason: 'fired as expected',
   window: { from: START, to: at(40) },
   pending: [],
   firing: [{ from: at(16), to: at(24), labels: {}, peak: 0 }],
-  ...{ alertsSeries: [], faultsActive: ['outage'], expr: 'x', for: 0, annotations: {}, labels: {} },
+  alertsSeries: [],
+  faultsActive: ['outage'],
+  expr: 'x',
+  for: 0,
+  annotations: {},
+  labels: {},
 };
 
 /** A load of 35 s with an outage from 10 s to 20 s. */
@@ -35,13 +44,17 @@ async function run(
   const plan = { name: 'outage', kind: 'pause' as const, target: 'followers', parameters: {} };
   const fault = { ...plan, injectedAt: at(10), healedAt: at(20) };
   const record = await writeRecord(directory, {
-    ...{ criteria: [], startedAt: START, nodeUrls: [] },
+    criteria: [],
+    startedAt: START,
+    nodeUrls: [],
     loading: { from: START, to: at(35) },
     settledAt: at(40),
     changes: {
       faults: [fault],
       verdict: {
-        ...{ result: 'pass', reasons: [], judgedAt: at(50) },
+        result: 'pass',
+        reasons: [],
+        judgedAt: at(50),
         criteria: criteria.map((criterion) => ({ ...NO_LEADER, ...criterion })),
       },
       ...changes,

@@ -35,8 +35,11 @@ export interface DrillOutcome {
 export function drillOutcome(alert: string, scenario: string, run: RunRecord, healthy?: RunRecord): DrillOutcome {
   const criterion = run.verdict?.criteria.find((each) => each.alert === alert && each.expect === 'firing');
   const common = {
-    ...{ alert, scenario, fault: causeOf(criterion?.during, run.scenario) },
-    ...{ at: run.startedAt, runId: run.id },
+    alert,
+    scenario,
+    fault: causeOf(criterion?.during, run.scenario),
+    at: run.startedAt,
+    runId: run.id,
     healthy: healthy === undefined ? null : healthResult(alert, healthy),
   };
   if (criterion === undefined)
@@ -45,7 +48,9 @@ export function drillOutcome(alert: string, scenario: string, run: RunRecord, he
   const { stays: because } = criterion.annotations;
   const verdict = judged(criterion, times.stays && because === undefined, common.healthy, alert, healthy);
   return {
-    ...{ ...common, ...verdict, ...times },
+    ...common,
+    ...verdict,
+    ...times,
     staysBecause: because,
     stretch: criterion.stretch,
   };

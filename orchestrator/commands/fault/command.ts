@@ -171,7 +171,9 @@ async function faultsOn(
   const restart = (flag: string) =>
     `the cluster was started without ${flag}: run \`${commandFor(context, 'down', manifest.name)}\`, then \`${commandFor(context, 'up', manifest.name, flag)}\``;
   return createFaults({
-    ...{ manifest, desk, nodesObey: faultToken !== undefined },
+    manifest,
+    desk,
+    nodesObey: faultToken !== undefined,
     links: standing.links
       ? {
           api: new ToxiproxyApi(standing.links.api),

@@ -30,7 +30,8 @@ async function checkedOut(ref?: string, root = project.repository) {
 
 /** Adds the submodule `moteur é`, which has the submodule `inner` with the file `speed`. */
 function addSubmodules(): void {
-  const [inner, outer] = [join(project.directory, 'inner'), join(project.directory, 'outer')];
+  const inner = join(project.directory, 'inner');
+  const outer = join(project.directory, 'outer');
   for (const folder of [inner, outer]) {
     mkdirSync(folder);
     project.git('-C', folder, 'init', '--quiet', '--initial-branch=main');
@@ -48,7 +49,8 @@ test('a build can ask git about its own version, and cannot change the repositor
   project.git('tag', '--annotate', '--message', 'First', 'v1');
   project.commit('Go on');
   project.write({ 'new.c': '' });
-  const [base, head] = [await checkedOut('v1'), await checkedOut()];
+  const base = await checkedOut('v1');
+  const head = await checkedOut();
   expect(base.git('describe', '--dirty')).toBe('v1');
   expect(base.git('rev-parse', '--show-toplevel')).toBe(base.folder);
   expect(head.git('describe', '--dirty')).toMatch(/^v1-1-g\w+-dirty$/);
@@ -71,7 +73,8 @@ test('nested submodules have the files of each version, also uncommitted ones th
   expect(await repository.changed((await repository.version('HEAD'))!, await repository.worktree())).toEqual([
     'moteur é',
   ]);
-  const [base, head] = [await checkedOut('HEAD'), await checkedOut()];
+  const base = await checkedOut('HEAD');
+  const head = await checkedOut();
   for (const side of [base, head]) side.git('submodule', 'update', '--init', '--recursive');
   expect([base, head].map((side) => side.read('moteur é/inner/speed'))).toEqual(['fast', 'slow']);
   expect(base.git('status', '--porcelain')).toBe('');

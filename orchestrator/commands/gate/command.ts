@@ -60,7 +60,11 @@ export async function gateCommand(command: Context, flags: GateFlags): Promise<E
   makeFolder(join(directory.path, RUN_FILES.logs));
   const { base, head, expected, skipped, repository } = plan;
   const record: GateRecord = {
-    ...{ version: 1, id, startedAt: startedAt.getTime(), machine: machineText(), expected },
+    version: 1,
+    id,
+    startedAt: startedAt.getTime(),
+    machine: machineText(),
+    expected,
     sides: { base: 'tree' in base ? recorded(base) : { name: base.name }, head: recorded(head) },
     systems: [...skipped, ...(await measure(context, plan, scenarios, directory, flags))],
   };
@@ -170,7 +174,11 @@ async function measure(
     ...new Set(scenarios.flatMap(({ manifest }) => systemTools(manifest))),
   ]);
   const place: Workplace = {
-    ...{ root, directory, tools, signal: signals.signal, registry: runRegistry(directory) },
+    root,
+    directory,
+    tools,
+    signal: signals.signal,
+    registry: runRegistry(directory),
     scratch: join(directory.path, 'scratch'),
     checkouts: realpathSync(mkdtempSync(join(tmpdir(), 'gameday-gate-'))),
     directories: context.directories,
@@ -212,7 +220,9 @@ async function measure(
 
 function conclude(context: Context, record: GateRecord, { id, path }: RunDirectory, flags: GateFlags): ExitCode {
   const codes = {
-    ...{ pass: EXIT.pass, skipped: EXIT.pass, error: EXIT.couldNotRun },
+    pass: EXIT.pass,
+    skipped: EXIT.pass,
+    error: EXIT.couldNotRun,
     fail: record.expected === undefined ? EXIT.fail : EXIT.pass,
     inconclusive: flags.inconclusive === 'warn' ? EXIT.pass : EXIT.inconclusive,
   };

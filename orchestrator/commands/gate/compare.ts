@@ -107,11 +107,17 @@ async function repeatRun(
   const control = await controlFigures();
   writeHomeLibrary(head.home);
   const { record, directory } = await conduct({
-    ...{ root: place.root, directories: place.directories, systems: head, signal: place.signal },
+    root: place.root,
+    directories: place.directories,
+    systems: head,
+    signal: place.signal,
     loaded: { ...loaded, scenario, home: head.home, manifest: await head.manifest(scenario.system) },
-    ...{ seed, keep: false, traceShare: traceShare(scenario.load) },
+    seed,
+    keep: false,
+    traceShare: traceShare(scenario.load),
     emit: (event) => event.type === 'created' && place.watch(event.directory),
-    ...{ judge: judgeStage, report: async () => {} },
+    judge: judgeStage,
+    report: async () => {},
   });
   place.watch(place.directory.path);
   if (record.verdict?.result !== 'pass')

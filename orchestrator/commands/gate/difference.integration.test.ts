@@ -76,7 +76,8 @@ test('links are followed: as the program, into the worktree, and to what both bu
 
 (process.platform === 'linux' ? test : test.skip)('behind a wrapper, the program is the one that listens', async () => {
   write('checkouts/head/run.sh', `"${process.execPath}" "$1/server.cjs"\ntrue`);
-  const [home, start] = [join(root, 'checkouts/head'), { command: 'sh', arguments: ['run.sh', '../../outside'] }];
+  const home = join(root, 'checkouts/head');
+  const start = { command: 'sh', arguments: ['run.sh', '../../outside'] };
   const child = spawn(start.command, start.arguments, { cwd: home, detached: true });
   try {
     const chain = servingChain(Number(await once(child.stdout, 'data')), child.pid!);

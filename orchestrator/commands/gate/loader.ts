@@ -63,7 +63,8 @@ export class Loader {
 
   /** Makes the files that the script needs, once: every cluster is new, so all can get the same. @param segment counts the loads of a cluster */
   async prepare(shape: Shape, segment: number): Promise<Readonly<Record<string, string>> | undefined> {
-    const [{ manifest, scenario }, { scratch, tools, signal }] = [this.#loaded, this.#place];
+    const { manifest, scenario } = this.#loaded;
+    const { scratch, tools, signal } = this.#place;
     const operations = plannedOperations(this.#input(shape, segment, [])) + 1;
     const directory = join(scratch, 'load', `${manifest.name}-${segment}-${operations}`);
     if (!this.#prepared.has(directory)) {

@@ -57,7 +57,11 @@ export async function planGate(
   if (head === undefined) throw new GateError('USAGE', `--head ${wish.head} is neither a commit nor "worktree"`);
   const flag = wish.perfRegressionExpected ? `--${EXPECTED}` : undefined;
   const choose = (reached: readonly string[], reason: string) => ({
-    ...{ repository, base, head, reached, leavesOutChanges: worktree.commit === undefined && head !== worktree },
+    repository,
+    base,
+    head,
+    reached,
+    leavesOutChanges: worktree.commit === undefined && head !== worktree,
     skipped: names.filter((name) => !reached.includes(name)).map((name) => unmeasured(name, 'skipped', reason)),
   });
   if ('systems' in base) {

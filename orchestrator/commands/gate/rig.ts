@@ -89,7 +89,9 @@ export class Rig {
 
   /** @returns a trial for each side, in their order */
   async measure(sides: readonly Side[], load: GateLoad): Promise<Trial[]> {
-    const [warmUp, full, paced] = [closed(load, 2), closed(load), fixed(load)];
+    const warmUp = closed(load, 2);
+    const full = closed(load);
+    const paced = fixed(load);
     for (const [segment, shape] of [warmUp, full, paced].entries()) await this.#loader.prepare(shape, segment);
     const control = await controlFigures();
     const step = (segment: number, turnMs?: number) => ({ segment, turnMs, isSampled: isSampled(load) });
@@ -100,7 +102,8 @@ export class Rig {
       const busy = await this.#each(all, (one) => this.#load(one, full, step(1, load.turnMs)));
       const used = all.map((one) => cpuOf(one) - before[one.place]!);
       return this.#each(all, async (one) => {
-        const [result, seconds] = [busy[one.place]!, used[one.place]!];
+        const result = busy[one.place]!;
+        const seconds = used[one.place]!;
         const ofBase = busy[sides.indexOf('base')];
         const lack = one.side === 'head' && ofBase !== undefined ? fewerAnswers(ofBase, result) : undefined;
         if (lack !== undefined) throw new Error(lack);
@@ -164,14 +167,23 @@ export class Rig {
   }
 
   async #start(one: Running): Promise<void> {
-    const [{ scenario }, { scratch, registry, tools, signal }] = [this.#loaded, this.#place];
+    const { scenario } = this.#loaded;
+    const { scratch, registry, tools, signal } = this.#place;
     const systems = this.#built[one.side]!;
     const manifest = await systems.manifest(scenario.system);
     one.cluster = await ProcessCluster.start({
-      ...{ manifest, home: systems.home, registry, signal, onReady: () => {} },
-      ...{ dataDirectory: join(scratch, one.side, RUN_FILES.nodes), logDirectory: this.#logsOf(one.side) },
-      ...{ count: processesOf(scenario), hostNodes: scenario.hostNodes, backing: scenario.backing },
-      ...{ tools: toolPaths(this.#loaded.manifest, tools), readyTimeoutMs: readyTimeoutMs(manifest) },
+      manifest,
+      home: systems.home,
+      registry,
+      signal,
+      onReady: () => {},
+      dataDirectory: join(scratch, one.side, RUN_FILES.nodes),
+      logDirectory: this.#logsOf(one.side),
+      count: processesOf(scenario),
+      hostNodes: scenario.hostNodes,
+      backing: scenario.backing,
+      tools: toolPaths(this.#loaded.manifest, tools),
+      readyTimeoutMs: readyTimeoutMs(manifest),
       onUnexpectedExit: (node, { code, signal: by }) => {
         one.crash ??= `${node.name} crashed with ${by ?? `exit code ${code}`}`;
       },

@@ -11,7 +11,9 @@ const HEADERS = {
 export async function sendSeries(endpoint: Endpoint, series: readonly WrittenSeries[]): Promise<void> {
   if (series.length === 0) return;
   const { ok, status } = await fetch(endpoint.url, {
-    ...{ method: 'POST', redirect: 'manual', signal: AbortSignal.timeout(10_000) },
+    method: 'POST',
+    redirect: 'manual',
+    signal: AbortSignal.timeout(10_000),
     headers: { ...HEADERS, ...authorization(endpoint) },
     body: new Uint8Array(encodeWriteRequest(series)),
   }).catch((error: Error) => {

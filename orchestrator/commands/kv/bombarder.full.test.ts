@@ -65,7 +65,8 @@ afterAll(async () => {
 
 test('a cluster from its start to its end, through a death, a restart by hand, a resync and chaos', async () => {
   const port = await freePort();
-  const [url, dead] = [`http://127.0.0.1:${port}`, `127.0.0.1:${port + 2}`];
+  const url = `http://127.0.0.1:${port}`;
+  const dead = `127.0.0.1:${port + 2}`;
   const started = await bombarder(`cluster start --port ${port}`);
   expect(started).toMatchObject({
     code: 0,

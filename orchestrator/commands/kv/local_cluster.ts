@@ -67,12 +67,20 @@ export class LocalCluster {
     this.dataDirectory = options.dataDirectory;
     const { manifest, root: home, dataDirectory } = options;
     const registry = new ProcessRegistry({
-      ...{ file: this.#registryFile, runId: this.#runId, runDirectory: this.#runDirectory, detached: true },
+      file: this.#registryFile,
+      runId: this.#runId,
+      runDirectory: this.#runDirectory,
+      detached: true,
       inherited: (readRegistry(this.#registryFile)?.processes ?? []).filter(isRunning),
     });
     const logDirectory = join(dataDirectory, 'logs');
     const nodes = {
-      ...{ manifest, home, registry, count: NODES, dataDirectory, logDirectory },
+      manifest,
+      home,
+      registry,
+      count: NODES,
+      dataDirectory,
+      logDirectory,
       onUnexpectedExit: () => {},
     };
     this.nodes = ProcessCluster.of(nodes, portsOf(manifest, NODES, firstPort)).nodes;

@@ -22,7 +22,9 @@ async function bombarder(...words: string[]) {
   let stderr = '';
   const terminal = createTerminal({ write: (text) => (stdout += text) }, { write: (text) => (stderr += text) }, {});
   const context: Context = {
-    ...{ root, workingDirectory: directory, terminal },
+    root,
+    workingDirectory: directory,
+    terminal,
     systems: await Systems.project(root),
     catalogue: new ScenarioCatalogue(root),
     directories: new RunDirectories(join(directory, '.gameday')),

@@ -185,7 +185,10 @@ function addStorm(program: Command, run: (name: 'storm', flags: LoadFlags) => Pr
       if (!flags.chaos && idle !== undefined) throw new UsageError('--kill-interval and --kills need --chaos');
       const { nodes, json, count, concurrency, readPct, killInterval } = flags;
       return run('storm', {
-        ...{ json, count, concurrency, readShare: readPct / 100 },
+        json,
+        count,
+        concurrency,
+        readShare: readPct / 100,
         nodes,
         chaos: flags.chaos ? { intervalSeconds: killInterval, kills: flags.kills } : undefined,
       });
@@ -201,12 +204,10 @@ function burstFlags(flags: {
 }): LoadFlags {
   const { nodes, json, size, bursts, pause } = flags;
   return {
-    ...{
-      json,
-      count: size * bursts,
-      concurrency: Math.min(size, BURST_CONCURRENCY_MAX),
-      burst: { size, pauseSeconds: pause / 1000 },
-    },
+    json,
+    count: size * bursts,
+    concurrency: Math.min(size, BURST_CONCURRENCY_MAX),
+    burst: { size, pauseSeconds: pause / 1000 },
     nodes,
   };
 }

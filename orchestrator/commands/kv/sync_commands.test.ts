@@ -5,8 +5,13 @@ import { clientRequests } from './node_client.ts';
 import { syncLines } from './sync_commands.ts';
 
 const follower = (address: string, status: FollowerSync['status'], index: number, lag: number): FollowerSync => ({
-  ...{ node_id: 1, address, status, last_replicated_index: index, lag },
-  ...{ last_contact_ms: 10, consecutive_failures: 0 },
+  node_id: 1,
+  address,
+  status,
+  last_replicated_index: index,
+  lag,
+  last_contact_ms: 10,
+  consecutive_failures: 0,
 });
 
 test('sync-status has a line for each follower', () => {

@@ -26,7 +26,8 @@ async function node(id: number, ...states: readonly State[]): Promise<string> {
 }
 
 const at = (index: number, hash: string, checkpoint?: NodeStatus['checkpoint']): State => ({
-  ...{ applied_index: index, state_hash: hash },
+  applied_index: index,
+  state_hash: hash,
   ...(checkpoint ? { checkpoint } : {}),
 });
 
@@ -36,7 +37,9 @@ describe('verify', () => {
   test('waits until all have applied as much', async () => {
     const urls = [await node(0, at(5, 'a')), await node(1, at(3, 'x'), at(4, 'y'), at(5, 'a'))];
     expect(await look(urls, 5000)).toMatchObject({
-      ...{ result: 'equal', index: 5, sentence: 'both nodes have the same state, a at index 5' },
+      result: 'equal',
+      index: 5,
+      sentence: 'both nodes have the same state, a at index 5',
       nodes: [{ state_hash: 'a' }, { applied_index: 5, state_hash: 'a' }],
     });
   });
@@ -57,8 +60,12 @@ describe('verify', () => {
   test('of nodes that tell it otherwise, in whatever words', async () => {
     const none = { index: 0, hash: '' };
     const ask = async (url: string, node: number) => ({
-      ...{ node_id: node, role: '–', entries: null, checkpoint: none },
-      ...{ applied_index: 7, state_hash: url.endsWith('c') ? 'odd' : 'even' },
+      node_id: node,
+      role: '–',
+      entries: null,
+      checkpoint: none,
+      applied_index: 7,
+      state_hash: url.endsWith('c') ? 'odd' : 'even',
     });
     const { result, sentence, nodes } = await verify(
       ['http://a', 'http://b', 'http://c'],
@@ -81,7 +88,8 @@ describe('verify', () => {
   test('a node that does not answer: nothing is concluded, though the others agree', async () => {
     const urls = [await node(0, at(5, 'a')), 'http://127.0.0.1:1', await node(2, at(5, 'a'))];
     expect(await look(urls, 0)).toMatchObject({
-      ...{ result: 'inconclusive', sentence: '127.0.0.1:1 does not answer; the other 2 agree' },
+      result: 'inconclusive',
+      sentence: '127.0.0.1:1 does not answer; the other 2 agree',
       nodes: [{ state_hash: 'a' }, { reachable: false, state_hash: null }, { state_hash: 'a' }],
     });
   });

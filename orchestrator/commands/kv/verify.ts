@@ -114,8 +114,12 @@ function describe(
   const nodes = urls.map((url, position): VerifiedNode => {
     const status = statuses[position];
     return {
-      ...{ url, node: status?.node_id ?? null, reachable: status !== undefined, role: status?.role ?? null },
-      ...{ applied_index: status?.applied_index ?? null, entries: status?.entries ?? null },
+      url,
+      node: status?.node_id ?? null,
+      reachable: status !== undefined,
+      role: status?.role ?? null,
+      applied_index: status?.applied_index ?? null,
+      entries: status?.entries ?? null,
       state_hash: index === null || status === undefined ? null : (agreement.at(position, index) ?? null),
     };
   });

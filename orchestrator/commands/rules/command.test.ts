@@ -21,7 +21,8 @@ test('a PrometheusRule has the shape that its definition asks for, and objective
   expect(code).toBe(0);
   const resource = parse(stdout);
   expect(resource).toMatchObject({
-    ...{ apiVersion: 'monitoring.coreos.com/v1', kind: 'PrometheusRule' },
+    apiVersion: 'monitoring.coreos.com/v1',
+    kind: 'PrometheusRule',
     metadata: { name: 'gameday-kv', labels: { release: 'prometheus' } },
   });
   // Of the operator 0.93.0: example/prometheus-operator-crd/monitoring.coreos.com_prometheusrules.yaml

@@ -76,7 +76,8 @@ export async function runCommand(command: Context, words: readonly string[], fla
       inPods?.get(loaded) ??
       (loaded.scenario.simulator === undefined ? existing && existingSystem(existing) : simulation);
     const result = await runOne(context, loaded, flags, {
-      ...{ source, remoteWrite },
+      source,
+      remoteWrite,
       traceShare: flags.traces ?? traceShare(loaded.scenario.load),
     });
     const isRepeatable = result.record.verdict?.result !== 'pass' && flags.prometheus === undefined;
@@ -163,8 +164,11 @@ async function simulationOf(
   const simulated = scenarios.filter(({ scenario }) => scenario.simulator !== undefined);
   if (simulated.length === 0) return undefined;
   const others = {
-    ...{ '--prometheus': flags.prometheus, '--remote-write': flags.remoteWrite, '--traces': flags.traces },
-    ...{ '--targets': flags.targets, '--backend compose': flags.backend === 'compose' },
+    '--prometheus': flags.prometheus,
+    '--remote-write': flags.remoteWrite,
+    '--traces': flags.traces,
+    '--targets': flags.targets,
+    '--backend compose': flags.backend === 'compose',
   };
   for (const [flag, value] of Object.entries(others))
     if (value) throw new UsageError(`${simulated[0]!.scenario.id} runs in the simulator, which has no ${flag}`);

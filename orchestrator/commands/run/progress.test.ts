@@ -65,7 +65,10 @@ settle     waiting 8s for the last metrics and checks
 test('while a tool is built, what the run will do is told once', () => {
   const { progress, text } = setUp(false);
   const scenario = {
-    ...{ id: 'kv-x', title: 'A title', nodes: 3, criteria: [{}, {}] },
+    id: 'kv-x',
+    title: 'A title',
+    nodes: 3,
+    criteria: [{}, {}],
     load: { ratePerSecond: 150, durationMs: 60_000 },
     faults: [{ atMs: 22_000, kind: 'kill', target: 'leader', healAfterMs: 8000 }],
   };

@@ -5,7 +5,8 @@ import { comparisonTable } from './comparison_table.ts';
 
 const run = (id: string, result?: string) => ({ record: { id, ...(result && { verdict: { result } }) } });
 const comparison = {
-  ...{ a: run('new', 'fail'), b: run('old') },
+  a: run('new', 'fail'),
+  b: run('old'),
   criteria: [
     { alert: 'StaleRead', expected: 'silent', a: 'fail', b: 'pass', worse: 'A', reason: 'fired for 2 s' },
     { alert: 'KvNoLeader', expected: 'silent', a: 'pass', b: null, reason: null },

@@ -18,7 +18,14 @@ function addRun(id: string, record: object | string): void {
 
 const startedAt = Date.parse('2026-03-04T03:00:05.250Z');
 const record = (id: string, more: object) => ({
-  ...{ version: 1, id, system: 'kv', startedAt, load: null, nodes: [], faults: [], inconclusive: [] },
+  version: 1,
+  id,
+  system: 'kv',
+  startedAt,
+  load: null,
+  nodes: [],
+  faults: [],
+  inconclusive: [],
   scenario: { id: 'kv-smoke', load: {}, objectives: {}, criteria: [], faults: [] },
   phases: [{ name: 'loading', from: startedAt, to: startedAt + 61_400 }],
   ...more,
@@ -44,7 +51,11 @@ test('--json has the same for programs', async () => {
   expect(JSON.parse(stdout)).toEqual({
     runs: [
       {
-        ...{ id: '20260304T030005Z-kv-smoke-0001', scenario: 'kv-smoke', system: 'kv', verdict: 'pass', seconds: 61.4 },
+        id: '20260304T030005Z-kv-smoke-0001',
+        scenario: 'kv-smoke',
+        system: 'kv',
+        verdict: 'pass',
+        seconds: 61.4,
         startedAt: '2026-03-04T03:00:05.250Z',
         directory: join(base, 'runs/20260304T030005Z-kv-smoke-0001'),
       },

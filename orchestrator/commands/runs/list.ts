@@ -41,9 +41,13 @@ function listed(directory: RunDirectory): ListedRun {
     const { scenario, system, startedAt, phases, verdict } = readRecord(directory);
     const end = Math.max(startedAt, ...phases.map((phase) => phase.to ?? phase.from));
     return {
-      ...{ id, scenario: scenario.id, system, startedAt: new Date(startedAt).toISOString() },
+      id,
+      scenario: scenario.id,
+      system,
+      startedAt: new Date(startedAt).toISOString(),
       verdict: verdict?.result ?? (isLocked(path) ? 'running' : 'none'),
-      ...{ seconds: (end - startedAt) / 1000, directory: path },
+      seconds: (end - startedAt) / 1000,
+      directory: path,
     };
   } catch {
     return { id, scenario: null, system: null, startedAt: null, verdict: 'unreadable', seconds: null, directory: path };

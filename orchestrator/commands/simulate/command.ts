@@ -117,7 +117,10 @@ class Simulation {
     let tally = EMPTY_TALLY;
     try {
       tally = await runFleet({
-        ...{ system: this.#system.name, bug: this.#bug, from, keepGoing },
+        system: this.#system.name,
+        bug: this.#bug,
+        from,
+        keepGoing,
         count: duration === undefined ? seeds : Infinity,
         workers: workers ?? availableParallelism(),
         signal: until,
@@ -234,7 +237,13 @@ class Simulation {
     const { seeds, messages, events, simulatedUs, stats } = tally;
     const { from, seed } = this.#flags;
     return {
-      ...{ system: this.#system.name, bug: this.#bug, from: seed ?? from, seeds, messages, events, stats },
+      system: this.#system.name,
+      bug: this.#bug,
+      from: seed ?? from,
+      seeds,
+      messages,
+      events,
+      stats,
       simulatedSeconds: simulatedUs / 1e6,
       seconds: elapsedMs / 1000,
       ...rates(tally, elapsedMs),
@@ -245,8 +254,11 @@ class Simulation {
         repeat: this.#repetition(found.seed, this.#reduction),
         shrunk: shrunk && {
           repeat: this.#repetition(found.seed, shrunk.reduction),
-          ...{ faults: shrunk.plan.faults.length, operations: shrunk.plan.operations.length, runs: shrunk.runs },
-          ...{ failure: shrunk.outcome.failure, traceHash: shrunk.outcome.traceHash },
+          faults: shrunk.plan.faults.length,
+          operations: shrunk.plan.operations.length,
+          runs: shrunk.runs,
+          failure: shrunk.outcome.failure,
+          traceHash: shrunk.outcome.traceHash,
         },
       })),
     };

@@ -30,7 +30,9 @@ export async function commandLine(
   const out = { code: -1, stdout: '', stderr: '' };
   const write = (name: 'stdout' | 'stderr') => ({ write: (text: string) => (out[name] += text) });
   const context = {
-    ...{ root, workingDirectory, terminal: createTerminal(write('stdout'), write('stderr'), {}) },
+    root,
+    workingDirectory,
+    terminal: createTerminal(write('stdout'), write('stderr'), {}),
     systems: await Systems.project(root),
     catalogue: new ScenarioCatalogue(root),
     directories: new RunDirectories(base),

@@ -50,7 +50,8 @@ async function watchRun(context: Context, run: RunDirectory, interval: number): 
   const manifest = await (await oneSystem(context, manifestFile ?? system)).context.systems.manifest(system);
   const code = await show(context, interval, async () => {
     if (!isUnderWay(run)) return undefined;
-    const [record, url] = [readRecord(run), livePrometheus(run)];
+    const record = readRecord(run);
+    const url = livePrometheus(run);
     const snapshot =
       url === undefined
         ? 'none outside the load'
@@ -101,7 +102,10 @@ async function withPrometheus<T>(
     const registry = runRegistry({ id: basename(path), path });
     context.signals.watch(path);
     const prometheus = await startPrometheus({
-      ...{ binary, mode: 'run', directory: join(path, 'tsdb'), logFile: join(path, 'prometheus.log') },
+      binary,
+      mode: 'run',
+      directory: join(path, 'tsdb'),
+      logFile: join(path, 'prometheus.log'),
       configFile: writeStandingFiles(cluster, path),
       environment: registry.environment(),
       onProcess: (pid) => registry.add('prometheus', pid),

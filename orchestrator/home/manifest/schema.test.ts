@@ -151,8 +151,13 @@ test('the reference has every field, no other, and says which are required', () 
 
 test('the types say the same: a manifest with required fields only is one', () => {
   const least: SystemManifest = {
-    ...{ version: 1, name: 'x', title: 'X', nodes: { default: 1, min: 1, max: 1 }, ports: [{ name: 'a', first: 1 }] },
-    ...{ defaultScenario: 'x', files: { rules: [] } },
+    version: 1,
+    name: 'x',
+    title: 'X',
+    nodes: { default: 1, min: 1, max: 1 },
+    ports: [{ name: 'a', first: 1 }],
+    defaultScenario: 'x',
+    files: { rules: [] },
   };
   expect(manifestProblems(least, HOME)).toEqual([]);
 });

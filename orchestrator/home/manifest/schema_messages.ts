@@ -14,7 +14,9 @@ export function mistakesOf(schema: z.ZodType, it: unknown): string[] {
 
 function sentencesOf(issue: z.core.$ZodIssue): string[] {
   const { path, message, input } = issue;
-  const [here, around, key] = [nameOf(path), nameOf(path.slice(0, -1)), path.at(-1)];
+  const here = nameOf(path);
+  const around = nameOf(path.slice(0, -1));
+  const key = path.at(-1);
   if (issue.code === 'unrecognized_keys')
     return issue.keys.map(
       (each) => `unknown field "${each}" in ${here}${suggestion(each, message.split(', ')) || `; expected ${message}`}`,

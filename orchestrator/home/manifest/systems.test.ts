@@ -69,7 +69,9 @@ describe('nodes elsewhere', () => {
   test('take the faults for which they have hooks, and each of the others needs something', async () => {
     const hook = async () => {};
     const manifest = await own({
-      ...{ start: undefined, faults: ['kill', 'pause', 'restart', 'upgrade'], links: { port: 'http' } },
+      start: undefined,
+      faults: ['kill', 'pause', 'restart', 'upgrade'],
+      links: { port: 'http' },
       elsewhere: { targets: ['http://a:1'], start: hook, stop: hook, resume: hook },
     } as unknown as SystemManifest).manifest('x');
     expect(faultsOf(manifest)).toEqual(['restart', 'silence']);

@@ -70,7 +70,9 @@ test('what a production has is exported, computed before it is read; the rest is
     ['alerts', undefined, ['Slow', 'OwnRunId', 'OfBoth']],
   ]);
   expect(groups[1]!.rules[0]).toEqual({
-    ...{ alert: 'Slow', expr: 'b:p99 > 0.05', for: '5s' },
+    alert: 'Slow',
+    expr: 'b:p99 > 0.05',
+    for: '5s',
     annotations: { runbook_url: 'https://git/docs/Slow.md', dashboard_url: '{{ $externalLabels.dashboard_base }}d/x' },
   });
   expect(leftOut.map(({ name, kind, because }) => `${kind} ${name}: ${because}`).sort()).toEqual([

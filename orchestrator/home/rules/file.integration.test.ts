@@ -65,26 +65,38 @@ test('names, durations, labels and annotations are those that Prometheus serves'
   writeFileSync(join(directory, 'odd.yml'), TEXT);
   writeFileSync(join(directory, 'prometheus.yml'), 'rule_files: [odd.yml]\n');
   const prometheus = await startPrometheus({
-    ...{ binary: (await obtain(['prometheus'])).get('prometheus')!.path, mode: 'run' },
-    ...{ directory: join(directory, 'tsdb'), configFile: join(directory, 'prometheus.yml') },
+    binary: (await obtain(['prometheus'])).get('prometheus')!.path,
+    mode: 'run',
+    directory: join(directory, 'tsdb'),
+    configFile: join(directory, 'prometheus.yml'),
     logFile: join(directory, 'prometheus.log'),
   });
   try {
     const { data } = (await (await fetch(`${prometheus.url}/api/v1/rules`)).json()) as Answer;
     const seconds = (text = '0') => parseDuration(text)! / 1000;
     const served = data.groups.map(({ name, interval, limit, rules }) => ({
-      ...{ name, interval, limit },
+      name,
+      interval,
+      limit,
       rules: rules.map(({ name: rule, duration = 0, keepFiringFor = 0, labels, annotations }) => ({
-        ...{ rule, duration, keepFiringFor, labels: filled(labels), annotations: filled(annotations) },
+        rule,
+        duration,
+        keepFiringFor,
+        labels: filled(labels),
+        annotations: filled(annotations),
       })),
     }));
     const read = readRuleFile({ name: 'odd.yml', text: TEXT }).groups.map(
       ({ name, interval, limit, rules, labels }) => ({
-        ...{ name, interval: seconds(interval), limit },
+        name,
+        interval: seconds(interval),
+        limit,
         rules: rules.map((rule) => ({
           rule: rule.alert ?? rule.record,
-          ...{ duration: seconds(rule.for), keepFiringFor: seconds(rule.keep_firing_for) },
-          ...{ labels: filled({ ...labels, ...rule.labels }), annotations: filled(rule.annotations) },
+          duration: seconds(rule.for),
+          keepFiringFor: seconds(rule.keep_firing_for),
+          labels: filled({ ...labels, ...rule.labels }),
+          annotations: filled(rule.annotations),
         })),
       }),
     );

@@ -199,7 +199,11 @@ class GroupReader {
   readonly #group: Shape<WrittenGroup> = (node, what) => {
     const { text, texts } = this.#fields;
     const shapes = {
-      ...{ name: text, interval: this.#duration, query_offset: this.#duration, limit: this.#whole, labels: texts },
+      name: text,
+      interval: this.#duration,
+      query_offset: this.#duration,
+      limit: this.#whole,
+      labels: texts,
       rules: this.#fields.list(this.#rule, 'a rule'),
       ...(this.#content.isResource && { partial_response_strategy: text }),
     };
@@ -214,8 +218,13 @@ class GroupReader {
   readonly #rule: Shape<FileRule> = (node, what) => {
     const { text, texts, mistakes: before } = this.#fields;
     const found = this.#fields.object<FileRule>(node, what, {
-      ...{ record: text, alert: text, expr: text },
-      ...{ for: this.#duration, keep_firing_for: this.#duration, labels: texts, annotations: texts },
+      record: text,
+      alert: text,
+      expr: text,
+      for: this.#duration,
+      keep_firing_for: this.#duration,
+      labels: texts,
+      annotations: texts,
     });
     const { alert, record, expr } = found ?? {};
     // One that is misspelt has been reported.

@@ -80,7 +80,8 @@ function rebuilt(node: SyntaxNode, text: string): string | null {
 
 function binaryEvidence(node: SyntaxNode, text: string): string | null {
   const [left, right] = binaryOperands(node);
-  const [leftNeeds, rightNeeds] = [evidence(left, text), evidence(right, text)];
+  const leftNeeds = evidence(left, text);
+  const rightNeeds = evidence(right, text);
   if (node.getChild('Unless') !== null) return leftNeeds;
   // Either side of `or` is enough, so one that needs nothing settles it.
   if (node.getChild('Or') !== null && (leftNeeds === null || rightNeeds === null)) return null;

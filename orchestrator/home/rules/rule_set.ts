@@ -119,7 +119,9 @@ function rulesOf(group: FileGroup, file: RuleFile, name: string, evaluationInter
       name: rule.alert ?? rule.record ?? '',
       expression: readExpression(rule.expr),
       labels: { ...group.labels, ...rule.labels },
-      ...{ group: { key, intervalMs, limit }, index, place: `${at.file}:${at.line}` },
+      group: { key, intervalMs, limit },
+      index,
+      place: `${at.file}:${at.line}`,
     };
     if (rule.record) return { kind: 'recording', ...base };
     return {

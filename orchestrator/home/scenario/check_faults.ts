@@ -284,7 +284,8 @@ function* repetition({ scenario, source, at }: CheckInput): Iterable<Problem> {
 function timing(source: ScenarioSource, scenario: Scenario, index: number): Pick<FaultSource, 'every' | 'count'> {
   const own = source.faults![index]!;
   const change = scenario.overlay === 'ci' ? source.ci?.faults?.find(({ name }) => name === own.name) : undefined;
-  const [every, count] = [change?.every ?? own.every, change?.count ?? own.count];
+  const every = change?.every ?? own.every;
+  const count = change?.count ?? own.count;
   return { every, count };
 }
 

@@ -108,7 +108,11 @@ export class ScenarioLoader {
       hostNodes,
     });
     const problems = checkScenario({
-      ...{ source, scenario, at, manifest, alerts },
+      source,
+      scenario,
+      at,
+      manifest,
+      alerts,
       evaluationIntervalMs: this.#surroundings.evaluationIntervalMs,
       loadScripts: this.#surroundings.loadScripts(manifest),
     });

@@ -34,7 +34,12 @@ function problems(load: string): string[] {
 describe('a counted load', () => {
   test('without a duration sets no pace', () => {
     expect(plan('{ script: kv/flood.ts, profile: count, count: 100 }')).toEqual({
-      ...{ script: 'kv/flood.ts', profile: 'count', durationMs: 0, deadlineMs: 5000, ratePerSecond: 0, history: true },
+      script: 'kv/flood.ts',
+      profile: 'count',
+      durationMs: 0,
+      deadlineMs: 5000,
+      ratePerSecond: 0,
+      history: true,
       closed: { count: 100, concurrency: 10 },
     });
   });
@@ -44,11 +49,13 @@ describe('a counted load', () => {
       '{ script: kv/storm.ts, profile: count, count: 3000, concurrency: 50, duration: 60s, read_share: 20% }';
     expect(plan(load)).toMatchObject({ ratePerSecond: 50, durationMs: 60_000, readShare: 0.2 });
     expect(plan(load, { timeScale: 0.5 })).toMatchObject({
-      ...{ ratePerSecond: 50, durationMs: 30_000 },
+      ratePerSecond: 50,
+      durationMs: 30_000,
       closed: { count: 1500, concurrency: 50 },
     });
     expect(plan(load, { ci: '{ count: 1000, duration: 20s }' })).toMatchObject({
-      ...{ ratePerSecond: 50, durationMs: 20_000 },
+      ratePerSecond: 50,
+      durationMs: 20_000,
       closed: { count: 1000 },
     });
   });
@@ -56,12 +63,14 @@ describe('a counted load', () => {
   test('in bursts has a client for each operation of one, up to a hundred', () => {
     const load = 'script: kv/burst.ts, profile: count, bursts: 4, pause: 500ms';
     expect(plan(`{ ${load}, size: 20 }`).closed).toEqual({
-      ...{ count: 80, concurrency: 20 },
+      count: 80,
+      concurrency: 20,
       burst: { size: 20, pauseMs: 500 },
     });
     expect(plan(`{ ${load}, size: 1000 }`).closed).toMatchObject({ count: 4000, concurrency: 100 });
     expect(plan(`{ ${load}, size: 20, concurrency: 5 }`, { ci: '{ bursts: 2 }' }).closed).toMatchObject({
-      ...{ count: 40, concurrency: 5 },
+      count: 40,
+      concurrency: 5,
     });
   });
 

@@ -17,7 +17,9 @@ export function loadPlan(source: LoadSource, overlay: OverlaySource['load'], tim
   const durationText = overlay?.duration ?? source.duration;
   const durationMs = durationText === undefined ? 0 : Math.round(parsed(durationText, parseDuration) * timeScale);
   const shared = {
-    ...{ script, profile, durationMs },
+    script,
+    profile,
+    durationMs,
     deadlineMs: parsed(source.deadline, parseDuration),
     history: source.history,
     via: source.via,

@@ -17,7 +17,11 @@ export function parseLoneFault(
   nodes: number,
 ): LoneFault {
   const scenario = {
-    ...{ version: 1, id: 'fault', title: 'A fault', system: manifest.name, nodes },
+    version: 1,
+    id: 'fault',
+    title: 'A fault',
+    system: manifest.name,
+    nodes,
     load: { script: 'none.ts', rate: '1/s', duration: '30d' },
     faults: [{ at: '0s', ...fault }],
     criteria: [{ alert: 'None', expect: 'silent' }],

@@ -84,7 +84,8 @@ function faultPlan(
   const changes = overlay.faults?.find((candidate) => candidate.name === fault.name);
   const kind = faultKind(fault);
   const target = fault[kind]!;
-  const [every, count] = [changes?.every ?? fault.every, changes?.count ?? fault.count];
+  const every = changes?.every ?? fault.every;
+  const count = changes?.count ?? fault.count;
   return {
     name: fault.name,
     kind,

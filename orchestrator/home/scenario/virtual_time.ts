@@ -47,7 +47,8 @@ function sampled(scenario: Scenario, share: number): Scenario {
     .map(([from, to]) => [Math.max(0, from - BEFORE_MS), to + afterMs] as const)
     .sort((a, b) => a[0] - b[0]);
   const shortened = (atMs: number) => {
-    let [wholeMs, endMs] = [0, 0];
+    let wholeMs = 0;
+    let endMs = 0;
     for (const [from, to] of kept) {
       wholeMs += Math.max(0, Math.min(to, atMs) - Math.max(from, endMs));
       endMs = Math.max(endMs, to);

@@ -39,8 +39,11 @@ async function start(file: string) {
   const told: Notification[] = [];
   const registry = new ProcessRegistry({ file: join(directory, 'p.json'), runId: 'r', runDirectory: directory });
   rehearsal = new Rehearsal({
-    ...{ binary: tools.get('alertmanager')!.path, routes: readRoutes(file), registry },
-    ...{ signal: new AbortController().signal, onNotification: (each) => told.push(each) },
+    binary: tools.get('alertmanager')!.path,
+    routes: readRoutes(file),
+    registry,
+    signal: new AbortController().signal,
+    onNotification: (each) => told.push(each),
   });
   const url = await rehearsal.start();
   /** Resolves when the last of them was notified. */

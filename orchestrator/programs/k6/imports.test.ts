@@ -46,7 +46,9 @@ test('what is not there is reported with its place, and where it is now', async 
   );
   expect(await lostImports(home, script)).toEqual([
     {
-      ...{ file: 'loadtests/client.ts', line: 2, column: 31 },
+      file: 'loadtests/client.ts',
+      line: 2,
+      column: 31,
       message:
         '../../co/loadtests/lib/register.ts does not exist: import ../.gameday/k6/register.ts instead; Gameday writes it',
     },

@@ -38,20 +38,24 @@ test('a load script is told everything in one document', () => {
     faults: [],
   } as unknown as Scenario;
   const environment = loadEnvironment({
-    ...{ runId: 'r', segment: 0, seed: 7, scenario },
+    runId: 'r',
+    segment: 0,
+    seed: 7,
+    scenario,
     targets: ['http://127.0.0.1:1'],
     prometheusUrl: 'http://127.0.0.1:9',
   });
   expect(JSON.parse(environment.GAMEDAY_LOAD!)).toEqual({
-    ...{ runId: 'r', segment: 0, seed: 7, targets: ['http://127.0.0.1:1'] },
-    ...{
-      profile: 'steady',
-      ratePerSecond: 150,
-      durationSeconds: 60,
-      deadlineSeconds: 5,
-      faultsPlanned: false,
-      history: true,
-    },
+    runId: 'r',
+    segment: 0,
+    seed: 7,
+    targets: ['http://127.0.0.1:1'],
+    profile: 'steady',
+    ratePerSecond: 150,
+    durationSeconds: 60,
+    deadlineSeconds: 5,
+    faultsPlanned: false,
+    history: true,
     objectives: { write_p99: { unit: 'seconds', value: 0.05 } },
   });
   expect(environment.K6_PROMETHEUS_RW_SERVER_URL).toBe('http://127.0.0.1:9/api/v1/write');
@@ -62,12 +66,17 @@ test('a counted load is told its count, and its pauses in seconds', () => {
   const load = { script: 'kv/burst.ts', profile: 'count', ratePerSecond: 0, durationMs: 0, deadlineMs: 5000, closed };
   const scenario = { load: { ...load, readShare: 0.2, history: false }, objectives: {}, faults: [] };
   const environment = loadEnvironment({
-    ...{ runId: 'r', segment: 0, seed: 7, scenario: scenario as unknown as Scenario },
+    runId: 'r',
+    segment: 0,
+    seed: 7,
+    scenario: scenario as unknown as Scenario,
     targets: ['http://127.0.0.1:1'],
     prometheusUrl: 'http://127.0.0.1:9',
   });
   expect(JSON.parse(environment.GAMEDAY_LOAD!)).toMatchObject({
     closed: { count: 100, concurrency: 50, burst: { size: 50, pauseSeconds: 0.5 } },
-    ...{ readShare: 0.2, history: false, durationSeconds: 0 },
+    readShare: 0.2,
+    history: false,
+    durationSeconds: 0,
   });
 });

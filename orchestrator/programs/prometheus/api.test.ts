@@ -113,8 +113,12 @@ async function selfSigned(): Promise<{ readonly key: string; readonly cert: stri
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
   x509.cryptoProvider.set(webcrypto as unknown as Crypto);
   const certificate = await x509.X509CertificateGenerator.createSelfSigned({
-    ...{ serialNumber: '01', name: 'CN=127.0.0.1', signingAlgorithm: algorithm, keys: keys as never },
-    ...{ notBefore: new Date(Date.now() - 1000), notAfter: new Date(Date.now() + 86_400_000) },
+    serialNumber: '01',
+    name: 'CN=127.0.0.1',
+    signingAlgorithm: algorithm,
+    keys: keys as never,
+    notBefore: new Date(Date.now() - 1000),
+    notAfter: new Date(Date.now() + 86_400_000),
   });
   const key = Buffer.from(await webcrypto.subtle.exportKey('pkcs8', keys.privateKey)).toString('base64');
   return { cert: certificate.toString('pem'), key: `-----BEGIN PRIVATE KEY-----\n${key}\n-----END PRIVATE KEY-----\n` };
@@ -127,7 +131,8 @@ test.each([
   const body = `{"status":"success",${remark},"data":{"resultType":"vector","result":[]}}`;
   const answer = says(200, body, 'application/json');
   await expect((await apiOf(answer, { whole: true })).query('up')).rejects.toMatchObject({
-    ...{ code: 'QUERY_PARTIAL', message: expect.stringMatching(message) },
+    code: 'QUERY_PARTIAL',
+    message: expect.stringMatching(message),
   });
 });
 

@@ -11,7 +11,8 @@ test('the address is without slashes at its end, without credentials, and shown 
     credentials: { kind: 'basic', user: 'me', password: 'p@ss' },
   });
   expect(parse('http://127.0.0.1:9090/')).toEqual({
-    ...{ url: 'http://127.0.0.1:9090', shown: 'http://127.0.0.1:9090' },
+    url: 'http://127.0.0.1:9090',
+    shown: 'http://127.0.0.1:9090',
     credentials: null,
   });
 });

@@ -61,7 +61,8 @@ function credentialsFrom(
   variable: string,
 ): Credentials | null {
   const token = environment[`${variable}_TOKEN`];
-  const [user, password] = [environment[`${variable}_USER`], environment[`${variable}_PASSWORD`]];
+  const user = environment[`${variable}_USER`];
+  const password = environment[`${variable}_PASSWORD`];
   if (token) return { kind: 'bearer', token };
   return user ? { kind: 'basic', user, password: password ?? '' } : null;
 }

@@ -57,7 +57,9 @@ interface Bucket {
 }
 
 function parseBucket([inclusion, leftText, rightText, countText]: HistogramBucket): Bucket {
-  const [left, right, count] = [parseValue(leftText), parseValue(rightText), parseValue(countText)];
+  const left = parseValue(leftText);
+  const right = parseValue(rightText);
+  const count = parseValue(countText);
   // The zero bucket includes both of its edges and lies around zero.
   if (inclusion === 3 && left === -right) return { near: 0, far: right, count, negative: false, zero: true };
   const negative = left < 0;

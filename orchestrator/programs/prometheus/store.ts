@@ -48,7 +48,8 @@ export async function cloneStore(directory: string): Promise<{ readonly path: st
 async function cloneTree(from: string, to: string, inBlock: boolean): Promise<void> {
   await mkdir(to, { recursive: true });
   for (const entry of await readdir(from, { withFileTypes: true })) {
-    const [source, target] = [join(from, entry.name), join(to, entry.name)];
+    const source = join(from, entry.name);
+    const target = join(to, entry.name);
     if (OF_THE_PROCESS.has(entry.name)) continue;
     if (entry.isDirectory()) await cloneTree(source, target, inBlock || BLOCK.test(entry.name));
     else if (inBlock && isImmutable(source)) await link(source, target).catch(() => copy(source, target));

@@ -39,7 +39,11 @@ export async function openStoredSeries(options: StoredOptions): Promise<StoredSe
     const configFile = join(clone.path, 'prometheus.yml');
     await writeFile(configFile, judgeConfiguration());
     const prometheus = await startPrometheus({
-      ...{ binary, configFile, logFile, mode: 'judge' as const, directory: join(clone.path, 'tsdb') },
+      binary,
+      configFile,
+      logFile,
+      mode: 'judge' as const,
+      directory: join(clone.path, 'tsdb'),
       signal,
       environment,
       onProcess,

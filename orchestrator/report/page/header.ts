@@ -89,7 +89,8 @@ function isWorse(value: number | null, objective: Objective): boolean {
 function renderVerdictTile(panel: PanelData, record: RunRecord): Markup {
   const { value, state } = tileValue(panel);
   const objective = isLatencyUnderFault(panel, record) ? undefined : objectiveOf(panel, record);
-  const [text, name] = [tileText(panel, record), tileName(panel, record)];
+  const text = tileText(panel, record);
+  const name = tileName(panel, record);
   if (objective !== undefined && isWorse(value, objective))
     return tile({ panel, text, name }, 'bad', `worse than ${formatValue(objective.value, UNITS[objective.unit])}`);
   return tile({ panel, text, name }, state === 'good' && outcomeOf(record) === 'none' ? 'plain' : state);

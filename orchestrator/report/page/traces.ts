@@ -17,7 +17,8 @@ export function renderTraces({ record }: ReportInput): Markup | false {
 
 function waterfall(trace: Waterfall, origin: number, isOpen: boolean): Markup {
   const rows = rowsOf(trace).map(({ source, name, depth, took, left, right, error }) => {
-    const [x, width] = [Math.min(100 - BAR_MIN, left * 100), Math.max(BAR_MIN, (right - left) * 100)];
+    const x = Math.min(100 - BAR_MIN, left * 100);
+    const width = Math.max(BAR_MIN, (right - left) * 100);
     return html`<tr${error !== undefined && html` class="failed"`}><td>${source}</td><th scope="row">${'\u2003'.repeat(depth)}${name}${error !== undefined && `: ${error}`}</th><td>${took}</td><td><svg aria-hidden="true"><rect x="${x.toFixed(1)}%" width="${width.toFixed(1)}%" height="100%" rx="2"/></svg></td></tr>`;
   });
   return html`<details class="waterfall"${isOpen && html` open`}><summary>${traceTitle(trace, origin)}</summary><table>${rows}</table></details>`;

@@ -16,12 +16,20 @@ beforeEach(() => {
 afterEach(() => rmSync(directory, { recursive: true }));
 
 const operation = (change: object) => ({
-  ...{ process: 1, operation: 'create', key: 'a', value: 'a1', start: 1000, end: 1010, outcome: 'ok', node: 0 },
+  process: 1,
+  operation: 'create',
+  key: 'a',
+  value: 'a1',
+  start: 1000,
+  end: 1010,
+  outcome: 'ok',
+  node: 0,
   ...change,
 });
 const HEADER = { header: { version: 1, segment: 0, runId: 'r' } };
 const COUNTED = {
-  ...{ iterations_begun: { count: 5 }, iterations_ended: { count: 5 } },
+  iterations_begun: { count: 5 },
+  iterations_ended: { count: 5 },
   operations_succeeded: { count: 1 },
 };
 const GOOD = [operation({}), operation({ operation: 'read', process: 2, start: 1020, end: 1030 })];
@@ -69,20 +77,20 @@ async function play({
   };
   const metrics = createMetrics({ info: { system: 'gameday', node: 'o', version: '1' }, runtime: false });
   const result = await runCheckers({
-    ...{
-      checkers,
-      runDirectory: directory,
-      runId: 'r',
-      historyFiles: ['history/0.ndjson'],
-      summaryFiles: ['k6-summary.json'],
-      clockSteps: [],
-    },
+    checkers,
+    runDirectory: directory,
+    runId: 'r',
+    historyFiles: ['history/0.ndjson'],
+    summaryFiles: ['k6-summary.json'],
+    clockSteps: [],
     nodes: states.map((_, index) => ({ index, url: String(index), isReady: async () => true })),
     metrics: createCheckerMetrics(
       metrics,
       CHECKERS.filter((name) => name !== 'reads'),
     ),
-    ...{ ranBefore: false, signal: new AbortController().signal, onProgress: () => {} },
+    ranBefore: false,
+    signal: new AbortController().signal,
+    onProgress: () => {},
     ...options,
   });
   const body = (await metrics.exposition()).body.split('\n');
@@ -95,8 +103,10 @@ describe('a run in which nothing was wrong', () => {
     const { result, series } = await play();
     expect(result.problems).toEqual({});
     expect(series).toMatchObject({
-      ...{ gameday_linearizability_violations: '0', gameday_acknowledged_writes_lost: '0' },
-      ...{ gameday_acknowledged_writes_checked: '1', gameday_state_hashes_distinct: '1' },
+      gameday_linearizability_violations: '0',
+      gameday_acknowledged_writes_lost: '0',
+      gameday_acknowledged_writes_checked: '1',
+      gameday_state_hashes_distinct: '1',
       // The final read of the one entry is an operation, too.
       gameday_linearizability_operations_checked: '3',
     });
@@ -239,7 +249,8 @@ describe('no result is no metric, and says why', () => {
     const writes = 'no write of the load was acknowledged, so none could be lost or overlooked';
     expect(result).toMatchObject({ linearizability: null, durability: null, states: null });
     expect(result.problems).toEqual({
-      ...{ linearizability: writes, durability: writes },
+      linearizability: writes,
+      durability: writes,
       states: 'no operation of the load succeeded, so the nodes had nothing to differ in',
     });
     expect(Object.keys(series).filter((name) => /violations|lost|checked|distinct/.test(name))).toEqual([]);

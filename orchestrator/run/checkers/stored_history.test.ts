@@ -17,12 +17,16 @@ const found = {
 
 test('a violation in the stored history fails a run that had passed', () => {
   expect(withStoredHistory(pass, [same, found], record)).toEqual({
-    ...{ ...pass, result: 'fail', failures: 1, reasons: [found.text] },
+    ...pass,
+    result: 'fail',
+    failures: 1,
+    reasons: [found.text],
   });
   const fewer = { ...found, result: 'inconclusive' } as const;
   expect(withStoredHistory(pass, [fewer], record).result).toBe('inconclusive');
   expect(withStoredHistory({ ...pass, result: 'fail', reasons: ['A: fired'] }, [fewer], record)).toMatchObject({
-    ...{ result: 'fail', reasons: ['A: fired', fewer.text] },
+    result: 'fail',
+    reasons: ['A: fired', fewer.text],
   });
 });
 

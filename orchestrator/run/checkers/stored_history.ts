@@ -28,7 +28,8 @@ export function withStoredHistory(
   if (record.interrupted !== undefined) return verdict;
   const textsOf = (wanted: Verdict['result']) =>
     results.filter(({ result }) => result === wanted).map(({ text }) => text);
-  const [failing, open] = [textsOf('fail'), textsOf('inconclusive')];
+  const failing = textsOf('fail');
+  const open = textsOf('inconclusive');
   if (failing.length + open.length === 0) return verdict;
   const fails = verdict.result === 'fail' || failing.length > 0;
   const failures = (verdict.failures ?? 0) + failing.length;
@@ -58,12 +59,14 @@ export async function recheckHistory(
   const results: StoredHistoryResult[] = [];
   if (reads !== null) {
     const again = MODELS[model].reads!(history);
-    const [now, then] = [again.impossibleReads, reads.impossibleReads];
+    const now = again.impossibleReads;
+    const then = reads.impossibleReads;
     results.push(compared('impossible reads', { ...again, found: now }, { ...reads, found: then }));
   }
   if (linearizability !== null) {
     const again = await checkLinearizability(history, { signal });
-    const [now, then] = [again.violatingKeys, linearizability.violatingKeys];
+    const now = again.violatingKeys;
+    const then = linearizability.violatingKeys;
     const what = 'entries that are not linearizable';
     results.push(compared(what, { ...again, found: now }, { ...linearizability, found: then }));
   }
@@ -71,7 +74,9 @@ export async function recheckHistory(
   if (durability === null || !existsSync(final)) return results;
   const again = worstDurability(MODELS[model].writes, history, await storedFinalStates(final, signal));
   const counted = ({ lostWrites, writes, reason }: DurabilityResult) => ({
-    ...{ found: lostWrites, operations: writes, reason },
+    found: lostWrites,
+    operations: writes,
+    reason,
   });
   return [...results, compared('acknowledged writes lost', counted(again), counted(durability), lostText)];
 }

@@ -272,7 +272,12 @@ test('a Toxiproxy that ends in the middle of a run ends the run: what is cut off
   const scenario = { faults: [{ kind: 'partition' }] };
   const loaded = { scenario, manifest: { links: { port: 'peer' } } } as unknown as RunFaultsOptions['loaded'];
   const faults = new RunFaults({
-    ...{ loaded, root: directory, runDirectory: directory, registry, seed: 1, onChange: () => {} },
+    loaded,
+    root: directory,
+    runDirectory: directory,
+    registry,
+    seed: 1,
+    onChange: () => {},
     tools: await obtain(['toxiproxy-server']),
   });
   try {

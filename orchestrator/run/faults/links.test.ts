@@ -44,8 +44,13 @@ class Proxies implements Pick<ToxiproxyApi, 'proxies' | 'addToxic' | 'removeToxi
 const readProcessTable = () => ({ rows: [], marked: () => [] });
 
 const strike = {
-  ...{ name: 'cut', nodes: [{ index: 0 }], parameters: { probability: 1, delayMs: 20 }, seed: 1 },
-  ...{ signal: new AbortController().signal, struck: () => undefined, note: () => undefined },
+  name: 'cut',
+  nodes: [{ index: 0 }],
+  parameters: { probability: 1, delayMs: 20 },
+  seed: 1,
+  signal: new AbortController().signal,
+  struck: () => undefined,
+  note: () => undefined,
 } as unknown as Strike;
 
 describe('a fault of links that vanishes behind our back was not in force for as long as was promised', () => {

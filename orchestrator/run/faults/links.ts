@@ -126,7 +126,8 @@ async function clear(api: ToxiproxyApi, strike: Strike, streams: readonly Stream
   const proxies = await api.proxies();
   const isPoisoned = (stream: Stream) =>
     proxies[stream.proxy]?.toxics.some(({ name }) => name === nameOn(strike, stream)) === true;
-  const [inForce, lost] = [streams.filter(isPoisoned), streams.filter((stream) => !isPoisoned(stream))];
+  const inForce = streams.filter(isPoisoned);
+  const lost = streams.filter((stream) => !isPoisoned(stream));
   await inOrder(inForce, (stream) => api.removeToxic(stream.proxy, nameOn(strike, stream)));
   return lost;
 }

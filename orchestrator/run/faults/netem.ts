@@ -80,8 +80,12 @@ export function packetLoss(options: NetemOptions | undefined, available: () => t
         parameters.probability ?? 0,
       );
       const child = await spawn({
-        ...{ name: `netem ${name}`, command: 'sh', arguments: ['-c', script], environment: {} },
-        ...{ workingDirectory, logFile },
+        name: `netem ${name}`,
+        command: 'sh',
+        arguments: ['-c', script],
+        environment: {},
+        workingDirectory,
+        logFile,
       });
       const deadline = performance.now() + IN_FORCE_MS_MAX;
       while (spawnSync('tc', ['filter', 'show', 'dev', 'lo'], { encoding: 'utf8' }).stdout.match(/u32/) === null) {

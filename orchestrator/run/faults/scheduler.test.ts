@@ -181,9 +181,16 @@ describe('the schedule of faults', () => {
     expect(cluster.nodes[1]!.log).toEqual(['6000 kill', '9000 start']);
     expect(scheduler.outcomes).toEqual([
       {
-        ...{ name: 'dies', kind: 'kill', target: 'leader', node: 1 },
-        ...{ injectedAt: 6000, serviceRecoveredAt: 6600, healedAt: 9000, recoveredAt: 9900 },
-        ...{ healthBefore: '3/3', healthAfter: '3/3' },
+        name: 'dies',
+        kind: 'kill',
+        target: 'leader',
+        node: 1,
+        injectedAt: 6000,
+        serviceRecoveredAt: 6600,
+        healedAt: 9000,
+        recoveredAt: 9900,
+        healthBefore: '3/3',
+        healthAfter: '3/3',
         effect: 'the node answered no more',
       },
     ]);
@@ -196,7 +203,9 @@ describe('the schedule of faults', () => {
   ])('a fault that takes %i ms to strike all nodes is whole for as long as planned', async (takesMs, broken) => {
     const { clock, scheduler, run } = setUp([plan({ kind: 'partition' })], (_, clock) => ({
       partition: {
-        ...{ kind: 'partition', isGradual: true, available: () => true },
+        kind: 'partition',
+        isGradual: true,
+        available: () => true,
         inject: () => clock.until(clock.now() + takesMs).then(() => async () => {}),
       },
     }));

@@ -64,8 +64,11 @@ export class LoadChain {
       tools,
     } = parts;
     this.#files = new LoadFiles(loaded.manifest, {
-      ...{ script: loaded.scenario.load.script, seed, signal },
-      ...{ directory: join(journal.directory.path, RUN_FILES.load), tools: toolPaths(loaded.manifest, tools) },
+      script: loaded.scenario.load.script,
+      seed,
+      signal,
+      directory: join(journal.directory.path, RUN_FILES.load),
+      tools: toolPaths(loaded.manifest, tools),
     });
   }
 
@@ -145,7 +148,8 @@ export class LoadChain {
   async follow(): Promise<void> {
     const { options, journal, onLook } = this.#parts;
     const { signal, loaded, emit } = options;
-    const [k6, { number, durationMs, planned }] = [this.#k6!, this.#segment!];
+    const k6 = this.#k6!;
+    const { number, durationMs, planned } = this.#segment!;
     let overdueAt = Date.now() + loadTimeMaxMs({ ...loaded.scenario.load, durationMs }) + OVERTIME_MS;
     // A race with `exited` in each turn would add a listener to it every second.
     const ended = new AbortController();

@@ -77,7 +77,8 @@ export class MachineWatch {
     this.#shares.timerDelay.set(this.#latestMs / 1000);
     this.#latestMs = 0;
     if (!this.#isProbing && this.#file !== undefined) this.#probing = this.#probe(this.#file);
-    const [before, now] = [this.#last, this.#read()];
+    const before = this.#last;
+    const now = this.#read();
     this.#last = now;
     if (before === undefined || now === undefined || now.total <= before.total) return;
     const { processors, waiting } = this.#shares;
@@ -120,7 +121,9 @@ export class MachineWatch {
       const pids = this.#options.pids();
       return {
         at: performance.now(),
-        ...{ total: ticks.slice(0, 8).reduce((sum, each) => sum + each, 0), idle: idle + iowait, stolen },
+        total: ticks.slice(0, 8).reduce((sum, each) => sum + each, 0),
+        idle: idle + iowait,
+        stolen,
         used: new Map(pids.flatMap((pid) => usedTicks(proc, pid))),
         waitedNs: new Map(pids.slice(0, PROCESSES_WITH_THREADS_MAX).flatMap((pid) => waits(proc, pid))),
       };

@@ -3,7 +3,8 @@ import { expect, test } from '@jest/globals';
 import { watchProcessors } from './processors.ts';
 
 const processor = (user: number, idle: number): CpuInfo => ({
-  ...{ model: '', speed: 0 },
+  model: '',
+  speed: 0,
   times: { user, nice: 0, sys: 0, idle, irq: 0 },
 });
 

@@ -70,7 +70,8 @@ function relabelling(sources: readonly RuleSource[]): object[] {
 function copyNames(names: readonly string[]): string[] {
   const taken = new Set<string>();
   return names.map((name) => {
-    const [folder, file] = [basename(dirname(name)), basename(name)];
+    const folder = basename(dirname(name));
+    const file = basename(name);
     let copy = join(folder, file);
     for (let count = 2; taken.has(copy); count += 1) copy = join(`${folder}-${count}`, file);
     taken.add(copy);

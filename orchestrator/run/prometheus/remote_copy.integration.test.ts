@@ -92,7 +92,10 @@ test('a receiver that takes it has every sample, with the run’s id and without
   const configFile = join(directory, 'receiver.yml');
   writeFileSync(configFile, judgeConfiguration());
   const receiver = await startPrometheus({
-    ...{ binary, configFile, mode: 'judge' as const, directory: join(directory, 'receiver') },
+    binary,
+    configFile,
+    mode: 'judge' as const,
+    directory: join(directory, 'receiver'),
     logFile: join(directory, 'receiver.log'),
   });
   try {
@@ -102,7 +105,8 @@ test('a receiver that takes it has every sample, with the run’s id and without
       until = Date.now() - 2000;
       const count = 'count by (i, instance, run_id, dashboard_base) (count_over_time(x[1m]))';
       const samples = 'sum by (i) (count_over_time(x[1m]))';
-      const [here, there] = [await own.api.query(samples, until), await receiver.api.query(samples, until)];
+      const here = await own.api.query(samples, until);
+      const there = await receiver.api.query(samples, until);
       expect(there).toEqual(here);
       expect(here.length).toBe(20);
       for (const { labels } of await receiver.api.query(count, until))

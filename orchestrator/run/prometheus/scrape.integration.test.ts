@@ -101,8 +101,11 @@ beforeAll(async () => {
   nodes = urls.map((url, index) => ({ index, url, place: { index, host: '', ports: {}, dataDirectory: '' } }));
   target({ timeoutSeconds: 2 });
   prometheus = await startPrometheus({
-    ...{ binary: (await obtain(['prometheus'])).get('prometheus')!.path, configFile, mode: 'run' },
-    ...{ directory: join(directory, 'tsdb'), logFile: join(directory, 'prometheus.log') },
+    binary: (await obtain(['prometheus'])).get('prometheus')!.path,
+    configFile,
+    mode: 'run',
+    directory: join(directory, 'tsdb'),
+    logFile: join(directory, 'prometheus.log'),
   });
   await untilScraped(prometheus.api, PAGES.length, new AbortController().signal);
   await until(async () => {

@@ -16,7 +16,8 @@ test('a node is the instance of its first port, whatever port its metrics are on
     labels: { instance: '10.0.0.1' },
   });
   expect(nodeTarget(node, { path: '/v1/metrics?format=prometheus' }, 'x').labels).toMatchObject({
-    ...{ __metrics_path__: '/v1/metrics', __param_format: 'prometheus' },
+    __metrics_path__: '/v1/metrics',
+    __param_format: 'prometheus',
   });
   expect(nodeTarget({ ...node, url: 'https://10.0.0.1:1' }, { path: '/m' }, 'x').labels.__scheme__).toBe('https');
 });
@@ -36,7 +37,10 @@ test.each([
 });
 
 const target = (lastError: string, health: ScrapeTarget['health'] = 'down'): ScrapeTarget => ({
-  ...{ labels: { node: '1' }, scrapeUrl: 'http://n1/metrics', health, lastError },
+  labels: { node: '1' },
+  scrapeUrl: 'http://n1/metrics',
+  health,
+  lastError,
 });
 const scraped = (targets: readonly ScrapeTarget[]) =>
   untilScraped({ targets: async () => targets } as unknown as PromApi, targets.length, new AbortController().signal);

@@ -53,9 +53,13 @@ export function nodeTarget(
   return {
     targets: [address],
     labels: {
-      ...{ job: system, node: String(index), instance: instanceOf(url) },
-      ...{ __metrics_path__: decodeURIComponent(pathname), ...Object.fromEntries(query) },
-      ...{ __scrape_interval__: `${intervalMs}ms`, __scrape_timeout__: `${timeoutMs}ms` },
+      job: system,
+      node: String(index),
+      instance: instanceOf(url),
+      __metrics_path__: decodeURIComponent(pathname),
+      ...Object.fromEntries(query),
+      __scrape_interval__: `${intervalMs}ms`,
+      __scrape_timeout__: `${timeoutMs}ms`,
       ...(protocol === 'https:' ? { __scheme__: 'https' } : {}),
     },
   };

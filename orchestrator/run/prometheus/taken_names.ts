@@ -23,8 +23,10 @@ export function isTaken(name: string): boolean {
 export function relabelNodes(recorded: readonly string[]): object[] {
   const rename = (names: string, replacement: string) => ({
     // Only nodes have a number: what the orchestrator says stays as it is.
-    ...{ source_labels: ['node', '__name__'], regex: `\\d+;${names}` },
-    ...{ target_label: '__name__', replacement },
+    source_labels: ['node', '__name__'],
+    regex: `\\d+;${names}`,
+    target_label: '__name__',
+    replacement,
   });
   return [
     rename(`(${[...TAKEN, ...new Set(recorded)].join('|')})`, 'exported_$1'),

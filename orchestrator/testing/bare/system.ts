@@ -17,7 +17,9 @@ export default {
     command: process.execPath,
     arguments: ['--no-warnings', join(import.meta.dirname, 'node.ts')],
     environment: {
-      ...{ BARE_PORT: String(ports.http), BARE_METRICS_PORT: String(ports.metrics), BARE_INDEX: String(index) },
+      BARE_PORT: String(ports.http),
+      BARE_METRICS_PORT: String(ports.metrics),
+      BARE_INDEX: String(index),
     },
   }),
   paths: { ready: '/ready' },

@@ -99,7 +99,11 @@ export function problemOf(operation: Operation): string | undefined {
 }
 
 const KIND_NUMBERS: Readonly<Record<string, number>> = {
-  ...{ create: CREATE, update: UPDATE, delete: DELETE, read: READ, add: ADD },
+  create: CREATE,
+  update: UPDATE,
+  delete: DELETE,
+  read: READ,
+  add: ADD,
 };
 const OUTCOME_NUMBERS: Readonly<Record<string, number>> = { ok: OK, absent: ABSENT, unknown: UNKNOWN };
 

@@ -15,7 +15,8 @@ export function withValue(known: string | undefined, value: string): string {
 export function checkLedger(history: History, finalState: ReadonlyMap<string, string>): DurabilityResult {
   const begin = performance.now();
   const lost: LostWrite[] = [];
-  let [writes, lostWrites] = [0, 0];
+  let writes = 0;
+  let lostWrites = 0;
   for (let row = 0; row < history.length; row++) {
     if (history.outcomes[row] !== OK) continue;
     const isWrite = history.kinds[row] !== READ;

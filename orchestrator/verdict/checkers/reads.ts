@@ -14,7 +14,8 @@ export function checkReads(history: History, judgeOf: (rows: readonly number[]) 
   const begin = performance.now();
   const reason = clockReason(history);
   const impossible: ImpossibleRead[] = [];
-  let [reads, count] = [0, 0];
+  let reads = 0;
+  let count = 0;
   for (const rows of reason === null ? rowsByKey(history) : []) {
     const problemOf = judgeOf(rows);
     for (const row of rows) {

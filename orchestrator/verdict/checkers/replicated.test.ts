@@ -6,14 +6,30 @@ import { checkReplicated } from './replicated.ts';
 
 const common = { process: 1, key: 'e', outcome: 'ok' } as const;
 const write = (value: string, start: number, end: number | null, node = 0): Operation => ({
-  ...{ ...common, operation: value === 'first' ? 'create' : 'update', value, start, end, node },
+  ...common,
+  operation: value === 'first' ? 'create' : 'update',
+  value,
+  start,
+  end,
+  node,
   outcome: end === null ? 'unknown' : 'ok',
 });
 const remove = (start: number, end: number, node = 0): Operation => ({
-  ...{ ...common, operation: 'delete', value: null, start, end, node },
+  ...common,
+  operation: 'delete',
+  value: null,
+  start,
+  end,
+  node,
 });
 const read = (value: string | null, start: number, node = 0, process = 1): Operation => ({
-  ...{ ...common, operation: 'read', value, start, end: start + 1, node, process },
+  ...common,
+  operation: 'read',
+  value,
+  start,
+  end: start + 1,
+  node,
+  process,
   outcome: value === null ? 'absent' : 'ok',
 });
 

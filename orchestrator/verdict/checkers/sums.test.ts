@@ -6,11 +6,22 @@ import { checkCounted, checkSums } from './sums.ts';
 
 const common = { process: 1, key: 'c', outcome: 'ok' } as const;
 const add = (amount: number, start: number, end: number | null, node = 0): Operation => ({
-  ...{ ...common, operation: 'add', value: String(amount), start, end, node },
+  ...common,
+  operation: 'add',
+  value: String(amount),
+  start,
+  end,
+  node,
   outcome: end === null ? 'unknown' : 'ok',
 });
 const read = (value: number, start: number, node = 0, process = 1): Operation => ({
-  ...{ ...common, operation: 'read', value: String(value), start, end: start + 1, node, process },
+  ...common,
+  operation: 'read',
+  value: String(value),
+  start,
+  end: start + 1,
+  node,
+  process,
 });
 const impossible = (...operations: Operation[]) =>
   checkSums(historyOf(operations)).impossible.map(({ reason }) => {

@@ -37,7 +37,8 @@ export function checkCounted(history: History, finalState: ReadonlyMap<string, s
   const begin = performance.now();
   const reason = clockReason(history);
   const lost: LostWrite[] = [];
-  let [writes, wrong] = [0, 0];
+  let writes = 0;
+  let wrong = 0;
   for (const [key, rows] of reason === null ? rowsByKey(history).entries() : []) {
     const counter = new CounterHistory(history, rows);
     const name = history.keyNames[key]!;
@@ -74,14 +75,16 @@ class Timeline {
   constructor(events: { readonly at: number; readonly amount: number }[]) {
     events.sort((a, b) => a.at - b.at);
     this.#times = new Float64Array(events.map(({ at }) => at));
-    let [added, subtracted] = [0, 0];
+    let added = 0;
+    let subtracted = 0;
     this.#added = new Float64Array(events.map(({ amount }) => (added += Math.max(0, amount))));
     this.#subtracted = new Float64Array(events.map(({ amount }) => (subtracted += Math.min(0, amount))));
   }
 
   /** @returns sums of what happened before the moment, or also at it */
   until(moment: number, isIncluded: boolean): { readonly added: bigint; readonly subtracted: bigint } {
-    let [low, high] = [0, this.#times.length];
+    let low = 0;
+    let high = this.#times.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       const at = this.#times[middle]!;

@@ -112,7 +112,8 @@ function failedRequests(all: readonly Requests[], { summary, traffic }: Load, mo
     const rows = ofProtocol.filter(({ hasThreshold }) => isDiluted || !hasThreshold);
     const steps = protocol === 'HTTP' ? `${next}, or give the script a threshold on \`http_req_failed\`` : next;
     const judge = (some: readonly Requests[], failed: readonly Requests[], limit: number, of = '') => {
-      const [count, total] = [sum(failed, 'calm'), sum(some, 'calm')];
+      const count = sum(failed, 'calm');
+      const total = sum(some, 'calm');
       if (count <= FAILED_FEW || count <= total * limit) return [];
       const when = total < sum(some) ? ' outside the faults' : '';
       return [
@@ -166,6 +167,7 @@ function failedChecks(load: Load, most: number): Finding[] {
 export function checksOfLoad(summary: LoadSummary): LoadCheck[] {
   const { checks = [] } = summary;
   if (checks.length > 0) return checks.filter(({ path }) => !/^::(setup|teardown)::/.test(path));
-  const [passes, fails] = [totalOf(summary, 'checks', 'passes'), totalOf(summary, 'checks', 'fails')];
+  const passes = totalOf(summary, 'checks', 'passes');
+  const fails = totalOf(summary, 'checks', 'fails');
   return passes + fails === 0 ? [] : [{ name: '', path: '', passes, fails }];
 }

@@ -12,7 +12,9 @@ export const RUN: RunFacts = {
   loading: { from: 0, to: s(60) },
   faults: [{ name: 'kill', from: s(20), to: s(30) }],
   objectives: { p99: { unit: 'seconds' as const, value: 0.25 } },
-  ...{ scrapeGaps: [], scrapeIntervalMs: 1000, interrupted: false },
+  scrapeGaps: [],
+  scrapeIntervalMs: 1000,
+  interrupted: false,
 };
 
 /** Reacts after 5 s of range + 3 s of `for` + 2 evaluations = 10 s, so the fault's shadow is 20 s to 40 s. */

@@ -6,9 +6,19 @@ import { transaction, vertex } from './testing/content.ts';
 import type { ConsensusConfig, Output, Vertex } from './types.ts';
 
 const config: ConsensusConfig = {
-  ...{ index: 0, stakes: [1, 1, 1, 0, 2], sampleSize: 5, alphaPreference: 4, alphaConfidence: 4, beta: 1 },
-  ...{ pollsMax: 2, pollTimeoutTicks: 10, pollTicks: 3 },
-  ...{ vertexTicks: 1, checkpointTicks: 1, viewTicks: 1, repeatTicks: 1 },
+  index: 0,
+  stakes: [1, 1, 1, 0, 2],
+  sampleSize: 5,
+  alphaPreference: 4,
+  alphaConfidence: 4,
+  beta: 1,
+  pollsMax: 2,
+  pollTimeoutTicks: 10,
+  pollTicks: 3,
+  vertexTicks: 1,
+  checkpointTicks: 1,
+  viewTicks: 1,
+  repeatTicks: 1,
 };
 const FIRST = 700;
 const own = vertex('v', [transaction('a', 'x', 0), transaction('b', 'y', 0)]);

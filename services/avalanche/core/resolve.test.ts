@@ -68,7 +68,10 @@ describe('resolve', () => {
 
   test('what is spent, too far ahead or void has no part in it', () => {
     const chain = new Chain({
-      ...{ height: 8, last: 'c', settled: [], contested: [] },
+      height: 8,
+      last: 'c',
+      settled: [],
+      contested: [],
       accounts: [['x', 1, [3]]],
     });
     const vertices = [

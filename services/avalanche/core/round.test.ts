@@ -29,7 +29,8 @@ test('among few processes a report that a proposal names is asked for at once', 
 });
 
 test('among many it is asked for only when it has had the time to come', () => {
-  const [late, timely] = [start(3), start(3)];
+  const late = start(3);
+  const timely = start(3);
   expect(late(...proposals, TICK, TICK)).toEqual([]);
   expect(late(TICK)).toEqual(content.reports);
   expect(timely(...proposals, TICK, { type: 'statement', statement: report }, TICK, TICK, TICK)).toEqual([]);

@@ -230,7 +230,8 @@ export class Round {
   }
 
   #isOwn(signed: Report | Ballot): boolean {
-    const [first, last] = [this.#nodes[0]!, this.#nodes.at(-1)!];
+    const first = this.#nodes[0]!;
+    const last = this.#nodes.at(-1)!;
     return signersOf(signed).some((signer) => signer >= first && signer <= last && this.#nodes.includes(signer));
   }
 

@@ -42,7 +42,8 @@ function compare(seed: number, nodes: readonly NodeIndex[], issues: boolean): st
   network.onStep = (core, input, output) => {
     if (core !== 0) return output;
     for (const [place, node] of nodes.entries()) {
-      const [alone, shared] = [partOf(node, singles[place]!.step(input)), partOf(node, output)];
+      const alone = partOf(node, singles[place]!.step(input));
+      const shared = partOf(node, output);
       if (alone !== shared) expect({ seed, node, said: alone }).toEqual({ seed, node, said: shared });
     }
     kinds.push(...output.events.map(({ type }) => type), ...output.messages.map(({ message }) => message.type));

@@ -67,7 +67,8 @@ test('a process that sends certificates unasked gets no turn, and does not stop 
 });
 
 test('whose chain is another one is asked for it: the pair of certificates is evidence', async () => {
-  const [own, others] = [certificatesOf('a'), certificatesOf('b')];
+  const own = certificatesOf('a');
+  const others = certificatesOf('b');
   const { certificates, asked, delivered, question } = create(own.slice(0, 3));
   certificates.wanted(1, 2);
   expect(asked).toEqual([question(1, 2)]);

@@ -47,17 +47,29 @@ beforeEach(async () => {
   });
   const own = Array.from({ length: 4 }, () => new SigningKeys());
   const validators = {
-    ...{ own, publicKeys: own.map(({ publicKey }) => publicKey), stakes: [1, 1, 1, 1, 0, 0, 0, 0], first: 0 },
+    own,
+    publicKeys: own.map(({ publicKey }) => publicKey),
+    stakes: [1, 1, 1, 1, 0, 0, 0, 0],
+    first: 0,
     processOf: (index: number) => Math.floor(index / 4),
   };
   const nothing = () => {};
   host = new Host({
-    ...{ validators, parameters: parametersFor(validators), recovered: null, archive, random: new Prng(1) },
-    ...{ tolerantArchive: new TolerantArchive(archive, nothing), verifier: new Verifier() },
+    validators,
+    parameters: parametersFor(validators),
+    recovered: null,
+    archive,
+    random: new Prng(1),
+    tolerantArchive: new TolerantArchive(archive, nothing),
+    verifier: new Verifier(),
     outbox: new Outbox({ send: (_, frame) => show(frame) }, [1]),
     onEvents: (happened) => events.push(...happened),
-    ...{ onCheckpoint: () => onCheckpoint(), onReport: nothing, onEvidence: nothing, onSigned: nothing },
-    ...{ onVertexRefused: nothing, onMessageRefused: nothing },
+    onCheckpoint: () => onCheckpoint(),
+    onReport: nothing,
+    onEvidence: nothing,
+    onSigned: nothing,
+    onVertexRefused: nothing,
+    onMessageRefused: nothing,
     onFailure: ({ message }) => failures.push(message),
   });
   host.onPeer(1, true);
@@ -82,7 +94,8 @@ const transaction = async (account: Account, text: string) =>
 
 test('a transaction whose input was spent while it waited for its turn is rejected; what was decided is there after a start', async () => {
   const account = new Account();
-  const [first, late] = [await transaction(account, 'first'), await transaction(account, 'late')];
+  const first = await transaction(account, 'first');
+  const late = await transaction(account, 'late');
   const told = (type: TransactionEvent['type'], id: string) =>
     until(() => events.some((event) => event.type === type && event.transaction === id), { what: type });
   host.submit(first);

@@ -86,7 +86,8 @@ test('when sockets take long the nodes have as much time as they', async () => {
 });
 
 test('new connections come first, for a limited time', async () => {
-  let [nowMs, steppedMs] = [0, -1];
+  let nowMs = 0;
+  let steppedMs = -1;
   const accepting = new Accepting(() => nowMs);
   const scheduler = new InputScheduler(
     () => {

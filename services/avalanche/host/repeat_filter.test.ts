@@ -4,7 +4,12 @@ import { type RepeatableStatement, RepeatFilter } from './repeat_filter.ts';
 const ballot = (height: number, signature = 1, view = 0): RepeatableStatement => ({
   type: 'ballot',
   ballot: {
-    ...{ id: `ballot ${height} ${view}`, voter: 0, kind: 'skip', height, view, checkpoint: '' },
+    id: `ballot ${height} ${view}`,
+    voter: 0,
+    kind: 'skip',
+    height,
+    view,
+    checkpoint: '',
     signature: Uint8Array.of(signature),
   },
 });

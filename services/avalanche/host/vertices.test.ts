@@ -7,7 +7,11 @@ import { PeerRequests } from './peer_requests.ts';
 import { Vertices } from './vertices.ts';
 
 const vertex = (id: Id, ...parents: Id[]): Vertex => ({
-  ...{ id, parents, issuer: 0, height: 0, transactions: [] },
+  id,
+  parents,
+  issuer: 0,
+  height: 0,
+  transactions: [],
   signature: new Uint8Array(),
 });
 
@@ -40,7 +44,8 @@ function create() {
   );
   const vertices: Vertices = new Vertices({
     archive: { putVertices: (all) => commits.add(all) },
-    ...{ cache, peerRequests },
+    cache,
+    peerRequests,
     checks: { vertex: async ({ id }) => !id.startsWith('forged') },
     onDurable: ({ id }) => told.push(id),
     onRefused: (reason) => refused.push(reason),

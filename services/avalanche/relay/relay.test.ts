@@ -38,7 +38,8 @@ function network(count = 49, reaches = (_to: number, _from: number) => true) {
         due.push(() => receive(each, process, decodeEnvelope(encodeEnvelope(envelope))));
       }
     };
-    const [seals, groups] = [new Seals(), new Groups(process, count)];
+    const seals = new Seals();
+    const groups = new Groups(process, count);
     const isConnected = (other: number) => reaches(other, process);
     const parts = { process, hostNodes: HOST_NODES, pollTimeoutTicks: 100, groups, seals, isConnected, post };
     const wired = { ...parts, deliver: countVotes, pauseTicks: () => state.pauseTicks };
@@ -184,8 +185,10 @@ test.each<[string, (votes: Votes, earlier: Votes) => Envelope]>([
 });
 
 test('a seal holds only for its votes, and only with the key of its process', () => {
-  const [issuer, voter] = [new Seals(), new Seals()];
-  const [vertex, votes] = [samples.id(), { voters: [4], preferred: 0 }];
+  const issuer = new Seals();
+  const voter = new Seals();
+  const vertex = samples.id();
+  const votes = { voters: [4], preferred: 0 };
   expect(voter.seal(0, vertex, votes)).toBeNull();
   voter.keep(0, issuer.keyFor(2));
   const sealed = { ...votes, seal: voter.seal(0, vertex, votes)! };

@@ -8,7 +8,8 @@ const folder = mkdtempSync(join(tmpdir(), 'gameday-validators-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 async function start(process: number) {
-  const [dataDirectory, sharedDirectory] = [join(folder, `data-${process}`), join(folder, `shared-${process}`)];
+  const dataDirectory = join(folder, `data-${process}`);
+  const sharedDirectory = join(folder, `shared-${process}`);
   const options = { process, processes: 3, hostNodes: 2, dataDirectory, sharedDirectory, withinMs: 0 };
   await deriveValidators(options, 'secret');
   const { publicKeys, own } = await openValidators(options);
@@ -17,7 +18,9 @@ async function start(process: number) {
 }
 
 test('processes that share a secret and no directory know the same validators, also after a restart', async () => {
-  const [first, last, again] = [await start(0), await start(2), await start(2)];
+  const first = await start(0);
+  const last = await start(2);
+  const again = await start(2);
   expect(new Set(first.all).size).toBe(6);
   expect(last).toEqual({ all: first.all, own: first.all.slice(4) });
   expect(again).toEqual(last);

@@ -47,7 +47,8 @@ test('what was put is there after a start, in the order in which it came', async
   const eras = Array.from({ length: 12 }, () => history.next());
   const first = await open();
   // Repeated by somebody, and not in the order of their heights.
-  const [a, b] = [eras[9]!.vertices[0]!, eras[8]!.vertices[0]!];
+  const a = eras[9]!.vertices[0]!;
+  const b = eras[8]!.vertices[0]!;
   await first.putVertices([a, a]);
   await first.putVertices([b]);
   const preference: Statement = { type: 'preference', preference: { node: 1, height: 9, transaction: a.id } };
@@ -64,7 +65,8 @@ test('what was put is there after a start, in the order in which it came', async
   expect(vertices.map(({ id }) => id)).toEqual([...new Set(expected)].filter((id) => !settled.includes(id)));
   expect(statements).toEqual([preference, ...eras.slice(1).flatMap((era) => era.statements)]);
   expect(await second.certificates(3, 2)).toEqual([eras[2]!.certificate, eras[3]!.certificate]);
-  const [vertex, report] = [eras[0]!.vertices[1]!, eras[0]!.reports[1]!];
+  const vertex = eras[0]!.vertices[1]!;
+  const report = eras[0]!.reports[1]!;
   expect(await second.find([vertex.id, 'ab'.repeat(32), report.id])).toEqual({ vertices: [vertex], reports: [report] });
   expect(await second.vertices(5)).toEqual(eras[5]!.vertices);
 });

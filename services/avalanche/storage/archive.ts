@@ -120,8 +120,10 @@ export class Archive {
   putStatements(statements: readonly Statement[]): Promise<void> {
     return this.#writer.add(
       statements.map((statement) => ({
-        ...{ table: 'statements', id: null },
-        ...{ height: heightOf(statement), bytes: encodeStatement(statement) },
+        table: 'statements',
+        id: null,
+        height: heightOf(statement),
+        bytes: encodeStatement(statement),
       })),
     );
   }

@@ -100,8 +100,13 @@ class Check {
     await this.#attempt(() => this.#index());
     await this.#attempt(() => this.#snapshot());
     return {
-      ...{ vertices, reports, certificates, statements, evidence },
-      ...{ problems: this.#problems, problemCount: this.#problemCount },
+      vertices,
+      reports,
+      certificates,
+      statements,
+      evidence,
+      problems: this.#problems,
+      problemCount: this.#problemCount,
     };
   }
 

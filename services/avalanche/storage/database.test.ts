@@ -23,7 +23,8 @@ async function putFile(name: string): Promise<string> {
 }
 
 test('compacting a range rewrites no file beyond its end', async () => {
-  const [inside, beyond] = [await putFile('a'), await putFile('z')];
+  const inside = await putFile('a');
+  const beyond = await putFile('z');
   const database = await Database.open(directory);
   const range = { gte: key('a'), lt: key('b') };
   await database.write([{ type: 'deleteRange', range }]);

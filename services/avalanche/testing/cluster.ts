@@ -39,7 +39,11 @@ export class TestCluster {
     this.processes = ports.map(
       (port, process) =>
         new AvalancheProcess({
-          ...{ process, port, peers, 'host-nodes': hostNodes, faults: 'true' },
+          process,
+          port,
+          peers,
+          'host-nodes': hostNodes,
+          faults: 'true',
           'data-dir': join(this.directory, String(process)),
           'shared-dir': join(this.directory, 'shared'),
           ...flags,

@@ -16,7 +16,12 @@ export const FLOODS: Readonly<Record<string, (from: number) => Envelope>> = {
     statement: {
       type: 'ballot',
       ballot: {
-        ...{ id: '', voter, kind: 'skip', height: 1, view: randomBytes(1)[0]!, checkpoint: '' },
+        id: '',
+        voter,
+        kind: 'skip',
+        height: 1,
+        view: randomBytes(1)[0]!,
+        checkpoint: '',
         signature: new Uint8Array(randomBytes(SIGNATURE_BYTES)),
       },
     },

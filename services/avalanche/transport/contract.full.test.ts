@@ -27,7 +27,11 @@ afterAll(async () => {
 async function start(open: OpenTransport, process: number, ports: readonly number[]) {
   const seen = { frames: [] as [number, Buffer][], states: [] as boolean[], busy: null as Promise<void> | null };
   const transport = await open({
-    ...{ process, host: '127.0.0.1', port: ports[process]!, directory: `${base}/authority`, checkMs: 200 },
+    process,
+    host: '127.0.0.1',
+    port: ports[process]!,
+    directory: `${base}/authority`,
+    checkMs: 200,
     peers: ports.map((port, peer) => ({ process: peer, address: `127.0.0.1:${port}` })).toSpliced(process, 1),
     logger: { info() {}, warn() {} },
     onPeer: (_, connected) => seen.states.push(connected),
@@ -47,7 +51,9 @@ describe.each(['in-process', ...TRANSPORTS] as const)('%s', (name) => {
   async function three() {
     const open = name === 'in-process' ? inProcessNetwork() : await chooseTransport(name, `nats://${nats.address}`);
     const ports = await freePorts(3);
-    const [a, b, c] = [await start(open, 0, ports), await start(open, 1, ports), await start(open, 2, ports)];
+    const a = await start(open, 0, ports);
+    const b = await start(open, 1, ports);
+    const c = await start(open, 2, ports);
     await connected(a, b, c);
     return { a, b, c, again: (process: number) => start(open, process, ports) };
   }

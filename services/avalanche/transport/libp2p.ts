@@ -32,7 +32,9 @@ export async function openLibp2pTransport(options: TransportOptions): Promise<Tr
   const directory = `${options.directory}-libp2p`;
   const node = await createLibp2p({
     addresses: { listen: [await addressOf(host, port)] },
-    ...{ transports: [tcp()], connectionEncrypters: [noise()], streamMuxers: [yamux()] },
+    transports: [tcp()],
+    connectionEncrypters: [noise()],
+    streamMuxers: [yamux()],
     connectionManager: { inboundConnectionThreshold: CONNECTIONS_MAX, maxConnections: CONNECTIONS_MAX },
     connectionMonitor: { enabled: false },
   });

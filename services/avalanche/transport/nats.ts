@@ -57,7 +57,9 @@ export async function openNatsTransport(url: string, options: TransportOptions):
 /** The client buffers without a limit, so this counts what the server has not confirmed. */
 function publisher(connection: NatsConnection): (subject: string, frame: Uint8Array) => boolean {
   const writer = new PieceWriter(connection.info!.max_payload);
-  let [sent, asked, confirmed] = [0, 0, 0];
+  let sent = 0;
+  let asked = 0;
+  let confirmed = 0;
   return (subject, frame) => {
     if (connection.isClosed() || frame.length > FRAME_BYTES_MAX || sent - confirmed + frame.length > QUEUE_BYTES_MAX)
       return false;
@@ -78,9 +80,15 @@ function publisher(connection: NatsConnection): (subject: string, frame: Uint8Ar
 async function connectTo({ protocol, host, username, password }: URL, process: number): Promise<NatsConnection> {
   try {
     return await connect({
-      ...{ servers: host, name: `avalanche process ${process}`, tls: protocol === 'tls:' ? {} : undefined },
-      ...{ user: decodeURIComponent(username) || undefined, pass: decodeURIComponent(password) || undefined },
-      ...{ maxReconnectAttempts: -1, reconnectTimeWait: 250, pingInterval: 5000, ignoreAuthErrorAbort: true },
+      servers: host,
+      name: `avalanche process ${process}`,
+      tls: protocol === 'tls:' ? {} : undefined,
+      user: decodeURIComponent(username) || undefined,
+      pass: decodeURIComponent(password) || undefined,
+      maxReconnectAttempts: -1,
+      reconnectTimeWait: 250,
+      pingInterval: 5000,
+      ignoreAuthErrorAbort: true,
     });
   } catch (cause) {
     throw new Error(

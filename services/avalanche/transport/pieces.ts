@@ -32,7 +32,9 @@ export class PieceReader {
   read(piece: Uint8Array): Uint8Array | null {
     if (piece.length <= HEAD_BYTES) return null;
     const head = new DataView(piece.buffer, piece.byteOffset);
-    const [number, length, at] = [head.getUint32(0), head.getUint32(4), head.getUint32(8)];
+    const number = head.getUint32(0);
+    const length = head.getUint32(4);
+    const at = head.getUint32(8);
     const bytes = piece.subarray(HEAD_BYTES);
     if (at === 0 && length <= FRAME_BYTES_MAX) this.#open = { number, length, pieces: [], filled: 0 };
     const open = this.#open;

@@ -12,7 +12,9 @@ beforeEach(() => {
   replica = new Replica();
   settled = [];
   author = new Author<Operation>({
-    ...{ node: 0, life: 'a', replica },
+    node: 0,
+    life: 'a',
+    replica,
     settle: ({ amount }, outcome) => settled.push(`${amount} ${outcome}`),
   });
   store(decodeMessage(author.next()!.bytes));

@@ -354,7 +354,8 @@ export class Author<O extends Operation> {
       if (change === undefined) {
         if (changes.size === CHANGES_MAX) break;
         const counter = this.#replica.counters.get(name) ?? EMPTY;
-        const [added, subtracted] = [counter.at(index!, 1), counter.at(index!, -1)];
+        const added = counter.at(index!, 1);
+        const subtracted = counter.at(index!, -1);
         change = { place: changes.size, added: new RunningCount(added), subtracted: new RunningCount(subtracted) };
         changes.set(name, change);
       }
@@ -369,7 +370,12 @@ export class Author<O extends Operation> {
     this.#batch += 1;
     const batch = this.#batch;
     const delta: Delta = {
-      ...{ kind: 'delta', node, actor: this.#actor, batch, journal, keyed },
+      kind: 'delta',
+      node,
+      actor: this.#actor,
+      batch,
+      journal,
+      keyed,
       changes: [...changes].map(([name, { added, subtracted }]) => ({ name, added, subtracted })),
     };
     // A lone operation is recognised by its key, also when another node is asked for it. Not one from the journal: were its message dropped,

@@ -34,7 +34,9 @@ describe('a PN-Counter', () => {
   test('joins are commutative, associative and idempotent', () => {
     fc.assert(
       fc.property(operations, operations, operations, (a, b, c) => {
-        const [x, y, z] = [stateOf(a), stateOf(b), stateOf(c)];
+        const x = stateOf(a);
+        const y = stateOf(b);
+        const z = stateOf(c);
         expect(parts(joined(x, y))).toEqual(parts(joined(y, x)));
         expect(parts(joined(joined(x, y), z))).toEqual(parts(joined(x, joined(y, z))));
         expect(parts(joined(x, x))).toEqual(parts(x));
@@ -57,7 +59,8 @@ describe('a PN-Counter', () => {
   test('the parts beyond another state are what it lacks, and none of them is redundant', () => {
     fc.assert(
       fc.property(operations, operations, (a, b) => {
-        const [x, y] = [stateOf(a), stateOf(b)];
+        const x = stateOf(a);
+        const y = stateOf(b);
         const delta = x.partsBeyond(y);
         const made = joined(y);
         for (const part of delta) expect(made.join(part)).toBe(true);

@@ -4,7 +4,9 @@ import { Promises } from './promises.ts';
 
 const key = (number: number): KeyWords => [number, 0, 0, 0];
 const operation = (number: number, amount: number, keyed?: number) => ({
-  ...{ name: 'c', amount, journal: { id: 'j', number } },
+  name: 'c',
+  amount,
+  journal: { id: 'j', number },
   ...(keyed === undefined ? {} : { key: key(keyed) }),
 });
 

@@ -8,10 +8,19 @@ import { decodeSnapshot, encodeSnapshot } from './snapshot.ts';
 
 const key = (number: number, what = 0): KeyWords => [number, number * 7, 1, what];
 const change = (added: number, subtracted = 0, name = 'c'): Change => ({
-  ...{ name, added: { high: 0, low: added }, subtracted: { high: 0, low: subtracted } },
+  name,
+  added: { high: 0, low: added },
+  subtracted: { high: 0, low: subtracted },
 });
 const delta = (node: number, actor: number, batch: number, rest: Partial<Delta>): Delta => ({
-  ...{ kind: 'delta', node, actor, batch, journal: null, changes: [], keyed: [], ...rest },
+  kind: 'delta',
+  node,
+  actor,
+  batch,
+  journal: null,
+  changes: [],
+  keyed: [],
+  ...rest,
 });
 
 /** Applies messages one after the other; each result as a word. */
@@ -119,10 +128,8 @@ describe('the state that a stream makes', () => {
 
 describe('bytes', () => {
   const message = delta(3, 17, 4, {
-    ...{
-      journal: { id: 'j', number: 9 },
-      changes: [{ name: 'ü', added: { high: 3, low: 2 ** 53 - 1 }, subtracted: { high: 0, low: 0 } }],
-    },
+    journal: { id: 'j', number: 9 },
+    changes: [{ name: 'ü', added: { high: 3, low: 2 ** 53 - 1 }, subtracted: { high: 0, low: 0 } }],
     keyed: [{ key: [1, 2, 3, 2 ** 32 - 1], change: 0, amount: -5 }],
   });
   const bytes = new Uint8Array(encodeMessage(message));

@@ -41,7 +41,9 @@ export function decodeSnapshot(bytes: Uint8Array, keysMax?: number): Replica {
   const members = Array.from({ length: reader.count(7) }, (): [number, Member] => {
     const node = reader.varint();
     const life = reader.text();
-    const [actor, batch, last] = [reader.varint(), reader.varint(), reader.varint()];
+    const actor = reader.varint();
+    const batch = reader.varint();
+    const last = reader.varint();
     return [node, { life, actor, batch, last, index: reader.flag() ? actors++ : undefined }];
   });
   const journals = Array.from({ length: reader.count(2) }, (): [string, number] => [reader.text(), reader.varint()]);

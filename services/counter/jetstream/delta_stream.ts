@@ -78,12 +78,18 @@ export class DeltaStream {
         servers: [...servers],
         name: `counter node ${nodeId}`,
         ...(natsUser === undefined ? {} : { user: natsUser, pass: natsPassword! }),
-        ...{ timeout: ANSWER_MS_MAX, pingInterval: PING_MS, maxPingOut: 2 },
+        timeout: ANSWER_MS_MAX,
+        pingInterval: PING_MS,
+        maxPingOut: 2,
         // Passwords may be changing.
         ignoreAuthErrorAbort: true,
-        ...{ maxReconnectAttempts: -1, reconnectTimeWait: RECONNECT_MS, reconnectJitter: RECONNECT_MS },
+        maxReconnectAttempts: -1,
+        reconnectTimeWait: RECONNECT_MS,
+        reconnectJitter: RECONNECT_MS,
         // Only the given servers, in the given order: others may bypass a proxy, or be in another region.
-        ...{ noRandomize: true, ignoreClusterUpdates: true, noAsyncTraces: true },
+        noRandomize: true,
+        ignoreClusterUpdates: true,
+        noAsyncTraces: true,
       });
       const manager = await jetstreamManager(connection, { timeout: ANSWER_MS_MAX });
       await ensureStream(manager, options);
@@ -216,9 +222,13 @@ async function ensureStream(manager: JetStreamManager, { stream, streamReplicas 
   const found = await infoOf(manager, stream);
   if (found === null) {
     await manager.streams.add({
-      ...{ name: stream, subjects, num_replicas: streamReplicas, duplicate_window: DUPLICATE_WINDOW_NANOS },
+      name: stream,
+      subjects,
+      num_replicas: streamReplicas,
+      duplicate_window: DUPLICATE_WINDOW_NANOS,
       // Only `forget` deletes messages, once they are in a snapshot.
-      ...{ deny_delete: true, allow_direct: true },
+      deny_delete: true,
+      allow_direct: true,
     });
     return;
   }

@@ -54,12 +54,12 @@ export class Lease {
     const { leaseSeconds, streamReplicas: num_replicas } = options;
     await stream.manager.streams
       .add({
-        ...{ name: lease.#name, subjects: [`${lease.#name}.*`], num_replicas },
-        ...{
-          max_age: nanos(leaseSeconds * 1000),
-          max_msgs_per_subject: 1,
-          duplicate_window: nanos(Math.min(leaseSeconds, 120) * 1000),
-        },
+        name: lease.#name,
+        subjects: [`${lease.#name}.*`],
+        num_replicas,
+        max_age: nanos(leaseSeconds * 1000),
+        max_msgs_per_subject: 1,
+        duplicate_window: nanos(Math.min(leaseSeconds, 120) * 1000),
       })
       .catch((error: unknown) => {
         // It exists with another `leaseSeconds`.

@@ -4,8 +4,16 @@ import { requireLossless } from './settings.ts';
 
 /** As a server describes a stream that a node has created. */
 const SAFE = {
-  ...{ name: 'counters', subjects: ['counters.*'], retention: 'limits', storage: 'file', discard: 'old' },
-  ...{ max_age: 0, max_msgs: -1, max_bytes: -1, max_msgs_per_subject: -1, sealed: false },
+  name: 'counters',
+  subjects: ['counters.*'],
+  retention: 'limits',
+  storage: 'file',
+  discard: 'old',
+  max_age: 0,
+  max_msgs: -1,
+  max_bytes: -1,
+  max_msgs_per_subject: -1,
+  sealed: false,
 } as unknown as StreamConfig;
 
 test.each([

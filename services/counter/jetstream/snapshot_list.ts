@@ -29,8 +29,11 @@ export async function listSnapshots(store: ObjectStore): Promise<ListedSnapshot[
   const found = (await store.list()).filter(({ deleted }) => !deleted);
   return found
     .map(({ name, size, metadata }) => ({
-      ...{ name, size, sequence: Number(name.replace(PREFIX, '')) },
-      ...{ storedMs: Number(metadata?.stored_ms), stream: String(metadata?.stream_created) },
+      name,
+      size,
+      sequence: Number(name.replace(PREFIX, '')),
+      storedMs: Number(metadata?.stored_ms),
+      stream: String(metadata?.stream_created),
     }))
     .sort((a, b) => b.sequence - a.sequence);
 }

@@ -50,7 +50,8 @@ function talk(sides: readonly [Side, Side], nowMs: number): { characters: number
     from: side.name,
     ...side.exchange.hello(MEMORY),
   }));
-  let [characters, rounds] = [0, 0];
+  let characters = 0;
+  let rounds = 0;
   while (letters.length > 0) {
     rounds += 1;
     letters = letters.flatMap((letter) => {
@@ -121,7 +122,9 @@ test('what the other one has and something later has replaced here is asked for 
 
 test('what a node that has died was asked for is asked of the others', () => {
   const all = Array.from({ length: 100 }, (_, i) => entry(`e${i}`, i));
-  const [joiner, dead, healthy] = [new Side('joiner', []), new Side('dead', all), new Side('healthy', all)];
+  const joiner = new Side('joiner', []);
+  const dead = new Side('dead', all);
+  const healthy = new Side('healthy', all);
   for (let nowMs = 0; nowMs < 10_000; nowMs += 500) {
     // The dead one answers for a moment, and never sends anything.
     const peers = nowMs < 500 ? [dead, healthy] : [healthy];

@@ -42,7 +42,8 @@ describe('what a replica knows', () => {
   test('is the same when only what another one has kept is heard of', () => {
     fc.assert(
       fc.property(entries, entries, (some, others) => {
-        const [one, other] = [replicaOf(some), replicaOf(others)];
+        const one = replicaOf(some);
+        const other = replicaOf(others);
         const both = replicaOf([...some, ...others]);
         for (const entry of [...other.operations.entries()]) one.apply(entry);
         expect(one.operations.root).toBe(both.operations.root);
@@ -81,12 +82,26 @@ describe('what a replica knows', () => {
 });
 
 const put = (id: string, time: number): Operation => ({
-  ...{ element: 'node', id, life: '', time, written: 0, by: 'n', action: 'put', type: 't', properties: {} },
+  element: 'node',
+  id,
+  life: '',
+  time,
+  written: 0,
+  by: 'n',
+  action: 'put',
+  type: 't',
+  properties: {},
 });
 
 describe('what was removed', () => {
   const remove = (time: number, life = ''): Operation => ({
-    ...{ element: 'node', id: 'a', life, time, written: 0, by: 'n', action: 'remove' },
+    element: 'node',
+    id: 'a',
+    life,
+    time,
+    written: 0,
+    by: 'n',
+    action: 'remove',
   });
 
   test('stays removed when what made it comes late, or was written again by somebody who did not know, until it is forgotten', () => {

@@ -51,7 +51,8 @@ export class SortedIds {
 
   /** The first bucket whose last id is not before this one. */
   #bucketOf(id: string): number {
-    let [low, high] = [0, this.#buckets.length];
+    let low = 0;
+    let high = this.#buckets.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (this.#buckets[middle]!.at(-1)! < id) low = middle + 1;
@@ -63,7 +64,8 @@ export class SortedIds {
 
 /** Where it is, or would be. */
 function placeOf(bucket: readonly string[], id: string): number {
-  let [low, high] = [0, bucket.length];
+  let low = 0;
+  let high = bucket.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (bucket[middle]! < id) low = middle + 1;

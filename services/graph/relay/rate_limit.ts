@@ -8,7 +8,8 @@ const WINDOW_MS = 100;
  */
 export function limitRate(socket: WebSocket, messagesPerSecond: number): (count: number) => void {
   const perWindow = Math.max(1, (messagesPerSecond * WINDOW_MS) / 1000);
-  let [begin, count] = [performance.now(), 0];
+  let begin = performance.now();
+  let count = 0;
   let timer: NodeJS.Timeout | undefined;
   socket.on('close', () => clearTimeout(timer));
   return (more) => {

@@ -24,8 +24,10 @@ test.each([
   ['websocket', '/health', 404],
 ])('a request that offers an upgrade to %s: %s is answered with %i', async (upgrade, path, status) => {
   const headers = {
-    ...{ connection: 'Upgrade', upgrade },
-    ...{ 'sec-websocket-version': '13', 'sec-websocket-key': 'AAAAAAAAAAAAAAAAAAAAAA==' },
+    connection: 'Upgrade',
+    upgrade,
+    'sec-websocket-version': '13',
+    'sec-websocket-key': 'AAAAAAAAAAAAAAAAAAAAAA==',
   };
   const answer = await new Promise<number | undefined>((resolve, reject) => {
     const request = get(url + path, { headers }, (response) => {

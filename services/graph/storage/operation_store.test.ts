@@ -28,7 +28,9 @@ async function stored(): Promise<string[]> {
 test('what was written is there after a restart, without what was removed', async () => {
   const { store, entries, memory } = await OperationStore.open(directory, hashText);
   expect([entries, memory]).toEqual([[], null]);
-  const [a, b, c] = [entry('a'), entry('b'), entry('c')];
+  const a = entry('a');
+  const b = entry('b');
+  const c = entry('c');
   await Promise.all([store.write({ add: [a, b] }), store.write({ add: [c], remove: [a.hash] })]);
   await store.write({ memory: { prunedUntil: 2, completeUntil: 1_800_000_000_000_001 } });
   await store.write({ memory: { prunedUntil: 3 } });

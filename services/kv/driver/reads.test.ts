@@ -38,7 +38,8 @@ function read() {
 const settled = () => new Promise((resolve) => setImmediate(resolve));
 
 test('reads of one turn share a round; later ones need another', async () => {
-  const [a, b] = [read(), read()];
+  const a = read();
+  const b = read();
   reads.turned();
   const c = read();
   expect(asked).toEqual(['0.1-r1', '0.1-r2']);

@@ -95,7 +95,8 @@ test('a message that was held back is never copied: a copy could come to another
 test('what certainly did not leave is told, once; of what is held back nothing is', () => {
   connected = false;
   faults = { duplicate: 1 };
-  const [first, second] = [message(1), message(2)];
+  const first = message(1);
+  const second = message(2);
   expect(transport().send(1, [first, second])).toEqual([first, second]);
   faults = { loss: 1 };
   expect(transport().send(1, [first])).toEqual([]);

@@ -94,7 +94,8 @@ export class Clients implements ModelClients {
   /** Transactions that spend the same new input. */
   #next(length: number): Transaction[] {
     const number = this.#iterations++;
-    const [account, sequence] = [Math.floor(number / SEQUENCE_WINDOW), number % SEQUENCE_WINDOW];
+    const account = Math.floor(number / SEQUENCE_WINDOW);
+    const sequence = number % SEQUENCE_WINDOW;
     return Array.from({ length }, (_, payload) => transactionOf(account, [sequence], payload));
   }
 

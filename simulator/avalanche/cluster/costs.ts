@@ -19,7 +19,13 @@ export const PARTS = [
   'nodes applying checkpoints',
   'ticks',
 ];
-const [REQUESTS, STORING, INTAKE, POLLS, AGREEMENT, APPLYING, TICKS] = [1, 2, 3, 4, 5, 6, 7];
+const REQUESTS = 1;
+const STORING = 2;
+const INTAKE = 3;
+const POLLS = 4;
+const AGREEMENT = 5;
+const APPLYING = 6;
+const TICKS = 7;
 
 /** In microseconds. */
 export const COSTS = {

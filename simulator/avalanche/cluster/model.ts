@@ -32,11 +32,16 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
     exemplars: true,
   });
   const network: Network = {
-    ...{ machines, hostNodes, stakes, hasRivals: script === 'avalanche/double_spends.ts' },
+    machines,
+    hostNodes,
+    stakes,
+    hasRivals: script === 'avalanche/double_spends.ts',
     parameters: parametersFor({ stakes, own: { length: hostNodes } }),
     costs,
     random: machines.fork('costs'),
-    ...{ metrics: createAvalancheMetrics(metrics), latencies: new Latencies(), issued: { vertices: 0, bytes: 0 } },
+    metrics: createAvalancheMetrics(metrics),
+    latencies: new Latencies(),
+    issued: { vertices: 0, bytes: 0 },
   };
   const scaled =
     mode === 'scaled' ? new ScaledNetwork(network, attacksIn(options.misbehaviours)?.checkpoints !== undefined) : null;
@@ -52,8 +57,12 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
       /^http_|_(frames|records|signatures|received_bytes|disk_free|flush|queries|polls)_|_checkpoint_(seconds|height)|_peers|_objective_refusal_/,
     acceptedShare: () => scaled?.acceptedShare() ?? Number.NaN,
     figures: () => ({
-      ...{ accepted: quantiles(latencies.accepted), final: quantiles(latencies.final), terms: latencies.terms() },
-      ...{ vertices: issued.vertices, storedBytes: issued.bytes, memoryBytesMax: totals.memoryBytesMax },
+      accepted: quantiles(latencies.accepted),
+      final: quantiles(latencies.final),
+      terms: latencies.terms(),
+      vertices: issued.vertices,
+      storedBytes: issued.bytes,
+      memoryBytesMax: totals.memoryBytesMax,
     }),
   };
 }

@@ -22,7 +22,9 @@ function start(
   const load = new SteadyLoad(machines, system);
   startAll(machines, system);
   return {
-    ...{ machines, system, load },
+    machines,
+    system,
+    load,
     run(seconds: number, perSecond: number) {
       for (let second = 0; second < seconds; second++) load.second(perSecond);
     },

@@ -26,7 +26,8 @@ export function settle(
     const fewer = adversaries === 0 ? null : network.support(0) * 2 < network.honest ? 0 : 1;
     for (const node of everybody) network.poll(node, fewer);
     network.endRound();
-    const [first, second] = [accepted(0), accepted(1)];
+    const first = accepted(0);
+    const second = accepted(1);
     if (first + second === network.honest) return { rounds: round, isBroken: first > 0 && second > 0 };
   }
   return { rounds: null, isBroken: accepted(0) > 0 && accepted(1) > 0 };

@@ -66,7 +66,9 @@ export function testRun(
       initializer: { disabled: true },
       starter: RESTRICTED,
       runner: {
-        ...{ image, ...RESTRICTED, metadata: { labels: { [ROLE_LABEL]: 'load' } } },
+        image,
+        ...RESTRICTED,
+        metadata: { labels: { [ROLE_LABEL]: 'load' } },
         env: variables({ ...manifest.environment, ...settings, K6_DNS: 'ttl=1s' }),
         initContainers: [
           { name: 'prepare', image, command, env: variables({ GAMEDAY_LOAD: GAMEDAY_LOAD! }), volumeMounts },

@@ -72,7 +72,10 @@ async function chaosOf(
     throw new WorkflowError(plan, `Chaos Mesh has no fault like ${kind}`);
   const { nodes, servers } = podsOf(manifest, sizeOf(scenario, manifest), '');
   const everybody = [...nodes, ...servers].map(({ pod, set }, index) => ({
-    ...{ pod, index, service: index < nodes.length ? undefined : set, state: 'running' as const },
+    pod,
+    index,
+    service: index < nodes.length ? undefined : set,
+    state: 'running' as const,
     hasRole: (role: string) =>
       Promise.reject(new WorkflowError(plan, `which node is the ${role} is known only during a run`)),
   }));

@@ -30,7 +30,11 @@ async function main(system: string, { GAMEDAY_SECRET: secret = '', ...environmen
   if (secret.length < SECRET_LENGTH_MIN)
     throw new Error(`the Secret gameday needs a GAMEDAY_SECRET of at least ${SECRET_LENGTH_MIN} characters`);
   const plan: ClusterPlan = {
-    ...{ nodes, hostNodes, backing: servers, sharedDirectory: '/data/shared', tools: {} },
+    nodes,
+    hostNodes,
+    backing: servers,
+    sharedDirectory: '/data/shared',
+    tools: {},
     faultToken: environment.GAMEDAY_ADMIN_TOKEN,
   };
   mkdirSync(place.dataDirectory, { recursive: true });

@@ -79,15 +79,13 @@ async function observeNodes({ record, mark, faultToken, remoteWrite }: Order, jo
   };
   const loaded = { scenario, manifest, home: systems.home, file: record.scenarioPath, warnings: [] };
   const options = {
-    ...{
-      root,
-      loaded,
-      seed,
-      remoteWrite,
-      emit,
-      directories: new RunDirectories(work),
-      signal: new AbortController().signal,
-    },
+    root,
+    loaded,
+    seed,
+    remoteWrite,
+    emit,
+    directories: new RunDirectories(work),
+    signal: new AbortController().signal,
     site: podSite({ kubectl, mark, faultToken, emit, domain: serviceDomain() }),
   };
   await observe(options, journal, runRegistry(journal.directory), tools);

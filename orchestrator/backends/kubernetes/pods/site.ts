@@ -46,7 +46,12 @@ async function connect(
   const all = [...places.nodes, ...places.servers].map((place, index) => {
     const service = index < count ? undefined : manifest.backing!;
     return new PodNode({
-      ...{ kubectl, place, index, faultToken, nodeUrls, service: service?.name },
+      kubectl,
+      place,
+      index,
+      faultToken,
+      nodeUrls,
+      service: service?.name,
       manifest: service === undefined ? manifest : manifestOfServers(manifest, service),
       logFile: join(logDirectory, `${service?.name ?? 'node'}_${place.index}.log`),
     });

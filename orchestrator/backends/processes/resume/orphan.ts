@@ -77,7 +77,8 @@ export class Orphan {
   }
 
   prometheus(): Prometheus {
-    const [child, url] = [this.#process('prometheus')!, this.state.prometheusUrl];
+    const child = this.#process('prometheus')!;
+    const url = this.state.prometheusUrl;
     const api = new PromApi(url);
     const stop = async (graceMs = 10_000) => {
       await Promise.all([api.close(), child.stop(graceMs)]);

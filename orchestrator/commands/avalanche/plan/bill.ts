@@ -60,7 +60,9 @@ export function billOf(sizing: Sizing, cloud: Cloud): Bill {
   const diskGiB = pods * volumeGiB + (count + 1) * BOOT_DISK_GIB;
   const volumes = (diskGiB * hours * prices.volume_gib_month.usd) / HOURS_PER_MONTH;
   return {
-    ...{ machines, runner, volumes },
+    machines,
+    runner,
+    volumes,
     onDemand: machines + runner + volumes,
     spot: spotMachines + runner + volumes,
     spotSaves: machines - spotMachines,
@@ -71,8 +73,12 @@ export function billOf(sizing: Sizing, cloud: Cloud): Bill {
 export function sumOf(bills: readonly Bill[]): Bill {
   const sum = (name: keyof Bill) => bills.reduce((all, bill) => all + bill[name], 0);
   return {
-    ...{ machines: sum('machines'), runner: sum('runner'), volumes: sum('volumes') },
-    ...{ onDemand: sum('onDemand'), spot: sum('spot') },
-    ...{ spotSaves: sum('spotSaves'), threeZonesAdd: sum('threeZonesAdd') },
+    machines: sum('machines'),
+    runner: sum('runner'),
+    volumes: sum('volumes'),
+    onDemand: sum('onDemand'),
+    spot: sum('spot'),
+    spotSaves: sum('spotSaves'),
+    threeZonesAdd: sum('threeZonesAdd'),
   };
 }

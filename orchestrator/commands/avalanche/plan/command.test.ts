@@ -106,7 +106,8 @@ test.each([
   [PRICES.replace('gcp', 'aws'), 'bad.yaml has no prices of gcp, only of aws'],
 ])('a broken price file is refused (%#)', async (text, message) => {
   expect(await plan('--cloud', 'gcp', '--prices', file('bad.yaml', text))).toEqual({
-    ...{ code: 2, stdout: '' },
+    code: 2,
+    stdout: '',
     stderr: expect.stringContaining(message),
   });
 });

@@ -29,7 +29,8 @@ export const HOST_NODES = 20;
 const RATE_LOW = 100;
 
 const use = (mainThread: number, signatureThreads: number, memoryMB: number, sentMBPerSecond: number): Use => ({
-  ...{ mainThread, signatureThreads },
+  mainThread,
+  signatureThreads,
   memoryBytes: memoryMB * 1e6,
   sentBytesPerSecond: sentMBPerSecond * 1e6,
 });
@@ -101,7 +102,8 @@ function sizeLike({ nodes, hostNodes }: Omit<Demand, 'rate'>): number {
 
 /** Where the demand lies outside of what was simulated, in words. */
 export function extrapolationsOf({ nodes, hostNodes, rate }: Demand): string[] {
-  const [least, most] = [SIZES[0]!.nodes, SIZES.at(-1)!.nodes];
+  const least = SIZES[0]!.nodes;
+  const most = SIZES.at(-1)!.nodes;
   const rateMax = Math.round(betweenSizes(nodes, (size) => size.high?.rate ?? RATE_LOW));
   const shown = (count: number) => count.toLocaleString('en-US');
   return [

@@ -70,7 +70,8 @@ export function sizingOf(run: Run): Sizing {
   const seconds = load.durationMs / 1000;
   const shape = { ...load, durationSeconds: seconds };
   const rates = Array.from({ length: STEPS }, (_, step) => rateAt(shape, ((step + 0.5) * seconds) / STEPS));
-  const [rateOffered, ratePeak] = [Math.max(...rates, rateAt(shape, seconds)), ratePeakOf(run)];
+  const rateOffered = Math.max(...rates, rateAt(shape, seconds));
+  const ratePeak = ratePeakOf(run);
   const total = (each: (rate: number) => number) =>
     (rates.reduce((sum, rate) => sum + each(rate), 0) * seconds) / STEPS;
   const refused = total((rate) => Math.max(0, rate - ratePeak));
@@ -78,9 +79,15 @@ export function sizingOf(run: Run): Sizing {
   const { mainThread, signatureThreads, memoryBytes, sentBytesPerSecond } = useOf(demand);
   const { cores, memoryGiB } = podOf(nodes);
   return {
-    ...{ ...run, pods, requests: { cores, memoryGiB }, rateOffered, ratePeak },
+    ...run,
+    pods,
+    requests: { cores, memoryGiB },
+    rateOffered,
+    ratePeak,
     use: {
-      ...{ cores: mainThread + signatureThreads, memoryBytes, sentBytesPerSecond },
+      cores: mainThread + signatureThreads,
+      memoryBytes,
+      sentBytesPerSecond,
       writtenBytesPerSecond: Math.min(rateOffered, ratePeak) * STORED_BYTES_PER_TRANSACTION * WRITES_PER_BYTE,
     },
     sentBytes: pods * total((rate) => useOf({ ...demand, rate }).sentBytesPerSecond),

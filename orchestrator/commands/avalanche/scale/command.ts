@@ -47,7 +47,11 @@ export async function scaleCommand(context: Context, flags: ScaleFlags): Promise
   note(context, `${plan.length} runs in virtual time, ${Math.min(workers, plan.length)} at once, the largest first`);
   let ended = 0;
   const runs = await runAll(plan, {
-    ...{ root, directory, workers, signal, flags: ['--seed', String(flags.seed), ...(flags.ci ? ['--ci'] : [])] },
+    root,
+    directory,
+    workers,
+    signal,
+    flags: ['--seed', String(flags.seed), ...(flags.ci ? ['--ci'] : [])],
     onRun: ({ name, result, wallSeconds }) =>
       note(
         context,

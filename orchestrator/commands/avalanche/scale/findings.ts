@@ -50,9 +50,11 @@ export function peakOf({ timeline }: SimulationFigures): {
 /** By least squares. */
 export function fitLine(points: readonly Point[]): Fit | undefined {
   if (points.length < POINTS_MIN) return undefined;
-  const [meanX, meanY] = [mean(points.map(([x]) => x)), mean(points.map(([, y]) => y))];
+  const meanX = mean(points.map(([x]) => x));
+  const meanY = mean(points.map(([, y]) => y));
   const xy = mean(points.map(([x, y]) => (x - meanX) * (y - meanY)));
-  const [xx, yy] = [mean(points.map(([x]) => (x - meanX) ** 2)), mean(points.map(([, y]) => (y - meanY) ** 2))];
+  const xx = mean(points.map(([x]) => (x - meanX) ** 2));
+  const yy = mean(points.map(([, y]) => (y - meanY) ** 2));
   return { points, slope: xy / xx, intercept: meanY - (xy / xx) * meanX, r2: yy === 0 ? 1 : xy ** 2 / (xx * yy) };
 }
 

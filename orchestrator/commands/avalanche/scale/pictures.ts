@@ -127,7 +127,9 @@ export function latencyFit(fit: Fit): Picture {
 }
 
 export function safeRegionPicture(nodes: number): Picture {
-  const [first, top, columns] = [pollParameters(nodes, 0).alphaConfidence, 1 / 3, 100];
+  const first = pollParameters(nodes, 0).alphaConfidence;
+  const top = 1 / 3;
+  const columns = 100;
   const x = {
     title: 'α, the votes that a poll needs, as a share of all stake',
     from: first / nodes,
@@ -140,8 +142,10 @@ export function safeRegionPicture(nodes: number): Picture {
   const alphaAt = (column: number) => first + (column * (nodes - first)) / columns;
   for (let column = 0; column < columns; column++) {
     const { hostile, silent } = toleratedBy(alphaAt(column + 0.5), nodes);
-    const [from, to] = [alphaAt(column) / nodes, alphaAt(column + 1) / nodes];
-    const [safe, fast] = [hostile / nodes, Math.min(hostile, silent) / nodes];
+    const from = alphaAt(column) / nodes;
+    const to = alphaAt(column + 1) / nodes;
+    const safe = hostile / nodes;
+    const fast = Math.min(hostile, silent) / nodes;
     plot.box([from, 0], [to, fast], COLOURS.good, 0.3);
     plot.box([from, fast], [to, safe], COLOURS.fault, 0.22);
     plot.box([from, safe], [to, top], COLOURS.bad, 0.1);

@@ -13,7 +13,8 @@ export const COLOURS = {
   bad: '#b3161c',
 };
 
-const [WIDTH, HEIGHT] = [760, 420];
+const WIDTH = 760;
+const HEIGHT = 420;
 const AREA = { left: 84, right: WIDTH - 30, top: 76, bottom: HEIGHT - 58 };
 
 export interface Axis {
@@ -56,7 +57,8 @@ export class Plot {
 
   /** From the lower left to the upper right corner. */
   box(from: Point, to: Point, colour: string, opacity: number): void {
-    const [[left, bottom], [right, top]] = [this.#place(from), this.#place(to)];
+    const [left, bottom] = this.#place(from);
+    const [right, top] = this.#place(to);
     this.#marks.push(
       html`<rect x="${left}" y="${top}" width="${(right - left).toFixed(1)}" height="${(bottom - top).toFixed(1)}" fill="${colour}" fill-opacity="${opacity.toFixed(2)}" shape-rendering="crispEdges"/>`,
     );
@@ -69,7 +71,9 @@ export class Plot {
   }
 
   svg(title: string, subtitle: string): Markup {
-    const [x, y, { left, right, top, bottom }] = [this.#x, this.#y, AREA];
+    const x = this.#x;
+    const y = this.#y;
+    const { left, right, top, bottom } = AREA;
     const columns = x.ticks.map(
       (tick) =>
         html`<text x="${this.#place([tick, y.from])[0]}" y="${bottom + 20}" text-anchor="middle">${x.label(tick)}</text>`,
@@ -90,7 +94,8 @@ ${this.#marks}
 
   #place([x, y]: Point): [number, number] {
     const share = (value: number, { from, to }: Axis) => Math.min(1, Math.max(0, (value - from) / (to - from)));
-    const [{ left, right, top, bottom }, round] = [AREA, (value: number) => Math.round(10 * value) / 10];
+    const { left, right, top, bottom } = AREA;
+    const round = (value: number) => Math.round(10 * value) / 10;
     return [round(left + share(x, this.#x) * (right - left)), round(bottom - share(y, this.#y) * (bottom - top))];
   }
 }

@@ -144,7 +144,8 @@ function termBlocks(targets: readonly MadeRun[]): Block[] {
   ]);
   const missed = targets.flatMap((run) => {
     const { figures, record } = run.made;
-    const [target, [largest]] = [record.scenario.objectives.acceptance_p95!.value, byShare(figures.terms)];
+    const target = record.scenario.objectives.acceptance_p95!.value;
+    const [largest] = byShare(figures.terms);
     if (run.result === 'pass' || largest === undefined) return [];
     const verb = largest[1] > target ? 'alone exceeds' : 'is the largest part of';
     return [
@@ -181,7 +182,8 @@ function bottleneckBlocks(runs: readonly MadeRun[]): Block[] {
 
 function growthSentence(fit: Fit): string {
   const points = fit.points.toSorted(([a], [b]) => a - b);
-  const [[firstLog, firstP95], [lastLog, lastP95]] = [points[0]!, points.at(-1)!];
+  const [firstLog, firstP95] = points[0]!;
+  const [lastLog, lastP95] = points.at(-1)!;
   const sizes = `From ${count(10 ** firstLog)} to ${count(10 ** lastLog)} nodes`;
   const factors = `log N grows ${(lastLog / firstLog).toFixed(2)} times, and the p95 ${(lastP95 / firstP95).toFixed(2)} times`;
   const finding =

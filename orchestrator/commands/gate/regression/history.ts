@@ -33,7 +33,8 @@ export async function addToHistory(
   { sides, systems, startedAt: at, expected }: GateRecord,
   isInBase: (commit: string) => Promise<boolean>,
 ): Promise<void> {
-  const [base, head] = [sides.base.commit, sides.head.commit];
+  const base = sides.base.commit;
+  const head = sides.head.commit;
   if (base === undefined || head === undefined || base === head) return;
   mkdirSync(dirname(file), { recursive: true });
   const history = readHistory(file);

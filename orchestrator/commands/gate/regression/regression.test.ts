@@ -103,7 +103,8 @@ test('missing evidence makes a pass inconclusive, leaves a failure standing, and
 });
 
 test('the history takes a result with wide bounds, but none of a busy machine', async () => {
-  const [wide, busy] = [await gate(() => ({ p50: 1.16 })), await gate(() => ({ others: 0.5 }))];
+  const wide = await gate(() => ({ p50: 1.16 }));
+  const busy = await gate(() => ({ others: 0.5 }));
   expect([wide.result, busy.result]).toEqual(['inconclusive', 'inconclusive']);
   expect([wide, busy].map((each) => isUndisturbed({ system: 'kv', ...each }))).toEqual([true, false]);
 });

@@ -54,7 +54,10 @@ export async function runK6(binary: string, options: K6RunOptions): Promise<K6Ru
   const api = await reservePorts(1);
   await api.release();
   const k6 = await K6.start({
-    ...{ binary, apiPort: api.ports[0]!, workingDirectory: context.root, summaryFile: files.summary },
+    binary,
+    apiPort: api.ports[0]!,
+    workingDirectory: context.root,
+    summaryFile: files.summary,
     spawn: (child) => Child.start(child, registry),
     script: join(context.root, 'loadtests', 'kv', `${request.name}.ts`),
     environment: { GAMEDAY_LOAD: JSON.stringify(k6Input(request, { id, seed })), K6_NO_USAGE_REPORT: 'true' },

@@ -25,7 +25,12 @@ const DEADLINE_SECONDS_CHAOS = 10;
 export function k6Input(request: LoadRequest, run: { readonly id: string; readonly seed: number }): LoadInput {
   const { targets, count, concurrency, burst, readShare, paceSeconds, chaos } = request;
   return {
-    ...{ runId: run.id, segment: 0, seed: run.seed, targets, profile: 'count', ratePerSecond: 0 },
+    runId: run.id,
+    segment: 0,
+    seed: run.seed,
+    targets,
+    profile: 'count',
+    ratePerSecond: 0,
     durationSeconds: paceSeconds,
     closed: { count, concurrency, burst },
     readShare,

@@ -75,7 +75,10 @@ function requestOf(name: LoadName, flags: LoadFlags, cluster: LocalCluster): Loa
       `--chaos only works with the nodes of \`bombarder cluster start\`, and ${foreign} is not one of them`,
     );
   return {
-    ...{ name, targets: nodes ?? local, count, concurrency: Math.min(concurrency, count) },
+    name,
+    targets: nodes ?? local,
+    count,
+    concurrency: Math.min(concurrency, count),
     burst,
     readShare,
     paceSeconds: chaos === undefined ? 0 : paceForKills(chaos.kills, chaos.intervalSeconds),

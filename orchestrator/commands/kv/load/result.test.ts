@@ -49,7 +49,8 @@ describe('exit code', () => {
     verification: { result: 'equal', index: 1, sentence: '', nodes: [] } as Parameters<
       typeof exitCodeOf
     >[0]['verification'],
-    ...{ chaos: undefined, promised: undefined },
+    chaos: undefined,
+    promised: undefined,
     ...change,
   });
   const inconclusive = { verification: { result: 'inconclusive', index: null, sentence: '', nodes: [] } };

@@ -36,7 +36,12 @@ export function loadResult(summary: string, planned: number, seconds: number): L
   });
   const operations = succeeded + failed;
   return {
-    ...{ planned, operations, succeeded, failed, success_rate: succeeded / planned, seconds: rounded(seconds) },
+    planned,
+    operations,
+    succeeded,
+    failed,
+    success_rate: succeeded / planned,
+    seconds: rounded(seconds),
     operations_per_second: seconds > 0 ? rounded(operations / seconds) : 0,
     latency_ms: trend === undefined || operations === 0 ? null : latency(trend),
     attempts: Object.fromEntries(attempts.sort(([, a], [, b]) => b - a)),

@@ -98,7 +98,8 @@ function restart(before: NodeView | undefined, node: NodeView, at: number): Clus
 }
 
 function synchrony(before: NodeView | undefined, node: NodeView, at: number): ClusterEvent[] {
-  const [was, is] = [before?.follower?.status, node.follower?.status];
+  const was = before?.follower?.status;
+  const is = node.follower?.status;
   if (was === undefined || is === undefined || was === is) return [];
   const severity = is === 'healthy' ? 'good' : is === 'desynced' ? 'bad' : 'neutral';
   const words = {

@@ -104,7 +104,9 @@ export class ClusterObserver {
     const { url, address } = this.#clients[node]!;
     const { status } = look;
     return {
-      ...{ url, address, node: this.#ids[node]! },
+      url,
+      address,
+      node: this.#ids[node]!,
       status: status ?? null,
       health: look.health?.status ?? null,
       follower: followers.find((follower) => follower.address === address) ?? null,

@@ -10,16 +10,34 @@ const NOON = Date.parse('2026-01-31T12:00:00');
 /** Node `id`, which leads or follows; `change` says what else is different. */
 function node(id: number, role: 'leader' | 'follower', change: Partial<NodeView> = {}): NodeView {
   const status = {
-    ...{ node_id: id, role, is_leader: role === 'leader', term: 4, commit_index: 123_456, applied_index: 123_456 },
-    ...{ entries: 100_000, state_hash: '0123456789abcdef', uptime_seconds: 100 },
+    node_id: id,
+    role,
+    is_leader: role === 'leader',
+    term: 4,
+    commit_index: 123_456,
+    applied_index: 123_456,
+    entries: 100_000,
+    state_hash: '0123456789abcdef',
+    uptime_seconds: 100,
   } as NodeStatus;
   const follower = {
-    ...{ node_id: id, address: `127.0.0.1:808${id}`, status: 'healthy' as const, last_replicated_index: 1, lag: 0 },
-    ...{ last_contact_ms: 40, consecutive_failures: 0 },
+    node_id: id,
+    address: `127.0.0.1:808${id}`,
+    status: 'healthy' as const,
+    last_replicated_index: 1,
+    lag: 0,
+    last_contact_ms: 40,
+    consecutive_failures: 0,
   };
   return {
-    ...{ url: `http://127.0.0.1:808${id}`, address: `127.0.0.1:808${id}`, node: id, status, health: 'healthy' },
-    ...{ follower: role === 'leader' ? null : follower, operationsPerSecond: 312.4, agreement: 'equal' },
+    url: `http://127.0.0.1:808${id}`,
+    address: `127.0.0.1:808${id}`,
+    node: id,
+    status,
+    health: 'healthy',
+    follower: role === 'leader' ? null : follower,
+    operationsPerSecond: 312.4,
+    agreement: 'equal',
     ...change,
   };
 }

@@ -12,12 +12,10 @@ const operations = new Counter('operations');
 export const options = {
   scenarios: {
     steady: {
-      ...{
-        executor: 'constant-arrival-rate',
-        preAllocatedVUs: 5,
-        rate: ratePerSecond,
-        duration: `${durationSeconds}s`,
-      },
+      executor: 'constant-arrival-rate',
+      preAllocatedVUs: 5,
+      rate: ratePerSecond,
+      duration: `${durationSeconds}s`,
     },
   },
 };

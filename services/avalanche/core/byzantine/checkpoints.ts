@@ -173,5 +173,11 @@ function forgetOld(byView: Map<string, unknown>): void {
 }
 
 export const NOTHING: Output = {
-  ...{ statements: [], messages: [], wanted: [], behind: null, events: [], certificates: [], evidence: [] },
+  statements: [],
+  messages: [],
+  wanted: [],
+  behind: null,
+  events: [],
+  certificates: [],
+  evidence: [],
 };

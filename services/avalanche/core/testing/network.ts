@@ -116,9 +116,17 @@ export class Network {
     const nodes = Array.from({ length: this.#hostNodes }, (_, place) => index + place);
     const stakes = Array<number>(this.#stored.length * this.#hostNodes).fill(1);
     return {
-      ...{ index, stakes, ...(nodes.length > 1 && { nodes }), ...pollParameters(stakes.length) },
-      ...{ pollsMax: 2, pollTicks: 5, pollTimeoutTicks: 10, vertexTicks: 1 },
-      ...{ checkpointTicks: 30, viewTicks: 30, repeatTicks: 20 },
+      index,
+      stakes,
+      ...(nodes.length > 1 && { nodes }),
+      ...pollParameters(stakes.length),
+      pollsMax: 2,
+      pollTicks: 5,
+      pollTimeoutTicks: 10,
+      vertexTicks: 1,
+      checkpointTicks: 30,
+      viewTicks: 30,
+      repeatTicks: 20,
       ...this.#changes,
     };
   }

@@ -63,7 +63,9 @@ export class History {
     this.#last = checkpoint;
     this.#tips = tips;
     return {
-      ...{ vertices, reports, certificate: { checkpoint, ballots } },
+      vertices,
+      reports,
+      certificate: { checkpoint, ballots },
       statements: [
         { type: 'report', report: reports[0]! },
         { type: 'ballot', ballot: ballots[0]! },

@@ -39,7 +39,8 @@ test('compare as their ids do, also with an id that is not there', () => {
   const random = new Prng(6);
   const entries = new Entries();
   for (let i = 0; i < 1000; i++) {
-    const [a, b] = [idOf(random.integer(0, 1000)), idOf(random.integer(0, 1000))];
+    const a = idOf(random.integer(0, 1000));
+    const b = idOf(random.integer(0, 1000));
     const order = Math.sign(Buffer.compare(a, b));
     const entry = entries.add(a, 3, 0);
     expect(Math.sign(entries.compare(entry, entries.sought(b, 3)))).toBe(order);

@@ -9,7 +9,8 @@ export function exactProcesses(network: Network): Process[] {
   const hosts: Host[] = [];
   const resolver = new Resolver();
   return Array.from({ length: network.machines.count }, (_, index) => {
-    const [disk, requests] = [new Disk(network.machines, index), new Requests(network, index)];
+    const disk = new Disk(network.machines, index);
+    const requests = new Requests(network, index);
     const core = () => hosts[index]!.nodes.core;
     return {
       requests,

@@ -67,8 +67,13 @@ export class Checkpoints {
     this.#process = host;
     this.#validators = nodes;
     this.#parts = {
-      ...{ config, electorate },
-      ...{ digest: simulatedDigest, rules: consensusRules, chain: host, conflicts, graph: GRAPH },
+      config,
+      electorate,
+      digest: simulatedDigest,
+      rules: consensusRules,
+      chain: host,
+      conflicts,
+      graph: GRAPH,
     };
     this.#requests = new Requests(shared.parameters.repeatTicks);
     this.#round = new Round(this.#parts, 0);
