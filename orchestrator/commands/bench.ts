@@ -1,11 +1,13 @@
 /** `bench`: measures, and does not judge. */
+
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { extname, join, resolve } from 'node:path';
 import type { Bench, BenchContext, BenchResult, BenchSettings, Metric } from '../../benchmarks/bench.ts';
 import { benches } from '../../benchmarks/index.ts';
-import { EXIT, type ExitCode, UsageError } from '../model/exit_code.ts';
+import { GamedayError } from '../model/error.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { suggestion } from '../model/problems.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
 import { columns } from './cli/terminal.ts';
@@ -38,7 +40,10 @@ export async function benchCommand(context: Context, name: string | undefined, f
     return EXIT.usage;
   }
   if (!HAS_BENCHMARKS)
-    throw new UsageError('benchmarks run in a clone of Gameday only: they need other systems, built from source');
+    throw new GamedayError(
+      'USAGE',
+      'benchmarks run in a clone of Gameday only: they need other systems, built from source',
+    );
   const bench = await load();
   const settings = settingsOf(bench, flags, context.workingDirectory);
   const runId = `bench-${name}-${randomBytes(2).toString('hex')}`;
@@ -51,7 +56,7 @@ export async function benchCommand(context: Context, name: string | undefined, f
   return EXIT.pass;
 }
 
-/** @throws {UsageError} for a flag that this benchmark does not take, and for a metric that it does not measure */
+/** @throws {USAGE} for a flag that this benchmark does not take, and for a metric that it does not measure */
 function settingsOf(
   { name, selectable }: Bench,
   { json: _, only, profile, ...counts }: BenchFlags,
@@ -64,10 +69,11 @@ function settingsOf(
   };
   const [flag] = Object.keys(settings);
   if (flag !== undefined && selectable === undefined)
-    throw new UsageError(`the benchmark ${name} has no option --${flag}`);
+    throw new GamedayError('USAGE', `the benchmark ${name} has no option --${flag}`);
   const unknown = settings.only?.find((metric) => !selectable!.includes(metric));
   if (unknown === undefined) return settings;
-  throw new UsageError(
+  throw new GamedayError(
+    'USAGE',
     `--only ${unknown}: the benchmark ${name} has no such metric${suggestion(unknown, selectable!)}; it has ${selectable!.join(', ')}`,
   );
 }

@@ -1,17 +1,20 @@
 /** Runs one command line: the only place that reads the environment, handles signals and decides the exit code. */
+
 import { join, resolve } from 'node:path';
 import { type Command, CommanderError } from 'commander';
 import { DataDirectory } from '../files/data_directory.ts';
 import { Systems } from '../home/manifest/systems.ts';
 import { PROJECT_ROOT, projectVersion } from '../home/project.ts';
 import { ScenarioCatalogue } from '../home/scenario/catalogue.ts';
-import { EXIT, type ExitCode, exitCodeOfError } from '../model/exit_code.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { RunDirectories } from '../run/directory.ts';
 import { type Context, type Place, withProgramNames } from './cli/context.ts';
-import { errorDocument } from './cli/error_document.ts';
+import { describeError, errorDocument } from './cli/error_document.ts';
+import { exitCodeOfError } from './cli/exit_code.ts';
 import { SignalWatch } from './cli/signals.ts';
 import { manifestHere } from './cli/system_choice.ts';
 import { createTerminal } from './cli/terminal.ts';
+import { showPrograms } from './cli/verbose.ts';
 
 /** Set by bin/handover.mjs and `scale`: the process with which this one ends. */
 const LAUNCHER_VARIABLE = 'GAMEDAY_LAUNCHER';
@@ -27,10 +30,13 @@ export type CreateProgram = (
 export async function runCommandLine(createProgram: CreateProgram): Promise<ExitCode> {
   const terminal = createTerminal(process.stdout, process.stderr, process.env);
   const place = { root: PROJECT_ROOT, workingDirectory: process.cwd(), isCalledByNpm: isCalledByNpm(process.env) };
+  const isVerbose = hasFlag('--verbose');
   const write = (text: string) => terminal.stderr.write(`${text}\n`);
-  const complaint = (error: unknown) => terminal.errColors.red(withProgramNames(place, describe(error)));
+  const complaint = (error: unknown) =>
+    terminal.errColors.red(withProgramNames(place, describeError(error, isVerbose)));
   const signals = new SignalWatch((message) => write(`\n${withProgramNames(place, message)}`));
   guard(signals, (error) => write(`\n${complaint(error)}`));
+  if (isVerbose) showPrograms((line) => write(terminal.errColors.dim(line)));
   let exitCode: ExitCode = EXIT.pass;
   const context = {
     ...place,
@@ -53,12 +59,18 @@ export async function runCommandLine(createProgram: CreateProgram): Promise<Exit
     if (!(error instanceof CommanderError)) write(complaint(error));
     const code = exitCodeOfError(error);
     // No command throws after it has printed its document.
-    if (process.argv.includes('--json') && code !== EXIT.pass) {
+    if (hasFlag('--json') && code !== EXIT.pass) {
       const document = errorDocument(error, code, (message) => withProgramNames(place, message));
       terminal.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
     }
     return code;
   }
+}
+
+/** Looks for a flag without parsing, which may fail. Words after `--` belong to a script. */
+function hasFlag(flag: string): boolean {
+  const end = process.argv.indexOf('--');
+  return process.argv.slice(0, end < 0 ? undefined : end).includes(flag);
 }
 
 /** Scripts of Gameday's own package.json are left out: in a clone its place says enough. */
@@ -84,10 +96,4 @@ function guard(signals: SignalWatch, complain: (error: unknown) => void): void {
   delete process.env[LAUNCHER_VARIABLE];
   // The variable may come from further up, where it meant another process.
   if (launcher === process.ppid) signals.followLauncher(launcher);
-}
-
-function describe(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  const expected = typeof (error as { readonly code?: unknown }).code === 'string';
-  return expected ? error.message : (error.stack ?? error.message);
 }

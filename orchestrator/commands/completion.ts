@@ -1,8 +1,10 @@
 /** `completion`: a script for the shell that completes commands, flags and names. */
+
 import type { Command } from 'commander';
 import { benches } from '../../benchmarks/index.ts';
 import { FAULT_KINDS } from '../home/scenario/fault_kinds.ts';
-import { EXIT, type ExitCode, UsageError } from '../model/exit_code.ts';
+import { GamedayError } from '../model/error.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { type Context, print } from './cli/context.ts';
 import { allRules } from './drill/command.ts';
 
@@ -20,7 +22,8 @@ interface Words {
 
 export async function completionCommand(context: Context, shell: string, program: Command): Promise<ExitCode> {
   const script = { bash, zsh, fish }[shell as (typeof SHELLS)[number]];
-  if (script === undefined) throw new UsageError(`no completion for "${shell}": expected ${SHELLS.join(', ')}`);
+  if (script === undefined)
+    throw new GamedayError('USAGE', `no completion for "${shell}": expected ${SHELLS.join(', ')}`);
   const alerts = [...(await allRules(context)).keys()];
   print(context, script(wordsOf(program, { ...context, alerts })));
   return EXIT.pass;

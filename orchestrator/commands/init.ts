@@ -1,10 +1,12 @@
 /** `init`: a home for somebody's own system. */
+
 import { existsSync, lstatSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { writeHomeLibrary } from '../files/home_library.ts';
 import { homeFiles, inTheWay, nearestName, writeHome } from '../home/init/home.ts';
 import { BASE_URL_FORM, isBaseUrl, sameTwice, withoutPassword } from '../home/manifest/targets.ts';
-import { EXIT, type ExitCode, UsageError } from '../model/exit_code.ts';
+import { GamedayError } from '../model/error.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { type Context, commandOn, MANIFEST, pathWord, print } from './cli/context.ts';
 
 export interface InitFlags {
@@ -23,7 +25,8 @@ export function initCommand(context: Context, word: string, flags: InitFlags): E
   const files = homeFiles({ name, ...targets, ...command });
   const blocking = inTheWay(directory, files);
   if (blocking.length > 0)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `nothing was written, because these files already exist in ${word}:\n${blocking.map((path) => `  ${path}`).join('\n')}\n` +
         'Move them, or choose another directory',
     );
@@ -45,7 +48,7 @@ function checkDirectory(word: string, directory: string): void {
   let place = directory;
   while (!isThere(place)) place = dirname(place);
   if (!existsSync(place) || !statSync(place).isDirectory())
-    throw new UsageError(`${word}: ${place} is a file: choose another directory`);
+    throw new GamedayError('USAGE', `${word}: ${place} is a file: choose another directory`);
 }
 
 /** Also of a link that leads nowhere. */
@@ -62,23 +65,25 @@ function checkedName(name: string, isFromDirectory: boolean, taken: readonly str
   const nearest = nearestName(name);
   const source = isFromDirectory ? 'the directory is called' : '--name';
   if (nearest !== name)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `${source} "${name}": a system's name has lower-case letters, digits and dashes, begins with a letter and has 40 of them ` +
         `at most: --name ${nearest}`,
     );
   if (taken.includes(name))
-    throw new UsageError(`${source} "${name}", which is one of Gameday's own systems: --name my-${name}`);
+    throw new GamedayError('USAGE', `${source} "${name}", which is one of Gameday's own systems: --name my-${name}`);
   return name;
 }
 
 function checkedTargets(targets: readonly string[]): readonly string[] {
   const wrong = targets.filter((target) => !isBaseUrl(target));
   if (wrong.length > 0)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `--targets ${wrong.map(withoutPassword).join(',')}: expected base URLs ${BASE_URL_FORM}, separated by commas, such as http://10.0.0.1:8080,http://10.0.0.2:8080`,
     );
   const [twice] = sameTwice(targets);
-  if (twice !== undefined) throw new UsageError(`--targets: ${twice}`);
+  if (twice !== undefined) throw new GamedayError('USAGE', `--targets: ${twice}`);
   return targets;
 }
 
@@ -90,10 +95,12 @@ function commandWords(command: string, workingDirectory: string, home: string): 
   }));
   const ofShell = words.find(({ text, isPlain }) => isPlain && /[|&;<>$`"']/.test(text));
   if (ofShell !== undefined)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `--command "${command}": nodes are started without a shell, so "${ofShell.text}" does not work: put the command into a script`,
     );
-  if (words.length === 0) throw new UsageError("--command is empty: expected a command such as 'node server.mjs'");
+  if (words.length === 0)
+    throw new GamedayError('USAGE', "--command is empty: expected a command such as 'node server.mjs'");
   return words.map(({ text }) => {
     const here = resolve(workingDirectory, text);
     return text.includes('.') && existsSync(here) && statSync(here).isFile() ? relative(home, here) : text;

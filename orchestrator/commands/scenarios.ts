@@ -1,4 +1,5 @@
 /** `list` and `check`. */
+
 import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
@@ -8,8 +9,9 @@ import { type LostScenario, scenarioFinder } from '../home/rules/links.ts';
 import { promtool } from '../home/rules/promtool.ts';
 import type { CatalogueEntry } from '../home/scenario/catalogue.ts';
 import type { LoadedScenario } from '../home/scenario/load.ts';
+import { hasCode } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
-import { formatProblem, type Problem, ScenarioError } from '../model/problems.ts';
+import { formatProblem, type Problem } from '../model/problems.ts';
 import { type Context, MANIFEST, note, print, printJson } from './cli/context.ts';
 import { contextOf, type SystemFlags } from './cli/system_choice.ts';
 import { columns } from './cli/terminal.ts';
@@ -62,7 +64,7 @@ export async function checkCommand(
           return [...loaded.warnings, ...(await problemsOfSimulator(loaded))];
         },
         (error: unknown) => {
-          if (error instanceof ScenarioError) return error.problems;
+          if (hasCode(error, 'SCENARIO_INVALID')) return error.details.problems!;
           throw error;
         },
       );

@@ -1,11 +1,13 @@
 /** `script`: a test of somebody's own, in TypeScript, against the nodes that `up` left running. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { NODES_VARIABLE } from '../../kit/script.ts';
 import { userProgram } from '../home/manifest/user_module.ts';
-import { EXIT, type ExitCode, UsageError } from '../model/exit_code.ts';
+import { GamedayError } from '../model/error.ts';
+import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { type Context, commandFor, note, pathWord, standingClusters } from './cli/context.ts';
 import { standingSystem } from './cli/system_choice.ts';
 
@@ -26,7 +28,7 @@ export async function scriptCommand(
 ): Promise<ExitCode> {
   const path = resolve(context.workingDirectory, file);
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true)
-    throw new UsageError(`${pathWord(context, path)} does not exist`);
+    throw new GamedayError('USAGE', `${pathWord(context, path)} does not exist`);
   // Scripts add paths to an address.
   const given = flags.targets?.map((url) => url.replace(/\/+$/, ''));
   const urls = given ?? (await standingUrls(context, flags.system));
@@ -52,6 +54,6 @@ async function standingUrls(context: Context, word: string | undefined): Promise
   const { context: chosen, name } = await standingSystem(context, word);
   const clusters = standingClusters(chosen);
   if (clusters.running(name).length === 0)
-    throw new UsageError(`${name} is not running: start it with \`${commandFor(chosen, 'up', name)}\``);
+    throw new GamedayError('USAGE', `${name} is not running: start it with \`${commandFor(chosen, 'up', name)}\``);
   return clusters.read(name)!.nodes.map(({ url }) => url);
 }

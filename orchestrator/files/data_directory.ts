@@ -9,6 +9,7 @@
  *
  * Earlier versions kept everything in the folder of Gameday itself. What a system of your own has there is still found.
  */
+
 import { createHash } from 'node:crypto';
 import {
   accessSync,
@@ -22,6 +23,7 @@ import {
 } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { GamedayError } from '../model/error.ts';
 import { replaceFile } from './replace_file.ts';
 
 export const DATA_FOLDER = '.gameday';
@@ -29,10 +31,6 @@ export const DATA_FOLDER = '.gameday';
 const MARKS = [DATA_FOLDER, 'package.json', '.git'];
 /** The manifests that were used from here and have their data elsewhere. */
 const HOMES_FILE = 'homes.json';
-
-export class DataDirectoryError extends Error {
-  readonly code = 'DATA_NOT_WRITABLE';
-}
 
 interface Place {
   readonly base: string;
@@ -110,7 +108,7 @@ export class DataDirectory {
     return manifestFile !== undefined && !this.isOwn(manifestFile);
   }
 
-  /** Makes the folders, and keeps them out of Git. @throws DataDirectoryError */
+  /** Makes the folders, and keeps them out of Git. @throws DATA_NOT_WRITABLE */
   make(): void {
     for (const folder of [this.base, this.own]) makeFolder(folder);
     if (!this.#isNamed) hideFromGit(this.base);
@@ -173,7 +171,7 @@ function homeDirectory(): string | undefined {
   }
 }
 
-/** Makes a folder and those above it. @param remedy for a user who cannot write there @throws DataDirectoryError */
+/** Makes a folder and those above it. @param remedy for a user who cannot write there @throws DATA_NOT_WRITABLE */
 export function makeFolder(
   folder: string,
   remedy = 'make it writable, or set GAMEDAY_DIRECTORY to another folder',
@@ -186,7 +184,7 @@ export function makeFolder(
     // Node says this of a disk that is read-only, too.
     const reason = code === 'ENOENT' ? obstacle(dirname(folder)) || code : code;
     if (!['EACCES', 'EPERM', 'EROFS', 'ENOTDIR', 'EEXIST', 'ENOENT'].includes(reason)) throw error;
-    throw new DataDirectoryError(`cannot write to ${folder} (${reason}): ${remedy}`);
+    throw new GamedayError('DATA_NOT_WRITABLE', `cannot write to ${folder} (${reason}): ${remedy}`);
   }
 }
 

@@ -17,7 +17,7 @@ export function k6Library(): string[] {
   return [...names.filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts')), 'profiles.ts'];
 }
 
-/** Writes what is missing, or from another version. @throws DataDirectoryError */
+/** Writes what is missing, or from another version. @throws DATA_NOT_WRITABLE */
 export function writeHomeLibrary(home: string): void {
   writeChanged(home, `${DATA_FOLDER}/scenario.schema.json`, sourceText('scenarios/scenario.schema.json'));
   for (const name of k6Library()) writeChanged(home, `${K6_LIBRARY}/${name}`, k6Source(name));

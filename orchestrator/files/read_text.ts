@@ -1,25 +1,12 @@
 /** Text files as people save them: in UTF-8 or UTF-16, with a byte order mark or without. */
+
 import { closeSync, openSync, readSync } from 'node:fs';
-import { LimitError, sizeText } from './yaml_limits.ts';
+import { GamedayError } from '../model/error.ts';
+import { sizeText } from './yaml_limits.ts';
 
 const CHUNK_BYTES = 2 ** 16;
 
-/** The file is in another encoding, or is no text. */
-export class EncodingError extends Error {
-  readonly code = 'ENCODING_UNKNOWN';
-  /** 1-based. */
-  readonly line: number;
-  /** What can be read all the same. */
-  readonly text: string;
-  constructor(line: number, text: string) {
-    super(`line ${line} has a character that is not UTF-8: save the file as UTF-8`);
-    this.name = 'EncodingError';
-    this.line = line;
-    this.text = text;
-  }
-}
-
-/** Throws EncodingError, LimitError, and what opening a file throws. Of a file that is too large, or has no end, little more than `bytesMax` is read. */
+/** Throws ENCODING_UNKNOWN, INPUT_TOO_LARGE, and what opening a file throws. Of a file that is too large, or has no end, little more than `bytesMax` is read. */
 export function readText(path: string, bytesMax = Number.POSITIVE_INFINITY): string {
   const file = openSync(path, 'r');
   try {
@@ -31,19 +18,28 @@ export function readText(path: string, bytesMax = Number.POSITIVE_INFINITY): str
       chunks.push(chunk.subarray(0, length));
       bytes += length;
     }
-    throw new LimitError(1, `the file is larger than ${sizeText(bytesMax)}, which is the limit: split it`);
+    throw new GamedayError(
+      'INPUT_TOO_LARGE',
+      `the file is larger than ${sizeText(bytesMax)}, which is the limit: split it`,
+      { line: 1 },
+    );
   } finally {
     closeSync(file);
   }
 }
 
-/** Without its byte order mark. Throws EncodingError. */
+/** Without its byte order mark. Throws ENCODING_UNKNOWN. */
 export function decodeText(bytes: Uint8Array): string {
   try {
     return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
   } catch {
     const text = new TextDecoder().decode(bytes);
-    throw new EncodingError(text.split('\ufffd', 1)[0]!.split('\n').length, text);
+    const line = text.split('\ufffd', 1)[0]!.split('\n').length;
+    throw new GamedayError(
+      'ENCODING_UNKNOWN',
+      `line ${line} has a character that is not UTF-8: save the file as UTF-8`,
+      { line, text },
+    );
   }
 }
 

@@ -2,6 +2,7 @@
  * The limits of YAML files that users give, and a parser that keeps to them. They are far above what people write, and low enough that a
  * file within them is read in seconds and in less than 2 GB. `docs/guides/inputs.md` states them.
  */
+
 import {
   type Alias,
   Composer,
@@ -20,6 +21,7 @@ import {
   Parser,
   type SchemaOptions,
 } from 'yaml';
+import { GamedayError } from '../model/error.ts';
 
 export interface YamlLimits {
   /** Of the file. */
@@ -60,18 +62,6 @@ const NO_MARKS = new Set<string | null>([
   null,
 ]);
 
-/** A file is past a limit. */
-export class LimitError extends Error {
-  readonly code = 'INPUT_TOO_LARGE';
-  /** 1-based. */
-  readonly line: number;
-  constructor(line: number, message: string) {
-    super(message);
-    this.name = 'LimitError';
-    this.line = line;
-  }
-}
-
 export interface ParsedYaml {
   readonly documents: readonly Document.Parsed[];
   readonly lines: LineCounter;
@@ -79,7 +69,7 @@ export interface ParsedYaml {
   readonly aliases: ReadonlyMap<Alias, Node>;
 }
 
-/** Mistakes of syntax are in the documents' `errors`. @throws LimitError */
+/** Mistakes of syntax are in the documents' `errors`. @throws INPUT_TOO_LARGE */
 export function parseYaml(
   text: string,
   limits: YamlLimits,
@@ -87,7 +77,7 @@ export function parseYaml(
 ): ParsedYaml {
   const lines = new LineCounter();
   const refuse: Refuse = (offset, message) => {
-    throw new LimitError(Math.max(lines.linePos(offset).line, 1), message);
+    throw new GamedayError('INPUT_TOO_LARGE', message, { line: Math.max(lines.linePos(offset).line, 1) });
   };
   const documents = [...new Composer(options).compose(tokensOf(text, lines, limits, refuse))];
   const expansion = new Expansion(limits, refuse);

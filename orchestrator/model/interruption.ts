@@ -1,14 +1,16 @@
+import { GamedayError, hasCode } from './error.ts';
+import { EXIT } from './exit_code.ts';
+
 /** Signals that end a run in order; SIGHUP says that the terminal is gone. */
 export const INTERRUPTIONS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 export type InterruptionSignal = (typeof INTERRUPTIONS)[number];
 
-/** The reason of an abort that a person or a supervisor asked for. */
-export class Interruption extends Error {
-  readonly code = 'INTERRUPTED';
-  readonly signal: InterruptionSignal;
-  constructor(signal: InterruptionSignal) {
-    super(`ended by ${signal}`);
-    this.name = 'Interruption';
-    this.signal = signal;
-  }
+/** The reason with which a signal aborts a command. */
+export function interruption(signal: InterruptionSignal): GamedayError {
+  return new GamedayError('INTERRUPTED', `ended by ${signal}`, { exitCode: EXIT[signal], reason: signal });
+}
+
+/** The signal that caused the abort, if one did. */
+export function interruptedBy({ reason }: AbortSignal): InterruptionSignal | undefined {
+  return hasCode(reason, 'INTERRUPTED') ? (reason.details.reason as InterruptionSignal) : undefined;
 }

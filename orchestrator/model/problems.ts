@@ -10,17 +10,6 @@ export interface Problem {
   readonly message: string;
 }
 
-/** Thrown by the loader when at least one problem is an error. */
-export class ScenarioError extends Error {
-  readonly code = 'SCENARIO_INVALID';
-  readonly problems: readonly Problem[];
-  constructor(problems: readonly Problem[]) {
-    super(problems.map(formatProblem).join('\n'));
-    this.name = 'ScenarioError';
-    this.problems = problems;
-  }
-}
-
 export function formatProblem(problem: Problem): string {
   const prefix = problem.severity === 'warning' ? 'warning: ' : '';
   return `${problem.file}:${problem.line}:${problem.column}: ${prefix}${problem.message}`;

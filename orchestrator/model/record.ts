@@ -2,6 +2,7 @@
 
 import type { FaultKind, SystemManifest } from '../../kit/system.ts';
 import type { CheckersRecord } from './checkers.ts';
+import type { ErrorRecord } from './error.ts';
 import type { InterruptionSignal } from './interruption.ts';
 import type { PagingRecord } from './paging.ts';
 import type { PeakRecord } from './peak.ts';
@@ -172,7 +173,7 @@ export interface RunRecord {
   /** Set when a signal ended the run early. */
   readonly interrupted?: { readonly signal: InterruptionSignal; readonly at: number };
   /** Set when the run failed. */
-  readonly error?: { readonly code: string; readonly message: string };
+  readonly error?: ErrorRecord;
   readonly verdict?: Verdict;
 }
 

@@ -1,6 +1,8 @@
 /** Toxiproxy: its process, and what is asked of its HTTP interface. https://github.com/Shopify/toxiproxy#http-api */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import type { LinkPlan } from '../../kit/system.ts';
+import { GamedayError } from '../model/error.ts';
 import type { DialledLink, Link } from '../model/links.ts';
 import type { Child, ChildOptions } from './process/child.ts';
 
@@ -32,10 +34,6 @@ interface Proxy {
   readonly toxics: readonly Toxic[];
 }
 
-export class ToxiproxyError extends Error {
-  readonly code = 'TOXIPROXY';
-}
-
 const HOST = '127.0.0.1';
 const START_MS_MAX = 10_000;
 const CALL_MS_MAX = 5000;
@@ -65,10 +63,10 @@ export async function startToxiproxy(options: ToxiproxyOptions): Promise<{ child
   for (;;) {
     if (await api.answers()) return { child, api };
     if (child.status !== undefined)
-      throw new ToxiproxyError(`toxiproxy could not start (exit code ${child.status.code}): see ${logFile}`);
+      throw new GamedayError('TOXIPROXY', `toxiproxy could not start (exit code ${child.status.code}): see ${logFile}`);
     if (performance.now() > deadline) {
       await child.stop(0);
-      throw new ToxiproxyError(`toxiproxy does not answer after ${START_MS_MAX / 1000} s: see ${logFile}`);
+      throw new GamedayError('TOXIPROXY', `toxiproxy does not answer after ${START_MS_MAX / 1000} s: see ${logFile}`);
     }
     await delay(POLL_MS);
   }
@@ -144,11 +142,11 @@ export class ToxiproxyApi {
       signal: AbortSignal.timeout(CALL_MS_MAX),
       ...(body ? { body: JSON.stringify(body), headers: { 'content-type': 'application/json' } } : {}),
     }).catch((error: Error) => {
-      throw new ToxiproxyError(`toxiproxy does not answer ${method} ${path}: ${error.message}`);
+      throw new GamedayError('TOXIPROXY', `toxiproxy does not answer ${method} ${path}: ${error.message}`);
     });
     const text = await response.text();
     if (!response.ok)
-      throw new ToxiproxyError(`toxiproxy refused ${method} ${path}: ${response.status} ${text.trim()}`);
+      throw new GamedayError('TOXIPROXY', `toxiproxy refused ${method} ${path}: ${response.status} ${text.trim()}`);
     return text;
   }
 }

@@ -8,11 +8,11 @@ import { join } from 'node:path';
 import { obtain } from '../../tools/obtain.ts';
 import { systemTools } from '../home/manifest/systems.ts';
 import { limitsOfSystem, projectVersion, rulesOf } from '../home/project.ts';
-import { Interruption } from '../model/interruption.ts';
+import { errorRecord } from '../model/error.ts';
+import { interruptedBy } from '../model/interruption.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { ProcessRegistry, type RegisteredProcess } from '../programs/process/registry.ts';
 import { LivePage } from '../report/live_page.ts';
-import { ClusterStartError } from './cluster/readiness.ts';
 import { lockDirectory, type RunDirectory } from './directory.ts';
 import { faultTools } from './faults/run_faults.ts';
 import { Journal, newRecord } from './journal.ts';
@@ -125,7 +125,7 @@ async function writeReport(
   try {
     await options.report(stageInput(options, journal, registry, tools, signal));
   } catch (error) {
-    options.emit({ type: 'warning', message: `could not write the report: ${messageOf(error)}` });
+    options.emit({ type: 'warning', message: `could not write the report: ${errorRecord(error).message}` });
   }
 }
 
@@ -154,17 +154,6 @@ export function runRegistry({ id, path }: RunDirectory, inherited?: readonly Reg
 }
 
 function noteFailure(journal: Journal, signal: AbortSignal, error: unknown): void {
-  if (signal.aborted && signal.reason instanceof Interruption) {
-    journal.update({ interrupted: { signal: signal.reason.signal, at: Date.now() } });
-    return;
-  }
-  const code = (error as { readonly code?: unknown }).code;
-  journal.update({ error: { code: typeof code === 'string' ? code : 'INTERNAL', message: messageOf(error) } });
-}
-
-function messageOf(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  const expected = typeof (error as { readonly code?: unknown }).code === 'string';
-  // An expected error has a message for people; a bug needs its stack trace.
-  return expected || error instanceof ClusterStartError ? error.message : (error.stack ?? error.message);
+  const by = interruptedBy(signal);
+  journal.update(by === undefined ? { error: errorRecord(error) } : { interrupted: { signal: by, at: Date.now() } });
 }

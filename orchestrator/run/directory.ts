@@ -1,22 +1,14 @@
 /** Run directories: `.gameday/runs/<id>/`, one for each run, kept until there are too many. */
+
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { DataDirectory, makeFolder } from '../files/data_directory.ts';
 import { replaceFile } from '../files/replace_file.ts';
+import { GamedayError } from '../model/error.ts';
 import { nearest } from '../model/problems.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { identify, isRunning, type ProcessIdentity } from '../programs/process/identity.ts';
-
-/** A directory that is no run of Gameday, or not a whole one. */
-export class RunDirectoryError extends Error {
-  readonly code: 'RUN_UNKNOWN' | 'RUN_FOREIGN' | 'RUN_IN_USE' | 'RUN_DISK_FULL';
-  constructor(code: RunDirectoryError['code'], message: string) {
-    super(message);
-    this.name = 'RunDirectoryError';
-    this.code = code;
-  }
-}
 
 const KEEP_FILE = 'keep';
 /** Older runs are deleted unless they were started with `--keep`. One run of a minute is about 5 MB. */
@@ -99,8 +91,7 @@ export class RunDirectories {
   find(word: string | undefined, workingDirectory: string): RunDirectory {
     if (word === undefined) {
       const last = this.last();
-      if (last === undefined)
-        throw new RunDirectoryError('RUN_UNKNOWN', 'there are no runs yet: `gameday start` makes one');
+      if (last === undefined) throw new GamedayError('RUN_UNKNOWN', 'there are no runs yet: `gameday start` makes one');
       return last;
     }
     const runs = newestFirst([...this.#bases(), this.data.earlier]);
@@ -108,7 +99,7 @@ export class RunDirectories {
     const matches = ids.includes(word) ? [word] : ids.filter((id) => id.startsWith(word));
     if (matches.length === 1) return runs.find(({ id }) => id === matches[0])!;
     if (matches.length > 1) {
-      throw new RunDirectoryError(
+      throw new GamedayError(
         'RUN_UNKNOWN',
         `"${word}" is the start of ${matches.length} runs: ${matches.slice(0, 5).join(', ')}`,
       );
@@ -118,7 +109,7 @@ export class RunDirectories {
     const near = nearest(word, ids);
     const hint = near ? ` — did you mean "${near}"?` : '';
     const where = runs[0] === undefined ? 'there are none yet' : '`gameday list --runs` shows them';
-    throw new RunDirectoryError('RUN_UNKNOWN', `there is no run "${word}"${hint}; ${where}`);
+    throw new GamedayError('RUN_UNKNOWN', `there is no run "${word}"${hint}; ${where}`);
   }
 
   /** Deletes the oldest runs beyond the limit, never one that is kept or in use. */
@@ -156,11 +147,11 @@ function manifestOf({ path }: RunDirectory): string | undefined {
   }
 }
 
-/** Reads `run.json`; throws `RunDirectoryError` with what is wrong and what to do. */
+/** Reads `run.json`; throws `GamedayError` with what is wrong and what to do. */
 export function readRecord(directory: RunDirectory): RunRecord {
   const file = join(directory.path, RUN_FILES.record);
   if (!existsSync(file)) {
-    throw new RunDirectoryError(
+    throw new GamedayError(
       'RUN_FOREIGN',
       `${directory.path} is not the directory of a run: it has no ${RUN_FILES.record}`,
     );
@@ -169,18 +160,18 @@ export function readRecord(directory: RunDirectory): RunRecord {
   try {
     record = JSON.parse(readFileSync(file, 'utf8')) as RunRecord | null;
   } catch (error) {
-    throw new RunDirectoryError('RUN_FOREIGN', `${file} is not JSON: ${(error as Error).message}`);
+    throw new GamedayError('RUN_FOREIGN', `${file} is not JSON: ${(error as Error).message}`);
   }
   if (record?.version !== 1) {
     const version = JSON.stringify(record?.version) ?? 'none';
-    throw new RunDirectoryError(
+    throw new GamedayError(
       'RUN_FOREIGN',
       `${file} has version ${version}, this Gameday reads version 1: use the one that made it`,
     );
   }
   const missing = missingParts(record);
   if (missing.length > 0) {
-    throw new RunDirectoryError('RUN_FOREIGN', `${file} is not the record of a run: it lacks ${missing.join(', ')}`);
+    throw new GamedayError('RUN_FOREIGN', `${file} is not the record of a run: it lacks ${missing.join(', ')}`);
   }
   return record;
 }
@@ -218,7 +209,7 @@ function whereThereIsRoom<T>(path: string, write: () => T): T {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code !== 'ENOSPC' && code !== 'EDQUOT') throw error;
-    throw new RunDirectoryError(
+    throw new GamedayError(
       'RUN_DISK_FULL',
       `no space left for the run at ${path} (${code}): make room there, or set GAMEDAY_DIRECTORY to a directory on another disk`,
     );
@@ -244,7 +235,7 @@ export function lockDirectory(path: string): () => void {
     }
     const holder = lockHolder(path);
     if (holder !== undefined) {
-      throw new RunDirectoryError(
+      throw new GamedayError(
         'RUN_IN_USE',
         `${path} is in use by process ${holder.pid}: wait until it ends, or stop it`,
       );

@@ -64,7 +64,7 @@ export interface ConductOptions {
   readonly traceShare?: number;
   /** Go on with this run, instead of starting one. */
   readonly orphan?: Orphan;
-  /** Its reason is an `Interruption` when a signal ended the run. */
+  /** Aborts the run. `interruptedBy` says whether a signal did it. */
   readonly signal: AbortSignal;
   readonly emit: (event: RunEvent) => void;
   readonly judge: (input: StageInput) => Promise<Verdict>;

@@ -3,8 +3,8 @@
  * `AlertingRule.Eval` in Prometheus' rules/alerting.go, one evaluation after the other.
  */
 
+import { GamedayError } from '../model/error.ts';
 import type { Interval } from '../model/verdict.ts';
-import { VerdictError } from '../programs/prometheus/errors.ts';
 
 /** The moments of evaluation: `fromMs`, `fromMs + stepMs` … up to and including `toMs`. Epoch milliseconds. */
 export interface Grid {
@@ -72,7 +72,7 @@ export function alertValues(series: readonly Series[], rule: AlertTimes): AlertV
     const set = sets.get(key) ?? { labels: identity, values: new Map<number, number>() };
     for (const [time, value] of [...points, ...histograms.map(([time]) => [time, Number.NaN] as const)]) {
       if (set.values.has(time)) {
-        throw new VerdictError(
+        throw new GamedayError(
           'RESULT_UNSUPPORTED',
           `two series of the result would be the same alert ${key}, which Prometheus refuses: keep the label that distinguishes them`,
         );

@@ -1,9 +1,10 @@
 /** What the run's Prometheus was told: how often it scraped and evaluated, and by which rules. */
+
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
 import { parseDuration } from '../model/duration.ts';
-import { VerdictError } from '../programs/prometheus/errors.ts';
+import { GamedayError } from '../model/error.ts';
 
 export interface RunConfiguration {
   readonly scrapeIntervalMs: number;
@@ -26,7 +27,7 @@ interface RawConfiguration {
 /** Reads the `prometheus.yml` of a run. Defaults are Prometheus' own. */
 export async function readConfiguration(file: string): Promise<RunConfiguration> {
   const text = await readFile(file, 'utf8').catch((cause: unknown) => {
-    throw new VerdictError(
+    throw new GamedayError(
       'RUN_DIRECTORY_FOREIGN',
       `${file} is missing: this is not the directory of a run, or it is incomplete (runs are in .gameday/runs)`,
       { cause },
@@ -35,7 +36,7 @@ export async function readConfiguration(file: string): Promise<RunConfiguration>
   const { global = {}, rule_files = [] } = (parseDocument(text).toJS() ?? {}) as RawConfiguration;
   const duration = (value: unknown, otherwise: number): number => {
     const ms = value === undefined ? otherwise : parseDuration(String(value));
-    if (ms === null) throw new VerdictError('RUN_DIRECTORY_FOREIGN', `${file}: \`${String(value)}\` is not a duration`);
+    if (ms === null) throw new GamedayError('RUN_DIRECTORY_FOREIGN', `${file}: \`${String(value)}\` is not a duration`);
     return ms;
   };
   return {

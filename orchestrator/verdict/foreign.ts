@@ -1,7 +1,7 @@
 /** What a selector of a rule is called in a Prometheus that is not ours, and what is found there is called here. */
 
 import { type LabelMatcher, labelMatchers, type Selector } from '../home/rules/expression.ts';
-import { VerdictError } from '../programs/prometheus/errors.ts';
+import { GamedayError } from '../model/error.ts';
 
 /** Parses `cluster="prod"`, also with braces or several of them with commas. Throws EXPRESSION_INVALID. */
 export function parseMatch(text: string): LabelMatcher[] {
@@ -11,9 +11,9 @@ export function parseMatch(text: string): LabelMatcher[] {
   try {
     found = labelMatchers(`x{${inner}}`);
   } catch (cause) {
-    throw new VerdictError('EXPRESSION_INVALID', mistake, { cause });
+    throw new GamedayError('EXPRESSION_INVALID', mistake, { cause });
   }
-  if (found.length === 0) throw new VerdictError('EXPRESSION_INVALID', mistake);
+  if (found.length === 0) throw new GamedayError('EXPRESSION_INVALID', mistake);
   return found;
 }
 

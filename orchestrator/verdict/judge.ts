@@ -16,13 +16,14 @@ import {
   readRuleSources,
 } from '../home/rules/rule_set.ts';
 import { shortRangeOfNodes } from '../home/rules/short_range.ts';
+import type { ErrorCode } from '../model/error.ts';
+import { GamedayError } from '../model/error.ts';
 import { objectivesAt } from '../model/fault_objectives.ts';
 import { isOwnRule, withOthers } from '../model/other_alerts.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import type { Criterion } from '../model/scenario.ts';
 import type { CriterionResult, Span, Verdict } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
-import { VerdictError, type VerdictErrorCode } from '../programs/prometheus/errors.ts';
 import { withStoredSeries } from '../programs/prometheus/stored.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { verdictOf } from './conclusion.ts';
@@ -59,7 +60,7 @@ export interface JudgeOptions {
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-/** Throws VerdictError when there is nothing to judge (missing or damaged data, bad rules) or the judge cannot run. */
+/** Throws GamedayError when there is nothing to judge (missing or damaged data, bad rules) or the judge cannot run. */
 export async function judge(options: JudgeOptions): Promise<Verdict> {
   const { record, runDirectory } = options;
   await checkRunDirectory(record, runDirectory);
@@ -105,7 +106,7 @@ async function checkRunDirectory(record: RunRecord, runDirectory: string): Promi
   const file = join(runDirectory, RUN_FILES.record);
   const text = await readFile(file, 'utf8').catch(() => null);
   if (text === null)
-    throw new VerdictError(
+    throw new GamedayError(
       'RUN_DIRECTORY_FOREIGN',
       `${runDirectory} has no ${RUN_FILES.record}: it is not the directory of a run (runs are in .gameday/runs)`,
     );
@@ -113,12 +114,12 @@ async function checkRunDirectory(record: RunRecord, runDirectory: string): Promi
   try {
     id = (JSON.parse(text) as { id?: unknown }).id;
   } catch (cause) {
-    throw new VerdictError('RUN_DIRECTORY_FOREIGN', `${file} is not JSON: restore it, or run the scenario again`, {
+    throw new GamedayError('RUN_DIRECTORY_FOREIGN', `${file} is not JSON: restore it, or run the scenario again`, {
       cause,
     });
   }
   if (id !== record.id)
-    throw new VerdictError('RUN_DIRECTORY_FOREIGN', `${runDirectory} holds the run ${String(id)}, not ${record.id}`);
+    throw new GamedayError('RUN_DIRECTORY_FOREIGN', `${runDirectory} holds the run ${String(id)}, not ${record.id}`);
 }
 
 /** With the stored series open; an interruption is told apart from what it makes fail. */
@@ -130,19 +131,19 @@ async function onStoredSeries<T>(options: JudgeOptions, work: (api: PromApi) => 
     return result;
   } catch (error) {
     if (options.signal?.aborted !== true) throw error;
-    throw new VerdictError('ABORTED', 'judging was interrupted: `gameday recheck` does it again', { cause: error });
+    throw new GamedayError('ABORTED', 'judging was interrupted: `gameday recheck` does it again', { cause: error });
   }
 }
 
 function pathOf(tools: JudgeOptions['tools']): string {
   const tool = tools.get('prometheus');
   if (tool === undefined)
-    throw new VerdictError('PROMETHEUS_NOT_STARTED', 'no Prometheus was obtained: `gameday doctor` shows the tools');
+    throw new GamedayError('PROMETHEUS_NOT_STARTED', 'no Prometheus was obtained: `gameday doctor` shows the tools');
   return tool.path;
 }
 
 /** Errors that concern one rule; anything else ends the judgement. */
-const OF_ONE_RULE: ReadonlySet<VerdictErrorCode> = new Set([
+const OF_ONE_RULE: ReadonlySet<ErrorCode> = new Set([
   'EXPRESSION_INVALID',
   'EXPRESSION_UNSUPPORTED',
   'RULES_CYCLE',
@@ -152,11 +153,7 @@ const OF_ONE_RULE: ReadonlySet<VerdictErrorCode> = new Set([
 ]);
 
 /** Of these, errors that say nothing against the rule: it may have fired. */
-const OF_THE_JUDGEMENT: ReadonlySet<VerdictErrorCode> = new Set([
-  'QUERY_FAILED',
-  'QUERY_TIMEOUT',
-  'RESULT_UNSUPPORTED',
-]);
+const OF_THE_JUDGEMENT: ReadonlySet<ErrorCode> = new Set(['QUERY_FAILED', 'QUERY_TIMEOUT', 'RESULT_UNSUPPORTED']);
 
 /** What is the same for all criteria of a run. */
 interface Scene {
@@ -333,11 +330,11 @@ class Trial {
       for (const recording of dependencies(rule, rules)) {
         const because = this.#failed.get(recording);
         if (because !== undefined)
-          throw new VerdictError('QUERY_FAILED', `its recording rule ${recording.name} cannot be computed: ${because}`);
+          throw new GamedayError('QUERY_FAILED', `its recording rule ${recording.name} cannot be computed: ${because}`);
       }
       const objection =
         system === undefined ? shortRangeOfNodes(rule, rules, run.scrapeIntervalMs) : await system.objection(rule);
-      if (objection) throw new VerdictError('EXPRESSION_UNSUPPORTED', objection);
+      if (objection) throw new GamedayError('EXPRESSION_UNSUPPORTED', objection);
       return this.#observer.observe(rule);
     });
     if ('because' in observed) return { rule: ruleFacts(rule, 0), observed, run };
@@ -354,7 +351,7 @@ async function tolerated<T>(work: () => T | Promise<T>): Promise<{ readonly valu
   try {
     return { value: await work() };
   } catch (error) {
-    if (error instanceof VerdictError && OF_ONE_RULE.has(error.code))
+    if (error instanceof GamedayError && OF_ONE_RULE.has(error.code))
       return { because: error.message, mayHaveFired: OF_THE_JUDGEMENT.has(error.code) };
     throw error;
   }

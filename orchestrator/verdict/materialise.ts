@@ -5,8 +5,8 @@
 
 import { askedOverTime, type Expression } from '../home/rules/expression.ts';
 import type { RecordingRule, Rule, RuleSet } from '../home/rules/rule_set.ts';
+import { GamedayError } from '../model/error.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
-import { VerdictError } from '../programs/prometheus/errors.ts';
 import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
 import { encodeWriteRequest, type WrittenSample, type WrittenSeries } from '../programs/prometheus/remote_write.ts';
 import type { Grid } from './alert_state.ts';
@@ -41,7 +41,7 @@ export function refuseOverLimit({ group: { limit } }: Rule, results: readonly Ma
     const count = (counts.get(time) ?? 0) + 1;
     counts.set(time, count);
     if (count > limit)
-      throw new VerdictError(
+      throw new GamedayError(
         'RESULT_UNSUPPORTED',
         `it has more than ${limit} results at once, which is the \`limit\` of its group, so Prometheus drops all of them: raise it, or aggregate`,
       );
@@ -60,7 +60,7 @@ export function recorded(rule: RecordingRule, results: readonly MatrixSeries[], 
     const labels = withLabels(result.labels, { ...rule.labels, __name__: PREFIX + rule.name });
     const key = JSON.stringify(Object.entries(labels).sort());
     if (series.has(key)) {
-      throw new VerdictError(
+      throw new GamedayError(
         'RESULT_UNSUPPORTED',
         `${rule.place}: two results of ${rule.name} would be the same series ${key}: keep the label that distinguishes them`,
       );

@@ -12,9 +12,9 @@ import {
   type RuleSet,
   recordingLag,
 } from '../home/rules/rule_set.ts';
+import { GamedayError } from '../model/error.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
-import { VerdictError } from '../programs/prometheus/errors.ts';
 import { type Comparison, disagreement } from './agreement.ts';
 import { type AlertLife, alertLabels, alertLife, fixedLabels, type Grid } from './alert_state.ts';
 import { uncapped } from './capped.ts';
@@ -119,7 +119,7 @@ export class Observer {
   async #recordedLife(live: AlertingRule | null, firing: readonly Interval[], possible: AlertLife): Promise<AlertLife> {
     if (live !== null) return { firing, pending: await this.#recorded(live, 'pending') };
     if (possible.firing.length === 0) return possible;
-    throw new VerdictError(
+    throw new GamedayError(
       'EXPRESSION_UNSUPPORTED',
       `it has a label with \`$value\`, so each value begins another \`for\`, which only the run's own Prometheus can tell: put the value in an annotation`,
     );

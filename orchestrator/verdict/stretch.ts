@@ -9,15 +9,16 @@
  * latency must not be stretched. Where a value would be looked up at a moment, between two samples that are now minutes apart, nothing
  * says whether the series was still there: such a rule is refused, raw series may be read by ranges only.
  */
+
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { selectorsOf } from '../home/rules/expression.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../home/rules/rule_set.ts';
 import { formatDuration } from '../model/duration.ts';
+import { GamedayError } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
 import type { CriterionResult, Interval, Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
-import { VerdictError } from '../programs/prometheus/errors.ts';
 import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
 import type { WrittenSample, WrittenSeries } from '../programs/prometheus/remote_write.ts';
 import { judgeConfiguration, startPrometheus } from '../programs/prometheus/server.ts';
@@ -86,7 +87,7 @@ function rawSelectors(rule: Rule, rules: RuleSet): string[] {
   const raw = selectorsOf(rule.expression).filter(({ name }) => name === null || !rules.recordings.has(name));
   const instant = raw.find(({ range }) => range === '');
   if (instant !== undefined)
-    throw new VerdictError(
+    throw new GamedayError(
       'EXPRESSION_UNSUPPORTED',
       `${rule.place}: ${rule.name} reads \`${instant.text}\` at a moment: with \`stretch\` raw series can be read by ranges only, judge it without`,
     );

@@ -1,9 +1,11 @@
 /** Nodes in containers: a Compose file says which there are, and Docker does to them what the hooks of `elsewhere` say. */
+
 import { spawn } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { Elsewhere, ElsewhereTarget, SystemManifest } from '../../../kit/system.ts';
+import { GamedayError } from '../../model/error.ts';
 import { stopTimeoutMs } from '../../model/stop_timeout.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';
 
@@ -15,15 +17,6 @@ const PROJECT = 'gameday-run';
 
 /** The exit code of a container that SIGKILL has ended. */
 const KILLED = '137';
-
-/** Docker or Compose could not do it, in their words. */
-export class ComposeError extends Error {
-  readonly code = 'COMPOSE';
-  constructor(message: string) {
-    super(message);
-    this.name = 'ComposeError';
-  }
-}
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -43,7 +36,7 @@ interface ComposeService {
  * The system with its nodes in the containers of its profile: services with the labels `gameday.system` and `gameday.node`, or
  * `gameday.backing` for a server of its backing service; both count from 0.
  * A partition takes a node off the networks with the label `gameday.partition`.
- * @throws ComposeError
+ * @throws COMPOSE
  */
 export async function inContainers(manifest: SystemManifest, home: string): Promise<SystemManifest> {
   const compose: Compose = (words, signal) =>
@@ -61,7 +54,8 @@ export async function inContainers(manifest: SystemManifest, home: string): Prom
   const backing = labelled('gameday.backing');
   const all = [...nodes, ...backing];
   if (nodes.length === 0)
-    throw new ComposeError(
+    throw new GamedayError(
+      'COMPOSE',
       `${COMPOSE_FILE} has no services with the labels \`gameday.system: ${manifest.name}\` and \`gameday.node\``,
     );
   const containerOf = async (index: number) => (await compose(['ps', '--all', '--quiet', all[index]![0]])).trim();
@@ -73,7 +67,8 @@ export async function inContainers(manifest: SystemManifest, home: string): Prom
     const [name, { networks: own = {} }] = all[index]!;
     const cut = Object.entries(own).filter(([key]) => networks[key]?.labels?.['gameday.partition'] === 'true');
     if (cut.length === 0)
-      throw new ComposeError(
+      throw new GamedayError(
+        'COMPOSE',
         `${COMPOSE_FILE}: the service ${name} is on no network with the label \`gameday.partition: "true"\`, so it cannot be cut off`,
       );
     for (const [key, settings] of cut) {
@@ -113,7 +108,8 @@ function lifeOf(services: readonly string[], compose: Compose): Pick<Elsewhere, 
   return {
     async up(signal) {
       if ((await compose(['ps', '--all', '--quiet'], signal)).trim() !== '')
-        throw new ComposeError(
+        throw new GamedayError(
+          'COMPOSE',
           `the containers of another run exist already: wait for it, or remove them with \`docker compose -p ${PROJECT} down --volumes\``,
         );
       isOwn = true;
@@ -124,7 +120,8 @@ function lifeOf(services: readonly string[], compose: Compose): Pick<Elsewhere, 
         const [ended] = (await compose(['ps', '--services', '--status', 'exited'])).split('\n');
         if (!ended) throw error;
         const log = (await compose(['logs', '--no-color', '--no-log-prefix', '--tail', '30', ended])).trim();
-        throw new ComposeError(
+        throw new GamedayError(
+          'COMPOSE',
           `the container of ${ended} ended at its start: ${causeIn(log) ?? (log || 'it wrote nothing')}`,
         );
       }
@@ -163,7 +160,8 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
 function targetOf([name, { ports = [] }]: readonly [string, ComposeService]): ElsewhereTarget {
   const [first] = ports;
   if (first?.published === undefined)
-    throw new ComposeError(
+    throw new GamedayError(
+      'COMPOSE',
       `${COMPOSE_FILE}: the service ${name} publishes no port, so it cannot be loaded and watched`,
     );
   return `http://${first.host_ip ?? '127.0.0.1'}:${first.published}`;
@@ -176,7 +174,7 @@ async function docker(words: readonly string[], workingDirectory: string, signal
   const child = spawn('docker', words, { cwd: workingDirectory, env, signal, stdio: ['ignore', 'pipe', 'pipe'] });
   const ended = new Promise<number | null>((resolve, reject) => {
     child.once('error', ({ message }) =>
-      reject(new ComposeError(`cannot run docker (${message}): install Docker with Compose`)),
+      reject(new GamedayError('COMPOSE', `cannot run docker (${message}): install Docker with Compose`)),
     );
     child.once('close', resolve);
   });
@@ -184,6 +182,7 @@ async function docker(words: readonly string[], workingDirectory: string, signal
   if (code === 0) return stdout;
   const lines = stderr.trim().split('\n');
   for (const [pattern, remedy] of REMEDIES)
-    if (pattern.test(stderr)) throw new ComposeError(`${remedy}\n${lines.find((line) => pattern.test(line))}`);
-  throw new ComposeError(`\`docker ${words.join(' ')}\` failed: ${lines.slice(-5).join('\n')}`);
+    if (pattern.test(stderr))
+      throw new GamedayError('COMPOSE', `${remedy}\n${lines.find((line) => pattern.test(line))}`);
+  throw new GamedayError('COMPOSE', `\`docker ${words.join(' ')}\` failed: ${lines.slice(-5).join('\n')}`);
 }

@@ -1,9 +1,11 @@
 /** What is asked of a cluster before anything is made in it: whether it answers, has what the scenario needs, and lets this user do it. */
+
 import semver from 'semver';
 import { messageOf } from '../../../kit/errors.ts';
 import { groupBy } from '../../../kit/group_by.ts';
+import { GamedayError } from '../../model/error.ts';
 import { suggestion } from '../../model/problems.ts';
-import { type Kubectl, KubernetesError, listOf } from './kubectl.ts';
+import { type Kubectl, listOf } from './kubectl.ts';
 import { CHAOS_MESH } from './network_chaos.ts';
 import { RESOURCES } from './objects.ts';
 import type { KubernetesObject, Role } from './types.ts';
@@ -12,16 +14,7 @@ import type { KubernetesObject, Role } from './types.ts';
 const VERSION_MIN = '1.30';
 const ANSWER_MS = 20_000;
 
-/** No context was named, or one that the kubeconfig does not have. */
-export class ContextError extends Error {
-  readonly code = 'USAGE';
-  constructor(message: string) {
-    super(message);
-    this.name = 'ContextError';
-  }
-}
-
-/** The current context is never taken: it may be production. @throws ContextError */
+/** The current context is never taken: it may be production. @throws USAGE */
 export async function requireContext(kubectl: Kubectl, signal: AbortSignal): Promise<void> {
   // Without a context, the kubectl of Google's SDK would ask the current one's cluster for its version.
   const names = (await kubectl.run(['--context=no context', 'config', 'get-contexts', '--output=name'], { signal }))
@@ -30,17 +23,19 @@ export async function requireContext(kubectl: Kubectl, signal: AbortSignal): Pro
   const { context } = kubectl;
   if (context !== undefined && names.includes(context)) return;
   if (names.length === 0)
-    throw new ContextError(
+    throw new GamedayError(
+      'USAGE',
       'kubectl knows no cluster: set KUBECONFIG to the file of one, and name its context with --context. docs/guides/kubernetes.md shows how to get a cluster',
     );
-  throw new ContextError(
+  throw new GamedayError(
+    'USAGE',
     context === undefined
       ? `name the cluster with --context: Gameday never uses the current context. kubectl knows ${names.join(', ')}`
       : `unknown context "${context}": kubectl knows ${names.join(', ')}${suggestion(context, names)}`,
   );
 }
 
-/** @returns the version of the API server @throws KubernetesError */
+/** @returns the version of the API server @throws KUBERNETES */
 export async function serverVersion(kubectl: Kubectl, signal: AbortSignal): Promise<string> {
   const answer = await kubectl
     .run(['version', '--output=json'], { signal, timeoutMs: ANSWER_MS })
@@ -50,17 +45,24 @@ export async function serverVersion(kubectl: Kubectl, signal: AbortSignal): Prom
       const what = isRefused
         ? 'does not know who you are: log in again'
         : 'does not answer: check that it runs, and that this machine may reach it';
-      throw new KubernetesError(`the cluster of the context ${kubectl.context} ${what}\n${messageOf(error)}`);
+      throw new GamedayError(
+        'KUBERNETES',
+        `the cluster of the context ${kubectl.context} ${what}\n${messageOf(error)}`,
+      );
     });
   const { gitVersion } = (JSON.parse(answer) as { serverVersion: { gitVersion: string } }).serverVersion;
   if (!semver.satisfies(semver.coerce(gitVersion) ?? VERSION_MIN, `>=${VERSION_MIN}`))
-    throw new KubernetesError(`the cluster runs Kubernetes ${gitVersion}: Gameday needs ${VERSION_MIN} or later`);
+    throw new GamedayError(
+      'KUBERNETES',
+      `the cluster runs Kubernetes ${gitVersion}: Gameday needs ${VERSION_MIN} or later`,
+    );
   return gitVersion;
 }
 
 export async function requireChaosMesh(kubectl: Kubectl, signal: AbortSignal): Promise<void> {
   if (!(await kubectl.run(['api-versions'], { signal })).split('\n').includes(`${CHAOS_MESH}/v1alpha1`))
-    throw new KubernetesError(
+    throw new GamedayError(
+      'KUBERNETES',
       'the scenario disturbs the network, and the cluster has no Chaos Mesh: install it as docs/guides/kubernetes.md shows',
     );
 }
@@ -91,7 +93,7 @@ function rightsFor(objects: readonly KubernetesObject[], makesNamespace: boolean
   return [...new Map(rights.map((right) => [right.join(), right])).values()];
 }
 
-/** All at once, so that a run neither stops half way nor makes what it cannot remove. @throws KubernetesError */
+/** All at once, so that a run neither stops half way nor makes what it cannot remove. @throws KUBERNETES */
 export async function requireRights(
   kubectl: Kubectl,
   objects: readonly KubernetesObject[],
@@ -113,13 +115,15 @@ export async function requireRights(
   const lacking = rights.filter((_, place) => answers[place] !== 'true');
   if (lacking.length === 0) return;
   if (lacking.some(([, resource]) => resource === 'namespaces'))
-    throw new KubernetesError(
+    throw new GamedayError(
+      'KUBERNETES',
       `you may not create, list and delete namespaces in the context ${kubectl.context}: name an empty namespace in which you have the role \`admin\`, with --namespace`,
     );
   const lines = [...groupBy(lacking, ([, resource]) => resource)].map(
     ([resource, all]) => `  ${resource}: ${all.map(([verb]) => verb).join(', ')}`,
   );
-  throw new KubernetesError(
+  throw new GamedayError(
+    'KUBERNETES',
     `you lack rights in the namespace ${kubectl.namespace}: ask for these. The role \`admin\` has all but those of Chaos Mesh\n${lines.join('\n')}`,
   );
 }

@@ -1,8 +1,10 @@
 /** A namespace for the time of one run: taken only if nothing runs in it, and left as it was found. */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../kit/errors.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
 import { shellWord } from '../../model/shell_word.ts';
-import { type Kubectl, KubernetesError } from './kubectl.ts';
+import type { Kubectl } from './kubectl.ts';
 import { CHAOS_MESH } from './network_chaos.ts';
 import { RESOURCES } from './objects.ts';
 import { type KubernetesObject, RUN_LABEL } from './types.ts';
@@ -32,12 +34,13 @@ export async function isNewNamespace(kubectl: Kubectl, signal: AbortSignal): Pro
   try {
     const found = await kubectl.get('namespace', kubectl.namespace, { signal });
     if (found?.metadata.deletionTimestamp !== undefined)
-      throw new KubernetesError(
+      throw new GamedayError(
+        'KUBERNETES',
         `the namespace ${kubectl.namespace} is being deleted: wait until it is gone, or name another one`,
       );
     return found === undefined;
   } catch (error) {
-    if (error instanceof KubernetesError && error.reason === 'Forbidden') return false;
+    if (hasCode(error, 'KUBERNETES') && error.details.reason === 'Forbidden') return false;
     throw error;
   }
 }
@@ -73,14 +76,15 @@ export class Claim {
     );
   }
 
-  /** Makes nothing. @throws KubernetesError when something else is in the namespace */
+  /** Makes nothing. @throws KUBERNETES when something else is in the namespace */
   async requireFree(signal: AbortSignal): Promise<void> {
     if (this.#options.isNew) return;
     const kubectl = this.#kubectl;
     const inUse = `the namespace ${kubectl.namespace} is in use`;
     const { annotations } = (await kubectl.get('configmap', LOCK, { signal }))?.metadata ?? {};
     if (annotations !== undefined)
-      throw new KubernetesError(
+      throw new GamedayError(
+        'KUBERNETES',
         `${inUse} by the run ${annotations[RUN_ID]}: wait for it, or name another one. If it was killed, remove it: ${annotations[CLEAN_UP]}`,
       );
     const names = this.#options.objects.map(({ kind, metadata }) => `${RESOURCES[kind]}/${metadata.name}`);
@@ -88,12 +92,13 @@ export class Claim {
       (await kubectl.run(['get', ...words, '--ignore-not-found', '--output=name'], { signal })).split('\n');
     const found = [...new Set([...(await namesOf([IN_USE])), ...(await namesOf(names))])].filter(Boolean);
     if (found.length > 0)
-      throw new KubernetesError(
+      throw new GamedayError(
+        'KUBERNETES',
         `${inUse} by ${some(found)}: name an empty one, or leave out --namespace to get a new one`,
       );
   }
 
-  /** Not to be aborted: afterwards it has to be known whether it is ours. @throws KubernetesError when another run was first */
+  /** Not to be aborted: afterwards it has to be known whether it is ours. @throws KUBERNETES when another run was first */
   async take(): Promise<void> {
     const { runId, mark, isNew } = this.#options;
     const { namespace } = this.#kubectl;
@@ -109,8 +114,8 @@ export class Claim {
         { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: LOCK, labels, annotations } },
       ]);
     } catch (error) {
-      if (!(error instanceof KubernetesError && error.reason === 'AlreadyExists')) throw error;
-      throw new KubernetesError(`the namespace ${namespace} is in use: another run has just taken it`);
+      if (!(hasCode(error, 'KUBERNETES') && error.details.reason === 'AlreadyExists')) throw error;
+      throw new GamedayError('KUBERNETES', `the namespace ${namespace} is in use: another run has just taken it`);
     }
   }
 

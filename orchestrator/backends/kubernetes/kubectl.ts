@@ -1,20 +1,10 @@
 /** kubectl, bound to one context and one namespace. Every request to a cluster goes through here. */
+
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { GamedayError } from '../../model/error.ts';
 import type { KubernetesObject } from './types.ts';
-
-/** The cluster could not do it; the message says what to do. */
-export class KubernetesError extends Error {
-  readonly code = 'KUBERNETES';
-  /** The API server's word for it, such as `NotFound` or `Forbidden`. */
-  readonly reason: string | undefined;
-  constructor(message: string, reason?: string) {
-    super(message);
-    this.name = 'KubernetesError';
-    this.reason = reason;
-  }
-}
 
 export interface CallOptions {
   /** For its stdin. */
@@ -50,7 +40,7 @@ export class Kubectl {
     return child;
   }
 
-  /** @returns what it wrote to stdout @throws KubernetesError, or the reason of the signal */
+  /** @returns what it wrote to stdout @throws KUBERNETES, or the reason of the signal */
   async run(
     words: readonly string[],
     { input = '', signal, timeoutMs = TIMEOUT_MS }: CallOptions = {},
@@ -67,7 +57,7 @@ export class Kubectl {
     } catch (error) {
       signal?.throwIfAborted();
       throw late.aborted
-        ? new KubernetesError(`\`kubectl ${words[0]}\` had no answer within ${timeoutMs / 1000} s`)
+        ? new GamedayError('KUBERNETES', `\`kubectl ${words[0]}\` had no answer within ${timeoutMs / 1000} s`)
         : error;
     }
     return stdout;
@@ -98,7 +88,7 @@ export function listOf(items: readonly object[]): string {
   return JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
 }
 
-/** Resolves when kubectl has ended well. @throws KubernetesError with what it complained about */
+/** Resolves when kubectl has ended well. @throws KUBERNETES with what it complained about */
 export async function succeeded(child: ChildProcessWithoutNullStreams): Promise<void> {
   const [stderr, code] = await Promise.all([
     text(child.stderr).catch(String),
@@ -112,8 +102,7 @@ export async function succeeded(child: ChildProcessWithoutNullStreams): Promise<
   const message = [...new Set(lines.slice(0, 5))].map((line) =>
     line.replace(/^(error|Error from server( \(\w+\))?): (error when creating "STDIN": )?/, ''),
   );
-  throw new KubernetesError(
-    message.join('\n') || `kubectl failed: ${code}`,
-    /Error from server \((\w+)\)/.exec(stderr)?.[1],
-  );
+  throw new GamedayError('KUBERNETES', message.join('\n') || `kubectl failed: ${code}`, {
+    reason: /Error from server \((\w+)\)/.exec(stderr)?.[1],
+  });
 }

@@ -1,8 +1,9 @@
 /** What a run makes: the objects of an overlay, with the scenario's size, in the run's namespace, and with its label. */
+
 import type { SystemManifest } from '../../../kit/system.ts';
+import { GamedayError } from '../../model/error.ts';
 import { type Size, sizeVariables } from './layout.ts';
 import { CHAOS_MESH } from './network_chaos.ts';
-import { OverlayError } from './overlay.ts';
 import {
   GAMEDAY,
   type KubernetesObject,
@@ -52,7 +53,7 @@ export interface RunSettings {
   readonly withChaosMesh: boolean;
 }
 
-/** In the order in which they are made. @throws OverlayError */
+/** In the order in which they are made. @throws USAGE */
 export function runObjects(overlay: readonly KubernetesObject[], settings: RunSettings): KubernetesObject[] {
   const kept = structuredClone(overlay).filter(
     ({ kind, metadata }) => !LEFT_OUT.includes(kind) && metadata.labels?.grafana_dashboard === undefined,
@@ -62,7 +63,8 @@ export function runObjects(overlay: readonly KubernetesObject[], settings: RunSe
   );
   const foreign = objects.find(({ kind }) => !Object.hasOwn(RESOURCES, kind));
   if (foreign !== undefined)
-    throw new OverlayError(
+    throw new GamedayError(
+      'USAGE',
       `the overlay has the ${foreign.kind} ${foreign.metadata.name}, which a run does not make: apply it yourself, and take it out of the overlay`,
     );
   resize(objects, settings);
@@ -86,7 +88,8 @@ function resize(objects: readonly KubernetesObject[], { manifest, size, operatio
   for (const [name, replicas] of Object.entries(counts)) {
     const [set, service] = ['StatefulSet', 'Service'].map((kind) => find(objects, kind, name));
     if (set === undefined || service === undefined)
-      throw new OverlayError(
+      throw new GamedayError(
+        'USAGE',
         `the overlay is not one of ${manifest.name}: it needs a StatefulSet and a headless Service named ${name}`,
       );
     const { spec } = set as StatefulSet;
@@ -124,7 +127,8 @@ function adopt(object: KubernetesObject, { namespace, mark, image, withChaosMesh
   for (const container of [...(template?.spec.containers ?? []), ...(template?.spec.initContainers ?? [])]) {
     if (container.image !== GAMEDAY) continue;
     if (image === undefined)
-      throw new OverlayError(
+      throw new GamedayError(
+        'USAGE',
         'name the image with --image or GAMEDAY_IMAGE: build deploy/kubernetes/Dockerfile, and push it to a registry that the cluster can reach',
       );
     container.image = image;

@@ -1,22 +1,15 @@
 /** The kustomization that says what a run deploys. */
+
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { messageOf } from '../../../kit/errors.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { Kubectl } from './kubectl.ts';
 import { type KubernetesObject, RUNNER } from './types.ts';
 
 const FOLDER = 'deploy/kubernetes';
-
-/** A kustomization that is missing, or that a run cannot use. */
-export class OverlayError extends Error {
-  readonly code = 'USAGE';
-  constructor(message: string) {
-    super(message);
-    this.name = 'OverlayError';
-  }
-}
 
 /**
  * The folder that a word names; without one, the overlay for the most nodes that the scenario reaches, or else the system's own folder.
@@ -32,7 +25,8 @@ export function chooseOverlay(
   if (word !== undefined) {
     const folder = names.includes(word) ? join(overlays, word) : resolve(workingDirectory, word);
     if (existsSync(folder)) return folder;
-    throw new OverlayError(
+    throw new GamedayError(
+      'USAGE',
       `--overlay ${word}: expected a folder with a kustomization${names.length > 0 ? `, or one of ${names.join(', ')}` : ''}`,
     );
   }
@@ -42,12 +36,13 @@ export function chooseOverlay(
     .sort((a, b) => nodesOf(b) - nodesOf(a));
   const folder = sized === undefined ? join(home, FOLDER, 'systems', manifest.name) : join(overlays, sized);
   if (existsSync(folder)) return folder;
-  throw new OverlayError(
+  throw new GamedayError(
+    'USAGE',
     `${manifest.name} has no pods: put a kustomization into ${folder}, or name one with --overlay`,
   );
 }
 
-/** Its objects, and Gameday's runner if it has none. @throws OverlayError */
+/** Its objects, and Gameday's runner if it has none. @throws USAGE */
 export async function buildOverlay(
   kubectl: Kubectl,
   root: string,
@@ -57,7 +52,7 @@ export async function buildOverlay(
   const build = async (path: string) => {
     const text = await kubectl.run(['kustomize', path], { signal }).catch((error: unknown) => {
       signal.throwIfAborted();
-      throw new OverlayError(`${path} cannot be built: ${messageOf(error)}`);
+      throw new GamedayError('USAGE', `${path} cannot be built: ${messageOf(error)}`);
     });
     // Kubernetes writes YAML 1.1.
     return parseAllDocuments(text, { version: '1.1' }).map((document) => document.toJS() as KubernetesObject);

@@ -1,9 +1,11 @@
 /** Waits until the pods of a run are ready, and says what is in their way. */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../kit/errors.ts';
 import { formatDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { RunEvent } from '../../run/events.ts';
-import { type Kubectl, KubernetesError } from './kubectl.ts';
+import type { Kubectl } from './kubectl.ts';
 import { type Obstacle, obstaclesOf } from './obstacles.ts';
 import { type ClusterEvent, isReady, type Machine, type Pod, RUN_LABEL } from './types.ts';
 
@@ -22,7 +24,7 @@ const PATIENCE_MS = 15_000;
 /** A line for a log, in which a passing one is not shown. */
 const LINE_MS = 30_000;
 
-/** @throws KubernetesError */
+/** @throws KUBERNETES */
 export async function untilReady(
   kubectl: Kubectl,
   { mark, pods: total, timeoutMs, signal, emit }: RolloutOptions,
@@ -42,14 +44,15 @@ export async function untilReady(
     since = new Map(obstacles.map(({ text }) => [text, since.get(text) ?? now]));
     const lasting = obstacles.filter(({ text }) => now - since.get(text)! >= PATIENCE_MS);
     const final = lasting.find(({ isFinal }) => isFinal);
-    if (final !== undefined) throw new KubernetesError(obstacleText(final));
+    if (final !== undefined) throw new GamedayError('KUBERNETES', obstacleText(final));
     if (now - startedAt > timeoutMs) {
       const waiting = pods.filter((pod) => !isReady(pod)).map(({ metadata }) => metadata.name);
       const why =
         obstacles.length > 0
           ? obstacles.map(obstacleText)
           : [`not ready: ${waiting.slice(0, 10).join(', ')}; see logs/pods.log of the run`];
-      throw new KubernetesError(
+      throw new GamedayError(
+        'KUBERNETES',
         [`${progress} after ${formatDuration(timeoutMs)}; --start-timeout waits longer`, ...why].join('\n'),
       );
     }

@@ -1,10 +1,12 @@
 /** A run on Kubernetes: deploys, hands the run to a pod, fetches what it has stored, and removes everything. It is judged here as any other. */
+
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { GamedayError, recordedError } from '../../model/error.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { sayLimits } from '../../run/conductor.ts';
@@ -14,7 +16,7 @@ import type { Journal } from '../../run/journal.ts';
 import type { ConductOptions, SeriesSource } from '../../run/options.ts';
 import { requireChaosMesh, requireRights } from './access.ts';
 import { Claim, command, isNewNamespace, otherRuns } from './claim.ts';
-import { Kubectl, KubernetesError } from './kubectl.ts';
+import { Kubectl } from './kubectl.ts';
 import { sizeOf } from './layout.ts';
 import { needsChaosMesh } from './limits.ts';
 import { find, podCount, runObjects, templateOf } from './objects.ts';
@@ -47,7 +49,7 @@ export interface Overlay {
 const REMOVAL_MS = { normal: 300_000, interrupted: 3500 };
 const LOGS_MS = 60_000;
 
-/** For one run. @throws OverlayError, before the run begins */
+/** For one run. @throws USAGE, before the run begins */
 export function inKubernetes(loaded: LoadedScenario, destination: Destination, overlay: Overlay): SeriesSource {
   const run = new KubernetesRun(loaded, destination, overlay);
   return { isLive: false, tools: () => ['prometheus'], gather: (options, journal) => run.gather(options, journal) };
@@ -131,7 +133,7 @@ class KubernetesRun {
     writeFileSync(join(journal.directory.path, RUN_FILES.kubernetes), yamlOf(shown));
     await this.#kubectl.create(this.#objects, { signal }).catch((error: unknown) => {
       const obstacle = refusal(messageOf(error));
-      throw obstacle === undefined ? error : new KubernetesError(obstacleText(obstacle));
+      throw obstacle === undefined ? error : new GamedayError('KUBERNETES', obstacleText(obstacle));
     });
     const timeoutMs = this.#destination.startTimeoutMs;
     try {
@@ -163,12 +165,12 @@ class KubernetesRun {
     this.#holdsResults = true;
     const ending = await followRunner(kubectl, note, signal);
     this.#holdsResults = ending === undefined;
-    if (ending !== undefined) throw new KubernetesError(`the runner's pod ${ending}`);
+    if (ending !== undefined) throw new GamedayError('KUBERNETES', `the runner's pod ${ending}`);
     emit({ type: 'kubernetes', text: 'fetching series, histories and logs', isPassing: true });
     const { error, tools, ...record } = await fetchResults(kubectl, journal.directory.path, signal);
     this.#holdsResults = false;
     journal.update({ ...record, tools: { ...journal.record.tools, ...tools } });
-    if (error !== undefined) throw Object.assign(new Error(error.message), { code: error.code });
+    if (error !== undefined) throw recordedError(error);
   }
 
   /** An interruption cuts the waiting short, but what is to be deleted is deleted. */

@@ -1,4 +1,5 @@
 /** The command's side of the runner: sends it the files and the order, follows its log, and fetches the run directory. */
+
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -9,9 +10,10 @@ import { globSync } from 'tinyglobby';
 import { messageOf } from '../../../kit/errors.ts';
 import { K6_LIBRARY } from '../../files/home_library.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { GamedayError } from '../../model/error.ts';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';
 import type { RunEvent } from '../../run/events.ts';
-import { type Kubectl, KubernetesError, succeeded } from './kubectl.ts';
+import { type Kubectl, succeeded } from './kubectl.ts';
 import { endingText } from './obstacles.ts';
 import { HEARTBEAT_MS, type Message, type Order, WORK } from './order.ts';
 import { type Pod, RUNNER } from './types.ts';
@@ -54,7 +56,7 @@ export async function sendOrder(
 
 /**
  * Resolves when the runner is done; with how its pod has ended, if it has before.
- * @throws KubernetesError when it cannot be reached any more
+ * @throws KUBERNETES when it cannot be reached any more
  */
 export async function followRunner(
   kubectl: Kubectl,
@@ -77,7 +79,7 @@ export async function followRunner(
       emit({ type: 'warning', message: 'lost the connection to the cluster; the run goes on there. Connecting again' });
     awaySince ??= performance.now();
     if (performance.now() - awaySince > AWAY_MS_MAX)
-      throw new KubernetesError(`the runner could not be reached for ${AWAY_MS_MAX / 60_000} minutes`);
+      throw new GamedayError('KUBERNETES', `the runner could not be reached for ${AWAY_MS_MAX / 60_000} minutes`);
   }
 }
 
@@ -115,7 +117,7 @@ function endingOf(pod: Pod | undefined): string | undefined {
   return ending && endingText(ending);
 }
 
-/** Copies series, histories and logs into the run directory. @returns the runner's record @throws KubernetesError */
+/** Copies series, histories and logs into the run directory. @returns the runner's record @throws KUBERNETES */
 export async function fetchResults(kubectl: Kubectl, directory: string, signal: AbortSignal): Promise<RunRecord> {
   for (let attempt = 1; ; attempt += 1) {
     const child = kubectl.spawn(['exec', RUNNER, '--', 'tar', '-czf', '-', '-C', `/work/${WORK.run}`, '.'], signal);
@@ -136,7 +138,7 @@ export async function fetchResults(kubectl: Kubectl, directory: string, signal: 
       rmSync(join(directory, RUN_FILES.tsdb), { recursive: true, force: true });
       signal.throwIfAborted();
       if (attempt === FETCH_ATTEMPTS)
-        throw new KubernetesError(`the results could not be fetched: ${messageOf(error)}`);
+        throw new GamedayError('KUBERNETES', `the results could not be fetched: ${messageOf(error)}`);
       await delay(RETRY_MS, undefined, { signal });
     }
   }

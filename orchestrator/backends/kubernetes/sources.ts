@@ -4,7 +4,7 @@ import type { Context } from '../../commands/cli/context.ts';
 import { obtainTools } from '../../commands/cli/obtain_tools.ts';
 import type { KubernetesFlags } from '../../commands/kubernetes/flags.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
-import { UsageError } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { SeriesSource } from '../../run/options.ts';
 import { requireContext, serverVersion } from './access.ts';
 import { Kubectl } from './kubectl.ts';
@@ -23,7 +23,7 @@ export async function kubernetesSources(
 ): Promise<Map<LoadedScenario, SeriesSource>> {
   for (const { scenario } of scenarios) {
     const reason = whyNotInPods(scenario);
-    if (reason !== undefined) throw new UsageError(`${scenario.id} cannot run on Kubernetes: ${reason}`);
+    if (reason !== undefined) throw new GamedayError('USAGE', `${scenario.id} cannot run on Kubernetes: ${reason}`);
   }
   const { signal } = context.signals;
   const binary = (await obtainTools(context, ['kubectl'])).get('kubectl')!.path;

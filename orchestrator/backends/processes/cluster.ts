@@ -1,10 +1,12 @@
 /** Nodes as processes of this machine: starts those that a manifest describes, and stops them. */
+
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan, LinkPlan, NodePlace, PortPlan } from '../../../kit/system.ts';
+import { hasCode } from '../../model/error.ts';
 import { dialledLinks } from '../../model/links.ts';
 import { type PortReservation, reservePorts } from '../../programs/process/ports.ts';
-import { ClusterStartError, waitUntilReady } from '../../run/cluster/readiness.ts';
+import { waitUntilReady } from '../../run/cluster/readiness.ts';
 import type { Cluster, ClusterOptions } from '../../run/cluster/types.ts';
 import { ProcessNode } from './node.ts';
 
@@ -35,7 +37,8 @@ export class ProcessCluster implements Cluster {
       try {
         return await startOnce(options);
       } catch (error) {
-        const retry = error instanceof ClusterStartError && error.portTaken && options.ports === undefined;
+        const retry =
+          hasCode(error, 'CLUSTER_START') && error.details.reason === 'EADDRINUSE' && options.ports === undefined;
         if (!retry || attempt === STARTS_MAX) throw error;
         // Somebody took a port between its release and the node's bind. Peers know each other by port, so all start afresh.
         rmSync(options.dataDirectory, { recursive: true, force: true });

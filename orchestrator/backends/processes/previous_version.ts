@@ -1,4 +1,5 @@
 /** The release before the working tree: what a rolling upgrade starts from. */
+
 import { execFile, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { extract } from 'tar';
 import type { SystemManifest } from '../../../kit/system.ts';
+import { GamedayError } from '../../model/error.ts';
 
 export interface PreviousVersion {
   /** As in its package.json. */
@@ -15,15 +17,6 @@ export interface PreviousVersion {
   readonly ref: string;
   /** Its tree, complete with dependencies. */
   readonly root: string;
-}
-
-/** There is no earlier version to be had. */
-export class PreviousVersionError extends Error {
-  readonly code = 'PREVIOUS_VERSION';
-  constructor(message: string) {
-    super(message);
-    this.name = 'PreviousVersionError';
-  }
 }
 
 interface Package {
@@ -36,7 +29,7 @@ const run = promisify(execFile);
 /**
  * The newest tag `v…` before HEAD whose version is not the working tree's; without one, as in a clone without tags, the last commit
  * before the version was raised. Its tree is kept under `base`/versions and made only once.
- * @throws PreviousVersionError
+ * @throws PREVIOUS_VERSION
  */
 export async function obtainPreviousVersion(root: string, base: string): Promise<PreviousVersion> {
   return obtainVersion(root, base, await previousRef(root, presentPackage(root).version));
@@ -44,7 +37,7 @@ export async function obtainPreviousVersion(root: string, base: string): Promise
 
 /**
  * The version at a tag or commit, kept as the previous one is.
- * @throws PreviousVersionError
+ * @throws PREVIOUS_VERSION
  */
 export async function obtainVersion(root: string, base: string, ref: string): Promise<PreviousVersion> {
   const commit = await git(root, 'rev-parse', `${ref}^{commit}`);
@@ -59,7 +52,8 @@ export async function manifestOf(previous: PreviousVersion, system: string): Pro
   const { systems } = (await import(index)) as typeof import('../../../services/index.ts');
   const load = systems[system];
   if (load === undefined)
-    throw new PreviousVersionError(
+    throw new GamedayError(
+      'PREVIOUS_VERSION',
       `version ${previous.version} (${previous.ref}) does not have the system "${system}"`,
     );
   return (await load()).default;
@@ -79,7 +73,8 @@ async function previousRef(root: string, present: string): Promise<string> {
     candidate = `${commit}^`;
   }
   if (await isEarlier(candidate)) return candidate;
-  throw new PreviousVersionError(
+  throw new GamedayError(
+    'PREVIOUS_VERSION',
     `no previous version found in ${root}: an upgrade needs a clone with its history, so run \`git fetch --unshallow --tags\``,
   );
 }
@@ -113,7 +108,7 @@ async function git(root: string, ...words: string[]): Promise<string> {
   try {
     return (await run('git', ['-C', root, ...words])).stdout.trim();
   } catch (error) {
-    throw new PreviousVersionError(`git ${words[0]} failed in ${root}: ${(error as Error).message.trim()}`);
+    throw new GamedayError('PREVIOUS_VERSION', `git ${words[0]} failed in ${root}: ${(error as Error).message.trim()}`);
   }
 }
 

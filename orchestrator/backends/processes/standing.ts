@@ -1,10 +1,12 @@
 /** Clusters that `up` leaves running, on the documented ports, until `down`: `.gameday/up/<system>/`. */
+
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { portOwner } from '../../../kit/port_owner.ts';
 import type { LinkPlan, PortPlan, SystemManifest } from '../../../kit/system.ts';
 import { makeFolder } from '../../files/data_directory.ts';
 import { replaceFile } from '../../files/replace_file.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { DialledLink } from '../../model/links.ts';
 import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';
 import { AdoptedProcess } from '../../programs/process/adopted.ts';
@@ -54,15 +56,6 @@ export interface StandingLinks {
   /** Base URL of the proxies' interface. */
   readonly api: string;
   readonly plan: readonly LinkPlan[];
-}
-
-export class StandingClusterError extends Error {
-  readonly code: 'CLUSTER_UP' | 'PORT_IN_USE' | 'CLUSTER_OTHER' | 'USAGE';
-  constructor(code: StandingClusterError['code'], message: string) {
-    super(message);
-    this.name = 'StandingClusterError';
-    this.code = code;
-  }
 }
 
 export interface UpOptions {
@@ -143,7 +136,7 @@ export class StandingClusters {
     const { commandFor = (command, rest = '') => `gameday ${command} ${manifest.name} ${rest}`.trimEnd() } = options;
     const ports = portsOf(manifest, count, options.firstPort);
     if (this.running(manifest.name).length > 0) {
-      throw new StandingClusterError(
+      throw new GamedayError(
         'CLUSTER_UP',
         `${manifest.name} is already running: \`${commandFor('status')}\` shows it, \`${commandFor('down')}\` stops it`,
       );
@@ -286,7 +279,7 @@ export class StandingClusters {
     if (before === undefined) return;
     if (JSON.stringify(all) === JSON.stringify(ports) && before.hostNodes === hostNodes) return;
     const urls = before.nodes.map((node) => node.url).join(', ');
-    throw new StandingClusterError(
+    throw new GamedayError(
       'CLUSTER_OTHER',
       `the stored data belong to other nodes (${urls}): start those, or delete the data with \`${deletion}\``,
     );
@@ -333,10 +326,7 @@ export function portsOf(manifest: SystemManifest, count: number, firstPort?: num
   const ports = [...named(manifest.ports, count), ...named(backing?.ports ?? [], backing?.count.default ?? 0)];
   const outside = ports.flatMap((own) => Object.values(own)).find((port) => port < 1 || port > 65_535);
   if (outside !== undefined)
-    throw new StandingClusterError(
-      'USAGE',
-      `--port ${firstPort}: a node would get port ${outside}, but ports are 1 to 65535`,
-    );
+    throw new GamedayError('USAGE', `--port ${firstPort}: a node would get port ${outside}, but ports are 1 to 65535`);
   return ports;
 }
 
@@ -351,7 +341,7 @@ async function refuseTakenPorts(
   if (taken.length === 0) return;
   const free = await firstFreePort(manifest, count, ports[0]![manifest.ports[0]!.name]!);
   const remedy = `stop that process, or choose other ports: \`${commandWith(String(free ?? '<port>'))}\``;
-  throw new StandingClusterError('PORT_IN_USE', `${taken.join('\n')}\n${remedy}`);
+  throw new GamedayError('PORT_IN_USE', `${taken.join('\n')}\n${remedy}`);
 }
 
 /** A sentence for each port that is in use, with who holds it. `ports` by node and name; a node that is left out is not asked for. */

@@ -5,9 +5,9 @@
 
 import type { LabelMatcher, Selector } from '../../home/rules/expression.ts';
 import { formatDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { Span } from '../../model/verdict.ts';
 import type { MatrixSeries, NativeHistogram, PromApi } from '../../programs/prometheus/api.ts';
-import { VerdictError } from '../../programs/prometheus/errors.ts';
 import { type ExponentialHistogram, exponentialHistogram } from '../../programs/prometheus/histogram.ts';
 import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import { cadenceMs } from '../../verdict/cadence.ts';
@@ -44,7 +44,7 @@ export interface Copy {
   readonly renamed: readonly string[];
 }
 
-/** Throws VerdictError: SAMPLES_TOO_MANY, RESULT_UNSUPPORTED, and whatever the source answers. */
+/** Throws GamedayError: SAMPLES_TOO_MANY, RESULT_UNSUPPORTED, and whatever the source answers. */
 export async function copySeries(options: CopyOptions): Promise<Copy> {
   const copier = new Copier(options);
   for (const selector of options.selectors) await copier.add(selector);
@@ -154,18 +154,18 @@ class Copier {
       const [counted] = await source.query(`sum(count_over_time(${selector.text}[${rangeMs}ms]))`, data.to);
       const samples = counted?.value ?? 0;
       if (this.#samples + samples > samplesMax)
-        throw new VerdictError(
+        throw new GamedayError(
           'SAMPLES_TOO_MANY',
           `\`${shown}\` has ${samples} samples in ${formatDuration(rangeMs)}, with what comes before it ${this.#samples + samples}: more than the ${samplesMax} that are copied; ${narrow}`,
         );
       return samples;
     } catch (cause) {
       if (
-        cause instanceof VerdictError &&
+        cause instanceof GamedayError &&
         cause.code === 'QUERY_FAILED' &&
         /too many|limit|exceed/i.test(cause.message)
       )
-        throw new VerdictError(
+        throw new GamedayError(
           'SAMPLES_TOO_MANY',
           `Prometheus refuses to read \`${shown}\` over ${formatDuration(rangeMs)} (${cause.message}): ${narrow}`,
           { cause },
@@ -187,7 +187,7 @@ class Copier {
   #checkSame(key: string, foreign: Readonly<Record<string, string>>): void {
     const other = this.#series.get(key);
     if (other === undefined || keyOf(other.foreign) === keyOf(foreign)) return;
-    throw new VerdictError(
+    throw new GamedayError(
       'RESULT_UNSUPPORTED',
       `${shownLabels(other.foreign)} and ${shownLabels(foreign)} would be one series here, because --match stands in for a label of the rules: choose one of them with --match`,
     );
@@ -253,7 +253,7 @@ function copiedHistogram(histogram: NativeHistogram, labels: Copied['labels']): 
   try {
     return exponentialHistogram(histogram);
   } catch (cause) {
-    throw new VerdictError(
+    throw new GamedayError(
       'RESULT_UNSUPPORTED',
       `${shownLabels(labels)} is a native histogram with buckets of its own (not exponential ones), which cannot be copied: judge by the classic one`,
       { cause },

@@ -1,4 +1,5 @@
 /** An existing system, judged by what a Prometheus of its own has stored: a real one, with a real history of half an hour. */
+
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -6,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { obtain } from '../../../tools/obtain.ts';
+import { exitCodeOfRun } from '../../commands/cli/exit_code.ts';
 import { Systems } from '../../home/manifest/systems.ts';
 import { PROJECT_ROOT, scenarioLoader } from '../../home/project.ts';
-import { exitCodeOfRun } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';

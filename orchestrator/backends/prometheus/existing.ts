@@ -6,6 +6,8 @@
 import { rulesOf } from '../../home/project.ts';
 import { type LabelMatcher, type Selector, selectorsOf } from '../../home/rules/expression.ts';
 import { type AlertingRule, dependencies, type RuleSet, reactionTime } from '../../home/rules/rule_set.ts';
+import type { ErrorCode } from '../../model/error.ts';
+import { GamedayError } from '../../model/error.ts';
 import { observedText } from '../../model/existing_text.ts';
 import { withOthers } from '../../model/other_alerts.ts';
 import type { ObservedRecord } from '../../model/record.ts';
@@ -14,7 +16,6 @@ import type { Span } from '../../model/verdict.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
 import { PromApi } from '../../programs/prometheus/api.ts';
 import { authorization, type Endpoint } from '../../programs/prometheus/endpoint.ts';
-import { VerdictError } from '../../programs/prometheus/errors.ts';
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import type { Journal } from '../../run/journal.ts';
 import type { ConductOptions, SeriesSource, Tools } from '../../run/options.ts';
@@ -47,7 +48,7 @@ export function existingSystem(existing: ExistingSystem): SeriesSource {
   };
 }
 
-/** Leaves the run directory as a run does: rules, series, and `run.json` up to the verdict. Throws VerdictError. */
+/** Leaves the run directory as a run does: rules, series, and `run.json` up to the verdict. Throws GamedayError. */
 async function copyExisting(
   options: ConductOptions,
   existing: ExistingSystem,
@@ -120,7 +121,7 @@ function judgeable<T>(work: () => T): T | undefined {
   try {
     return work();
   } catch (error) {
-    if (error instanceof VerdictError) return undefined;
+    if (error instanceof GamedayError) return undefined;
     throw error;
   }
 }
@@ -167,15 +168,15 @@ function rawSelectors(rule: AlertingRule, rules: RuleSet): Selector[] {
 }
 
 function withAdvice(error: unknown): unknown {
-  if (!(error instanceof VerdictError)) return error;
-  const advice: Partial<Record<VerdictError['code'], string>> = {
+  if (!(error instanceof GamedayError)) return error;
+  const advice: Partial<Record<ErrorCode, string>> = {
     PROMETHEUS_REFUSED: 'set GAMEDAY_PROMETHEUS_TOKEN, or GAMEDAY_PROMETHEUS_USER and GAMEDAY_PROMETHEUS_PASSWORD',
     PROMETHEUS_UNREACHABLE: 'check the address, and that Prometheus is running',
     QUERY_PARTIAL: 'try again when all of its stores answer',
     QUERY_TIMEOUT: 'try a shorter time (--since, or --from and --to) or fewer series (--match)',
   };
-  const more = advice[error.code];
-  return more === undefined ? error : new VerdictError(error.code, `${error.message}: ${more}`, { cause: error.cause });
+  const hint = advice[error.code];
+  return hint === undefined ? error : new GamedayError(error.code, error.message, { hint, cause: error.cause });
 }
 
 /** Visibly no series of the system: `instance="stand-in"`. */

@@ -1,8 +1,9 @@
 /** The flags of `run` for a Prometheus of the user: one to judge from, one to send a copy to. */
+
 import { type Command, InvalidArgumentError } from 'commander';
 import type { LabelMatcher } from '../../home/rules/expression.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
-import { UsageError } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { Span } from '../../model/verdict.ts';
 import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 import type { ConductOptions } from '../../run/options.ts';
@@ -36,7 +37,7 @@ export function withPrometheus(command: Command): Command {
     .option('--match <matchers>', 'Use only series with these labels, e.g. \'cluster="prod"\'; may be repeated', match);
 }
 
-/** What the flags ask of a run. Throws UsageError, EndpointError. */
+/** What the flags ask of a run. Throws USAGE, USAGE. */
 export function prometheusOptions(
   flags: PrometheusFlags,
   environment: Readonly<Record<string, string | undefined>>,
@@ -44,17 +45,18 @@ export function prometheusOptions(
 ): Pick<ConductOptions, 'remoteWrite'> & { readonly existing?: ExistingSystem } {
   if (flags.prometheus === undefined) {
     const [alone] = (['since', 'from', 'to', 'match'] as const).filter((name) => flags[name] !== undefined);
-    if (alone !== undefined) throw new UsageError(`--${alone} needs --prometheus <url>`);
+    if (alone !== undefined) throw new GamedayError('USAGE', `--${alone} needs --prometheus <url>`);
     return flags.remoteWrite === undefined
       ? {}
       : { remoteWrite: parseEndpoint(flags.remoteWrite, '--remote-write', 'GAMEDAY_REMOTE_WRITE', environment) };
   }
   if (flags.remoteWrite !== undefined)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       '--remote-write and --prometheus cannot be used together: there is no run whose samples could be sent',
     );
   if (flags.targets !== undefined)
-    throw new UsageError('--targets and --prometheus cannot be used together: no node is contacted');
+    throw new GamedayError('USAGE', '--targets and --prometheus cannot be used together: no node is contacted');
   const prometheus = parseEndpoint(flags.prometheus, '--prometheus', 'GAMEDAY_PROMETHEUS', environment);
   return { existing: { prometheus, match: flags.match ?? [], window: windowOf(flags, now) } };
 }
@@ -63,18 +65,20 @@ export function prometheusOptions(
 export function refuseFaultsOnly({ scenario, file }: LoadedScenario): void {
   const { scenario: rest, notJudged } = withoutFaults(scenario);
   if (rest.criteria.length === 0)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `${file}: nothing to judge: with --prometheus no fault is injected, and ${notJudged.length === 0 ? 'the scenario has no criteria' : `every criterion needs one (${notJudged.join('; ')})`}`,
     );
 }
 
 function windowOf(flags: PrometheusFlags, now: number): Span {
   const { since, from, to = now } = flags;
-  if (since !== undefined && from !== undefined) throw new UsageError('give either --since or --from, not both');
+  if (since !== undefined && from !== undefined)
+    throw new GamedayError('USAGE', 'give either --since or --from, not both');
   const window = { from: from ?? to - (since ?? SINCE_MS), to };
   const [begins, ends] = [window.from, window.to].map((ms) => new Date(ms).toISOString());
-  if (window.to > now) throw new UsageError(`--to ${ends} is in the future`);
-  if (window.from >= window.to) throw new UsageError(`--from ${begins} must be before --to ${ends}`);
+  if (window.to > now) throw new GamedayError('USAGE', `--to ${ends} is in the future`);
+  if (window.from >= window.to) throw new GamedayError('USAGE', `--from ${begins} must be before --to ${ends}`);
   return window;
 }
 

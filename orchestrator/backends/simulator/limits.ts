@@ -8,11 +8,11 @@ import { MACHINES_MAX } from '../../../simulator/cluster/machines.ts';
 import { CLUSTER_MODELS } from '../../../simulator/cluster_models.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { lastHealMs } from '../../home/scenario/planned_faults.ts';
+import { GamedayError } from '../../model/error.ts';
 import { processesOf } from '../../model/hosting.ts';
 import { processesIn } from '../../model/process_share.ts';
 import type { FaultPlan, Scenario } from '../../model/scenario.ts';
 import { formatValue } from '../../report/format.ts';
-import { RunDirectoryError } from '../../run/directory.ts';
 import { SIMULATED_FAULTS } from './cluster.ts';
 import { sizeOf } from './load.ts';
 import { networkOf } from './network.ts';
@@ -88,11 +88,11 @@ function memoryOf(scenario: Scenario): number {
   return ofRun + processes * (60 * nodes + 500 * processes + 300 * load.ratePerSecond);
 }
 
-/** @throws RunDirectoryError before the samples fill the disk */
+/** @throws GamedayError before the samples fill the disk */
 export async function refuseFullDisk(path: string, free = freeBytes): Promise<void> {
   const bytes = await free(path);
   if (bytes < FREE_BYTES_MIN)
-    throw new RunDirectoryError(
+    throw new GamedayError(
       'RUN_DISK_FULL',
       `only ${formatValue(bytes, 'bytes')} are left for the samples at ${path}: make room, set GAMEDAY_DIRECTORY to another disk, or simulate less with --sample`,
     );

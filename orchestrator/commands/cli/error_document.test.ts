@@ -1,7 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { CommanderError } from 'commander';
-import { UsageError } from '../../model/exit_code.ts';
-import { ScenarioError } from '../../model/problems.ts';
+import { GamedayError, problemsError } from '../../model/error.ts';
 import { errorDocument } from './error_document.ts';
 
 const problem = { severity: 'error', file: 'x.yaml', line: 7, column: 1, message: 'unknown field "node"' } as const;
@@ -12,7 +11,7 @@ test.each([
     new CommanderError(1, 'commander.unknownOption', "error: unknown option '--x'"),
     'USAGE',
   ],
-  ['a mistake on the command line', new UsageError('say which system'), 'USAGE'],
+  ['a mistake on the command line', new GamedayError('USAGE', 'say which system'), 'USAGE'],
   ['a port in use', Object.assign(new Error('port 8080 is held'), { code: 'PORT_IN_USE' }), 'PORT_IN_USE'],
   ['a mistake in the program', new TypeError('x is undefined'), 'INTERNAL'],
 ])('%s has a code', (_, error, code) => {
@@ -21,7 +20,7 @@ test.each([
 });
 
 test('mistakes in a scenario keep their places', () => {
-  expect(errorDocument(new ScenarioError([problem]), 2).error).toMatchObject({
+  expect(errorDocument(problemsError('SCENARIO_INVALID', [problem]), 2).error).toMatchObject({
     code: 'SCENARIO_INVALID',
     problems: [problem],
   });

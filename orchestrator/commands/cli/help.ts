@@ -20,6 +20,7 @@ export function withHelp(program: Command, context: Context): Command {
       getErrHelpWidth: width,
     })
     .configureHelp({ subcommandTerm: (command) => command.name(), optionDescription, minWidthToWrap: 20 })
+    .option('--verbose', 'Show the programs that are started, and the stack of every error')
     .helpOption('-h, --help', 'Show this help')
     .helpCommand(...HELP_COMMAND)
     .showSuggestionAfterError()

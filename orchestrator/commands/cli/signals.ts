@@ -2,9 +2,10 @@
  * SIGINT, SIGTERM and SIGHUP: the first asks the run to end in order, a second one or the end of patience ends it by force. So
  * does a mistake in the program: no child outlives this process unless it is killed outright.
  */
+
 import { join } from 'node:path';
 import { EXIT } from '../../model/exit_code.ts';
-import { INTERRUPTIONS, Interruption, type InterruptionSignal } from '../../model/interruption.ts';
+import { INTERRUPTIONS, type InterruptionSignal, interruption } from '../../model/interruption.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { ProcessTree } from '../../programs/process/process_tree.ts';
 import { readRegistry } from '../../programs/process/registry.ts';
@@ -58,7 +59,7 @@ export class SignalWatch {
       return;
     }
     this.#firstAt = performance.now();
-    this.#controller.abort(new Interruption(signal));
+    this.#controller.abort(interruption(signal));
     setTimeout(() => this.#force(signal, `not finished after ${PATIENCE_MS / 1000} s`), PATIENCE_MS).unref();
   }
 

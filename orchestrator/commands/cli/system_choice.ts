@@ -2,12 +2,13 @@
  * Which systems a command is about: those that `--system` names, else the one of the manifest in the working directory, else Gameday's own.
  * Names of Gameday's own systems, scenarios and alerts mean the same in every folder.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { ruleFiles, Systems, UnknownSystemError } from '../../home/manifest/systems.ts';
+import { ruleFiles, Systems, unknownSystem } from '../../home/manifest/systems.ts';
 import { readRules } from '../../home/rules/catalogue.ts';
 import { type CatalogueEntry, ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
-import { UsageError } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
 import { pathFrom } from '../../model/shell_word.ts';
 import { RunDirectories } from '../../run/directory.ts';
 import { type ClusterSeen, clustersSeen } from './clusters_seen.ts';
@@ -64,7 +65,7 @@ function on(context: Context, systems: Systems): Context {
 
 /**
  * The context of the chosen systems.
- * @throws ManifestError, UnknownSystemError
+ * @throws MANIFEST_INVALID, SYSTEM_UNKNOWN
  */
 export async function contextOf(
   context: Context,
@@ -73,7 +74,7 @@ export async function contextOf(
 ): Promise<Context> {
   const chosen = system === undefined ? await contextHere(context, named) : (await oneSystem(context, system)).context;
   if (backend !== 'processes' && targets !== undefined)
-    throw new UsageError(`give either --backend ${backend} or --targets`);
+    throw new GamedayError('USAGE', `give either --backend ${backend} or --targets`);
   if (backend === 'compose') return on(chosen, await chosen.systems.inContainers());
   return targets === undefined ? chosen : on(chosen, await chosen.systems.at(targets));
 }
@@ -111,7 +112,7 @@ async function areOwnAlerts(context: Context, here: Context, names: readonly str
   return names.every((name) => own.alerts.has(name));
 }
 
-/** The one system that the command line names, by its name or by its manifest. @throws ManifestError, UnknownSystemError */
+/** The one system that the command line names, by its name or by its manifest. @throws MANIFEST_INVALID, SYSTEM_UNKNOWN */
 export async function oneSystem(context: Context, word: string): Promise<ChosenSystem> {
   if (isPath(word)) return systemOf(context, word);
   const here = manifestHere(context);
@@ -122,7 +123,7 @@ export async function oneSystem(context: Context, word: string): Promise<ChosenS
   if (!isOwn)
     for (const other of context.directories.data.others())
       if (await isNamed(context, other.manifestFile, word)) return systemOf(context, other.manifestFile);
-  if (!isOwn) throw new UnknownSystemError(word, [...(await namesHere(context, here)), ...context.systems.names()]);
+  if (!isOwn) throw unknownSystem(word, [...(await namesHere(context, here)), ...context.systems.names()]);
   return { context, name: word };
 }
 
@@ -144,7 +145,7 @@ async function isNamed(context: Context, manifestFile: string, name: string): Pr
   return systems?.names()[0] === name;
 }
 
-/** The system that was named, else that of the manifest here, else the only one that is up. @throws UsageError when there is none, or more than one */
+/** The system that was named, else that of the manifest here, else the only one that is up. @throws USAGE when there is none, or more than one */
 export async function standingSystem(context: Context, word: string | undefined): Promise<ChosenSystem> {
   if (word !== undefined) return oneSystem(context, word);
   const here = manifestHere(context);
@@ -155,10 +156,13 @@ export async function standingSystem(context: Context, word: string | undefined)
     if (up.length !== 1 || standingClusters(chosen.context).running(chosen.name).length > 0) return chosen;
   }
   if (up.length > 1)
-    throw new UsageError(`name one of the systems that are running: ${up.map(({ name }) => name).join(', ')}`);
+    throw new GamedayError(
+      'USAGE',
+      `name one of the systems that are running: ${up.map(({ name }) => name).join(', ')}`,
+    );
   const names = context.systems.names();
   if (up.length === 0 && names.length > 1)
-    throw new UsageError(`no system is running: start one with \`${commandFor(context, 'up', names[0]!)}\``);
+    throw new GamedayError('USAGE', `no system is running: start one with \`${commandFor(context, 'up', names[0]!)}\``);
   const [{ name, manifestFile } = { name: names[0]!, manifestFile: undefined }] = up;
   return oneSystem(context, manifestFile ?? name);
 }

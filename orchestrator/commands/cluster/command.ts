@@ -1,9 +1,11 @@
 /** `up`, `down` and `status`: clusters that stay, without load or verdict. */
+
 import { messageOf } from '../../../kit/errors.ts';
 import type { SystemManifest } from '../../../kit/system.ts';
 import { manifestOfServers } from '../../backends/processes/node.ts';
 import { systemTools, toolPaths } from '../../home/manifest/systems.ts';
-import { EXIT, type ExitCode, UsageError } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { hostingMistake, processesOf } from '../../model/hosting.ts';
 import { placeOf } from '../../model/place.ts';
 import { endLeftovers, type Leftover, removeJudgeCopies } from '../../programs/process/leftovers.ts';
@@ -38,15 +40,19 @@ export async function upCommand(command: Context, word: string | undefined, flag
   const { context, name: system } = await oneSystem(command, oneOf(command, word, flags.system));
   const manifest = await context.systems.manifest(system);
   if (!placeOf(manifest).ownsProcesses)
-    throw new UsageError(`the manifest of ${system} has no \`start\`: its nodes can only be started elsewhere`);
+    throw new GamedayError(
+      'USAGE',
+      `the manifest of ${system} has no \`start\`: its nodes can only be started elsewhere`,
+    );
   if (flags.replace !== undefined) return replaceNode(context, manifest, flags.replace);
   const nodes = flags.nodes ?? manifest.nodes.default;
   const { min, max } = manifest.nodes;
-  if (nodes < min || nodes > max) throw new UsageError(`--nodes ${nodes}: ${system} can have ${min} to ${max} nodes`);
+  if (nodes < min || nodes > max)
+    throw new GamedayError('USAGE', `--nodes ${nodes}: ${system} can have ${min} to ${max} nodes`);
   const hostNodes = flags.hostNodes ?? manifest.hosting?.default;
   const size = { nodes, hostNodes };
   const mistake = hostingMistake(size, manifest);
-  if (mistake !== undefined) throw new UsageError(`--host-nodes ${hostNodes}: ${mistake}`);
+  if (mistake !== undefined) throw new GamedayError('USAGE', `--host-nodes ${hostNodes}: ${mistake}`);
   const prepared = await prepareForFaults(context, manifest, flags);
   const { home, manifestFile } = context.systems;
   context.directories.data.make();
@@ -91,10 +97,10 @@ async function replaceNode(context: Context, manifest: SystemManifest, index: nu
   const { name } = manifest;
   const attached = standingClusters(context).attach(manifest, context.systems.home);
   if (attached === undefined)
-    throw new UsageError(`${name} is not running: start it with \`${commandFor(context, 'up', name)}\``);
+    throw new GamedayError('USAGE', `${name} is not running: start it with \`${commandFor(context, 'up', name)}\``);
   const node = attached.cluster.nodes[index];
-  if (node === undefined) throw new UsageError(`--replace ${index}: ${name} has no node ${index}`);
-  if (node.state !== 'stopped') throw new UsageError(`--replace ${index}: node ${index} is running`);
+  if (node === undefined) throw new GamedayError('USAGE', `--replace ${index}: ${name} has no node ${index}`);
+  if (node.state !== 'stopped') throw new GamedayError('USAGE', `--replace ${index}: node ${index} is running`);
   await node.rejoin();
   // It stays, whatever becomes of this command.
   node.release();
@@ -108,7 +114,8 @@ async function replaceNode(context: Context, manifest: SystemManifest, index: nu
 function oneOf(context: Context, argument: string | undefined, flag: string | undefined): string {
   const word = argument ?? flag ?? manifestHere(context);
   if (word === undefined || (argument !== undefined && flag !== undefined))
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `name one system, such as \`${programName(context)} up kv\` or \`${programName(context)} up --system ./my-system/system.ts\``,
     );
   return word;
@@ -123,7 +130,8 @@ export interface DownFlags {
 export async function downCommand(context: Context, word: string | undefined, flags: DownFlags): Promise<ExitCode> {
   const named = word ?? flags.system ?? (flags.all ? undefined : manifestHere(context));
   if ((named === undefined) === !flags.all) {
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `name one system, such as \`${programName(context)} down kv\`, or stop everything with \`${programName(context)} down --all\``,
     );
   }

@@ -1,8 +1,9 @@
 /** What a cluster has to be started with, so that faults can be injected later: `up --links`, `up --faults`. */
+
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../kit/system.ts';
 import type { UpOptions } from '../../backends/processes/standing.ts';
-import { UsageError } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
 import { hasLinks } from '../../model/links.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import { startToxiproxy, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
@@ -17,9 +18,15 @@ export async function prepareForFaults(
 ): Promise<Pick<UpOptions, 'openLinks' | 'faultToken'>> {
   const { name, nodeFaults } = manifest;
   if (flags.links && !hasLinks(manifest))
-    throw new UsageError(`--links: ${name} does not support proxies between its nodes (its manifest has no \`links\`)`);
+    throw new GamedayError(
+      'USAGE',
+      `--links: ${name} does not support proxies between its nodes (its manifest has no \`links\`)`,
+    );
   if (flags.faults && nodeFaults === undefined)
-    throw new UsageError(`--faults: the nodes of ${name} have no fault endpoints (its manifest has no \`nodeFaults\`)`);
+    throw new GamedayError(
+      'USAGE',
+      `--faults: the nodes of ${name} have no fault endpoints (its manifest has no \`nodeFaults\`)`,
+    );
   return {
     openLinks: flags.links ? await linkOpener(context) : undefined,
     faultToken: flags.faults ? newFaultToken() : undefined,

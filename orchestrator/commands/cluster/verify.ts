@@ -1,6 +1,8 @@
 /** `verify` of the nodes that `up` left running. */
+
 import type { SystemManifest } from '../../../kit/system.ts';
-import { type ExitCode, UsageError } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
 import { type Context, commandFor, standingClusters } from '../cli/context.ts';
 import { standingSystem } from '../cli/system_choice.ts';
 import { type AskState, askStatus, verifyCommand } from '../kv/verify.ts';
@@ -14,7 +16,7 @@ export async function verifyStandingCommand(
 ): Promise<ExitCode> {
   const { name, urls, manifest } = await standing(context, system);
   if (manifest.checkers?.state === undefined)
-    throw new UsageError(`the states of ${name} cannot be compared: its manifest has no \`checkers.state\``);
+    throw new GamedayError('USAGE', `the states of ${name} cannot be compared: its manifest has no \`checkers.state\``);
   return verifyCommand(context, urls, flags, askBy(manifest));
 }
 
@@ -36,7 +38,7 @@ export async function standing(context: Context, word: string | undefined) {
   const { context: chosen, name } = await standingSystem(context, word);
   const clusters = standingClusters(chosen);
   if (clusters.running(name).length === 0)
-    throw new UsageError(`${name} is not running: start it with \`${commandFor(chosen, 'up', name)}\``);
+    throw new GamedayError('USAGE', `${name} is not running: start it with \`${commandFor(chosen, 'up', name)}\``);
   const urls = clusters.read(name)!.nodes.map(({ url }) => url);
   return { name, urls, chosen, manifest: await chosen.systems.manifest(name) };
 }

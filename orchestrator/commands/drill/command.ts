@@ -8,10 +8,12 @@ import type { RuleSet } from '../../home/rules/rule_set.ts';
 import { seriesRules } from '../../home/rules/series_rules.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { formatDuration } from '../../model/duration.ts';
-import { EXIT, type ExitCode, exitCodeOfRun, UsageError, worstExitCode } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { type Routes, readRoutes } from '../../programs/alertmanager/routes.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
+import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
 import { columns } from '../cli/terminal.ts';
 import { runOne } from '../run/command.ts';
@@ -41,8 +43,8 @@ interface LoadedDrill extends Drill {
 
 export async function drillCommand(command: Context, names: readonly string[], flags: DrillFlags): Promise<ExitCode> {
   if (names.length === 0 && !flags.all && !flags.list)
-    throw new UsageError(`name alerts, or give --all: \`${programName(command)} drill --list\` shows them`);
-  if (names.length > 0 && flags.all) throw new UsageError('give either names of alerts or --all');
+    throw new GamedayError('USAGE', `name alerts, or give --all: \`${programName(command)} drill --list\` shows them`);
+  if (names.length > 0 && flags.all) throw new GamedayError('USAGE', 'give either names of alerts or --all');
   const context = await contextOf(command, flags, { alerts: names });
   const loaded = await loadDrills(context, planDrills(await drilledRules(context, names), names));
   // A manifest's file brings a home of its own; a name chooses among the systems of one home.
@@ -112,7 +114,7 @@ async function loadScenario(context: Context, name: string): Promise<LoadedScena
   const [entry] = context.catalogue.find([name], context.systems.home);
   const loaded = await scenarioLoader(context.root, context.systems).load(entry!.file, { ci: true, timeScale: 1 });
   if (loaded.scenario.simulator === undefined) return loaded;
-  throw new UsageError(`${name} runs in the simulator, and a drill needs real nodes`);
+  throw new GamedayError('USAGE', `${name} runs in the simulator, and a drill needs real nodes`);
 }
 
 function faultsText({ loaded }: LoadedDrill): string {
@@ -176,7 +178,7 @@ async function runAll(
     if (context.signals.signal.aborted) break;
     const { record } = await runOne(context, loaded, { keep, seed }, { routes });
     // All other runs would end the same way.
-    if (record.error?.code === 'ROUTES_INVALID') throw new UsageError(record.error.message);
+    if (record.error?.code === 'ROUTES_INVALID') throw new GamedayError('USAGE', record.error.message);
     records.set(nameOf(loaded), record);
   }
   return records;

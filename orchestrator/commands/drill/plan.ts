@@ -1,17 +1,10 @@
 /** Which drill scenarios prove the chosen alerts: each is run once, however many alerts it drills. */
+
 import { posix } from 'node:path';
 import type { AlertingRule } from '../../home/rules/rule_set.ts';
+import { GamedayError } from '../../model/error.ts';
 import { suggestion } from '../../model/problems.ts';
 import type { Scenario } from '../../model/scenario.ts';
-
-/** A name on the command line that is no alert, or an alert that nothing drills. */
-export class DrillError extends Error {
-  readonly code = 'USAGE';
-  constructor(message: string) {
-    super(message);
-    this.name = 'DrillError';
-  }
-}
 
 export interface Drill {
   /** As in the annotation: `kv/drills/no-majority`. */
@@ -21,7 +14,7 @@ export interface Drill {
 }
 
 /**
- * In the order of the rules; `chosen` empty means all of them. Throws DrillError for a name that is no alert, with the nearest one,
+ * In the order of the rules; `chosen` empty means all of them. Throws USAGE for a name that is no alert, with the nearest one,
  * and for an alert without a drill.
  */
 export function planDrills(rules: ReadonlyMap<string, readonly AlertingRule[]>, chosen: readonly string[]): Drill[] {
@@ -31,7 +24,8 @@ export function planDrills(rules: ReadonlyMap<string, readonly AlertingRule[]>, 
     if (chosen.length > 0 && !chosen.includes(name)) continue;
     const drills = new Set(named.flatMap(({ annotations }) => annotations.drill ?? []));
     if (drills.size === 0)
-      throw new DrillError(
+      throw new GamedayError(
+        'USAGE',
         `${name} has no drill: add the annotation \`drill\` with the name of a scenario to its rule`,
       );
     for (const drill of drills) byScenario.set(drill, [...(byScenario.get(drill) ?? []), name]);
@@ -39,12 +33,12 @@ export function planDrills(rules: ReadonlyMap<string, readonly AlertingRule[]>, 
   return [...byScenario].map(([scenario, alerts]) => ({ scenario, alerts }));
 }
 
-/** Throws DrillError for a name that is no alert, with the nearest one. */
+/** Throws USAGE for a name that is no alert, with the nearest one. */
 export function rulesNamed(name: string, rules: ReadonlyMap<string, readonly AlertingRule[]>): readonly AlertingRule[] {
   const named = rules.get(name);
   if (named !== undefined) return named;
   const hint = suggestion(name, rules.keys()) || '.';
-  throw new DrillError(`unknown alert "${name}"${hint} \`gameday drill --list\` shows them all`);
+  throw new GamedayError('USAGE', `unknown alert "${name}"${hint} \`gameday drill --list\` shows them all`);
 }
 
 /** The scenario beside a drill in which nothing happens and every alert must stay silent. */

@@ -1,4 +1,5 @@
 /** `fault list`, `inject`, `heal`: faults in a cluster that `up` started. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -14,7 +15,8 @@ import {
   type ParameterName,
 } from '../../home/scenario/fault_kinds.ts';
 import { parseLoneFault } from '../../home/scenario/lone_fault.ts';
-import { EXIT, type ExitCode, UsageError } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { suggestion } from '../../model/problems.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { describeParameters } from '../../model/scenario.ts';
@@ -41,10 +43,6 @@ const NEEDS_A_TIME: readonly string[] = ['stall'];
 const ONLY_IN_RUNS: readonly string[] = ['flipped_bit', 'packet_loss', 'silence', 'upgrade'];
 const READY_MS_MAX = 15_000;
 const POLL_MS = 100;
-
-class FaultUnavailableError extends Error {
-  readonly code = 'FAULT_UNAVAILABLE';
-}
 
 export async function faultListCommand(
   context: Context,
@@ -80,15 +78,16 @@ export async function faultInjectCommand(
 ): Promise<ExitCode> {
   const known = FAULT_KINDS.find((each) => each === kind);
   if (known === undefined)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `unknown fault "${kind}"${suggestion(kind, FAULT_KINDS) || '.'} \`${programName(context)} fault list\` shows them all`,
     );
   const attached = await attach(context, flags);
   const available = availability(attached, known);
-  if (available !== true) throw new FaultUnavailableError(`${kind} is not available: ${available}`);
+  if (available !== true) throw new GamedayError('FAULT_UNAVAILABLE', `${kind} is not available: ${available}`);
   const plan = planOf(context, attached, kind, target, flags);
   if (flags.for === undefined && NEEDS_A_TIME.includes(kind))
-    throw new UsageError(`${kind} needs a duration, such as --for 10s`);
+    throw new GamedayError('USAGE', `${kind} needs a duration, such as --for 10s`);
   const heal = await inject(context, attached, plan, flags.for === undefined);
   if (flags.for === undefined) {
     note(context, `it lasts until \`${programName(context)} fault heal\``);
@@ -151,7 +150,8 @@ async function attach(command: Context, { system }: FaultFlags): Promise<Attache
   const manifest = await context.systems.manifest(name);
   const attached = standingClusters(context).attach(manifest, context.systems.home);
   if (attached === undefined)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `${name} is not running: start it with \`${commandFor(context, 'up', name, '--links --faults')}\``,
     );
   return { ...attached, context, manifest, faults: await faultsOn(context, attached, manifest) };
@@ -204,7 +204,7 @@ function planOf(
   const rate = kind === 'clock_skew' && flags.rate !== undefined ? { rate: Number(flags.rate) } : {};
   const fault = { name: 'by-hand', [kind]: target, heal_after: healAfter, ...parameters, ...rate };
   const lone = parseLoneFault(schema, fault, manifest, standing.nodes.length);
-  if (!lone.ok) throw new UsageError(lone.mistakes.map(withFlags).join('\n'));
+  if (!lone.ok) throw new GamedayError('USAGE', lone.mistakes.map(withFlags).join('\n'));
   return lone.plan;
 }
 
@@ -230,7 +230,7 @@ async function inject(
   const seed = Date.now();
   const { signal } = context.signals;
   const nodes = await chooseTargets(target, cluster.all, new Prng(seed));
-  if (nodes.length === 0) throw new FaultUnavailableError(`no running node matches the target "${target}"`);
+  if (nodes.length === 0) throw new GamedayError('FAULT_UNAVAILABLE', `no running node matches the target "${target}"`);
   // Several commands may inject at once: what one heals must be its own.
   const heal = await faults[kind].inject({
     name: `by-hand-${seed}`,

@@ -1,15 +1,16 @@
 /** Each version is checked out into a folder of its own, and built there. Its own manifest says how to start its nodes. */
+
 import { addAbortListener } from 'node:events';
 import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { messageOf } from '../../../kit/errors.ts';
 import { Systems } from '../../home/manifest/systems.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { Side } from '../../model/gate.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { Child } from '../../programs/process/child.ts';
 import { checkOut, type MissingSubmodule } from './checkout.ts';
-import { GateError } from './errors.ts';
 import { WITHOUT_HOOK } from './git.ts';
 import type { Repository, Version } from './repository.ts';
 import type { Workplace } from './workplace.ts';
@@ -64,7 +65,7 @@ export async function build(side: Side, version: Version, options: BuildOptions,
   } catch (error) {
     place.signal.throwIfAborted();
     const advice = side === 'base' ? '\nGive another --build command, or a stored run as --base.' : '';
-    throw new GateError('GATE_FAILED', `the ${side}, ${version.name}, does not build: ${messageOf(error)}${advice}`);
+    throw new GamedayError('GATE_FAILED', `the ${side}, ${version.name}, does not build: ${messageOf(error)}${advice}`);
   }
 }
 

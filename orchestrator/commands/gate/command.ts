@@ -1,4 +1,5 @@
 /** `gate`: compares the performance of two versions. */
+
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +10,8 @@ import { makeFolder } from '../../files/data_directory.ts';
 import { systemTools } from '../../home/manifest/systems.ts';
 import { scenarioLoader } from '../../home/project.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
-import { EXIT, type ExitCode, UsageError, worstExitCode } from '../../model/exit_code.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { GATE_FILE, type GateRecord, type SystemResult } from '../../model/gate.ts';
 import { placeOf } from '../../model/place.ts';
 import { RUN_FILES } from '../../model/record.ts';
@@ -17,13 +19,13 @@ import { runRegistry } from '../../run/conductor.ts';
 import { type RunDirectory, runId } from '../../run/directory.ts';
 import { HAS_BENCHMARKS } from '../bench.ts';
 import { type Context, note, pathWord, print, printJson } from '../cli/context.ts';
+import { worstExitCode } from '../cli/exit_code.ts';
 import { obtainTools } from '../cli/obtain_tools.ts';
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
 import { columns, resultPaints } from '../cli/terminal.ts';
 import { expectedMs } from '../drill/plan.ts';
 import { build } from './build.ts';
 import { compare, unmeasured, workloadOf } from './compare.ts';
-import { GateError } from './errors.ts';
 import { machineText } from './machine.ts';
 import { type GatePlan, planGate, type Wish } from './plan.ts';
 import { addToHistory, readHistory } from './regression/history.ts';
@@ -104,11 +106,14 @@ async function scenarioFiles(
   flags: GateFlags,
 ): Promise<Map<string, string>> {
   if (systems.manifestFile === undefined && !HAS_BENCHMARKS)
-    throw new UsageError('there is no system.ts here: run the gate in the folder of your manifest, or give --system');
+    throw new GamedayError(
+      'USAGE',
+      'there is no system.ts here: run the gate in the folder of your manifest, or give --system',
+    );
   if (flags.scenario !== undefined) {
     const entries = catalogue.find([flags.scenario], workingDirectory);
     if (entries.length > 1)
-      throw new UsageError(`--scenario ${flags.scenario} names ${entries.length} scenarios: choose one`);
+      throw new GamedayError('USAGE', `--scenario ${flags.scenario} names ${entries.length} scenarios: choose one`);
     return new Map(entries.map(({ system, file }) => [system, file]));
   }
   const manifests = await systems.manifests();
@@ -126,9 +131,10 @@ async function scenarioFiles(
 async function loadScenario({ root, systems }: Context, file: string): Promise<LoadedScenario> {
   const loaded = await scenarioLoader(root, systems).load(file, { ci: true, timeScale: 1 });
   if (loaded.scenario.simulator !== undefined)
-    throw new UsageError(`${loaded.scenario.id} runs in the simulator, and the gate measures real nodes`);
+    throw new GamedayError('USAGE', `${loaded.scenario.id} runs in the simulator, and the gate measures real nodes`);
   if (placeOf(loaded.manifest).ownsProcesses) return loaded;
-  throw new UsageError(
+  throw new GamedayError(
+    'USAGE',
     `the gate starts both versions itself, so the manifest of ${loaded.manifest.name} needs \`start\``,
   );
 }
@@ -213,7 +219,7 @@ async function measure(
     }
     return results;
   } catch (error) {
-    if (!(error instanceof GateError)) throw error;
+    if (!hasCode(error, 'USAGE', 'GATE_FAILED')) throw error;
     return scenarios.map(({ scenario }) => unmeasured(scenario.system, 'error', error.message));
   }
 }

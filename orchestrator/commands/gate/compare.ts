@@ -4,6 +4,7 @@ import { rmSync } from 'node:fs';
 import { writeHomeLibrary } from '../../files/home_library.ts';
 import type { Systems } from '../../home/manifest/systems.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
 import type { SystemResult, Trial, Trials } from '../../model/gate.ts';
 import { describeNodes } from '../../model/hosting.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -12,7 +13,6 @@ import { traceShare } from '../../run/load/trace_share.ts';
 import { judgeStage } from '../../run/stages.ts';
 import { isComparable } from './calibration.ts';
 import type { Checkouts } from './difference.ts';
-import { GateError } from './errors.ts';
 import { controlFigures } from './machine.ts';
 import { outcomeOf, withDoubts } from './regression/outcome.ts';
 import { measureRounds, type SequenceOptions } from './regression/sequence.ts';
@@ -53,7 +53,7 @@ export async function compare(comparison: Comparison, place: Workplace): Promise
     return { system, ...withDoubts(outcome, doubts()), ...about, rounds };
   } catch (error) {
     place.signal.throwIfAborted();
-    if (error instanceof GateError) return unmeasured(system, 'error', error.message);
+    if (hasCode(error, 'USAGE', 'GATE_FAILED')) return unmeasured(system, 'error', error.message);
     throw error;
   }
 }
@@ -72,7 +72,7 @@ async function methodOf(comparison: Comparison, place: Workplace): Promise<Metho
   }
   const workload = workloadOf(loaded);
   if (stored !== undefined && stored.workload !== workload)
-    throw new GateError(
+    throw new GamedayError(
       'GATE_FAILED',
       `the base ran ${stored.workload}, and this would be ${workload}: give the same --scenario`,
     );
@@ -80,7 +80,7 @@ async function methodOf(comparison: Comparison, place: Workplace): Promise<Metho
   const fitting = await rig.calibrate(stored === undefined ? 'base' : 'head');
   const load = stored?.load ?? fitting;
   if (!isComparable(load, fitting))
-    throw new GateError(
+    throw new GamedayError(
       'GATE_FAILED',
       'the stored gate did not time the same scenarios of the script, or it timed their think time: give a commit as --base',
     );
@@ -121,7 +121,7 @@ async function repeatRun(
   });
   place.watch(place.directory.path);
   if (record.verdict?.result !== 'pass')
-    throw new GateError(
+    throw new GamedayError(
       'GATE_FAILED',
       `the head did not pass the run ${record.id}: ${record.error?.message ?? record.verdict?.reasons[0]}`,
     );

@@ -1,10 +1,11 @@
 /** Runs git for the gate. */
+
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { GateError } from './errors.ts';
+import { GamedayError } from '../../model/error.ts';
 
 /** Takes away what git tells its hooks, which would lead to the wrong folder. */
 export const WITHOUT_HOOK = Object.fromEntries(
@@ -17,14 +18,14 @@ export interface GitOptions {
   readonly signal?: AbortSignal;
 }
 
-/** @returns its output. @throws GateError with git's message */
+/** @returns its output. @throws GamedayError with git's message */
 export async function git(cwd: string, words: readonly string[], { index, signal }: GitOptions = {}): Promise<string> {
   const env = { ...process.env, ...WITHOUT_HOOK, GIT_INDEX_FILE: index, GIT_TERMINAL_PROMPT: '0' };
   try {
     return (await promisify(execFile)('git', words, { cwd, env, signal, maxBuffer: 2 ** 28 })).stdout.trimEnd();
   } catch (error) {
     const { stderr, message } = error as Error & { readonly stderr?: string };
-    throw new GateError('GATE_FAILED', stderr?.trim() || message);
+    throw new GamedayError('GATE_FAILED', stderr?.trim() || message);
   }
 }
 

@@ -1,10 +1,10 @@
 /** What a gate compares: the two sides, and the systems that their difference reaches. */
 
 import type { Systems } from '../../home/manifest/systems.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { SystemResult } from '../../model/gate.ts';
 import type { RunDirectories } from '../../run/directory.ts';
 import { unmeasured } from './compare.ts';
-import { GateError } from './errors.ts';
 import { reachesOwn } from './regression/reach.ts';
 import { Repository, type Version } from './repository.ts';
 import { findStored, type Stored } from './stored.ts';
@@ -48,13 +48,13 @@ export async function planGate(
   const repository = await Repository.of(systems.home);
   const base = (await repository.version(wish.base)) ?? findStored(wish.base, directories, workingDirectory);
   if (base === undefined)
-    throw new GateError(
+    throw new GamedayError(
       'USAGE',
       `--base ${wish.base} is neither a commit nor a stored run; in a shallow clone, fetch it first`,
     );
   const worktree = await repository.worktree();
   const head = wish.head === 'worktree' ? worktree : await repository.version(wish.head);
-  if (head === undefined) throw new GateError('USAGE', `--head ${wish.head} is neither a commit nor "worktree"`);
+  if (head === undefined) throw new GamedayError('USAGE', `--head ${wish.head} is neither a commit nor "worktree"`);
   const flag = wish.perfRegressionExpected ? `--${EXPECTED}` : undefined;
   const choose = (reached: readonly string[], reason: string) => ({
     repository,
@@ -67,7 +67,7 @@ export async function planGate(
   if ('systems' in base) {
     const known = names.filter((name) => base.systems.has(name));
     if (known.length === 0)
-      throw new GateError('USAGE', `${base.name} has no conclusive figures of ${names.join(', ')}`);
+      throw new GamedayError('USAGE', `${base.name} has no conclusive figures of ${names.join(', ')}`);
     return { ...choose(known, 'the base has no conclusive figures of it'), expected: flag };
   }
   const changed = await repository.changed(base, head);

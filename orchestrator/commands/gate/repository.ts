@@ -1,7 +1,8 @@
 /** The versions of the user's repository. The gate changes neither its files, nor its index, nor any branch. */
+
 import { cpSync, existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { GateError } from './errors.ts';
+import { GamedayError } from '../../model/error.ts';
 import { entriesOf, git, gitOrNothing, submodulesOf, withIndex } from './git.ts';
 
 export interface Version {
@@ -28,7 +29,7 @@ export class Repository {
 
   static async of(home: string): Promise<Repository> {
     const found = await git(home, ['rev-parse', '--show-toplevel', '--show-prefix']).catch(({ message }) => {
-      throw new GateError('USAGE', `the gate needs git, and ${home} in a git repository: ${message}`);
+      throw new GamedayError('USAGE', `the gate needs git, and ${home} in a git repository: ${message}`);
     });
     const [root, prefix = ''] = found.split('\n');
     return new Repository(root!, prefix);

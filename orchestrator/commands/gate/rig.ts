@@ -1,17 +1,18 @@
 /** Measures both versions on new clusters: a warm-up that is dropped, a closed load for capacity, then a fixed rate for latency. */
+
 import { realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
 import { ProcessCluster } from '../../backends/processes/cluster.ts';
 import { type Systems, toolPaths } from '../../home/manifest/systems.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { GateLoad, Side, Trial } from '../../model/gate.ts';
 import { processesOf } from '../../model/hosting.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { readyTimeoutMs } from '../../run/cluster/readiness.ts';
 import { FIRST_LOAD, fittingLoad, SECONDS, TURN } from './calibration.ts';
 import { type Checkouts, sameness } from './difference.ts';
-import { GateError } from './errors.ts';
 import { Evidence, fewerAnswers, unusable, wrongAnswers } from './evidence.ts';
 import { latenciesOf, pauses, throughputOf, throughputsOf } from './figures.ts';
 import { Loader, type LoadOrder, type LoadResult } from './loader.ts';
@@ -147,7 +148,7 @@ export class Rig {
       if (result.status === 'fulfilled') return result.value;
       const { side, cluster, crash = messageOf(result.reason) } = all[place]!;
       const hint = cluster === undefined ? '\nFiles that git ignores are not there: make them with --build.' : '';
-      throw new GateError(
+      throw new GamedayError(
         'GATE_FAILED',
         `the ${side} could not be measured: ${crash}${hint}\nIts logs are in ${this.#logsOf(side)}`,
       );

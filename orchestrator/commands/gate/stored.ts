@@ -1,10 +1,11 @@
 /** An earlier gate or run as the base, for a version that can no longer be built. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { GamedayError } from '../../model/error.ts';
 import { GATE_FILE, type GateLoad, type GateRecord, type Trial } from '../../model/gate.ts';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';
 import { type RunDirectories, type RunDirectory, readRecord } from '../../run/directory.ts';
-import { GateError } from './errors.ts';
 import { machineText } from './machine.ts';
 import { Summary } from './summary.ts';
 
@@ -49,7 +50,7 @@ function ofGate(file: string): Stored {
     // Refused below.
   }
   if (record?.version !== 1 || !Array.isArray(record.systems))
-    throw new GateError('USAGE', `${file} is not the record of a gate in version 1`);
+    throw new GamedayError('USAGE', `${file} is not the record of a gate in version 1`);
   refuseOtherMachine(record.id, record.machine);
   const measured = (record as GateRecord).systems.flatMap(({ system, load, workload, rounds, result, doubts }) =>
     load && workload && result !== 'inconclusive' && doubts === undefined
@@ -63,7 +64,7 @@ function ofRun(directory: RunDirectory, directories: RunDirectories): Stored {
   const run = readRecord(directory);
   const isLocal = run.nodes.some(({ pid }) => pid !== undefined);
   if (run.verdict?.result !== 'pass' || run.faults.length > 0 || !isLocal)
-    throw new GateError(
+    throw new GamedayError(
       'USAGE',
       `${run.id} cannot be a base: choose a run that passed, had no faults, and started its nodes as processes`,
     );
@@ -74,7 +75,7 @@ function ofRun(directory: RunDirectory, directories: RunDirectories): Stored {
 
 function refuseOtherMachine(id: string, machine: string): void {
   if (machine !== machineText())
-    throw new GateError(
+    throw new GamedayError(
       'USAGE',
       `${id} was measured on another machine (${machine}; here ${machineText()}): give a commit as --base`,
     );

@@ -1,11 +1,13 @@
 /** `kubernetes export`: a scenario for the operators of a cluster, against nodes that stay deployed. */
+
 import { randomInt } from 'node:crypto';
 import { listText } from '../../../kit/list_text.ts';
 import { testRun } from '../../backends/kubernetes/experiment/test_run.ts';
 import { workflow } from '../../backends/kubernetes/experiment/workflow.ts';
 import { yamlOf } from '../../backends/kubernetes/yaml_of.ts';
 import { scenarioLoader } from '../../home/project.ts';
-import { EXIT, type ExitCode, UsageError } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 import { type Context, note, print, programName } from '../cli/context.ts';
@@ -27,12 +29,16 @@ export async function kubernetesExportCommand(
   flags: KubernetesExportFlags,
 ): Promise<ExitCode> {
   const entries = context.catalogue.find([word], context.workingDirectory);
-  if (entries.length !== 1) throw new UsageError(`${word} stands for ${entries.length} scenarios: name one`);
+  if (entries.length !== 1) throw new GamedayError('USAGE', `${word} stands for ${entries.length} scenarios: name one`);
   const { ci, nodes, hostNodes, namespace, seed = randomInt(2 ** 31), image = process.env.GAMEDAY_IMAGE } = flags;
-  if (!image) throw new UsageError('name the image of deploy/kubernetes/Dockerfile with --image or GAMEDAY_IMAGE');
+  if (!image)
+    throw new GamedayError('USAGE', 'name the image of deploy/kubernetes/Dockerfile with --image or GAMEDAY_IMAGE');
   const prometheus = parseEndpoint(flags.prometheus, '--prometheus', 'GAMEDAY_PROMETHEUS', {});
   if (prometheus.credentials !== null)
-    throw new UsageError('--prometheus: leave the password out, since everybody who may read the TestRun would see it');
+    throw new GamedayError(
+      'USAGE',
+      '--prometheus: leave the password out, since everybody who may read the TestRun would see it',
+    );
   const loaded = await scenarioLoader(context.root, context.systems).load(entries[0]!.file, {
     ci,
     timeScale: 1,
@@ -42,7 +48,8 @@ export async function kubernetesExportCommand(
   });
   const { id, faults, load } = loaded.scenario;
   if (load.segmentMs !== undefined)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `${id} is a chain of k6 processes, and a TestRun is one: shorten the load to one \`segment\`, or use \`gameday run --backend kubernetes\``,
     );
   const name = `${id

@@ -2,6 +2,7 @@
  * The three nodes of `bombarder cluster start`: processes on this machine that go on when the command ends, with their data in one
  * directory. The process that has locked a node's data directory is that node, also when a person started it.
  */
+
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,6 +12,7 @@ import { ProcessCluster } from '../../backends/processes/cluster.ts';
 import type { ProcessNode } from '../../backends/processes/node.ts';
 import { firstFreePort, portsOf, takenPorts } from '../../backends/processes/standing.ts';
 import { makeFolder } from '../../files/data_directory.ts';
+import { GamedayError } from '../../model/error.ts';
 import { AdoptedProcess } from '../../programs/process/adopted.ts';
 import { signalGroup } from '../../programs/process/child.ts';
 import { isRunning, type ProcessIdentity } from '../../programs/process/identity.ts';
@@ -18,15 +20,6 @@ import { endLeftovers } from '../../programs/process/leftovers.ts';
 import { ProcessRegistry, readRegistry } from '../../programs/process/registry.ts';
 import { waitUntilReady } from '../../run/cluster/readiness.ts';
 import { dataHolder } from './data_holder.ts';
-
-export class LocalClusterError extends Error {
-  readonly code: 'PORT_IN_USE' | 'CLUSTER_OTHER' | 'NODE_RUNS' | 'NODE_STUCK' | 'CLUSTER_FILE';
-  constructor(code: LocalClusterError['code'], message: string) {
-    super(message);
-    this.name = 'LocalClusterError';
-    this.code = code;
-  }
-}
 
 export interface LocalClusterOptions {
   readonly manifest: SystemManifest;
@@ -96,7 +89,7 @@ export class LocalCluster {
     const kept = keptPort(options.dataDirectory);
     if (firstPort === undefined || kept === undefined || kept === firstPort)
       return new LocalCluster(options, firstPort ?? kept ?? options.manifest.ports[0]!.first);
-    throw new LocalClusterError(
+    throw new GamedayError(
       'CLUSTER_OTHER',
       `the data in ${options.dataDirectory} belong to nodes on ports ${kept} to ${kept + NODES - 1}: start them with --port ${kept}, ` +
         'or set STRESS_TEST_DATA to another directory',
@@ -123,7 +116,7 @@ export class LocalCluster {
   ): Promise<StartedNodes> {
     const missing = this.nodes.filter((node) => this.process(node) === undefined);
     if (replaced !== undefined && !missing.some(({ index }) => index === replaced))
-      throw new LocalClusterError('NODE_RUNS', `node ${replaced} is running, so it cannot be replaced`);
+      throw new GamedayError('NODE_RUNS', `node ${replaced} is running, so it cannot be replaced`);
     await this.#refuseTakenPorts(missing);
     makeFolder(join(this.dataDirectory, 'logs'), 'make it writable, or set STRESS_TEST_DATA to another directory');
     const file: ClusterFile = { version: 1, firstPort: this.#firstPort };
@@ -163,7 +156,7 @@ export class LocalCluster {
     const deadline = performance.now() + GRACE_MS;
     while (isRunning(process) || node.state !== 'stopped') {
       if (performance.now() > deadline)
-        throw new LocalClusterError('NODE_STUCK', `${node.name} (process ${process.pid}) is still there after SIGKILL`);
+        throw new GamedayError('NODE_STUCK', `${node.name} (process ${process.pid}) is still there after SIGKILL`);
       await delay(POLL_MS);
     }
     return true;
@@ -179,7 +172,7 @@ export class LocalCluster {
     const left = await endLeftovers(processes, GRACE_MS);
     if (left.length > 0) {
       const who = left.map(({ name, pid }) => `${name} (process ${pid})`).join(', ');
-      throw new LocalClusterError('NODE_STUCK', `could not stop ${who}`);
+      throw new GamedayError('NODE_STUCK', `could not stop ${who}`);
     }
     return running.map(({ index, identity }) => ({ index, pid: identity.pid }));
   }
@@ -197,7 +190,7 @@ export class LocalCluster {
     const taken = await takenPorts(this.nodes.map((node) => (missing.includes(node) ? node.place.ports : undefined)));
     if (taken.length === 0) return;
     const free = await firstFreePort(this.#options.manifest, NODES, this.#firstPort);
-    throw new LocalClusterError(
+    throw new GamedayError(
       'PORT_IN_USE',
       `${taken.join('\n')}\nstop that process, or use other ports: \`bombarder cluster start --port ${free ?? '<port>'}\``,
     );
@@ -241,5 +234,5 @@ function keptPort(dataDirectory: string): number | undefined {
     const { version, firstPort } = JSON.parse(readFileSync(file, 'utf8')) as ClusterFile;
     if (version === 1 && Number.isInteger(firstPort)) return firstPort;
   } catch {}
-  throw new LocalClusterError('CLUSTER_FILE', `${file} is damaged: delete it and start the cluster again`);
+  throw new GamedayError('CLUSTER_FILE', `${file} is damaged: delete it and start the cluster again`);
 }

@@ -1,9 +1,11 @@
 /** The commands of `bombarder`, their flags and their help. */
+
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { BURST, FLOOD, MIXED, STORM } from '../../../loadtests/kv/defaults.ts';
 import { integerFrom } from '../../backends/flag_values.ts';
-import { type ExitCode, UsageError } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
 import type { Context } from '../cli/context.ts';
 import { examples, pointToOwnHelp, section, withHelp } from '../cli/help.ts';
 import { completionCommand, SHELLS } from '../completion.ts';
@@ -182,7 +184,8 @@ function addStorm(program: Command, run: (name: 'storm', flags: LoadFlags) => Pr
     )
     .action((flags: StormFlags, command: Command) => {
       const idle = ['killInterval', 'kills'].find((name) => command.getOptionValueSource(name) === 'cli');
-      if (!flags.chaos && idle !== undefined) throw new UsageError('--kill-interval and --kills need --chaos');
+      if (!flags.chaos && idle !== undefined)
+        throw new GamedayError('USAGE', '--kill-interval and --kills need --chaos');
       const { nodes, json, count, concurrency, readPct, killInterval } = flags;
       return run('storm', {
         json,

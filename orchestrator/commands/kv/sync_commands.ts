@@ -1,7 +1,9 @@
 /** `cluster sync-status` and `cluster resync`: what a person does when a node lags or came back. */
+
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { FollowerSync, SyncStatus } from '../../../services/kv/api.ts';
+import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { note, pathWord, print, printJson } from '../cli/context.ts';
@@ -14,16 +16,6 @@ import { type Verification, verify } from './verify.ts';
 const FIND_WITHIN_MS = 5000;
 const RESYNC_WITHIN_MS = 30_000;
 const POLL_MS = 100;
-
-/** No node could be asked, or none knows a leader. */
-export class SyncError extends Error {
-  readonly code: 'UNREACHABLE' | 'NO_LEADER' | 'RESYNC_REFUSED';
-  constructor(code: SyncError['code'], message: string) {
-    super(message);
-    this.name = 'SyncError';
-    this.code = code;
-  }
-}
 
 export async function syncStatusCommand(
   context: BombarderContext,
@@ -93,13 +85,16 @@ export async function resyncCommand(
   const target = new NodeClient(`http://${flags.target}`);
   const before = { received: await received(target), sent: await sent(leader) };
   if (before.received === undefined) {
-    throw new SyncError('UNREACHABLE', `${target.address} does not answer: start it, and it catches up by itself`);
+    throw new GamedayError('UNREACHABLE', `${target.address} does not answer: start it, and it catches up by itself`);
   }
   const startedAt = performance.now();
   const accepted = await leader.forceResync(target.address);
   if (accepted === undefined)
-    throw new SyncError('UNREACHABLE', `${leader.address} did not answer: it may no longer be the leader, try again`);
-  if ('error' in accepted) throw new SyncError('RESYNC_REFUSED', `${leader.address} refused: ${accepted.error}`);
+    throw new GamedayError(
+      'UNREACHABLE',
+      `${leader.address} did not answer: it may no longer be the leader, try again`,
+    );
+  if ('error' in accepted) throw new GamedayError('RESYNC_REFUSED', `${leader.address} refused: ${accepted.error}`);
   note(context, `sending a snapshot at index ${accepted.snapshot_index} to ${target.address}`);
   const counts = { received: before.received, sent: before.sent ?? 0 };
   const end = await untilResynced(context, { leader, target, counts });
@@ -206,16 +201,16 @@ async function askLeader(leader: NodeClient) {
   return status?.is_leader && sync !== undefined ? { sync, leader } : undefined;
 }
 
-function unreachable(known: readonly string[], url: string | undefined): SyncError {
+function unreachable(known: readonly string[], url: string | undefined): GamedayError {
   const hosts = known.map((each) => new URL(each).host).join(', ');
   const remedy =
     url === undefined ? 'run `bombarder cluster start`' : 'give the URL of a running node; any of them will do';
-  return new SyncError('UNREACHABLE', `no answer from ${hosts}: ${remedy}`);
+  return new GamedayError('UNREACHABLE', `no answer from ${hosts}: ${remedy}`);
 }
 
-function noLeader(known: readonly string[]): SyncError {
+function noLeader(known: readonly string[]): GamedayError {
   const hosts = known.map((each) => new URL(each).host).join(', ');
-  return new SyncError(
+  return new GamedayError(
     'NO_LEADER',
     `${hosts}: no leader for ${FIND_WITHIN_MS / 1000} s. A majority of the nodes must run: see \`bombarder cluster status\``,
   );

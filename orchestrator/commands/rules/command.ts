@@ -1,4 +1,5 @@
 /** `rules export`: the rules of a system for a Prometheus in production. */
+
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
@@ -10,7 +11,8 @@ import { type FileGroup, rulesYaml } from '../../home/rules/file.ts';
 import { HomeRules } from '../../home/rules/home_rules.ts';
 import { readRuleSources } from '../../home/rules/rule_set.ts';
 import { seriesRules } from '../../home/rules/series_rules.ts';
-import { EXIT, type ExitCode, UsageError } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { suggestion } from '../../model/problems.ts';
 import type { Objective } from '../../model/scenario.ts';
 import { objectiveMetricName } from '../../model/scenario.ts';
@@ -95,7 +97,8 @@ export async function exportCommand(command: Context, flags: ExportFlags): Promi
   );
   refuseUnknown(given, result);
   refuseMissing(result);
-  if (result.groups.length === 0) throw new UsageError(`${manifest.name} has no alerts that work outside a run`);
+  if (result.groups.length === 0)
+    throw new GamedayError('USAGE', `${manifest.name} has no alerts that work outside a run`);
   const { groups } = result;
   const text = rulesYaml(flags.format === 'prometheus' ? { groups } : prometheusRule(groups, manifest.name, flags));
   if (flags.output === undefined) print(context, text.trimEnd());
@@ -110,14 +113,14 @@ async function loadScenario(context: Context, word: string) {
   const entries = context.catalogue.find([word], context.workingDirectory);
   const [entry] = entries;
   if (entry === undefined || entries.length > 1)
-    throw new UsageError(`--scenario ${word} stands for ${entries.length} scenarios: name one`);
+    throw new GamedayError('USAGE', `--scenario ${word} stands for ${entries.length} scenarios: name one`);
   return (await scenarioLoader(context.root, context.systems).load(entry.file, { ci: false, timeScale: 1 })).scenario;
 }
 
 function onlySystem({ systems }: Context): string {
   const [name, ...more] = systems.names();
   if (name === undefined || more.length > 0)
-    throw new UsageError(`name a system: --system ${systems.names().join(', --system ')}`);
+    throw new GamedayError('USAGE', `name a system: --system ${systems.names().join(', --system ')}`);
   return name;
 }
 
@@ -125,7 +128,8 @@ function parseAssignment(text: string): readonly [string, Objective] {
   const [name = '', value = ''] = text.split(/=(.*)/s);
   const objective = parseObjective(value);
   if (!/^[a-z][a-z0-9_]*$/.test(name) || objective === undefined)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `--objective ${text}: expected name=value, such as write_p99=50ms, availability=99.9% or throughput=100/s`,
     );
   return [name, objective];
@@ -145,9 +149,13 @@ function refuseUnknown(given: readonly (readonly [string, Objective])[], { objec
     if (objectives.has(objectiveMetricName(name, objective))) continue;
     const other = known.find((one) => one.name === name);
     if (other !== undefined)
-      throw new UsageError(`the objective ${name} has another unit: write it like ${name}=${UNIT_EXAMPLE[other.unit]}`);
+      throw new GamedayError(
+        'USAGE',
+        `the objective ${name} has another unit: write it like ${name}=${UNIT_EXAMPLE[other.unit]}`,
+      );
     const names = known.map((one) => one.name);
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `unknown objective "${name}": ${names.length === 0 ? 'the rules of this system have none' : `expected ${names.join(', ')}`}${suggestion(name, names)}`,
     );
   }
@@ -159,18 +167,19 @@ function refuseMissing({ missing }: Export): void {
     const { name, unit } = objectiveOf(metric);
     return `${rules.join(', ')} ${rules.length === 1 ? 'needs' : 'need'} the objective ${name}: --objective ${name}=${UNIT_EXAMPLE[unit]}`;
   });
-  throw new UsageError(`${parts.join('; ')}, or --scenario with one that has it`);
+  throw new GamedayError('USAGE', `${parts.join('; ')}, or --scenario with one that has it`);
 }
 
 function prometheusRule(groups: readonly FileGroup[], system: string, flags: ExportFlags): object {
   const name = flags.name ?? `gameday-${system}`.toLowerCase().replaceAll(/[^-a-z0-9.]/g, '-');
   if (!RESOURCE_NAME.test(name) || name.length > RESOURCE_NAME_LENGTH_MAX)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `--name ${name}: Kubernetes allows only lower-case letters, digits, dashes and dots, at most ${RESOURCE_NAME_LENGTH_MAX}`,
     );
   const labels = flags.label.map((text) => {
     const [key = '', value] = text.split(/=(.*)/s);
-    if (key === '' || value === undefined) throw new UsageError(`--label ${text}: expected key=value`);
+    if (key === '' || value === undefined) throw new GamedayError('USAGE', `--label ${text}: expected key=value`);
     return [key, value] as const;
   });
   return {

@@ -1,4 +1,5 @@
 /** `start` and `run`: conduct scenarios one after the other and show their verdicts. */
+
 import { randomInt } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
@@ -9,7 +10,8 @@ import { scenarioLoader } from '../../home/project.ts';
 import type { CatalogueEntry } from '../../home/scenario/catalogue.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
 import type { SimulatorOptions } from '../../home/scenario/virtual_time.ts';
-import { type ExitCode, exitCodeOfRun, UsageError, worstExitCode } from '../../model/exit_code.ts';
+import { errorText, GamedayError } from '../../model/error.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
 import { placeOf } from '../../model/place.ts';
 import { formatProblem } from '../../model/problems.ts';
 import { RUN_FILES } from '../../model/record.ts';
@@ -20,7 +22,8 @@ import type { RunEvent } from '../../run/events.ts';
 import { traceShare } from '../../run/load/trace_share.ts';
 import type { ConductOptions, SeriesSource } from '../../run/options.ts';
 import { judgeStage, reportStage } from '../../run/stages.ts';
-import { type Context, note, print, printJson, programName } from '../cli/context.ts';
+import { type Context, note, print, printJson, programName, withProgramNames } from '../cli/context.ts';
+import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
 import { contextOf, manifestHere, type SystemFlags } from '../cli/system_choice.ts';
 import { widthOf } from '../cli/terminal.ts';
 import { type KubernetesFlags, kubernetesWords } from '../kubernetes/flags.ts';
@@ -55,7 +58,7 @@ async function defaultScenarios({ systems }: Context): Promise<string[]> {
 /** Without words the default scenario of the system that was chosen. */
 export async function runCommand(command: Context, words: readonly string[], flags: RunFlags): Promise<ExitCode> {
   if (words.length === 0 && flags.system === undefined && manifestHere(command) === undefined)
-    throw new UsageError(`name a scenario: \`${programName(command)} list\` shows them`);
+    throw new GamedayError('USAGE', `name a scenario: \`${programName(command)} list\` shows them`);
   const { existing, remoteWrite } = prometheusOptions(flags, process.env, Date.now());
   refuseMixed(flags);
   const context = await contextOf(command, flags, { scenarios: words });
@@ -94,9 +97,9 @@ function refuseMixed(flags: RunFlags): void {
   const { backend, prometheus, traces, network, mode, sample } = flags;
   const [[ofKubernetes] = []] = kubernetesWords(flags);
   if (backend !== 'kubernetes' && ofKubernetes !== undefined)
-    throw new UsageError(`${ofKubernetes} needs --backend kubernetes`);
+    throw new GamedayError('USAGE', `${ofKubernetes} needs --backend kubernetes`);
   for (const [flag, value] of Object.entries({ prometheus, traces, network, mode, sample }))
-    if (backend === 'kubernetes' && value) throw new UsageError(`a run on Kubernetes has no --${flag}`);
+    if (backend === 'kubernetes' && value) throw new GamedayError('USAGE', `a run on Kubernetes has no --${flag}`);
 }
 
 /** Prints what all runs have come to. */
@@ -171,18 +174,21 @@ async function simulationOf(
     '--backend compose': flags.backend === 'compose',
   };
   for (const [flag, value] of Object.entries(others))
-    if (value) throw new UsageError(`${simulated[0]!.scenario.id} runs in the simulator, which has no ${flag}`);
+    if (value)
+      throw new GamedayError('USAGE', `${simulated[0]!.scenario.id} runs in the simulator, which has no ${flag}`);
   const { whyNotSimulated } = await import('../../backends/simulator/limits.ts');
   for (const loaded of simulated) {
     const reason = systems.manifestFile === undefined ? whyNotSimulated(loaded) : "it runs Gameday's own systems only";
-    if (reason !== undefined) throw new UsageError(`the simulator cannot run ${loaded.scenario.id}: ${reason}`);
+    if (reason !== undefined)
+      throw new GamedayError('USAGE', `the simulator cannot run ${loaded.scenario.id}: ${reason}`);
   }
   return (await import('../../backends/simulator/run.ts')).simulation;
 }
 
 function refuseNowhere({ manifest }: LoadedScenario): void {
   if (!placeOf(manifest).hasNodes)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `the manifest of ${manifest.name} has no \`start\`: give the addresses of running nodes, such as --targets http://10.0.0.1:2379, or set \`elsewhere\` in the manifest`,
     );
 }
@@ -247,7 +253,8 @@ export function showResult(context: Context, result: RunResult): void {
   print(context, '');
   if (record.verdict) print(context, verdictTable(record, widthOf(stdout), outColors));
   if (record.interrupted) print(context, outColors.yellow(`interrupted by ${record.interrupted.signal}: no verdict`));
-  if (record.error) print(context, outColors.red(`could not run: ${record.error.message}`));
+  if (record.error)
+    print(context, outColors.red(`could not run: ${withProgramNames(context, errorText(record.error))}`));
   const report = relative(context.workingDirectory, join(directory.path, RUN_FILES.reportHtml));
   print(context, `\nreport  ${report}\nopen    ${programName(context)} open ${record.id}`);
 }

@@ -1,7 +1,8 @@
 /** `resume`: goes on with a run whose orchestrator was killed. */
 
 import { Orphan } from '../../backends/processes/resume/orphan.ts';
-import { type ExitCode, UsageError } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
 import { isLocked, readRecord } from '../../run/directory.ts';
 import { type Context, programName } from '../cli/context.ts';
@@ -14,12 +15,14 @@ export async function resumeCommand(command: Context, word: string | undefined, 
   const directory = command.directories.find(word, command.workingDirectory);
   const record = readRecord(directory);
   const program = programName(command);
-  if (isLocked(directory.path)) throw new UsageError(`${record.id} is still running: \`${program} watch\` shows it`);
+  if (isLocked(directory.path))
+    throw new GamedayError('USAGE', `${record.id} is still running: \`${program} watch\` shows it`);
   const orphan = Orphan.find(directory.path, record);
   if (typeof orphan === 'string') {
     const isLeft = findLeftovers(command.directories.base).leftovers.some(({ runId }) => runId === record.id);
     const first = isLeft ? `\`${program} down --all\` stops its processes, and ` : '';
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `cannot resume ${record.id}: ${orphan}. ${first}\`${program} recheck ${record.id}\` judges what it has stored`,
     );
   }

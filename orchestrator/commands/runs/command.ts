@@ -1,16 +1,19 @@
 /** `recheck`, `report` and `open`: what can be done with a run that is over. */
+
 import { join, relative } from 'node:path';
-import { EXIT, type ExitCode, exitCodeOfVerdict, UsageError } from '../../model/exit_code.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
 import { findGrafana } from '../../report/grafana.ts';
 import { recheckHistory, withStoredHistory } from '../../run/checkers/stored_history.ts';
 import { runRegistry } from '../../run/conductor.ts';
-import { lockDirectory, type RunDirectory, RunDirectoryError, readRecord, writeRecord } from '../../run/directory.ts';
+import { lockDirectory, type RunDirectory, readRecord, writeRecord } from '../../run/directory.ts';
 import type { StageInput } from '../../run/options.ts';
 import { judgeByCurrentRules } from '../../run/prometheus/current_rules.ts';
 import { compareStage, judgeStage, openSeries, reportStage } from '../../run/stages.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
+import { exitCodeOfVerdict } from '../cli/exit_code.ts';
 import { obtainTools } from '../cli/obtain_tools.ts';
 import { widthOf } from '../cli/terminal.ts';
 import { verdictTable } from '../run/verdict_table.ts';
@@ -56,7 +59,7 @@ export async function recheckCommand(
   });
 }
 
-/** The record with the verdict of the rules in the working tree. @throws RuleFileError */
+/** The record with the verdict of the rules in the working tree. @throws RULES_INVALID */
 async function byCurrentRules({ systems }: Context, input: StageInput) {
   const { files = (await systems.manifest(input.record.system)).files } = input.record;
   return { ...input.record, ...(await judgeByCurrentRules(input, files)) };
@@ -76,7 +79,7 @@ export async function reportCommand(
 ): Promise<ExitCode> {
   return withRun(context, word, async (input) => {
     if (against !== undefined) return compare(context, input, against, json);
-    if (json) throw new UsageError('--json needs --against: the report of one run as JSON is its run.json');
+    if (json) throw new GamedayError('USAGE', '--json needs --against: the report of one run as JSON is its run.json');
     await reportStage(input);
     printReportPath(context, input.directory);
     return EXIT.pass;
@@ -85,7 +88,10 @@ export async function reportCommand(
 
 async function compare(context: Context, a: StageInput, against: string, json: boolean): Promise<ExitCode> {
   if (context.directories.find(against, context.workingDirectory).path === a.directory.path)
-    throw new UsageError(`both are the run ${a.directory.id}: name another one, see \`gameday list --runs\``);
+    throw new GamedayError(
+      'USAGE',
+      `both are the run ${a.directory.id}: name another one, see \`gameday list --runs\``,
+    );
   return withRun(context, against, async (b) => {
     const { page, ...comparison } = await compareStage(a, b);
     const { setup, criteria, figures } = comparison;
@@ -148,7 +154,7 @@ async function withRun(
 function refuseLeftovers(context: Context, directory: RunDirectory): void {
   const left = findLeftovers(context.directories.base).leftovers.filter(({ runId }) => runId === directory.id);
   if (left.length === 0) return;
-  throw new RunDirectoryError(
+  throw new GamedayError(
     'RUN_IN_USE',
     `${left.length} processes of ${directory.id} are still running: stop them with \`${programName(context)} down --all\`, or continue the run with \`${programName(context)} resume ${directory.id}\``,
   );

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { Interruption } from '../../model/interruption.ts';
+import { interruption } from '../../model/interruption.ts';
 import { commandLine } from '../testing/command_line.ts';
 
 const simulate = (words: readonly string[], signal?: AbortSignal) =>
@@ -78,7 +78,7 @@ describe('a failing seed', () => {
 
 test('a signal ends it with what was done by then', async () => {
   const controller = new AbortController();
-  setTimeout(() => controller.abort(new Interruption('SIGINT')), 1000);
+  setTimeout(() => controller.abort(interruption('SIGINT')), 1000);
   const { code, stdout } = await simulate(['kv', '--seeds', '1000000'], controller.signal);
   expect(code).toBe(130);
   expect(stdout).toMatch(/^\d+ seeds passed: .*; interrupted by SIGINT\n$/);

@@ -1,4 +1,5 @@
 /** `simulate`: runs seeds of a system in virtual time; a failing one is made smaller and shown with the command that repeats it. */
+
 import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { describePlan, milliseconds } from '../../../simulator/describe.ts';
@@ -8,9 +9,10 @@ import { formatRepetition } from '../../../simulator/repetition.ts';
 import { type Shrunk, shrink } from '../../../simulator/shrink.ts';
 import { type SimulatedSystem, simulatedSystem, simulatedSystemNames } from '../../../simulator/systems.ts';
 import type { Outcome, Plan } from '../../../simulator/types.ts';
-import { UnknownSystemError } from '../../home/manifest/systems.ts';
-import { EXIT, type ExitCode, UsageError } from '../../model/exit_code.ts';
-import { Interruption } from '../../model/interruption.ts';
+import { unknownSystem } from '../../home/manifest/systems.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { interruptedBy } from '../../model/interruption.ts';
 import { suggestion } from '../../model/problems.ts';
 import { type Context, note, print, printJson, withProgramNames } from '../cli/context.ts';
 import { SimulationProgress } from './progress.ts';
@@ -41,7 +43,7 @@ const SHRINK_RUNS_MAX = 400;
 const TRACE_LINES = 40;
 
 export async function simulateCommand(context: Context, system: string, flags: SimulateFlags): Promise<ExitCode> {
-  if (!simulatedSystemNames.includes(system)) throw new UnknownSystemError(system, simulatedSystemNames);
+  if (!simulatedSystemNames.includes(system)) throw unknownSystem(system, simulatedSystemNames);
   const simulation = new Simulation(context, simulatedSystem(system), flags);
   return flags.seed === undefined ? simulation.many() : simulation.one(flags.seed);
 }
@@ -74,11 +76,14 @@ class Simulation {
     const { seed, trace } = this.#flags;
     const names = this.#system.bugs.map(({ name }) => name);
     if (this.#bug !== null && !names.includes(this.#bug))
-      throw new UsageError(`unknown bug "${this.#bug}": expected ${names.join(', ')}${suggestion(this.#bug, names)}`);
+      throw new GamedayError(
+        'USAGE',
+        `unknown bug "${this.#bug}": expected ${names.join(', ')}${suggestion(this.#bug, names)}`,
+      );
     if (seed !== undefined) return;
     if (Object.keys(this.#reduction).length > 0)
-      throw new UsageError('--only-faults, --only-operations, --calm, --nodes and --heal-at need --seed');
-    if (trace) throw new UsageError('--trace needs --seed');
+      throw new GamedayError('USAGE', '--only-faults, --only-operations, --calm, --nodes and --heal-at need --seed');
+    if (trace) throw new GamedayError('USAGE', '--trace needs --seed');
   }
 
   /** One seed, whole or in part. */
@@ -104,7 +109,10 @@ class Simulation {
     ] as const) {
       const last = positions.at(-1) ?? 0;
       if (last > 0 && last >= list.length)
-        throw new UsageError(`${name} ${last}: the plan of seed ${plan.seed} has positions 0 to ${list.length - 1}`);
+        throw new GamedayError(
+          'USAGE',
+          `${name} ${last}: the plan of seed ${plan.seed} has positions 0 to ${list.length - 1}`,
+        );
     }
   }
 
@@ -134,11 +142,11 @@ class Simulation {
 
   /** @param outcome of the run, when it was a single one */
   async #conclude(tally: Tally, elapsedMs: number, outcome: Outcome | null): Promise<ExitCode> {
-    const interruption = this.#interruption();
+    const interruption = interruptedBy(this.#context.signals.signal);
     const findings: Finding[] = [];
     for (const found of tally.failures) findings.push({ found, shrunk: await this.#shrink(found) });
     const concluded = findings.length > 0 ? EXIT.fail : tally.seeds === 0 ? EXIT.inconclusive : EXIT.pass;
-    const exitCode = interruption ? EXIT[interruption.signal] : concluded;
+    const exitCode = interruption ? EXIT[interruption] : concluded;
     if (this.#flags.json) {
       printJson(this.#context, { exitCode, ...this.#document(tally, elapsedMs, findings, outcome) });
       return exitCode;
@@ -146,11 +154,6 @@ class Simulation {
     for (const finding of findings) this.#show(finding);
     print(this.#context, this.#summary(tally, elapsedMs, outcome));
     return exitCode;
-  }
-
-  #interruption(): Interruption | null {
-    const { signal } = this.#context.signals;
-    return signal.aborted && signal.reason instanceof Interruption ? signal.reason : null;
   }
 
   #plan(seed: number): Plan {
@@ -219,8 +222,9 @@ class Simulation {
     const { outColors: colors } = this.#context.terminal;
     const { seeds, failures, messages, simulatedUs } = tally;
     const { seedsPerSecond, messagesPerSecond } = rates(tally, elapsedMs);
-    const interruption = this.#interruption();
-    if (seeds === 0 && interruption === null) return colors.yellow('no seed was finished: give it a longer --duration');
+    const interruption = interruptedBy(this.#context.signals.signal);
+    if (seeds === 0 && interruption === undefined)
+      return colors.yellow('no seed was finished: give it a longer --duration');
     const verdict =
       failures.length > 0
         ? colors.red(`${failures.length} of ${seeds} seeds failed`)
@@ -230,7 +234,7 @@ class Simulation {
       outcome === null
         ? `, ${seedsPerSecond} seeds/s, ${messagesPerSecond} messages/s`
         : `, trace ${outcome.traceHash}`;
-    return `${verdict}: ${work}${rate}${interruption ? colors.yellow(`; interrupted by ${interruption.signal}`) : ''}`;
+    return `${verdict}: ${work}${rate}${interruption ? colors.yellow(`; interrupted by ${interruption}`) : ''}`;
   }
 
   #document(tally: Tally, elapsedMs: number, findings: readonly Finding[], outcome: Outcome | null) {
@@ -247,7 +251,7 @@ class Simulation {
       simulatedSeconds: simulatedUs / 1e6,
       seconds: elapsedMs / 1000,
       ...rates(tally, elapsedMs),
-      interrupted: this.#interruption()?.signal ?? null,
+      interrupted: interruptedBy(this.#context.signals.signal) ?? null,
       traceHash: outcome?.traceHash ?? null,
       failures: findings.map(({ found, shrunk }) => ({
         ...found,

@@ -1,9 +1,10 @@
 /** A command line in this process, as `main.ts` runs it. */
+
 import { resolve } from 'node:path';
 import { Systems } from '../../home/manifest/systems.ts';
 import { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
-import { exitCodeOfError } from '../../model/exit_code.ts';
 import { RunDirectories } from '../../run/directory.ts';
+import { exitCodeOfError } from '../cli/exit_code.ts';
 import type { SignalWatch } from '../cli/signals.ts';
 import { createTerminal } from '../cli/terminal.ts';
 import { createProgram } from '../program.ts';

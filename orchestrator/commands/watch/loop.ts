@@ -1,7 +1,8 @@
 /** Looks again and again, until q or Ctrl-C: on a terminal it draws one screen anew, elsewhere it prints lines. */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { Interruption } from '../../model/interruption.ts';
+import { interruptedBy } from '../../model/interruption.ts';
 import { type Context, print } from '../cli/context.ts';
 import type { Colors, OutputStream } from '../cli/terminal.ts';
 
@@ -61,8 +62,8 @@ export async function keepWatching(
     stdout.off?.('error', leave);
   }
   // To leave by Ctrl-C is the usual way; a supervisor's signal is told apart.
-  const { reason } = context.signals.signal;
-  return reason instanceof Interruption && reason.signal !== 'SIGINT' ? EXIT[reason.signal] : EXIT.pass;
+  const by = interruptedBy(context.signals.signal);
+  return by === undefined || by === 'SIGINT' ? EXIT.pass : EXIT[by];
 }
 
 function openScreen(

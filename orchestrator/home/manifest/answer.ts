@@ -1,8 +1,6 @@
-/** A function of the manifest answered with something else than it promises: nodes that all say nothing would otherwise agree. */
-export class ManifestAnswerError extends Error {
-  constructor(name: string, expected: string, answer: unknown) {
-    const shown = JSON.stringify(answer)?.slice(0, 80) ?? String(answer);
-    super(`\`${name}\` of the manifest returned ${shown}: expected ${expected}`);
-    this.name = 'ManifestAnswerError';
-  }
+/** The error for a function of the manifest that returns the wrong type. Without it, nodes that all return nothing would agree. */
+import { GamedayError } from '../../model/error.ts';
+export function wrongAnswer(name: string, expected: string, answer: unknown): GamedayError {
+  const shown = JSON.stringify(answer)?.slice(0, 80) ?? String(answer);
+  return new GamedayError('MANIFEST_ANSWER', `\`${name}\` of the manifest returned ${shown}: expected ${expected}`);
 }

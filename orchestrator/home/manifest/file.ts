@@ -1,52 +1,46 @@
 /** A manifest from a file that `--system` names: imported, and checked before anything relies on it. */
+
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { SystemManifest } from '../../../kit/system.ts';
+import { GamedayError } from '../../model/error.ts';
 import { pathFrom } from '../../model/shell_word.ts';
 import { importUserModule } from './user_module.ts';
 
-/** A file that is no manifest, or not a whole one; the message names it and what to do. */
-export class ManifestError extends Error {
-  readonly code = 'MANIFEST_INVALID';
-  /** One sentence each. */
-  readonly problems: readonly string[];
-  constructor(file: string, problems: readonly string[]) {
-    super(problems.map((problem) => `${file}: ${problem}`).join('\n'));
-    this.name = 'ManifestError';
-    this.problems = problems;
-  }
+/** The error for a file that is no manifest, or an incomplete one. Each problem is one sentence. */
+export function manifestError(file: string, problems: readonly string[]): GamedayError {
+  return new GamedayError('MANIFEST_INVALID', problems.map((problem) => `${file}: ${problem}`).join('\n'));
 }
 
 const REFERENCE = join(import.meta.dirname, '../../../docs/guides/manifest.md');
 
-/** @param word as on the command line, relative to the working directory. @throws ManifestError */
+/** @param word as on the command line, relative to the working directory. @throws MANIFEST_INVALID */
 export async function loadManifestFile(
   word: string,
   workingDirectory: string,
 ): Promise<{ readonly file: string; readonly manifest: SystemManifest }> {
   const file = resolve(workingDirectory, word);
-  if (!existsSync(file)) throw new ManifestError(word, ['it does not exist; `gameday init` writes a manifest']);
+  if (!existsSync(file)) throw manifestError(word, ['it does not exist; `gameday init` writes a manifest']);
   if (statSync(file).isDirectory()) {
     const inside = existsSync(join(file, 'system.ts'))
       ? `: give ${join(word, 'system.ts')}`
       : ': give the path of a file';
-    throw new ManifestError(word, [`is a folder${inside}`]);
+    throw manifestError(word, [`is a folder${inside}`]);
   }
   const module = await importFile(file, word);
   const reference = `${pathFrom(workingDirectory, REFERENCE)} explains the fields`;
   if (module.default === undefined) {
     const others = Object.keys(module);
     const has = others.length === 0 ? 'it exports nothing' : `it exports ${others.join(', ')}`;
-    throw new ManifestError(word, [
+    throw manifestError(word, [
       `has no default export (${has}): write \`export default { version: 1, … }\`; ${reference}`,
     ]);
   }
   // Zod takes a while to load, and Gameday's own manifests do without it.
   const { manifestProblems } = await import('./schema.ts');
   const problems = manifestProblems(module.default, dirname(file));
-  if (problems.length > 0)
-    throw new ManifestError(word, [...problems.slice(0, -1), `${problems.at(-1)}; ${reference}`]);
+  if (problems.length > 0) throw manifestError(word, [...problems.slice(0, -1), `${problems.at(-1)}; ${reference}`]);
   return { file, manifest: module.default as SystemManifest };
 }
 
@@ -54,7 +48,7 @@ async function importFile(file: string, word: string): Promise<{ readonly defaul
   try {
     return await importUserModule(file);
   } catch (error) {
-    throw new ManifestError(word, [describe(error, file)]);
+    throw manifestError(word, [describe(error, file)]);
   }
 }
 

@@ -5,19 +5,19 @@ import { globSync } from 'tinyglobby';
 import type { SystemManifest } from '../../../kit/system.ts';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
 import { inContainers } from '../../backends/compose/containers.ts';
+import { GamedayError } from '../../model/error.ts';
 import { suggestion } from '../../model/problems.ts';
-import { loadManifestFile, ManifestError } from './file.ts';
+import { loadManifestFile, manifestError } from './file.ts';
 import { BASE_URL_FORM, isBaseUrl, portOf, sameTwice, withoutPassword } from './targets.ts';
 
 /** The registry of a home: names to modules whose default export is a manifest. */
 export type SystemRegistry = Readonly<Record<string, () => Promise<{ readonly default: SystemManifest }>>>;
 
-export class UnknownSystemError extends Error {
-  readonly code = 'SYSTEM_UNKNOWN';
-  constructor(name: string, names: readonly string[]) {
-    super(`unknown system "${name}": expected ${names.join(', ')}${suggestion(name, names)}`);
-    this.name = 'UnknownSystemError';
-  }
+export function unknownSystem(name: string, names: readonly string[]): GamedayError {
+  return new GamedayError(
+    'SYSTEM_UNKNOWN',
+    `unknown system "${name}": expected ${names.join(', ')}${suggestion(name, names)}`,
+  );
 }
 
 /** The rules that every run has, as paths from the project's root. */
@@ -46,7 +46,7 @@ export class Systems {
     return new Systems(systems, root);
   }
 
-  /** The one that a file describes, with the file's folder as its home. @throws ManifestError */
+  /** The one that a file describes, with the file's folder as its home. @throws MANIFEST_INVALID */
   static async file(word: string, workingDirectory: string): Promise<Systems> {
     const { file, manifest } = await loadManifestFile(word, workingDirectory);
     return new Systems({ [manifest.name]: async () => ({ default: manifest }) }, dirname(file), file);
@@ -59,7 +59,7 @@ export class Systems {
 
   async manifest(name: string): Promise<SystemManifest> {
     const load = Object.hasOwn(this.#registry, name) ? this.#registry[name] : undefined;
-    if (load === undefined) throw new UnknownSystemError(name, this.names());
+    if (load === undefined) throw unknownSystem(name, this.names());
     return (await load()).default;
   }
 
@@ -68,7 +68,7 @@ export class Systems {
     return Promise.all(this.names().map((name) => this.manifest(name)));
   }
 
-  /** The same systems, whose nodes run in the containers of the home's Compose file. @throws ComposeError */
+  /** The same systems, whose nodes run in the containers of the home's Compose file. @throws COMPOSE */
   async inContainers(): Promise<Systems> {
     const moved = new Map<string, Promise<SystemManifest>>();
     const move = (name: string) => this.manifest(name).then((manifest) => inContainers(manifest, this.home));
@@ -79,19 +79,19 @@ export class Systems {
     return new Systems(Object.fromEntries(registry), this.home, this.manifestFile);
   }
 
-  /** The same systems, whose nodes run at these base URLs. @throws ManifestError when an address is none */
+  /** The same systems, whose nodes run at these base URLs. @throws MANIFEST_INVALID when an address is none */
   async at(targets: readonly string[]): Promise<Systems> {
     const wrong = targets.filter((target) => !isBaseUrl(target));
     if (wrong.length > 0)
-      throw new ManifestError('--targets', [
+      throw manifestError('--targets', [
         `${wrong.map((target) => `"${withoutPassword(target)}"`).join(', ')}: expected base URLs such as http://10.0.0.1:2379, ${BASE_URL_FORM}, separated by commas`,
       ]);
     const twice = [...sameTwice(targets)];
-    if (twice.length > 0) throw new ManifestError('--targets', twice);
+    if (twice.length > 0) throw manifestError('--targets', twice);
     const moved = (await this.manifests()).map((manifest) => elsewhere(manifest, targets));
     for (const manifest of moved) {
       const lacking = targets.flatMap((target) => [...portOf(target, manifest)]);
-      if (lacking.length > 0) throw new ManifestError('--targets', lacking);
+      if (lacking.length > 0) throw manifestError('--targets', lacking);
     }
     const registry = moved.map((manifest) => [manifest.name, async () => ({ default: manifest })] as const);
     return new Systems(Object.fromEntries(registry), this.home, this.manifestFile);

@@ -1,7 +1,8 @@
 /** The rules of a system as the scenario's checks see them. */
+
 import { resolve } from 'node:path';
+import { GamedayError } from '../../model/error.ts';
 import { isOwnRule } from '../../model/other_alerts.ts';
-import { VerdictError } from '../../programs/prometheus/errors.ts';
 import type { AlertShape } from '../scenario/check.ts';
 import type { RuleSource } from './file.ts';
 import {
@@ -52,7 +53,7 @@ export function whyUnjudged(rule: AlertingRule, rules: RuleSet): string | null {
     checkJudgeable(rule, rules);
     return null;
   } catch (error) {
-    if (error instanceof VerdictError) return error.message;
+    if (error instanceof GamedayError) return error.message;
     throw error;
   }
 }

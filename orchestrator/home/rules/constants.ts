@@ -1,6 +1,7 @@
 /** Writes numbers into an expression in place of metrics: objectives, which only a run exports. */
+
 import type { SyntaxNode } from '@lezer/common';
-import { VerdictError } from '../../programs/prometheus/errors.ts';
+import { GamedayError } from '../../model/error.ts';
 import { binaryOperands, children, type Edit, type Expression, edited, operands, textOf } from './expression.ts';
 
 /**
@@ -24,7 +25,7 @@ export function withConstants(expression: Expression, constantOf: (name: string)
     const value = constant(node);
     if (value !== null) {
       if (node.parent?.name === 'MatrixSelector' || node.parent?.name === 'OffsetExpr')
-        throw new VerdictError(
+        throw new GamedayError(
           'EXPRESSION_UNSUPPORTED',
           `\`${textOf(node.parent, text)}\` needs the history of an objective, but objectives are constants`,
         );

@@ -66,7 +66,7 @@ interface Candidate {
 }
 
 /**
- * Throws VerdictError RULES_INVALID, EXPRESSION_INVALID.
+ * Throws GamedayError RULES_INVALID, EXPRESSION_INVALID.
  * @param mapped rules that give a system's metrics other names: of use where an exported rule reads those, and elsewhere in the way of what has them
  */
 export function exportRules(

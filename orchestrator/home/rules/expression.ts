@@ -1,7 +1,8 @@
 /** What a PromQL expression reads: its vector selectors, how far back each looks, and which of them it cannot do without. */
+
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
-import { VerdictError } from '../../programs/prometheus/errors.ts';
+import { GamedayError } from '../../model/error.ts';
 import { computedDuration } from './computed_duration.ts';
 
 export interface Expression {
@@ -27,13 +28,13 @@ export interface Selector {
   readonly required: boolean;
 }
 
-/** @throws VerdictError EXPRESSION_INVALID, which says where */
+/** @throws GamedayError EXPRESSION_INVALID, which says where */
 export function parseExpression(text: string): Expression {
   const tooLarge = pastLimit(text);
-  if (tooLarge !== null) throw new VerdictError('EXPRESSION_INVALID', `too large: ${tooLarge}`);
+  if (tooLarge !== null) throw new GamedayError('EXPRESSION_INVALID', `too large: ${tooLarge}`);
   const expression = readExpression(text);
   if (expression.unreadAt === undefined) return expression;
-  throw new VerdictError('EXPRESSION_INVALID', `not PromQL: \`${text}\` (at character ${expression.unreadAt})`);
+  throw new GamedayError('EXPRESSION_INVALID', `not PromQL: \`${text}\` (at character ${expression.unreadAt})`);
 }
 
 const CHARACTERS_MAX = 100_000;
@@ -206,7 +207,7 @@ function isNow(node: SyntaxNode): boolean {
 export function binaryOperands(node: SyntaxNode): [SyntaxNode, SyntaxNode] {
   const [left, right] = operands(node);
   if (left === undefined || right === undefined)
-    throw new VerdictError('EXPRESSION_INVALID', 'a binary operator without two operands');
+    throw new GamedayError('EXPRESSION_INVALID', 'a binary operator without two operands');
   return [left, right];
 }
 
@@ -274,7 +275,7 @@ export interface LabelMatcher {
 export function labelMatchers(selector: string): LabelMatcher[] {
   const { root, text } = parseExpression(selector);
   const list = root.name === 'VectorSelector' ? root.getChild('LabelMatchers') : null;
-  if (root.name !== 'VectorSelector') throw new VerdictError('EXPRESSION_INVALID', `\`${selector}\` is no selector`);
+  if (root.name !== 'VectorSelector') throw new GamedayError('EXPRESSION_INVALID', `\`${selector}\` is no selector`);
   return (list === null ? [] : children(list)).flatMap((matcher) => {
     const operator = matcher.getChild('MatchOp');
     const value = matcher.getChild('StringLiteral');

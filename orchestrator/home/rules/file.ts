@@ -2,12 +2,13 @@
  * A rule file as Prometheus reads it (`model/rulefmt`): strictly, and texts as they are written. The PrometheusRule resources of its
  * Kubernetes operator are read, too, and so are documents after the first.
  */
+
 import { Document, isNode, visit } from 'yaml';
 import { isEmpty, type Shape, YamlFields } from '../../files/yaml_fields.ts';
-import { LimitError, type ParsedYaml, parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
+import { type ParsedYaml, parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
 import { parseDuration } from '../../model/duration.ts';
-import { formatProblem, type Problem } from '../../model/problems.ts';
-import { VerdictError } from '../../programs/prometheus/errors.ts';
+import { type GamedayError, hasCode, problemsError } from '../../model/error.ts';
+import type { Problem } from '../../model/problems.ts';
 import { syntaxProblems } from '../scenario/yaml_text.ts';
 import { type RuleContent, ruleDocuments } from './documents.ts';
 import { pastLimit } from './expression.ts';
@@ -46,7 +47,7 @@ export interface RuleSource {
   /** Where it is on the disk. */
   readonly path?: string;
   /** Why not all of the text could be read. */
-  readonly unread?: { readonly line: number; readonly message: string };
+  readonly unread?: GamedayError;
   /** Whether it is the copy in a run directory, to which no limit of size applies. */
   readonly isStored?: boolean;
 }
@@ -63,20 +64,11 @@ export interface RuleFile extends Pick<RuleSource, 'name' | 'path'> {
   at(rule: FileRule): Pick<Problem, 'file' | 'line' | 'column'>;
 }
 
-/** What Prometheus refuses in rule files, all of it. */
-export class RuleFileError extends VerdictError {
-  readonly problems: readonly Problem[];
-  constructor(problems: readonly Problem[]) {
-    super('RULES_INVALID', problems.map(formatProblem).join('\n'));
-    this.problems = problems;
-  }
-}
-
 export function readRuleFile(source: RuleSource): RuleFile {
   try {
     return readWithinLimits(source);
   } catch (error) {
-    if (!(error instanceof LimitError)) throw error;
+    if (!hasCode(error, 'INPUT_TOO_LARGE')) throw error;
     return readWithinLimits({ ...source, text: '', unread: error });
   }
 }
@@ -97,7 +89,7 @@ function readWithinLimits({ name: file, text: saved, path, unread, isStored }: R
     problems.push({ severity, ...at(offset), message });
   };
   if (unread !== undefined)
-    problems.push({ severity: 'error', file, line: unread.line, column: 1, message: unread.message });
+    problems.push({ severity: 'error', file, line: unread.details.line!, column: 1, message: unread.message });
   for (const { offset, message } of documents.flatMap((document) => syntaxProblems(document, text)))
     report(offset, message);
   const { contents, areResources, warnings } = ruleDocuments(documents, text);
@@ -124,10 +116,10 @@ export function warningsOf(files: readonly RuleFile[]): Problem[] {
   return files.flatMap(({ problems }) => problems.filter(({ severity }) => severity === 'warning'));
 }
 
-/** @throws RuleFileError */
+/** @throws RULES_INVALID */
 export function refuseMistakes(files: readonly RuleFile[]): void {
   const mistakes = files.flatMap(({ problems }) => problems.filter(({ severity }) => severity === 'error'));
-  if (mistakes.length > 0) throw new RuleFileError(mistakes);
+  if (mistakes.length > 0) throw problemsError('RULES_INVALID', mistakes);
 }
 
 /** Groups of several files as those of one, where each needs a name of its own: `disk`, `disk (2)`. */

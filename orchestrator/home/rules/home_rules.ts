@@ -1,12 +1,14 @@
 /** The rules of a home's systems. Each file is read once, and by Prometheus itself where it has been obtained. */
+
 import { isAbsolute, relative, sep } from 'node:path';
 import type { SystemManifest } from '../../../kit/system.ts';
+import { problemsError } from '../../model/error.ts';
 import type { Problem } from '../../model/problems.ts';
 import { ruleFiles } from '../manifest/systems.ts';
 import type { AlertShape } from '../scenario/check.ts';
 import { alertShapes, EVALUATION_INTERVAL_MS } from './catalogue.ts';
 import { readExpression } from './expression.ts';
-import { type RuleFile, RuleFileError, readRuleFile } from './file.ts';
+import { type RuleFile, readRuleFile } from './file.ts';
 import { type LostScenario, lostLinks } from './links.ts';
 import { refusedByPrometheus } from './promtool.ts';
 import { parseRules, type RuleSet, readRuleSources } from './rule_set.ts';
@@ -40,12 +42,12 @@ export class HomeRules {
     this.#despiteMistakes = despiteMistakes;
   }
 
-  /** All rules that a run of the system has. @throws RuleFileError */
+  /** All rules that a run of the system has. @throws RULES_INVALID */
   async of(manifest: Ruled): Promise<RuleSet> {
     return (await this.#usable(manifest)).rules;
   }
 
-  /** The alerts among them, as a scenario's checks see them. @throws RuleFileError */
+  /** The alerts among them, as a scenario's checks see them. @throws RULES_INVALID */
   async alerts(manifest: Ruled): Promise<readonly AlertShape[]> {
     return (await this.#usable(manifest)).alerts;
   }
@@ -67,7 +69,7 @@ export class HomeRules {
 
   async #usable(manifest: Ruled): Promise<SystemRules> {
     const read = await this.#once(manifest);
-    if (read.mistakes.length > 0 && !this.#despiteMistakes) throw new RuleFileError(read.mistakes);
+    if (read.mistakes.length > 0 && !this.#despiteMistakes) throw problemsError('RULES_INVALID', read.mistakes);
     return read;
   }
 

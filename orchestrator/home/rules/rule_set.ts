@@ -1,9 +1,10 @@
 /** The rules as the judge needs them: alerts, recording rules, and what each reads. */
+
 import { groupBy } from '../../../kit/group_by.ts';
-import { EncodingError, readText } from '../../files/read_text.ts';
-import { LimitError, YAML_LIMITS } from '../../files/yaml_limits.ts';
+import { readText } from '../../files/read_text.ts';
+import { YAML_LIMITS } from '../../files/yaml_limits.ts';
 import { parseDuration } from '../../model/duration.ts';
-import { VerdictError } from '../../programs/prometheus/errors.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
 import { boundToOneQuery, type Expression, readExpression, type Selector, selectorsOf } from './expression.ts';
 import { type FileGroup, type RuleFile, type RuleSource, readRuleFile, refuseMistakes } from './file.ts';
 import { evidenceOf, measuredOf } from './required_series.ts';
@@ -55,7 +56,7 @@ export async function readRuleSources(
   { isStored }: Pick<RuleSource, 'isStored'> = {},
 ): Promise<RuleSource[]> {
   if (files.length === 0)
-    throw new VerdictError(
+    throw new GamedayError(
       'RULES_MISSING',
       'no rule files were given: nothing can be judged without alerts/*.rules.yml',
     );
@@ -64,9 +65,9 @@ export async function readRuleSources(
     try {
       return { name, text: readText(name, bytes), isStored };
     } catch (cause) {
-      if (cause instanceof EncodingError) return { name, text: cause.text, unread: cause };
-      if (cause instanceof LimitError) return { name, text: '', unread: cause };
-      throw new VerdictError('RULES_MISSING', `cannot read the rule file ${name}: ${String(cause)}`, { cause });
+      if (hasCode(cause, 'ENCODING_UNKNOWN', 'INPUT_TOO_LARGE'))
+        return { name, text: cause.details.text ?? '', unread: cause };
+      throw new GamedayError('RULES_MISSING', `cannot read the rule file ${name}: ${String(cause)}`, { cause });
     }
   });
 }
@@ -77,7 +78,7 @@ export interface ParseOptions {
 }
 
 /**
- * `evaluationIntervalMs` holds for groups without an interval of their own. Throws VerdictError RULES_INVALID with everything that
+ * `evaluationIntervalMs` holds for groups without an interval of their own. Throws GamedayError RULES_INVALID with everything that
  * Prometheus would refuse.
  */
 export function parseRules(
@@ -148,11 +149,11 @@ export function dependencies(rule: Rule, rules: RuleSet): RecordingRule[] {
     for (const next of readRecordings(current, rules)) {
       if (path.includes(next)) {
         const cycle = [...path.slice(path.indexOf(next)), next].map((step) => step.name).join(' → ');
-        throw new VerdictError('RULES_CYCLE', `${next.place}: recording rules read each other in a circle: ${cycle}`);
+        throw new GamedayError('RULES_CYCLE', `${next.place}: recording rules read each other in a circle: ${cycle}`);
       }
       if (ordered.has(next)) continue;
       if (path.length > CHAIN_MAX)
-        throw new VerdictError(
+        throw new GamedayError(
           'EXPRESSION_UNSUPPORTED',
           `it reads a chain of more than ${CHAIN_MAX} recording rules, which is the limit`,
         );
@@ -250,7 +251,7 @@ export function needs(rule: Rule, rules: RuleSet): Needs {
 }
 
 /**
- * Refuses what the judge cannot evaluate faithfully after the run. Throws VerdictError, also where recording rules read each other in a circle.
+ * Refuses what the judge cannot evaluate faithfully after the run. Throws GamedayError, also where recording rules read each other in a circle.
  * @param before the rules that the run had, whose results are stored with the raw series
  */
 export function checkJudgeable(rule: Rule, rules: RuleSet, before: RuleSet = rules): void {
@@ -263,7 +264,7 @@ export function checkJudgeable(rule: Rule, rules: RuleSet, before: RuleSet = rul
         .flatMap((selector) => unjudgeable(selector, rules, before) ?? [])
         .at(0);
     if (because !== undefined)
-      throw new VerdictError('EXPRESSION_UNSUPPORTED', `${part === rule ? 'it' : part.name} reads ${because}`);
+      throw new GamedayError('EXPRESSION_UNSUPPORTED', `${part === rule ? 'it' : part.name} reads ${because}`);
   }
 }
 

@@ -7,6 +7,7 @@ import { existsSync } from 'node:fs';
 import { isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { listText } from '../../../kit/list_text.ts';
+import { GamedayError } from '../../model/error.ts';
 import { suggestion } from '../../model/problems.ts';
 import { ALL_ALIASES, parseYamlText, readYamlText } from './yaml_text.ts';
 
@@ -22,15 +23,6 @@ export interface CatalogueEntry {
   readonly id: string;
   readonly title: string;
   readonly system: string;
-}
-
-/** There is no scenario of that name. */
-export class UnknownScenarioError extends Error {
-  readonly code = 'SCENARIO_UNKNOWN';
-  constructor(message: string) {
-    super(message);
-    this.name = 'UnknownScenarioError';
-  }
 }
 
 export class ScenarioCatalogue {
@@ -55,7 +47,7 @@ export class ScenarioCatalogue {
     );
   }
 
-  /** The scenarios that the words stand for, in order, each once. Throws `UnknownScenarioError`. */
+  /** The scenarios that the words stand for, in order, each once. Throws `SCENARIO_UNKNOWN`. */
   find(words: readonly string[], workingDirectory: string): CatalogueEntry[] {
     const found = new Map<string, CatalogueEntry>();
     for (const word of words) for (const entry of this.#findOne(word, workingDirectory)) found.set(entry.file, entry);
@@ -78,14 +70,14 @@ export class ScenarioCatalogue {
     const named = all.filter((entry) => entry.name === word || entry.id === word);
     if (named.length > 1) {
       const files = listText(named.map((entry) => entry.file));
-      throw new UnknownScenarioError(`"${word}" is the name of ${files}: give the path of one of them`);
+      throw new GamedayError('SCENARIO_UNKNOWN', `"${word}" is the name of ${files}: give the path of one of them`);
     }
     if (named.length === 1) return named;
     // As a person sees it from here, or as a run says it, from the home.
     const paths = [resolve(workingDirectory, word), resolve(this.#home, word)];
     const path = paths.find((candidate) => existsSync(candidate));
     if (/\.ya?ml$/i.test(word) && path !== undefined) return [this.#entry(this.#relative(path))];
-    throw new UnknownScenarioError(this.#unknown(word, all));
+    throw new GamedayError('SCENARIO_UNKNOWN', this.#unknown(word, all));
   }
 
   #unknown(word: string, all: readonly CatalogueEntry[]): string {

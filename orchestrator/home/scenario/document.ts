@@ -148,7 +148,7 @@ export class ScenarioParser {
     this.#mender = new Mender(schema, this.#validate);
   }
 
-  /** @throws LimitError */
+  /** @throws INPUT_TOO_LARGE */
   parse(text: string, file: string): ParsedDocument {
     const { document, lines, aliases, problems: ofSyntax } = parseYamlText(text);
     const at = new SourceLocator(document, lines, file);

@@ -3,11 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import type { SystemManifest } from '../../../kit/system.ts';
-import { EncodingError } from '../../files/read_text.ts';
-import { LimitError } from '../../files/yaml_limits.ts';
+import { hasCode, problemsError } from '../../model/error.ts';
 import { withOthers } from '../../model/other_alerts.ts';
 import { inPods } from '../../model/place.ts';
-import { formatProblem, nearest, type Problem, ScenarioError, suggestion } from '../../model/problems.ts';
+import { formatProblem, nearest, type Problem, suggestion } from '../../model/problems.ts';
 import type { LoadPlan, Scenario } from '../../model/scenario.ts';
 import { type AlertShape, checkScenario } from './check.ts';
 import { type Locator, type ParsedDocument, ScenarioParser, type ScenarioSource } from './document.ts';
@@ -51,18 +50,18 @@ export class ScenarioLoader {
     this.#parser = new ScenarioParser(JSON.parse(readFileSync(schemaFile, 'utf8')) as object);
   }
 
-  /** Throws `ScenarioError` with every problem when one of them is an error. */
+  /** Throws `SCENARIO_INVALID` with every problem when one of them is an error. */
   async load(file: string, options: ScenarioOptions): Promise<LoadedScenario> {
     return this.check(this.#parse(file), file, options);
   }
 
   #parse(file: string): ParsedDocument {
     const refusal = (line: number, message: string) =>
-      new ScenarioError([{ severity: 'error', file, line, column: 1, message }]);
+      problemsError('SCENARIO_INVALID', [{ severity: 'error', file, line, column: 1, message }]);
     try {
       return this.#parser.parse(readYamlText(isAbsolute(file) ? file : join(this.#surroundings.home, file)), file);
     } catch (error) {
-      if (error instanceof EncodingError || error instanceof LimitError) throw refusal(error.line, error.message);
+      if (hasCode(error, 'ENCODING_UNKNOWN', 'INPUT_TOO_LARGE')) throw refusal(error.details.line!, error.message);
       throw refusal(1, `cannot be read: ${(error as Error).message}`);
     }
   }
@@ -93,7 +92,8 @@ export class ScenarioLoader {
     }
     found.sort((a, b) => a.line - b.line || a.column - b.column);
     const [only] = checked;
-    if (only === undefined || found.some(({ severity }) => severity === 'error')) throw new ScenarioError(found);
+    if (only === undefined || found.some(({ severity }) => severity === 'error'))
+      throw problemsError('SCENARIO_INVALID', found);
     return { scenario: only.scenario, manifest: only.manifest, home: this.#surroundings.home, file, warnings: found };
   }
 

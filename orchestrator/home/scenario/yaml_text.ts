@@ -25,7 +25,7 @@ export function readYamlText(path: string): string {
   return readText(path, YAML_LIMITS.scenario.bytes);
 }
 
-/** Offsets are those of the text as given. @throws LimitError */
+/** Offsets are those of the text as given. @throws INPUT_TOO_LARGE */
 export function parseYamlText(text: string): YamlText {
   const plain = typed(text);
   const { documents, lines, aliases } = parseYaml(plain, YAML_LIMITS.scenario, { uniqueKeys: true, merge: true });

@@ -1,9 +1,11 @@
 /** A real Alertmanager between the Prometheus of a run and a receiver on this machine. */
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
 import { within } from '../../../kit/within.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { Notification, PagingRecord } from '../../model/paging.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { Child } from '../process/child.ts';
@@ -12,7 +14,7 @@ import { listeningUrl } from '../prometheus/server.ts';
 import { AlertBook, type AlertGroup } from './alert_book.ts';
 import { type Ask, findInhibitors, type InhibitRule, readInhibitRules } from './inhibitors.ts';
 import { type Receiver, startReceiver } from './receiver.ts';
-import { type Routes, RoutesError, rehearsalOf } from './routes.ts';
+import { type Routes, rehearsalOf, routesError } from './routes.ts';
 
 export interface RehearsalOptions {
   readonly binary: string;
@@ -44,7 +46,7 @@ export class Rehearsal {
     this.#book = new AlertBook(options.routes);
   }
 
-  /** Call `stop` even if it rejects. @returns Alertmanager's URL @throws RoutesError */
+  /** Call `stop` even if it rejects. @returns Alertmanager's URL @throws ROUTES_INVALID */
   async start(): Promise<string> {
     const { binary, routes, registry, onNotification } = this.#options;
     this.#receiver = await startReceiver((notification, fingerprint) => {
@@ -123,11 +125,10 @@ export class Rehearsal {
       await delay(20, undefined, { signal });
     }
     const [, refusal] = /Loading configuration file failed.* err="(.*)"$/m.exec(child.logTail(50)) ?? [];
-    if (refusal === undefined)
-      throw Object.assign(new Error(`Alertmanager did not start: see ${LOG}`), { code: 'PROCESS_START' });
+    if (refusal === undefined) throw new GamedayError('PROCESS_START', `Alertmanager did not start: see ${LOG}`);
     // Its line numbers are those of the rehearsal's copy.
     const reason = refusal.replaceAll(/\\n *(line \d+: )?/g, ' ').replaceAll('\\"', '"');
-    throw new RoutesError(routes.file, `Alertmanager refuses it: ${reason}`);
+    throw routesError(routes.file, `Alertmanager refuses it: ${reason}`);
   }
 
   /** Alertmanager does not list an alert that has ended, so it is asked all the time. */

@@ -1,9 +1,11 @@
 /** An Alertmanager configuration, and its form for a rehearsal, in which nobody is notified but a receiver on this machine. */
+
 import { stringify } from 'yaml';
 import { messageOf } from '../../../kit/errors.ts';
 import { readText } from '../../files/read_text.ts';
-import { LimitError, parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
+import { parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
 import { parseDuration } from '../../model/duration.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -13,29 +15,25 @@ export interface Routes {
   readonly configuration: Fields & { readonly route: Fields; readonly receivers: readonly Fields[] };
 }
 
-export class RoutesError extends Error {
-  readonly code = 'ROUTES_INVALID';
-  constructor(file: string, reason: string) {
-    super(`${file}: ${reason}`);
-    this.name = 'RoutesError';
-  }
+export function routesError(file: string, reason: string): GamedayError {
+  return new GamedayError('ROUTES_INVALID', `${file}: ${reason}`);
 }
 
-/** Only what a rehearsal changes is checked here; Alertmanager checks the rest. @throws RoutesError */
+/** Only what a rehearsal changes is checked here; Alertmanager checks the rest. @throws ROUTES_INVALID */
 export function readRoutes(file: string): Routes {
   let found: unknown;
   try {
     found = contentOf(readText(file, YAML_LIMITS.rules.bytes));
   } catch (error) {
-    if (error instanceof LimitError) throw new RoutesError(`${file}:${error.line}`, error.message);
-    throw new RoutesError(file, (error as NodeJS.ErrnoException).code === 'ENOENT' ? 'no such file' : messageOf(error));
+    if (hasCode(error, 'INPUT_TOO_LARGE')) throw routesError(`${file}:${error.details.line!}`, error.message);
+    throw routesError(file, (error as NodeJS.ErrnoException).code === 'ENOENT' ? 'no such file' : messageOf(error));
   }
   if (!isFields(found) || !isFields(found.route) || !Array.isArray(found.receivers) || !found.receivers.every(isFields))
-    throw new RoutesError(file, 'expected an Alertmanager configuration with `route` and `receivers`');
+    throw routesError(file, 'expected an Alertmanager configuration with `route` and `receivers`');
   for (const { name, ...integrations } of found.receivers)
     for (const [field, value] of Object.entries(integrations))
       if (field.endsWith('_configs') && value !== null && !Array.isArray(value))
-        throw new RoutesError(file, `\`${field}\` of the receiver "${name}" must be a list`);
+        throw routesError(file, `\`${field}\` of the receiver "${name}" must be a list`);
   return { file, configuration: { ...found, route: found.route, receivers: found.receivers } };
 }
 

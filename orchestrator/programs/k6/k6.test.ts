@@ -1,7 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
+import { GamedayError } from '../../model/error.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { loadEnvironment } from './environment.ts';
-import { foundWanting, LoadError } from './k6.ts';
+import { foundWanting } from './k6.ts';
 
 describe("k6's exit code", () => {
   test.each([
@@ -13,7 +14,7 @@ describe("k6's exit code", () => {
   );
 
   test.each([1, 97, 104, 105, 107, 108, 109])('%d: k6 could not do its work', (code) => {
-    expect(() => foundWanting({ code, signal: null }, 'line 3: no such thing')).toThrow(LoadError);
+    expect(() => foundWanting({ code, signal: null }, 'line 3: no such thing')).toThrow(GamedayError);
     expect(() => foundWanting({ code, signal: null }, 'line 3: no such thing')).toThrow(
       `k6 exited with code ${code}; the end of its log:\nline 3: no such thing`,
     );

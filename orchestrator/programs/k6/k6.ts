@@ -1,8 +1,10 @@
 /** Runs k6 on one load script and follows it by its REST API. */
+
 import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { GamedayError } from '../../model/error.ts';
 import type { ExitStatus } from '../../run/cluster/types.ts';
 import type { Child, ChildOptions } from '../process/child.ts';
 import { k6Environment } from './k6_environment.ts';
@@ -37,17 +39,6 @@ export interface LoadProgress {
   readonly failed: number;
 }
 
-/** k6 could not do its work: the exit code is not 0 and says nothing about the system under test. */
-export class LoadError extends Error {
-  readonly code = 'LOAD_FAILED';
-  readonly exitCode: number | null;
-  constructor(message: string, exitCode: number | null) {
-    super(message);
-    this.name = 'LoadError';
-    this.exitCode = exitCode;
-  }
-}
-
 /** From k6's `errext/exitcodes`: the load ran, and a threshold or the script itself (`exec.test.fail()`) found the system wanting. */
 const FOUND_WANTING = new Set([99, 110]);
 /** Names the Prometheus that receives what k6 measures; without it k6 has its summary only. */
@@ -62,12 +53,12 @@ const POLL_MS = 25;
 const ANSWER_TIMEOUT_MS = 1000;
 const COLLECTION_TIMEOUT_MS = 30_000;
 
-/** True when k6 did its work and found the system wanting; false when it found nothing; throws `LoadError` otherwise. */
+/** True when k6 did its work and found the system wanting; false when it found nothing; throws `LOAD_FAILED` otherwise. */
 export function foundWanting(status: ExitStatus, logTail: string): boolean {
   if (status.code === 0) return false;
   if (status.code !== null && FOUND_WANTING.has(status.code)) return true;
   const how = status.signal ? `was ended by ${status.signal}` : `exited with code ${status.code}`;
-  throw new LoadError(`k6 ${how}; the end of its log:\n${logTail}`, status.code);
+  throw new GamedayError('LOAD_FAILED', `k6 ${how}; the end of its log:\n${logTail}`);
 }
 
 type K6Process = Pick<Child, 'status' | 'exited' | 'signal' | 'stop'>;
@@ -113,7 +104,7 @@ export class K6 {
   }
 
   /**
-   * Resolves with the time (epoch ms) at which iterations began; rejects with `LoadError` when k6 ends before.
+   * Resolves with the time (epoch ms) at which iterations began; rejects with `LOAD_FAILED` when k6 ends before.
    * @param onSetup called whenever k6 is seen in the script's setup()
    */
   async running(signal: AbortSignal, onSetup?: () => void): Promise<number> {
@@ -122,9 +113,9 @@ export class K6 {
       signal.throwIfAborted();
       if (this.#child.status) {
         foundWanting(this.#child.status, this.logTail());
-        throw new LoadError(
+        throw new GamedayError(
+          'LOAD_FAILED',
           'k6 ended at once: the script has no load. Let it export `options` with what `loadOptions` returns, as loadtests/README.md shows',
-          this.#child.status.code,
         );
       }
       const status = await this.#status();
@@ -135,9 +126,9 @@ export class K6 {
         onSetup?.();
       }
       if (performance.now() > deadline) {
-        throw new LoadError(
+        throw new GamedayError(
+          'LOAD_FAILED',
           `k6 has not initialised the script after ${INIT_TIMEOUT_MS / 60_000} minutes: move slow work from its top level into setup(). The end of its log:\n${this.logTail()}`,
-          null,
         );
       }
       await delay(POLL_MS);

@@ -1,9 +1,10 @@
 /** Gives k6 a core of its own, with Linux' `taskset`: beyond the peak it would otherwise take the time that the system needs. */
+
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
+import { GamedayError } from '../../model/error.ts';
 import type { ChildOptions } from '../process/child.ts';
-import { LoadError } from './k6.ts';
 
 export interface CoreSplit {
   readonly load: number;
@@ -21,7 +22,7 @@ export function splitCores(status = ownStatus()): CoreSplit | undefined {
   return cores.length < 2 ? undefined : { load: cores.at(-1)!, others: cores.slice(0, -1) };
 }
 
-/** Moves these processes off the last core. @returns how to start k6 on it, or as it is where no core can be set aside @throws LoadError */
+/** Moves these processes off the last core. @returns how to start k6 on it, or as it is where no core can be set aside @throws LOAD_FAILED */
 export async function onOwnCore(k6: ChildOptions, pids: readonly number[], status?: string): Promise<ChildOptions> {
   const split = splitCores(status);
   if (split === undefined) return k6;
@@ -33,8 +34,12 @@ export async function onOwnCore(k6: ChildOptions, pids: readonly number[], statu
       split.others.join(),
       String(pid),
     ]).catch((error: NodeJS.ErrnoException) => {
-      if (error.code === 'ENOENT') throw new LoadError('`own_core` needs taskset: install util-linux', null);
-      throw new LoadError(`process ${pid} could not be moved off the core of k6: ${error.message.trim()}`, null);
+      if (error.code === 'ENOENT')
+        throw new GamedayError('LOAD_FAILED', '`own_core` needs taskset: install util-linux');
+      throw new GamedayError(
+        'LOAD_FAILED',
+        `process ${pid} could not be moved off the core of k6: ${error.message.trim()}`,
+      );
     });
   return {
     ...k6,

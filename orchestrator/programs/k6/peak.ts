@@ -1,6 +1,6 @@
 /** Finds the most operations a second that a system serves: steady loads that double until one is too much twice, then two in between. */
+import { GamedayError } from '../../model/error.ts';
 import { type PeakRecord, type PeakStep, speedRatio } from '../../model/peak.ts';
-import { LoadError } from './k6.ts';
 
 /** A step of which less is served is beyond the peak. */
 const SERVED_MIN = 0.95;
@@ -10,7 +10,7 @@ const BISECTIONS = 2;
 
 /**
  * @param offer makes a steady load of so many operations a second
- * @throws LoadError if no step was too much for the system, or it served nothing
+ * @throws LOAD_FAILED if no step was too much for the system, or it served nothing
  */
 export async function findPeak(firstRate: number, offer: (rate: number) => Promise<PeakStep>): Promise<PeakRecord> {
   const steps: PeakStep[] = [];
@@ -47,6 +47,6 @@ function peakOf(steps: readonly PeakStep[]): PeakRecord {
   return { perSecond: Math.round(Math.max(...rates)), speed, steps };
 }
 
-function notFound(why: string): LoadError {
-  return new LoadError(`no peak was found: ${why}`, null);
+function notFound(why: string): GamedayError {
+  return new GamedayError('LOAD_FAILED', `no peak was found: ${why}`);
 }

@@ -1,7 +1,9 @@
 /** Child processes: each the leader of a process group of its own, registered, its output in a log file. */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, fstatSync, openSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import { GamedayError } from '../../model/error.ts';
 import type { ExitStatus } from '../../run/cluster/types.ts';
 import { ENDED_AT_ONCE, identify } from './identity.ts';
 import { tailOf } from './log_cause.ts';
@@ -25,21 +27,15 @@ export interface ChildOptions {
   readonly mark?: string;
 }
 
-/** The process could not even be created. */
-export class ChildStartError extends Error {
-  readonly code = 'PROCESS_START';
-  constructor({ name, command, workingDirectory }: ChildOptions, cause: NodeJS.ErrnoException) {
-    const why =
-      cause.code === 'ENOENT'
-        ? existsSync(workingDirectory)
-          ? `"${command}" was not found: install it, or correct the command`
-          : `the directory ${workingDirectory} does not exist`
-        : cause.code === 'EACCES'
-          ? `"${command}" is not executable`
-          : cause.message;
-    super(`cannot start ${name}: ${why}`, { cause });
-    this.name = 'ChildStartError';
-  }
+/** The error for a process that could not be created. */
+function startError({ name, command, workingDirectory }: ChildOptions, cause: NodeJS.ErrnoException): GamedayError {
+  let why = cause.message;
+  if (cause.code === 'EACCES') why = `"${command}" is not executable`;
+  if (cause.code === 'ENOENT')
+    why = existsSync(workingDirectory)
+      ? `"${command}" was not found: install it, or correct the command`
+      : `the directory ${workingDirectory} does not exist`;
+  return new GamedayError('PROCESS_START', `cannot start ${name}: ${why}`, { cause });
 }
 
 /** Where in a file the output of a process begins; before it is that of earlier ones. */
@@ -100,7 +96,7 @@ export class Child {
       });
       await new Promise<void>((resolve, reject) => {
         child.once('spawn', resolve);
-        child.once('error', (error) => reject(new ChildStartError(options, error)));
+        child.once('error', (error) => reject(startError(options, error)));
       });
       const { pid } = child;
       if (pid === undefined) throw new Error(`${options.name} has no process id`);

@@ -1,8 +1,9 @@
 /** Prometheus' HTTP API, as far as the orchestrator uses it. https://prometheus.io/docs/prometheus/latest/querying/api/ */
+
 import { Agent, request } from 'undici';
+import { GamedayError } from '../../model/error.ts';
 import type { Grid } from '../../verdict/alert_state.ts';
 import { tlsMistake } from '../trust.ts';
-import { VerdictError } from './errors.ts';
 
 /** A bucket of a native histogram: which ends are included (0 `(]`, 1 `[)`, 2 `()`, 3 `[]`), its edges and its count. */
 export type HistogramBucket = readonly [inclusion: number, left: string, right: string, count: string];
@@ -55,7 +56,7 @@ interface RawSeries {
 const STEPS_MAX = 10_000;
 
 /**
- * Errors are VerdictError QUERY_FAILED, QUERY_TIMEOUT, PROMETHEUS_UNREACHABLE, TSDB_CORRUPT; of a Prometheus that is not our own also
+ * Errors are GamedayError QUERY_FAILED, QUERY_TIMEOUT, PROMETHEUS_UNREACHABLE, TSDB_CORRUPT; of a Prometheus that is not our own also
  * PROMETHEUS_FOREIGN (something else answers), PROMETHEUS_REFUSED (401, 403), PROMETHEUS_TLS and QUERY_PARTIAL. None shows what `headers` say.
  */
 /** As `/api/v1/targets` has it. */
@@ -180,7 +181,7 @@ export class PromApi {
     };
     const { status, text } = await this.#send('write', 'POST', headers, body);
     if (status >= 300)
-      throw new VerdictError('QUERY_FAILED', `Prometheus refused recomputed samples (${status}): ${text.trim()}`);
+      throw new GamedayError('QUERY_FAILED', `Prometheus refused recomputed samples (${status}): ${text.trim()}`);
   }
 
   #post<T>(path: string, body: Record<string, string>): Promise<T> {
@@ -210,34 +211,34 @@ export class PromApi {
     }
     const error = answer.error ?? '';
     if (/cannot populate chunk|checksum mismatch|corrupt/.test(error))
-      throw new VerdictError('TSDB_CORRUPT', `the stored series are damaged: ${error} (run the scenario again)`);
+      throw new GamedayError('TSDB_CORRUPT', `the stored series are damaged: ${error} (run the scenario again)`);
     const code = answer.errorType === 'timeout' ? 'QUERY_TIMEOUT' : 'QUERY_FAILED';
-    throw new VerdictError(code, `${form?.get('query') ?? path}: ${error || `status ${status}`}`);
+    throw new GamedayError(code, `${form?.get('query') ?? path}: ${error || `status ${status}`}`);
   }
 
-  #partial(warnings: readonly string[]): VerdictError {
-    return new VerdictError(
+  #partial(warnings: readonly string[]): GamedayError {
+    return new GamedayError(
       'QUERY_PARTIAL',
       `Prometheus at ${this.#url} answers with a warning, so series may be missing from what it says: ${warnings.join('; ').slice(0, 300)}`,
     );
   }
 
-  #refused(status: number): VerdictError {
+  #refused(status: number): GamedayError {
     const why = status === 401 ? 'it requires credentials' : 'these credentials have no permission';
-    return new VerdictError('PROMETHEUS_REFUSED', `Prometheus at ${this.#url} refuses (status ${status}): ${why}`);
+    return new GamedayError('PROMETHEUS_REFUSED', `Prometheus at ${this.#url} refuses (status ${status}): ${why}`);
   }
 
-  #foreign(path: string, status: number, text: string): VerdictError {
+  #foreign(path: string, status: number, text: string): GamedayError {
     const beginning = text.replaceAll(/\s+/g, ' ').trim().slice(0, 80);
     const what = beginning === '' ? 'nothing more' : `\`${beginning}\``;
-    return new VerdictError(
+    return new GamedayError(
       'PROMETHEUS_FOREIGN',
       `${this.#url} does not look like a Prometheus: /api/v1/${path} answered with status ${status} and ${what} instead of JSON. If it has a path prefix, add it to the URL`,
     );
   }
 
-  #unavailable(status: number): VerdictError {
-    return new VerdictError(
+  #unavailable(status: number): GamedayError {
+    return new GamedayError(
       'PROMETHEUS_UNREACHABLE',
       `Prometheus at ${this.#url} is starting or stopping (status ${status}): see its log`,
     );
@@ -264,14 +265,14 @@ export class PromApi {
       const { code = '', message = String(cause) } = cause as NodeJS.ErrnoException;
       const mistake = tlsMistake(cause);
       if (mistake !== undefined)
-        throw new VerdictError('PROMETHEUS_TLS', `cannot connect to ${this.#url} with TLS: ${mistake}`, { cause });
+        throw new GamedayError('PROMETHEUS_TLS', `cannot connect to ${this.#url} with TLS: ${mistake}`, { cause });
       if (/TIMEOUT|TIMEDOUT/.test(code))
-        throw new VerdictError(
+        throw new GamedayError(
           'QUERY_TIMEOUT',
           `Prometheus at ${this.#url} did not answer ${path} in ${this.#timeoutMs} ms`,
           { cause },
         );
-      throw new VerdictError('PROMETHEUS_UNREACHABLE', `no answer from Prometheus at ${this.#url}: ${message}`, {
+      throw new GamedayError('PROMETHEUS_UNREACHABLE', `no answer from Prometheus at ${this.#url}: ${message}`, {
         cause,
       });
     }

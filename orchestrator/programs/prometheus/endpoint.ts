@@ -1,15 +1,7 @@
 /**
  * The address of the user's own Prometheus, and the credentials for it. They are kept apart, so that the address can be shown.
  */
-
-/** An address that is none. */
-export class EndpointError extends Error {
-  readonly code = 'USAGE';
-  constructor(message: string) {
-    super(message);
-    this.name = 'EndpointError';
-  }
-}
+import { GamedayError } from '../../model/error.ts';
 
 export type Credentials =
   | { readonly kind: 'bearer'; readonly token: string }
@@ -25,7 +17,7 @@ export interface Endpoint {
 
 /**
  * Reads `http://user:password@host:9090/prefix`. Credentials of the URL go before those of the environment: `<variable>_TOKEN`, or
- * `<variable>_USER` with `<variable>_PASSWORD`. Throws EndpointError; its message shows nothing of the URL, which may hold a password.
+ * `<variable>_USER` with `<variable>_PASSWORD`. Throws USAGE; its message shows nothing of the URL, which may hold a password.
  *
  * @param flag as a person wrote it, for messages: `--prometheus`
  * @param variable the beginning of the variables' names: `GAMEDAY_PROMETHEUS`
@@ -38,7 +30,7 @@ export function parseEndpoint(
 ): Endpoint {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null || (url.protocol !== 'http:' && url.protocol !== 'https:') || url.hostname === '')
-    throw new EndpointError(`${flag} needs a URL such as http://127.0.0.1:9090 or https://host/prefix`);
+    throw new GamedayError('USAGE', `${flag} needs a URL such as http://127.0.0.1:9090 or https://host/prefix`);
   const credentials = credentialsOf(url, flag) ?? credentialsFrom(environment, variable);
   url.username = '';
   url.password = '';
@@ -52,7 +44,10 @@ function credentialsOf({ username, password }: URL, flag: string): Credentials |
   try {
     return { kind: 'basic', user: decodeURIComponent(username), password: decodeURIComponent(password) };
   } catch {
-    throw new EndpointError(`${flag}: the user or password in the URL must be percent-encoded: % as %25, @ as %40`);
+    throw new GamedayError(
+      'USAGE',
+      `${flag}: the user or password in the URL must be percent-encoded: % as %25, @ as %40`,
+    );
   }
 }
 

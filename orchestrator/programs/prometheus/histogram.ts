@@ -1,7 +1,7 @@
 /** Turns a native histogram of a query's answer back into the one that was stored, for a recording rule that yields histograms. */
+import { GamedayError } from '../../model/error.ts';
 import type { HistogramBucket, NativeHistogram } from './api.ts';
 import { parseValue } from './api.ts';
-import { VerdictError } from './errors.ts';
 
 interface BucketSpan {
   readonly offset: number;
@@ -27,7 +27,7 @@ const SCHEMA_MIN = -4;
 /** Prometheus' default width of the zero bucket, for a histogram that shows none. */
 const ZERO_THRESHOLD = 2 ** -128;
 
-/** Throws VerdictError RESULT_UNSUPPORTED for buckets of other than exponential widths. */
+/** Throws GamedayError RESULT_UNSUPPORTED for buckets of other than exponential widths. */
 export function exponentialHistogram(histogram: NativeHistogram): ExponentialHistogram {
   const buckets = (histogram.buckets ?? []).map(parseBucket);
   const zero = buckets.find((bucket) => bucket.zero);
@@ -73,7 +73,7 @@ function schemaOf(buckets: readonly Bucket[]): number {
   const schema = Math.round(exact);
   const exponential = Math.abs(exact - schema) < 0.01 && buckets.every((bucket) => isEdge(bucket.near, schema));
   if (exponential && schema >= SCHEMA_MIN && schema <= SCHEMA_MAX) return schema;
-  throw new VerdictError(
+  throw new GamedayError(
     'RESULT_UNSUPPORTED',
     `a recording rule yields a histogram with a bucket from ${first.near} to ${first.far}: only exponential native histograms can be recomputed; record the quantile instead`,
   );

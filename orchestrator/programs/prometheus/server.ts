@@ -1,11 +1,12 @@
 /** Starts and stops a real Prometheus: one that watches a run, or one that judges what a run has stored. */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { GamedayError } from '../../model/error.ts';
 import { PromApi } from './api.ts';
-import { VerdictError } from './errors.ts';
 
 export interface PrometheusOptions {
   /** Path of the executable. */
@@ -77,7 +78,7 @@ function commandLine(options: PrometheusOptions): string[] {
 
 /**
  * Starts Prometheus and waits until it serves. The process gets a session of its own, so that Ctrl-C in a terminal reaches only the
- * orchestrator, which stops it in order. Throws VerdictError PORT_IN_USE, PROMETHEUS_NOT_STARTED, TSDB_CORRUPT or ABORTED.
+ * orchestrator, which stops it in order. Throws GamedayError PORT_IN_USE, PROMETHEUS_NOT_STARTED, TSDB_CORRUPT or ABORTED.
  */
 export async function startPrometheus(options: PrometheusOptions): Promise<Prometheus> {
   options.signal?.throwIfAborted();
@@ -131,12 +132,12 @@ class PrometheusProcess {
     const deadline = performance.now() + (options.readyTimeoutMs ?? 30_000);
     let url: string | null = null;
     for (;;) {
-      if (options.signal?.aborted === true) throw new VerdictError('ABORTED', 'stopped while Prometheus was starting');
+      if (options.signal?.aborted === true) throw new GamedayError('ABORTED', 'stopped while Prometheus was starting');
       if (this.hasEnded) throw await this.#startFailure(options);
       url ??= listeningUrl(await readFile(options.logFile, 'utf8'));
       if (url !== null && (await answers(`${url}/-/ready`))) return url;
       if (performance.now() > deadline) {
-        throw new VerdictError('PROMETHEUS_NOT_STARTED', `Prometheus was not ready in time: see ${options.logFile}`);
+        throw new GamedayError('PROMETHEUS_NOT_STARTED', `Prometheus was not ready in time: see ${options.logFile}`);
       }
       await delay(15);
     }
@@ -159,22 +160,22 @@ class PrometheusProcess {
     return this.#failure !== null || this.#child.exitCode !== null || this.#child.signalCode !== null;
   }
 
-  async #startFailure(options: PrometheusOptions): Promise<VerdictError> {
+  async #startFailure(options: PrometheusOptions): Promise<GamedayError> {
     if (this.#failure !== null) {
-      return new VerdictError(
+      return new GamedayError(
         'PROMETHEUS_NOT_STARTED',
         `cannot run ${options.binary}: ${this.#failure.message} (\`gameday doctor\` shows the tools)`,
       );
     }
     const log = await readFile(options.logFile, 'utf8');
     if (/address already in use/.test(log)) {
-      return new VerdictError(
+      return new GamedayError(
         'PORT_IN_USE',
         `port ${options.port} on 127.0.0.1 is taken: stop what listens there, or leave the port out to get a free one`,
       );
     }
     if (/lock DB directory/.test(log)) {
-      return new VerdictError(
+      return new GamedayError(
         'PROMETHEUS_NOT_STARTED',
         `another Prometheus has ${options.directory} open: stop it first (\`gameday down --all\`)`,
       );
@@ -191,7 +192,7 @@ class PrometheusProcess {
     const what = corrupt
       ? `the stored data in ${options.directory} cannot be opened`
       : `Prometheus ended with code ${this.#child.exitCode ?? this.#child.signalCode}`;
-    return new VerdictError(
+    return new GamedayError(
       corrupt ? 'TSDB_CORRUPT' : 'PROMETHEUS_NOT_STARTED',
       `${what}: ${last} (log: ${options.logFile})`,
     );

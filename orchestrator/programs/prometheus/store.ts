@@ -1,8 +1,9 @@
 /** The time series a run has stored: checked, and cloned, so that judging leaves them as they are. */
+
 import { constants } from 'node:fs';
 import { copyFile, link, mkdir, mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { VerdictError } from './errors.ts';
+import { GamedayError } from '../../model/error.ts';
 
 /** Names of TSDB blocks are ULIDs. */
 const BLOCK = /^[0-9A-HJKMNP-TV-Z]{26}$/;
@@ -14,7 +15,7 @@ const OF_THE_PROCESS = new Set(['lock', 'queries.active']);
 export async function checkStore(directory: string): Promise<void> {
   const names = await readdir(directory).catch(() => null);
   if (names === null) {
-    throw new VerdictError(
+    throw new GamedayError(
       'TSDB_MISSING',
       `there are no stored series at ${directory}: the run was ended before Prometheus started, or its directory was cleaned; run the scenario again`,
     );
@@ -22,7 +23,7 @@ export async function checkStore(directory: string): Promise<void> {
   const segments = names.includes('wal') ? await readdir(join(directory, 'wal')) : [];
   const sizes = await Promise.all(segments.map(async (segment) => (await stat(join(directory, 'wal', segment))).size));
   if (names.some((name) => BLOCK.test(name)) || sizes.some((size) => size > 0)) return;
-  throw new VerdictError(
+  throw new GamedayError(
     'TSDB_MISSING',
     `${directory} holds no samples (no block, and an empty write-ahead log): run the scenario again`,
   );
@@ -38,7 +39,7 @@ export async function cloneStore(directory: string): Promise<{ readonly path: st
     await cloneTree(directory, join(path, 'tsdb'), false);
   } catch (cause) {
     await rm(path, { recursive: true, force: true });
-    throw new VerdictError('TSDB_CORRUPT', `cannot copy the stored series of ${directory}: ${String(cause)}`, {
+    throw new GamedayError('TSDB_CORRUPT', `cannot copy the stored series of ${directory}: ${String(cause)}`, {
       cause,
     });
   }
@@ -80,7 +81,7 @@ export async function checkUndamaged(logFile: string, directory: string): Promis
     .split('\n')
     .find((each) => /level=(?:WARN|ERROR)/.test(each) && DAMAGE.test(each) && !HARMLESS.test(each));
   if (line === undefined) return;
-  throw new VerdictError(
+  throw new GamedayError(
     'TSDB_CORRUPT',
     `the stored series of ${directory} are damaged, part of the run is lost: ${line.replace(/^.*?msg=/, '')} (run the scenario again)`,
   );

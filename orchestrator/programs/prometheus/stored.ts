@@ -25,7 +25,7 @@ export interface StoredSeries {
 }
 
 /**
- * Starts a Prometheus on a clone of the run's series, which neither scrapes nor evaluates rules. Throws VerdictError when the series
+ * Starts a Prometheus on a clone of the run's series, which neither scrapes nor evaluates rules. Throws GamedayError when the series
  * are missing or damaged, or Prometheus does not start; then neither process nor clone is left.
  */
 export async function openStoredSeries(options: StoredOptions): Promise<StoredSeries> {

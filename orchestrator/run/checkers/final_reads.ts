@@ -2,13 +2,15 @@
  * Everything that is stored once the load is over and all faults are healed. Where nothing else says that the nodes hold the same, each of them is
  * read: one that has lost a write may stand beside one that has it.
  */
+
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemCheckers } from '../../../kit/system.ts';
 import { within } from '../../../kit/within.ts';
-import { ManifestAnswerError } from '../../home/manifest/answer.ts';
+import { wrongAnswer } from '../../home/manifest/answer.ts';
 import type { DurabilityResult, Operation } from '../../model/checkers.ts';
+import { hasCode } from '../../model/error.ts';
 import { FINAL_READER, RUN_FILES } from '../../model/record.ts';
 import { type History, operationAt } from '../../verdict/checkers/history.ts';
 import { MODELS } from '../../verdict/checkers/models.ts';
@@ -76,7 +78,7 @@ async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
   const states = read.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
   const failed = read.find((each) => each.status === 'rejected');
   if (failed !== undefined && MODELS[checkers.model].isReadEverywhere) throw failed.reason;
-  if (states.length === 0 || failed?.reason instanceof ManifestAnswerError) throw failed!.reason;
+  if (states.length === 0 || hasCode(failed?.reason, 'MANIFEST_ANSWER')) throw failed!.reason;
   return states;
 }
 
@@ -87,7 +89,7 @@ async function readOne(node: ReadNode, timeoutMs: number, options: FinalReadsOpt
   const limited = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
   const read = async () => {
     for await (const entry of checkers.readAll(node.url, limited)) {
-      if (!isEntry(entry)) throw new ManifestAnswerError('checkers.readAll', '{ key: text, value: text }', entry);
+      if (!isEntry(entry)) throw wrongAnswer('checkers.readAll', '{ key: text, value: text }', entry);
       entries.set(entry.key, MODELS[checkers.model].withValue?.(entries.get(entry.key), entry.value) ?? entry.value);
     }
   };

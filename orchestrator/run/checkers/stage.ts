@@ -10,8 +10,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../kit/errors.ts';
 import type { SystemCheckers, SystemManifest } from '../../../kit/system.ts';
 import { within } from '../../../kit/within.ts';
-import { ManifestAnswerError } from '../../home/manifest/answer.ts';
+import { wrongAnswer } from '../../home/manifest/answer.ts';
 import type { CheckersRecord, NodeState, StateComparison } from '../../model/checkers.ts';
+import { hasCode } from '../../model/error.ts';
 import { CHECKERS, type CheckerName, FINAL_READER, type RunRecord } from '../../model/record.ts';
 import { answered } from '../../verdict/checkers/answered.ts';
 import type { History } from '../../verdict/checkers/history.ts';
@@ -196,12 +197,12 @@ class CheckersStage {
     const { nodes, checkers, signal } = this.#options;
     const asked = nodes.map(async ({ index: node, url }) => {
       const state = await within(STATE_MS_MAX, '`checkers.state`', () => checkers.state!(url, signal), signal);
-      if (!isState(state)) throw new ManifestAnswerError('checkers.state', STATE, state);
+      if (!isState(state)) throw wrongAnswer('checkers.state', STATE, state);
       return { node, index: state.appliedIndex, hash: state.hash };
     });
     const states = await Promise.allSettled(asked);
     for (const state of states)
-      if (state.status === 'rejected' && state.reason instanceof ManifestAnswerError) throw state.reason;
+      if (state.status === 'rejected' && hasCode(state.reason, 'MANIFEST_ANSWER')) throw state.reason;
     return states.flatMap((state) => (state.status === 'fulfilled' ? [state.value] : []));
   }
 

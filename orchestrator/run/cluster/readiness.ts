@@ -1,19 +1,10 @@
 /** Waits until nodes can serve, and says why they cannot. */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemManifest } from '../../../kit/system.ts';
+import { GamedayError } from '../../model/error.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';
 import type { ClusterNode, ReadyOptions } from './types.ts';
-
-/** The cluster did not come up. */
-export class ClusterStartError extends Error {
-  readonly code = 'CLUSTER_START';
-  readonly portTaken: boolean;
-  constructor(message: string, portTaken = false) {
-    super(message);
-    this.name = 'ClusterStartError';
-    this.portTaken = portTaken;
-  }
-}
 
 const READY_SECONDS = 30;
 const POLL_MS = 50;
@@ -31,7 +22,7 @@ export function readyTimeoutMs({ readyWithinSeconds = READY_SECONDS }: SystemMan
 
 /**
  * @param advice on what to do about nodes that do not answer in time
- * @throws ClusterStartError
+ * @throws CLUSTER_START
  */
 export async function waitUntilReady(
   nodes: readonly ClusterNode[],
@@ -56,11 +47,12 @@ export async function waitUntilReady(
   }
 }
 
-/** @throws ClusterStartError when the command of a node has left its server in the background */
+/** @throws CLUSTER_START when the command of a node has left its server in the background */
 export function assertInForeground(nodes: readonly ClusterNode[]): void {
   const node = nodes.find(({ isInBackground }) => isInBackground);
   if (node === undefined) return;
-  throw new ClusterStartError(
+  throw new GamedayError(
+    'CLUSTER_START',
     `${node.name} put itself into the background: its command exited with code 0 and left a server running. ${FOREGROUND_ADVICE}`,
   );
 }
@@ -71,22 +63,24 @@ export async function staysInForeground(nodes: readonly ClusterNode[]): Promise<
   assertInForeground(nodes);
 }
 
-function deadNode(node: ClusterNode): ClusterStartError {
+function deadNode(node: ClusterNode): GamedayError {
   const status = node.exitStatus;
   const how = status?.signal ? `was ended by ${status.signal}` : `exited with code ${status?.code}`;
   const hint = status?.code === 0 ? `\n  Does it put itself into the background? ${FOREGROUND_ADVICE}` : '';
   const message = `${node.name} ${how} before it was ready${causeOf(node)}${hint}`;
-  return new ClusterStartError(message, /EADDRINUSE|address already in use/i.test(node.logTail(LOG_LINES)));
+  const isPortTaken = /EADDRINUSE|address already in use/i.test(node.logTail(LOG_LINES));
+  return new GamedayError('CLUSTER_START', message, { reason: isPortTaken ? 'EADDRINUSE' : undefined });
 }
 
-async function notReady(nodes: readonly ClusterNode[], timeoutMs: number, advice: string): Promise<ClusterStartError> {
+async function notReady(nodes: readonly ClusterNode[], timeoutMs: number, advice: string): Promise<GamedayError> {
   const answers = await Promise.all(nodes.map((node) => node.readiness()));
   const lacking = nodes.flatMap((node, index) => {
     const answer = answers[index]!;
     return answer === true ? [] : [`${node.name}: ${answer}${causeOf(node)}`];
   });
   const ready = answers.length - lacking.length;
-  return new ClusterStartError(
+  return new GamedayError(
+    'CLUSTER_START',
     `${ready} of ${answers.length} nodes are ready after ${timeoutMs / 1000} s${advice}\n${lacking.join('\n')}`,
   );
 }

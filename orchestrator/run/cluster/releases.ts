@@ -1,21 +1,14 @@
 /** Which version each node says it is, and whether those may be tested together. */
+
 import { satisfies, valid } from 'semver';
 import { messageOf } from '../../../kit/errors.ts';
 import type { SystemRelease } from '../../../kit/system.ts';
 import { within } from '../../../kit/within.ts';
+import { GamedayError } from '../../model/error.ts';
 
 const RELEASE_MS = 10_000;
 
-/** Nodes that are not of one version, or not of one that the manifest accepts. */
-export class ReleaseError extends Error {
-  readonly code = 'RELEASE_MISMATCH';
-  constructor(message: string) {
-    super(message);
-    this.name = 'ReleaseError';
-  }
-}
-
-/** The one version of all nodes. @throws ReleaseError, which names each node's */
+/** The one version of all nodes. @throws RELEASE_MISMATCH, which names each node's */
 export async function releaseOf(
   nodes: readonly { readonly index: number; readonly url: string }[],
   release: SystemRelease,
@@ -26,7 +19,10 @@ export async function releaseOf(
       const version = await within(RELEASE_MS, '`release.of`', () => release.of(url), signal).catch(
         (error: unknown) => {
           signal?.throwIfAborted();
-          throw new ReleaseError(`cannot read the version of node ${index} (${url}): ${messageOf(error)}`);
+          throw new GamedayError(
+            'RELEASE_MISMATCH',
+            `cannot read the version of node ${index} (${url}): ${messageOf(error)}`,
+          );
         },
       );
       return { who: `node ${index} (${url})`, version };
@@ -35,13 +31,15 @@ export async function releaseOf(
   const each = versions.map(({ who, version }) => `${who} is ${version}`).join('\n');
   const [first] = versions;
   if (versions.some(({ version }) => version !== first!.version))
-    throw new ReleaseError(`the nodes have different versions: all need the same\n${each}`);
+    throw new GamedayError('RELEASE_MISMATCH', `the nodes have different versions: all need the same\n${each}`);
   if (valid(first!.version) === null)
-    throw new ReleaseError(
+    throw new GamedayError(
+      'RELEASE_MISMATCH',
       `\`release.of\` of the manifest returned "${first!.version}": expected a version such as 3.6.8\n${each}`,
     );
   if (!satisfies(first!.version, release.accepts, { includePrerelease: true }))
-    throw new ReleaseError(
+    throw new GamedayError(
+      'RELEASE_MISMATCH',
       `the manifest accepts only versions ${release.accepts}: start one of those, or change \`release.accepts\`\n${each}`,
     );
   return first!.version;

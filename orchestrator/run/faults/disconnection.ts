@@ -1,6 +1,6 @@
 /** A partition without proxies: single nodes are taken off the network, clients included. */
+import { GamedayError } from '../../model/error.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import { NotInForceError } from './not_in_force.ts';
 import { injectWithEffect } from './process.ts';
 import type { Fault, Strike } from './types.ts';
 
@@ -22,6 +22,6 @@ function cutOff({ nodes, groups, parameters }: Strike): readonly ClusterNode[] {
   // The largest group stays on the network.
   const apart = groups?.toSorted((a, b) => b.length - a.length).slice(1) ?? [nodes.map(({ index }) => index)];
   if (direction !== 'both' || apart.some((group) => group.length > 1))
-    throw new NotInForceError('these nodes can only be cut off one by one, and in both directions');
+    throw new GamedayError('FAULT_NOT_IN_FORCE', 'these nodes can only be cut off one by one, and in both directions');
   return nodes.filter(({ index }) => apart.flat().includes(index));
 }

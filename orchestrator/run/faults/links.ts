@@ -7,12 +7,12 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { groupBy } from '../../../kit/group_by.ts';
 import { Prng } from '../../../kit/prng.ts';
 import type { LinkFaultKind, LinkPlan } from '../../../kit/system.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { Link } from '../../model/links.ts';
 import type { ProcessTable } from '../../programs/process/process_table.ts';
 import { proxyName, type Stream, type Toxic, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { type Treatment, withLinkEffect } from './link_effect.ts';
-import { NotInForceError } from './not_in_force.ts';
 import { struckLinks } from './struck_links.ts';
 import type { Fault, Heal, Strike } from './types.ts';
 
@@ -89,16 +89,17 @@ async function poison(
   }
   return async () => {
     const lost = await clear(api, strike, streams);
-    if (lost.length > 0) throw new LostFaultError(type, lost);
+    if (lost.length > 0) throw lostFault(type, lost);
   };
 }
 
-/** A fault disappeared before it was healed, so the run had less of it than the scenario promises. */
-class LostFaultError extends NotInForceError {
-  constructor(type: Toxic['type'], lost: readonly Stream[]) {
-    const where = [...new Set(lost.map(({ proxy }) => proxy))].join(', ');
-    super(`the ${type} fault was removed from ${where} too early, by something other than Gameday`);
-  }
+/** The error for a fault that disappeared before it was healed: the run had less of it than the scenario says. */
+function lostFault(type: Toxic['type'], lost: readonly Stream[]): GamedayError {
+  const where = [...new Set(lost.map(({ proxy }) => proxy))].join(', ');
+  return new GamedayError(
+    'FAULT_NOT_IN_FORCE',
+    `the ${type} fault was removed from ${where} too early, by something other than Gameday`,
+  );
 }
 
 /** Streams of different proxies at once, those of one proxy one after the other. */
@@ -117,7 +118,7 @@ async function verify(api: ToxiproxyApi, streams: readonly Stream[], toxic: (str
     const { name, type, attributes } = toxic(stream);
     const found = proxies[stream.proxy]?.toxics.find((candidate) => candidate.name === name);
     if (found?.type !== type || Object.entries(attributes).some(([key, value]) => found.attributes[key] !== value))
-      throw new NotInForceError(`the proxy ${stream.proxy} did not apply the ${type} fault`);
+      throw new GamedayError('FAULT_NOT_IN_FORCE', `the proxy ${stream.proxy} did not apply the ${type} fault`);
   }
 }
 
@@ -164,7 +165,10 @@ class Stalls {
       await Promise.all(disturbing);
       if (this.#error !== undefined) throw this.#error;
       if (this.#count === 0)
-        throw new NotInForceError('no connection was stalled: make the fault longer or its probability higher');
+        throw new GamedayError(
+          'FAULT_NOT_IN_FORCE',
+          'no connection was stalled: make the fault longer or its probability higher',
+        );
     };
   }
 
@@ -178,7 +182,7 @@ class Stalls {
       held = hold;
       if (!hold) {
         const lost = await clear(api, this.#strike, streams);
-        if (lost.length > 0) throw new LostFaultError('latency', lost);
+        if (lost.length > 0) throw lostFault('latency', lost);
         return;
       }
       this.#count += 1;

@@ -2,11 +2,12 @@
  * Faults that a node commits itself, because it was told to: its disk, its clock, its messages, its obedience. Each fault asks for a
  * part; a node is told the sum of the parts that are in force on it, so that faults may overlap and be healed in any order.
  */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import { FSYNC_LIES, type NodeFaultKind, type NodeFaultSet } from '../../../kit/system.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import { NotInForceError } from './not_in_force.ts';
 import { injectWithEffect } from './process.ts';
 import type { Fault, Strike } from './types.ts';
 
@@ -146,7 +147,8 @@ export class NodeFaultDesk {
     const inForce = await node.applyFaults(wanted);
     const missing = difference(wanted, inForce);
     if (missing !== undefined)
-      throw new NotInForceError(
+      throw new GamedayError(
+        'FAULT_NOT_IN_FORCE',
         `node ${node.index} did not apply the fault: it was told ${JSON.stringify(wanted)} and has ${missing}`,
       );
   }
@@ -236,7 +238,8 @@ async function tearWrite(desk: NodeFaultDesk, strike: Strike, node: ClusterNode)
     await desk.remove(node, strike.name).catch(() => undefined);
     throw (
       error ??
-      new NotInForceError(
+      new GamedayError(
+        'FAULT_NOT_IN_FORCE',
         `node ${node.index} wrote nothing for ${TORN_MS_MAX / 1000} s, so no write could be torn: put it under load`,
       )
     );
@@ -257,7 +260,8 @@ async function flipBit(desk: NodeFaultDesk, strike: Strike, node: ClusterNode) {
   await node.start();
   if ((await node.endsWithin(REFUSED_MS_MAX, strike.signal)) === undefined) {
     await desk.restarted(node).catch(() => undefined);
-    throw new NotInForceError(
+    throw new GamedayError(
+      'FAULT_NOT_IN_FORCE',
       `node ${node.index} started with a flipped bit in its data and did not notice within ${REFUSED_MS_MAX / 1000} s`,
     );
   }

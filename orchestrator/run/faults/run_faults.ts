@@ -1,4 +1,5 @@
 /** The faults of one run: what must stand ready before the nodes start, the schedule, and the end of it all. */
+
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { Prng } from '../../../kit/prng.ts';
@@ -6,6 +7,7 @@ import type { LinkPlan } from '../../../kit/system.ts';
 import type { ToolName } from '../../../tools/obtain.ts';
 import { isLinkFault, isNodeFault } from '../../home/scenario/fault_kinds.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { GamedayError } from '../../model/error.ts';
 import type { DialledLink } from '../../model/links.ts';
 import { placeOf } from '../../model/place.ts';
 import { type FaultRecord, RUN_FILES } from '../../model/record.ts';
@@ -15,7 +17,7 @@ import { Child } from '../../programs/process/child.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import { readProcessTable } from '../../programs/process/process_table.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
-import { startToxiproxy, type ToxiproxyApi, ToxiproxyError } from '../../programs/toxiproxy.ts';
+import { startToxiproxy, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Site, Tools } from '../options.ts';
 import { systemClock } from './clock.ts';
@@ -141,7 +143,8 @@ export class RunFaults {
     const status = this.#toxiproxy?.child.status;
     if (status === undefined) return;
     const how = status.signal ? `was ended by ${status.signal}` : `exited with code ${status.code}`;
-    throw new ToxiproxyError(
+    throw new GamedayError(
+      'TOXIPROXY',
       `toxiproxy ${how} during the run, which cut all connections between the nodes: see ${RUN_FILES.logs}/toxiproxy.log`,
     );
   }

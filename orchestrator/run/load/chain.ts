@@ -7,11 +7,12 @@ import type { Orphan } from '../../backends/processes/resume/orphan.ts';
 import { WARM_UP_MS } from '../../backends/processes/resume/pause.ts';
 import { toolPaths } from '../../home/manifest/systems.ts';
 import { loadTimeMaxMs } from '../../home/scenario/load_plan.ts';
+import { GamedayError } from '../../model/error.ts';
 import { loadedMs, RUN_FILES } from '../../model/record.ts';
 import { historyFile, loadFiles, type Segment } from '../../model/segment.ts';
 import { entryFor } from '../../programs/k6/entry.ts';
 import { type LoadEnvironmentOptions, loadEnvironment, loadInput } from '../../programs/k6/environment.ts';
-import { foundWanting, K6, LoadError, type LoadProgress } from '../../programs/k6/k6.ts';
+import { foundWanting, K6, type LoadProgress } from '../../programs/k6/k6.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
 import type { Journal } from '../journal.ts';
@@ -72,7 +73,7 @@ export class LoadChain {
     });
   }
 
-  /** Before the first process: sets the rate of a load with `of_peak`. @throws LoadError */
+  /** Before the first process: sets the rate of a load with `of_peak`. @throws LOAD_FAILED */
   async calibrate(): Promise<void> {
     const { options, journal, registry } = this.#parts;
     const { ofPeak } = options.loaded.scenario.load;
@@ -144,7 +145,7 @@ export class LoadChain {
     for (let left = leftMs; left >= SEGMENT_MS_MIN; await this.follow()) left = await this.next(left);
   }
 
-  /** Shows how the load goes on until the current process has ended. @throws LoadError */
+  /** Shows how the load goes on until the current process has ended. @throws LOAD_FAILED */
   async follow(): Promise<void> {
     const { options, journal, onLook } = this.#parts;
     const { signal, loaded, emit } = options;
@@ -164,7 +165,7 @@ export class LoadChain {
       await this.#noteConnections();
       if (await k6.isInTeardown()) overdueAt = Date.now() + OVERTIME_MS;
       if (Date.now() > overdueAt)
-        throw new LoadError(`k6 is still running ${OVERTIME_MS / 1000} s after the end of the load`, null);
+        throw new GamedayError('LOAD_FAILED', `k6 is still running ${OVERTIME_MS / 1000} s after the end of the load`);
       const progress = await k6.progress();
       if (progress === undefined) continue;
       const now = { ...progress, at: Date.now() };

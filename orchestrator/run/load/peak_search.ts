@@ -1,14 +1,16 @@
 /** Measures the peak before a load with `of_peak`. Each step is a k6 process that pushes nothing to Prometheus, so no rule judges it. */
+
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { highestRate, plannedOperations } from '../../../loadtests/profiles.ts';
 import { toolPaths } from '../../home/manifest/systems.ts';
 import { loadTimeMaxMs } from '../../home/scenario/load_plan.ts';
+import { GamedayError } from '../../model/error.ts';
 import { fastestPeak, type PeakStep } from '../../model/peak.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { entryFor } from '../../programs/k6/entry.ts';
 import { type LoadInput, loadInput } from '../../programs/k6/environment.ts';
-import { foundWanting, K6, LoadError } from '../../programs/k6/k6.ts';
+import { foundWanting, K6 } from '../../programs/k6/k6.ts';
 import { findPeak } from '../../programs/k6/peak.ts';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
@@ -24,7 +26,7 @@ const OVERTIME_MS = 60_000;
 /** Beyond the number of any segment of the load. */
 const FIRST_SEGMENT = 1_000_000;
 
-/** Writes the peak into the record, and the rate that follows from it into the record's scenario. @throws LoadError */
+/** Writes the peak into the record, and the rate that follows from it into the record's scenario. @throws LOAD_FAILED */
 export async function measurePeak(parts: LoadChainParts, ofPeak: number, meter: SpeedMeter): Promise<void> {
   const { journal, options } = parts;
   const { scenario } = journal.record;
@@ -70,9 +72,9 @@ async function runStep(parts: LoadChainParts, ratePerSecond: number, segment: nu
     await runK6(parts, input, directory, summaryFile);
     const summary = parseLoadSummary(await readFile(summaryFile, 'utf8'));
     if (summary === null || totalOf(summary, 'operations') === 0)
-      throw new LoadError(
+      throw new GamedayError(
+        'LOAD_FAILED',
         "no peak was found: `of_peak` needs a script that counts its operations with Gameday's k6 library",
-        null,
       );
     const { all, failed } = operationsOf(summary);
     const seconds = Math.max(STEP_SECONDS, all / totalOf(summary, 'operations', 'rate'));

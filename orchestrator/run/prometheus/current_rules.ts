@@ -17,7 +17,7 @@ import { ruleOfRun } from './run_rules.ts';
 
 /**
  * How metrics are mapped is in the run only.
- * @returns the verdict, and the changes that these rules meet in the place of the run's own @throws RuleFileError
+ * @returns the verdict, and the changes that these rules meet in the place of the run's own @throws RULES_INVALID
  */
 export async function judgeByCurrentRules(
   input: StageInput,

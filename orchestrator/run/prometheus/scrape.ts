@@ -1,8 +1,10 @@
 /** The nodes as targets of the run's Prometheus, and why it may not get anything from one. */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
 import type { NodePlace, SystemMetrics } from '../../../kit/system.ts';
 import { parseDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
 import { baseUrl, instanceOf } from '../../model/node_address.ts';
 import { SCRAPE_MS, type ScrapeTimes, scrapeTimes } from '../../model/scrape_times.ts';
 import type { PromApi, ScrapeTarget } from '../../programs/prometheus/api.ts';
@@ -13,19 +15,18 @@ const SCRAPED_TIMEOUT_MS = 12_000;
 const DEFINITE_SCRAPES = 3;
 const POLL_MS = 100;
 
-/** Prometheus does not get the metrics of a node, or of the orchestrator itself. */
-export class TelemetryError extends Error {
-  readonly code = 'TELEMETRY_MISSING';
-  constructor(up: number, expected: number, down: readonly ScrapeTarget[], timeoutMs: number) {
-    const lacking = down.map((target) => `${nameOf(target)}: ${reasonOf(target, timeoutMs)}`);
-    super(
-      [
-        `Prometheus gets metrics from only ${up} of ${expected} targets: check \`metrics\` in the manifest, and what these answer`,
-        ...lacking,
-      ].join('\n'),
-    );
-    this.name = 'TelemetryError';
-  }
+/** The error for targets that Prometheus cannot scrape. */
+function missingTelemetry(
+  up: number,
+  expected: number,
+  down: readonly ScrapeTarget[],
+  timeoutMs: number,
+): GamedayError {
+  const lacking = down.map((target) => `${nameOf(target)}: ${reasonOf(target, timeoutMs)}`);
+  return new GamedayError(
+    'TELEMETRY_MISSING',
+    [`Prometheus gets metrics from only ${up} of ${expected} targets`, ...lacking].join('\n'),
+  );
 }
 
 /** A value has the time at which its scrape began: rules look so far back that the slowest page is in. */
@@ -65,7 +66,7 @@ export function nodeTarget(
   };
 }
 
-/** Resolves when so many targets have been scraped with success. @throws TelemetryError, which says why each of the others was not */
+/** Resolves when so many targets have been scraped with success. @throws TELEMETRY_MISSING, which says why each of the others was not */
 export async function untilScraped(
   api: PromApi,
   expected: number,
@@ -83,7 +84,7 @@ export async function untilScraped(
     const waitedMs = performance.now() - startedAt;
     const isDefinite = targets.length >= expected && down.some(isNotUnderstood);
     if (waitedMs > SCRAPED_TIMEOUT_MS + definiteMs || (isDefinite && waitedMs > definiteMs))
-      throw new TelemetryError(up, expected, down, timeoutMs);
+      throw missingTelemetry(up, expected, down, timeoutMs);
     await delay(POLL_MS, undefined, { signal });
   }
 }

@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Operation } from '../../model/checkers.ts';
+import { GamedayError } from '../../model/error.ts';
 import { type History, operationAt } from './history.ts';
-import { HistoryError, readHistory } from './read_history.ts';
+import { readHistory } from './read_history.ts';
 import { operation as op } from './testing/operation.ts';
 
 const HEADER = '{"header":{"version":1,"segment":0,"runId":"r"}}';
@@ -27,8 +28,8 @@ describe('readHistory', () => {
 
   async function complaint(text: string): Promise<string> {
     const error = await readHistory(await written(text)).catch((reason: unknown) => reason);
-    expect(error).toBeInstanceOf(HistoryError);
-    return (error as HistoryError).message.replace(`${directory}/`, '').replace(/^\d+\.ndjson/, 'file');
+    expect(error).toBeInstanceOf(GamedayError);
+    return (error as GamedayError).message.replace(`${directory}/`, '').replace(/^\d+\.ndjson/, 'file');
   }
 
   test('gives back every operation as it was written', async () => {

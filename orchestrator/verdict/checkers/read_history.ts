@@ -1,6 +1,8 @@
 /** Reads `history/*.ndjson`: a header, then one operation a line. */
+
 import { open } from 'node:fs/promises';
 import type { ClockStep, Operation } from '../../model/checkers.ts';
+import { GamedayError } from '../../model/error.ts';
 import { type History, HistoryBuilder } from './history.ts';
 
 export const HISTORY_VERSION = 1;
@@ -12,21 +14,10 @@ export interface HistoryHeader {
   readonly runId: string;
 }
 
-/** A file that cannot be judged. The message names file and line, what is wrong and what to do. */
-export class HistoryError extends Error {
-  override name = 'HistoryError';
-  readonly code: 'HISTORY_MALFORMED' | 'HISTORY_VERSION' | 'HISTORY_UNREADABLE';
-
-  constructor(code: HistoryError['code'], message: string, cause?: unknown) {
-    super(message, { cause });
-    this.code = code;
-  }
-}
-
 /**
  * Reads one or several files as one history. A last line without its end was cut off when its writer was killed: it is left out and counted. What
  * the script itself prints with `console.log` is passed over. A recorded step of the clock is kept, and voids every judgement by time. Throws
- * {@link HistoryError}.
+ * {@link GamedayError}.
  */
 export function readHistory(files: string | readonly string[], signal?: AbortSignal): Promise<History> {
   return new HistoryReader().read(typeof files === 'string' ? [files] : files, signal);
@@ -78,8 +69,8 @@ class FileReader {
       }
     } catch (error) {
       signal?.throwIfAborted();
-      if (error instanceof HistoryError) throw error;
-      throw new HistoryError('HISTORY_UNREADABLE', `${this.#file}: ${(error as Error).message}`, error);
+      if (error instanceof GamedayError) throw error;
+      throw new GamedayError('HISTORY_UNREADABLE', `${this.#file}: ${(error as Error).message}`, { cause: error });
     }
     if (rest.trim() === '') {
       if (!this.#hasHeader) throw this.#malformed('the file has no header');
@@ -124,7 +115,7 @@ class FileReader {
     if (version === undefined) throw this.#malformed('no header before the first operation');
     this.#hasHeader = true;
     if (version === HISTORY_VERSION) return;
-    throw new HistoryError(
+    throw new GamedayError(
       'HISTORY_VERSION',
       `${this.#file}:1: history of version ${version}, and this Gameday reads version ${HISTORY_VERSION}: check it with the Gameday that recorded it`,
     );
@@ -138,8 +129,8 @@ class FileReader {
     }
   }
 
-  #malformed(problem: string): HistoryError {
-    return new HistoryError(
+  #malformed(problem: string): GamedayError {
+    return new GamedayError(
       'HISTORY_MALFORMED',
       `${this.#file}:${Math.max(1, this.#line)}: ${problem}. Nothing can be concluded from a history with a bad line: repeat the run, or remove the line if you know what it was`,
     );

@@ -1,6 +1,8 @@
 /** The faults of a scenario as a Workflow of Chaos Mesh. Its times count from when it is created. */
+
 import { Prng } from '../../../../kit/prng.ts';
 import type { LoadedScenario } from '../../../home/scenario/load.ts';
+import { GamedayError } from '../../../model/error.ts';
 import { injectionName, plannedInjections } from '../../../model/record.ts';
 import type { FaultPlan } from '../../../model/scenario.ts';
 import { chooseTargets, divide } from '../../../run/faults/target.ts';
@@ -15,16 +17,14 @@ export interface WorkflowOptions {
   readonly seed: number;
 }
 
-/** A fault that a Workflow cannot express. */
-export class WorkflowError extends Error {
-  readonly code = 'USAGE';
-  constructor({ name }: FaultPlan, reason: string) {
-    super(`the fault "${name}" cannot be exported: ${reason}. \`gameday run --backend kubernetes\` injects more`);
-    this.name = 'WorkflowError';
-  }
+/** The error for a fault that a Workflow cannot express. */
+function notExportable({ name }: FaultPlan, reason: string): GamedayError {
+  return new GamedayError('USAGE', `the fault "${name}" cannot be exported: ${reason}`, {
+    hint: '`gameday run --backend kubernetes` injects more',
+  });
 }
 
-/** @throws WorkflowError */
+/** @throws USAGE */
 export async function workflow(loaded: LoadedScenario, options: WorkflowOptions): Promise<object> {
   const templates: object[] = [];
   const children: string[] = [];
@@ -69,7 +69,7 @@ async function chaosOf(
 ): Promise<object[]> {
   const { kind, parameters } = plan;
   if (kind !== 'kill' && kind !== 'restart' && !isNetworkChaos(kind))
-    throw new WorkflowError(plan, `Chaos Mesh has no fault like ${kind}`);
+    throw notExportable(plan, `Chaos Mesh has no fault like ${kind}`);
   const { nodes, servers } = podsOf(manifest, sizeOf(scenario, manifest), '');
   const everybody = [...nodes, ...servers].map(({ pod, set }, index) => ({
     pod,
@@ -77,7 +77,7 @@ async function chaosOf(
     service: index < nodes.length ? undefined : set,
     state: 'running' as const,
     hasRole: (role: string) =>
-      Promise.reject(new WorkflowError(plan, `which node is the ${role} is known only during a run`)),
+      Promise.reject(notExportable(plan, `which node is the ${role} is known only during a run`)),
   }));
   const all = everybody.map(({ pod }) => pod);
   const groups =

@@ -1,7 +1,8 @@
 /** Faults of the network between pods, by Chaos Mesh. */
+
 import { randomBytes } from 'node:crypto';
 import { messageOf } from '../../../../kit/errors.ts';
-import { NotInForceError } from '../../../run/faults/not_in_force.ts';
+import { GamedayError } from '../../../model/error.ts';
 import type { Fault, Faults, Heal, Strike } from '../../../run/faults/types.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { CHAOS_MESH, NETWORK_CHAOS_KINDS, type NetworkChaosKind, networkChaos } from '../network_chaos.ts';
@@ -51,7 +52,7 @@ async function inject(
   specs: readonly object[],
   { signal, note }: Strike,
 ): Promise<Heal> {
-  if (specs.length === 0) throw new NotInForceError('no two running pods are on either side of it');
+  if (specs.length === 0) throw new GamedayError('FAULT_NOT_IN_FORCE', 'no two running pods are on either side of it');
   const id = randomBytes(4).toString('hex');
   const labels = { [RUN_LABEL]: mark, 'gameday/fault': id };
   const these = [`networkchaos.${CHAOS_MESH}`, `--selector=gameday/fault=${id}`];
@@ -77,6 +78,6 @@ async function inject(
     );
     const cause = records.flatMap(({ events = [] }) => events).findLast(({ message }) => message)?.message;
     await kubectl.run(['delete', ...these, '--wait=false']).catch(() => undefined);
-    throw new NotInForceError(`Chaos Mesh did not inject it: ${cause ?? messageOf(error)}`);
+    throw new GamedayError('FAULT_NOT_IN_FORCE', `Chaos Mesh did not inject it: ${cause ?? messageOf(error)}`);
   }
 }

@@ -1,13 +1,14 @@
 /** `runner_main.ts FOLDER`: waits for an order in the folder, loads, breaks and watches the nodes, and stays until its results are fetched. */
+
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
-import { messageOf } from '../../../../kit/errors.ts';
 import { memoryLimitBytes } from '../../../../kit/memory_limit.ts';
 import { until } from '../../../../kit/until.ts';
 import { obtain } from '../../../../tools/obtain.ts';
 import { Systems } from '../../../home/manifest/systems.ts';
 import { PROJECT_ROOT, projectVersion } from '../../../home/project.ts';
+import { errorRecord, GamedayError } from '../../../model/error.ts';
 import { inPods } from '../../../model/place.ts';
 import { RUN_FILES } from '../../../model/record.ts';
 import { runRegistry } from '../../../run/conductor.ts';
@@ -15,7 +16,7 @@ import { RunDirectories } from '../../../run/directory.ts';
 import type { RunEvent } from '../../../run/events.ts';
 import { Journal } from '../../../run/journal.ts';
 import { observe } from '../../../run/live_run.ts';
-import { Kubectl, KubernetesError } from '../kubectl.ts';
+import { Kubectl } from '../kubectl.ts';
 import { HEARTBEAT_MS, type Message, type Order, WORK } from '../order.ts';
 import { serviceDomain } from './domain.ts';
 import { podSite } from './site.ts';
@@ -50,8 +51,7 @@ async function carryOut(order: Order): Promise<void> {
   try {
     await observeNodes(order, journal);
   } catch (error) {
-    const { code } = error as { readonly code?: unknown };
-    journal.update({ error: { code: typeof code === 'string' ? code : 'INTERNAL', message: messageOf(error) } });
+    journal.update({ error: errorRecord(error) });
   }
   journal.enter('done');
 }
@@ -59,7 +59,8 @@ async function carryOut(order: Order): Promise<void> {
 async function observeNodes({ record, mark, faultToken, remoteWrite }: Order, journal: Journal): Promise<void> {
   const { scenario, seed, manifestFile, gamedayVersion } = record;
   if (gamedayVersion !== projectVersion(PROJECT_ROOT))
-    throw new KubernetesError(
+    throw new GamedayError(
+      'KUBERNETES',
       `the image has Gameday ${projectVersion(PROJECT_ROOT)}, and this is ${gamedayVersion}: build the image again`,
     );
   const root = join(work, WORK.root);

@@ -1,5 +1,6 @@
 /** What a run costs on one cloud, with all machines in one zone. */
-import { type Cloud, PlanError } from './prices.ts';
+import { GamedayError } from '../../../model/error.ts';
+import type { Cloud } from './prices.ts';
 import { GIB, type Sizing } from './sizing.ts';
 
 /**
@@ -34,7 +35,7 @@ export interface Bill {
   readonly threeZonesAdd: number;
 }
 
-/** @throws PlanError when no pod fits on the cloud's machine */
+/** @throws USAGE when no pod fits on the cloud's machine */
 export function machinesOf({ pods, requests }: Sizing, { machine }: Cloud): Machines {
   const room = Math.floor(
     Math.min(
@@ -44,7 +45,7 @@ export function machinesOf({ pods, requests }: Sizing, { machine }: Cloud): Mach
   );
   if (room < 1) {
     const needed = `${requests.cores + RESERVED.cores} cores and ${requests.memoryGiB + RESERVED.memoryGiB} GiB`;
-    throw new PlanError(`no pod fits on a ${machine.type}: with kubelet and daemons it needs ${needed}`);
+    throw new GamedayError('USAGE', `no pod fits on a ${machine.type}: with kubelet and daemons it needs ${needed}`);
   }
   const count = Math.ceil(pods / room);
   return { count, podsEach: Math.min(pods, room), cores: count * machine.cores };

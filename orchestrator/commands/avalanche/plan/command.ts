@@ -1,9 +1,11 @@
 /** `plan`: it reads scenarios and a price file, and reaches no cloud. */
+
 import { resolve } from 'node:path';
 import { scenarioLoader } from '../../../home/project.ts';
 import type { CatalogueEntry } from '../../../home/scenario/catalogue.ts';
 import type { ScenarioLoader } from '../../../home/scenario/load.ts';
-import { EXIT, type ExitCode, UsageError } from '../../../model/exit_code.ts';
+import { GamedayError } from '../../../model/error.ts';
+import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
 import { hostingMistake } from '../../../model/hosting.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { type Context, pathWord, print, printJson } from '../../cli/context.ts';
@@ -58,7 +60,10 @@ function cloudsOf(path: string, name: string, wanted: CloudName | undefined): Cl
   const all = readPrices(path, name);
   const clouds = all.filter((cloud) => wanted === undefined || cloud.name === wanted);
   if (clouds.length === 0)
-    throw new UsageError(`${name} has no prices of ${wanted}, only of ${all.map((cloud) => cloud.name).join(', ')}`);
+    throw new GamedayError(
+      'USAGE',
+      `${name} has no prices of ${wanted}, only of ${all.map((cloud) => cloud.name).join(', ')}`,
+    );
   return clouds;
 }
 
@@ -68,7 +73,7 @@ async function runOf(context: Context, loader: ScenarioLoader, word: string, cha
   const { scenario, manifest } = await loader.load(file, { ci: false, timeScale: 1, simulator: {} });
   const size = { nodes: changes.nodes ?? scenario.nodes, hostNodes: changes.hostNodes ?? scenario.hostNodes ?? 1 };
   const mistake = hostingMistake({ ...scenario, ...size }, manifest);
-  if (mistake !== undefined) throw new UsageError(`${mistake}. Change --nodes or --host-nodes`);
+  if (mistake !== undefined) throw new GamedayError('USAGE', `${mistake}. Change --nodes or --host-nodes`);
   return { scenario: name, ...size, load: loadOf(name, scenario, changes), settleMs: scenario.settleMs };
 }
 
@@ -76,10 +81,16 @@ function entryOf({ catalogue, systems, workingDirectory }: Context, word: string
   const entries = catalogue.find([word], workingDirectory);
   const entry = entries[0]!;
   if (entries.length > 1)
-    throw new UsageError(`"${word}" stands for ${entries.length} scenarios: name one, such as ${PHASES[0]!.target}`);
+    throw new GamedayError(
+      'USAGE',
+      `"${word}" stands for ${entries.length} scenarios: name one, such as ${PHASES[0]!.target}`,
+    );
   // Of a file that names no known system, the loader says what is wrong.
   if (entry.system !== SYSTEM && systems.names().includes(entry.system))
-    throw new UsageError(`${entry.name} is a scenario of ${entry.system}: only ${SYSTEM} has figures for a plan`);
+    throw new GamedayError(
+      'USAGE',
+      `${entry.name} is a scenario of ${entry.system}: only ${SYSTEM} has figures for a plan`,
+    );
   return entry;
 }
 
@@ -87,7 +98,8 @@ function entryOf({ catalogue, systems, workingDirectory }: Context, word: string
 function loadOf(name: string, { load, simulator }: Scenario, { rate, duration }: Changes): Run['load'] {
   const { closed, profile } = load;
   const durationMs = duration ?? simulator?.sampled?.fullMs ?? load.durationMs;
-  if (durationMs === 0) throw new UsageError(`${name} does not say how long its load lasts: give --duration`);
+  if (durationMs === 0)
+    throw new GamedayError('USAGE', `${name} does not say how long its load lasts: give --duration`);
   return closed === undefined
     ? { profile, ratePerSecond: rate ?? load.ratePerSecond, durationMs }
     : { profile: 'steady', ratePerSecond: rate ?? closed.count / (durationMs / 1000), durationMs };

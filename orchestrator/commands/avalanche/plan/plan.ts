@@ -25,7 +25,7 @@ export interface CloudPlan extends Cloud {
   readonly priceAgeDays: { readonly min: number; readonly max: number } | null;
 }
 
-/** @throws PlanError */
+/** @throws USAGE */
 export function planOf(run: Run, programme: readonly Run[], clouds: readonly Cloud[], nowMs: number): Plan {
   const sizing = sizingOf(run);
   const others = programme.map(sizingOf);

@@ -1,8 +1,10 @@
 /** The price file: its schema, and how it is read. */
+
 import { join } from 'node:path';
 import * as z from 'zod';
 import { mistakesOf, object, text, whole } from '../../../home/manifest/schema_messages.ts';
 import { ALL_ALIASES, parseYamlText, readYamlText } from '../../../home/scenario/yaml_text.ts';
+import { GamedayError } from '../../../model/error.ts';
 
 export const CLOUDS = ['aws', 'gcp', 'azure'] as const;
 export type CloudName = (typeof CLOUDS)[number];
@@ -60,24 +62,15 @@ const SCHEMA = object({
 export type Cloud = z.infer<typeof cloud> & { readonly name: CloudName };
 export type PriceName = keyof Cloud['prices'];
 
-/** What was asked for cannot be planned; the message says what to change. */
-export class PlanError extends Error {
-  readonly code = 'USAGE';
-  constructor(message: string) {
-    super(message);
-    this.name = 'PlanError';
-  }
-}
-
 /**
  * The clouds of a price file, in the order of `CLOUDS`.
  * @param name the file in messages
- * @throws PlanError with every mistake of the file
+ * @throws USAGE with every mistake of the file
  */
 export function readPrices(path: string, name = path): Cloud[] {
   const content = contentOf(path, name);
   const mistakes = mistakesOf(SCHEMA, content).map((each) => `${name}: ${each.replace('the manifest', 'the file')}`);
-  if (mistakes.length > 0) throw new PlanError(mistakes.join('\n'));
+  if (mistakes.length > 0) throw new GamedayError('USAGE', mistakes.join('\n'));
   const { clouds } = SCHEMA.parse(content);
   return CLOUDS.flatMap((each) => (clouds[each] === undefined ? [] : [{ name: each, ...clouds[each] }]));
 }
@@ -90,7 +83,8 @@ function contentOf(path: string, name: string): unknown {
     return document?.toJS(ALL_ALIASES);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new PlanError(
+    throw new GamedayError(
+      'USAGE',
       `the price file ${name} ${code === 'ENOENT' ? 'does not exist' : `cannot be read: ${message}`}`,
     );
   }

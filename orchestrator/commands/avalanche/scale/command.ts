@@ -1,11 +1,13 @@
 /** `scale`: the catalogue of QR-Avalanche in virtual time, and one report. */
+
 import { randomBytes } from 'node:crypto';
 import { rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { wrap } from '../../../../kit/wrap.ts';
 import { makeFolder } from '../../../files/data_directory.ts';
-import { EXIT, type ExitCode, exitCodeOfError, UsageError } from '../../../model/exit_code.ts';
+import { GamedayError } from '../../../model/error.ts';
+import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
 import { suggestion } from '../../../model/problems.ts';
 import { RUN_FILES } from '../../../model/record.ts';
 import { formatSeconds } from '../../../report/format.ts';
@@ -13,6 +15,7 @@ import { runRegistry } from '../../../run/conductor.ts';
 import { runId } from '../../../run/directory.ts';
 import { type Firing, firingRules } from '../../../run/prometheus/command_rules.ts';
 import { type Context, note, pathWord, print, printJson } from '../../cli/context.ts';
+import { exitCodeOfError } from '../../cli/exit_code.ts';
 import { obtainTools } from '../../cli/obtain_tools.ts';
 import { resultPaints, widthOf } from '../../cli/terminal.ts';
 import { CATALOGUE, type Planned } from './catalogue.ts';
@@ -83,7 +86,7 @@ function planOf({ ci, only }: ScaleFlags): Planned[] {
   const wanted = only?.split(',').map((word) => word.trim()) ?? groups;
   const unknown = wanted.find((group) => !groups.includes(group));
   if (unknown === undefined) return all.filter(({ group }) => wanted.includes(group));
-  throw new UsageError(`--only ${unknown}: expected ${groups.join(', ')}${suggestion(unknown, groups)}`);
+  throw new GamedayError('USAGE', `--only ${unknown}: expected ${groups.join(', ')}${suggestion(unknown, groups)}`);
 }
 
 function partOf({ ci, only }: ScaleFlags): string {

@@ -1,8 +1,10 @@
 /** Starts Prometheus, Alertmanager, the collector and Jaeger for a standing cluster, on free ports of loopback. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { StandingObserver } from '../../../backends/processes/standing.ts';
+import { GamedayError } from '../../../model/error.ts';
 import { readRoutes, rehearsalOf } from '../../../programs/alertmanager/routes.ts';
 import type { Child, ChildOptions } from '../../../programs/process/child.ts';
 import { reservePorts } from '../../../programs/process/ports.ts';
@@ -45,9 +47,10 @@ export async function startObservers(options: ObserversOptions): Promise<Standin
       await delay(POLL_MS, undefined, { signal })
     ) {
       if (child.status === undefined && performance.now() < deadline) continue;
-      throw Object.assign(new Error(`${child.name} did not start; the end of ${logFile}:\n${child.logTail(3)}`), {
-        code: 'PROCESS_START',
-      });
+      throw new GamedayError(
+        'PROCESS_START',
+        `${child.name} did not start; the end of ${logFile}:\n${child.logTail(3)}`,
+      );
     }
     started.push(observer);
   }

@@ -1,11 +1,13 @@
 /** One k6 process from its start to its summary: `.gameday/bombarder/<id>/`. */
+
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { makeFolder } from '../../../files/data_directory.ts';
+import { GamedayError } from '../../../model/error.ts';
 import { RUN_FILES } from '../../../model/record.ts';
-import { foundWanting, K6, LoadError } from '../../../programs/k6/k6.ts';
+import { foundWanting, K6 } from '../../../programs/k6/k6.ts';
 import { Child } from '../../../programs/process/child.ts';
 import { reservePorts } from '../../../programs/process/ports.ts';
 import { ProcessRegistry } from '../../../programs/process/registry.ts';
@@ -36,7 +38,7 @@ export interface K6RunResult {
   readonly directory: string;
 }
 
-/** @throws LoadError when k6 could not do its work, the signal's reason when interrupted; k6 has ended in every case */
+/** @throws LOAD_FAILED when k6 could not do its work, the signal's reason when interrupted; k6 has ended in every case */
 export async function runK6(binary: string, options: K6RunOptions): Promise<K6RunResult> {
   const { context, request, seed, progress } = options;
   const { base } = context.directories;
@@ -69,7 +71,7 @@ export async function runK6(binary: string, options: K6RunOptions): Promise<K6Ru
     progress.end();
     const seconds = (existsSync(files.history) ? historySeconds(lines(files.history)) : undefined) ?? measured;
     const result = loadResult(readFileSync(files.summary, 'utf8'), request.count, seconds);
-    if (result === undefined) throw new LoadError(`${files.summary} is not a summary of k6`, 0);
+    if (result === undefined) throw new GamedayError('LOAD_FAILED', `${files.summary} is not a summary of k6`);
     return { result, directory };
   } finally {
     await k6.stop(STOP_GRACE_MS);

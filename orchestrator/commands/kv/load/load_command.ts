@@ -3,7 +3,8 @@
 import { randomInt } from 'node:crypto';
 import { listText } from '../../../../kit/list_text.ts';
 import { Prng } from '../../../../kit/prng.ts';
-import { EXIT, type ExitCode, UsageError } from '../../../model/exit_code.ts';
+import { GamedayError } from '../../../model/error.ts';
+import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
 import { note, print, printJson } from '../../cli/context.ts';
 import { obtainTools } from '../../cli/obtain_tools.ts';
 import { clusterOptions } from '../cluster_commands.ts';
@@ -25,15 +26,6 @@ export interface LoadFlags {
   readonly burst?: LoadRequest['burst'];
   readonly readShare?: number;
   readonly chaos?: { readonly intervalSeconds: number; readonly kills: number };
-}
-
-/** The cluster is not in a state in which the load could say anything. */
-export class LoadRefusedError extends Error {
-  readonly code = 'CLUSTER_UNUSABLE';
-  constructor(message: string) {
-    super(message);
-    this.name = 'LoadRefusedError';
-  }
 }
 
 export async function loadCommand(context: BombarderContext, name: LoadName, flags: LoadFlags): Promise<ExitCode> {
@@ -71,7 +63,8 @@ function requestOf(name: LoadName, flags: LoadFlags, cluster: LocalCluster): Loa
   const local = cluster.nodes.map(({ url }) => url);
   const foreign = nodes?.find((url) => !local.includes(url));
   if (chaos !== undefined && foreign !== undefined)
-    throw new UsageError(
+    throw new GamedayError(
+      'USAGE',
       `--chaos only works with the nodes of \`bombarder cluster start\`, and ${foreign} is not one of them`,
     );
   return {
@@ -91,12 +84,14 @@ async function readyNodes({ targets, chaos }: LoadRequest, cluster: LocalCluster
   const statuses = await Promise.all(targets.map((url) => new NodeClient(url).status()));
   const answering = targets.filter((_, position) => statuses[position] !== undefined);
   const hosts = targets.map((url) => new URL(url).host).join(', ');
-  if (answering.length === 0) throw new LoadRefusedError(`no answer from ${hosts}: run \`bombarder cluster start\``);
+  if (answering.length === 0)
+    throw new GamedayError('CLUSTER_UNUSABLE', `no answer from ${hosts}: run \`bombarder cluster start\``);
   if (!chaos) return answering;
   const missing = cluster.nodes.filter((node) => cluster.process(node) === undefined);
   if (missing.length > 0) {
     const names = listText(missing.map(({ index }) => `node ${index}`));
-    throw new LoadRefusedError(
+    throw new GamedayError(
+      'CLUSTER_UNUSABLE',
       `--chaos kills one of three running nodes, and ${names} ${missing.length === 1 ? 'is' : 'are'} down: run \`bombarder cluster start\``,
     );
   }

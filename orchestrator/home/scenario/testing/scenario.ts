@@ -1,8 +1,9 @@
 /** A scenario of a small system, and what the loader says of it. */
+
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { SystemManifest } from '../../../../kit/system.ts';
-import { ScenarioError } from '../../../model/problems.ts';
+import { hasCode } from '../../../model/error.ts';
 import type { AlertShape } from '../check.ts';
 import { ScenarioParser } from '../document.ts';
 import { type LoadedScenario, ScenarioLoader, type ScenarioSurroundings } from '../load.ts';
@@ -83,7 +84,7 @@ export async function mistakes(...scenario: Parameters<typeof load>): Promise<st
   return load(...scenario).then(
     () => 'no mistake',
     (error: unknown) => {
-      if (error instanceof ScenarioError) return error.message;
+      if (hasCode(error, 'SCENARIO_INVALID')) return error.message;
       throw error;
     },
   );

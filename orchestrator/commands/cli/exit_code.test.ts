@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 import { CommanderError } from 'commander';
-import { exitCodeOfError, exitCodeOfRun, exitCodeOfVerdict, UsageError, worstExitCode } from './exit_code.ts';
-import { Interruption } from './interruption.ts';
-import { ScenarioError } from './problems.ts';
-import type { RunRecord } from './record.ts';
-import type { Verdict } from './verdict.ts';
+import { GamedayError, problemsError } from '../../model/error.ts';
+import { interruption } from '../../model/interruption.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { Verdict } from '../../model/verdict.ts';
+import { exitCodeOfError, exitCodeOfRun, exitCodeOfVerdict, worstExitCode } from './exit_code.ts';
 
 const record = (change: object): RunRecord => change as unknown as RunRecord;
 const verdict = (result: string) => ({ verdict: { result } });
@@ -44,12 +44,12 @@ describe('the exit code of a run', () => {
 });
 
 test.each([
-  ['a mistake in a scenario', new ScenarioError([]), 2],
-  ['a mistake on the command line', new UsageError(''), 2],
+  ['a mistake in a scenario', problemsError('SCENARIO_INVALID', []), 2],
+  ['a mistake on the command line', new GamedayError('USAGE', ''), 2],
   ['an unknown flag', new CommanderError(1, 'commander.unknownOption', ''), 2],
   ['help', new CommanderError(0, 'commander.helpDisplayed', ''), 0],
   ['a tool that cannot be had', Object.assign(new Error(), { code: 'TOOL_UNAVAILABLE' }), 4],
   ['a port in use', Object.assign(new Error(), { code: 'PORT_IN_USE' }), 4],
   ['a mistake in the program', new TypeError(), 4],
-  ['an interruption', new Interruption('SIGTERM'), 143],
+  ['an interruption', interruption('SIGTERM'), 143],
 ])('the exit code of %s', (_, error, expected) => expect(exitCodeOfError(error)).toBe(expected));
