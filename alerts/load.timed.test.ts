@@ -2,6 +2,7 @@
  * The load script under the real k6, against a store that misbehaves on demand, into a real Prometheus with the real rules: are the
  * series those that the rules read, and does each misbehaviour end up where it should?
  */
+
 import { spawn } from 'node:child_process';
 import { globSync } from 'node:fs';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
@@ -12,7 +13,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { until } from '../kit/until.ts';
 import type { LoadInput } from '../loadtests/lib/environment.ts';
 import { FakeStore, type Misbehaviour } from '../loadtests/testing/fake_store.ts';
-import { CHECKERS } from '../orchestrator/model/record.ts';
+import { CHECKERS } from '../orchestrator/model/checkers.ts';
 import type { Scenario } from '../orchestrator/model/scenario.ts';
 import { type Prometheus, startPrometheus } from '../orchestrator/programs/prometheus/server.ts';
 import { runCheckers } from '../orchestrator/run/checkers/stage.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { parse } from 'yaml';
 import { SAMPLES_IN_RANGE_MIN } from '../orchestrator/home/rules/short_range.ts';
-import { parseDuration } from '../orchestrator/model/duration.ts';
+import { parsePrometheusDuration } from '../orchestrator/model/duration.ts';
 
 const root = join(import.meta.dirname, '..');
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
@@ -12,12 +12,12 @@ test('every range is long enough for the judge of an existing system, scraped as
   const { global } = parse(read('prometheus/prometheus.yml')) as {
     readonly global: { readonly scrape_interval: string };
   };
-  const rangeMinMs = SAMPLES_IN_RANGE_MIN * parseDuration(global.scrape_interval)!;
+  const rangeMinMs = SAMPLES_IN_RANGE_MIN * parsePrometheusDuration(global.scrape_interval)!;
   const ranges = globSync('{alerts,prometheus,examples}/**/*.rules.yml', { cwd: root }).flatMap((path) =>
     [...read(path).matchAll(/\w+(?:\{[^}]*\})?\[(\w+)\]/g)].map(([text, range]) => ({
       path,
       text,
-      ms: parseDuration(range!)!,
+      ms: parsePrometheusDuration(range!)!,
     })),
   );
   expect(ranges.length).toBeGreaterThan(20);

@@ -22,8 +22,38 @@ const PURITY: readonly { readonly use: string; readonly instead: string }[] = [
 
 const CORE_BASICS = ['kit/assert.ts', 'kit/binary.ts', 'kit/hash.ts', 'kit/prng.ts'];
 
-/** The stages that a scenario passes through, in order: a stage knows the types of those before it. */
-const STAGES = ['scenario', 'cluster', 'load', 'faults', 'checkers', 'verdict', 'traces', 'regression', 'report'];
+/** The rooms of the orchestrator. Each imports only itself and those before it. */
+const ROOMS = ['model', 'files', 'programs', 'home', 'verdict', 'report', 'run', 'backends', 'commands'] as const;
+
+/** Folders of the orchestrator that need more of the project than the others do. */
+const ALSO_IMPORTED: Readonly<Record<string, Pick<Layer, 'may' | 'mayTypes'>>> = {
+  'backends/simulator/': { may: ['simulator/cluster/', 'simulator/cluster_models.ts'] },
+  'commands/kv/': { may: ['loadtests/kv/defaults.ts'], mayTypes: ['services/kv/api.ts'] },
+  'commands/avalanche/': { may: ['services/avalanche/core/parameters.ts', 'simulator/cluster/hardware.ts'] },
+  'commands/': { may: ['simulator/', 'benchmarks/'] },
+};
+
+function roomLayer(folder: string, { may, mayTypes }: Pick<Layer, 'may' | 'mayTypes'> = { may: [] }): Layer {
+  const position = ROOMS.findIndex((room) => folder.startsWith(`${room}/`));
+  const rooms = ROOMS.slice(0, position + 1);
+  return {
+    files: `orchestrator/${folder}`,
+    may: [
+      ...rooms.map((room) => `orchestrator/${room}/`),
+      'orchestrator/testing/',
+      'kit/',
+      'tools/',
+      'services/index.ts',
+      'package.json',
+      'loadtests/profiles.ts',
+      ...may,
+    ],
+    mayTypes,
+    mayNot: ['orchestrator/testing/'],
+    packages: 'all',
+    why: `a room imports only ${rooms.join(', ')}, and knows a system through its manifest only`,
+  };
+}
 
 interface Layer {
   /** Path prefix of the files that it is about; `<name>` stands for one folder, and is the same in `may`. */
@@ -173,62 +203,18 @@ const LAYERS: readonly Layer[] = [
     why: 'the engine of the simulator knows no system',
   },
   {
-    files: 'orchestrator/model/',
-    may: ['kit/system.ts'],
-    packages: /^$/,
-    why: 'all stages import the model, so it imports none of them',
-  },
-  ...STAGES.map((stage, position) => ({
-    files: `orchestrator/${stage}/`,
-    // Files beside the stages, and the model, are what all stages share.
-    may: [
-      'kit/',
-      'tools/',
-      'services/index.ts',
-      'loadtests/profiles.ts',
-      'orchestrator/<name>.ts',
-      'orchestrator/model/',
-    ],
-    mayTypes: STAGES.slice(0, position).map((earlier) => `orchestrator/${earlier}/`),
-    packages: 'all' as const,
-    why: `a stage imports the types of earlier stages only (${STAGES.slice(0, position).join(', ') || 'none before it'})`,
-  })),
-  {
-    files: 'orchestrator/cli/bombarder/',
-    may: ['orchestrator/', 'kit/', 'tools/', 'services/index.ts', 'package.json', 'loadtests/kv/defaults.ts'],
-    mayTypes: ['services/kv/api.ts'],
-    packages: 'all',
-    why: 'bombarder is the client of one system: it knows the shapes of its answers and the defaults of its load, no more',
-  },
-  {
-    files: 'orchestrator/cli/',
-    may: ['orchestrator/', 'simulator/', 'benchmarks/', 'kit/', 'tools/', 'services/index.ts', 'package.json'],
-    packages: 'all',
-    why: 'the command line knows the orchestrator, the simulator and the benchmarks; it knows a system through its manifest only',
-  },
-  {
-    files: 'orchestrator/simulated/',
-    may: ['orchestrator/', 'simulator/cluster/', 'simulator/cluster_models.ts', 'kit/', 'loadtests/profiles.ts'],
-    packages: 'all',
-    why: 'a simulated run knows a system through its manifest and its model only',
-  },
-  {
-    files: 'orchestrator/scale/',
-    may: ['orchestrator/', 'kit/', 'tools/', 'services/avalanche/core/parameters.ts', 'simulator/cluster/hardware.ts'],
-    packages: /^node:/,
-    why: 'the report of scale knows runs by what they have stored, the threshold of the polls, and the simulated machine',
-  },
-  {
-    files: 'orchestrator/init/templates/',
-    may: ['orchestrator/init/templates/'],
+    files: 'orchestrator/home/init/templates/',
+    may: [],
     packages: /^(gameday$|k6|node:)/,
     why: 'a home can be moved: its files import each other, and packages',
   },
+  ...Object.entries(ALSO_IMPORTED).map(([folder, more]) => roomLayer(folder, more)),
+  ...ROOMS.map((room) => roomLayer(`${room}/`)),
   {
-    files: 'orchestrator/',
-    may: ['kit/', 'tools/', 'services/index.ts', 'package.json', 'loadtests/profiles.ts'],
+    files: 'orchestrator/testing/',
+    may: ['orchestrator/model/', 'orchestrator/programs/', 'orchestrator/home/', 'kit/', 'tools/', 'services/index.ts'],
     packages: 'all',
-    why: 'the orchestrator knows a system through its manifest only, and of its load how much the profiles start',
+    why: 'the tests of all rooms use it, so it knows the first rooms only',
   },
 ];
 
@@ -257,6 +243,7 @@ export function violations(path: string, source: string): string[] {
   return [
     ...vagueNames(path),
     ...dashedName(path),
+    ...outsideRooms(path),
     ...tooLong(path, source),
     ...impure(path, facts),
     ...forbiddenImports(path, facts),
@@ -273,6 +260,12 @@ function vagueNames(path: string): string[] {
 /** Declarations are named after their package, tests of pages after the page, and example scripts as users type them. */
 function dashedName(path: string): string[] {
   return /^(?!types\/|docs\/|tests\/).*-[^/]*\.ts$/.test(path) ? ['write its name in snake_case'] : [];
+}
+
+function outsideRooms(path: string): string[] {
+  const [top, room] = path.split('/');
+  const isOutside = top === 'orchestrator' && ![...ROOMS, 'testing'].includes(room!);
+  return isOutside ? [`it belongs into one of the rooms: ${ROOMS.join(', ')}`] : [];
 }
 
 function tooLong(path: string, source: string): string[] {

@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { counted } from '../kit/counted.ts';
 import { obtain, type ToolName, ToolUnavailableError } from '../tools/obtain.ts';
 import { createProgressRenderer } from '../tools/progress.ts';
 import { ClusterError } from './kubernetes/command.ts';
@@ -248,8 +249,4 @@ async function toolPath(name: ToolName, signal: AbortSignal): Promise<string | u
 
 function bin(root: string, name: string): string {
   return join(root, 'node_modules/.bin', name);
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -78,21 +78,21 @@ describe('imports', () => {
     ['services/kv/app.ts', '../graph/app.ts', 'a service imports the kit and itself only'],
     ['services/kv/app.ts', '../../orchestrator/model/record.ts', 'a service imports the kit and itself only'],
     ['services/index.ts', './kv/app.ts', 'the registry knows manifests only'],
-    ['orchestrator/cli/main.ts', '../../services/kv/system.ts', 'knows a system through its manifest only'],
-    ['orchestrator/model/record.ts', '../verdict/rules.ts', 'so it imports none of them'],
-    ['orchestrator/scenario/load.ts', '../cluster/ports.ts', 'types of earlier stages only (none before it)'],
-    ['orchestrator/verdict/judge.ts', '../load/k6.ts', 'types of earlier stages only (scenario, cluster, load,'],
+    ['orchestrator/commands/main.ts', '../../services/kv/system.ts', 'knows a system through its manifest only'],
+    ['orchestrator/model/record.ts', '../verdict/judge.ts', 'a room imports only model,'],
     [
-      'orchestrator/cli/bombarder/verify.ts',
-      '../../../services/kv/app.ts',
-      'the shapes of its answers and the defaults',
+      'orchestrator/run/conductor.ts',
+      '../backends/index.ts',
+      'only model, files, programs, home, verdict, report, run,',
     ],
+    ['orchestrator/run/conductor.ts', '../testing/cli.ts', 'a room imports only'],
+    ['orchestrator/commands/kv/verify.ts', '../../../services/kv/app.ts', 'knows a system through its manifest only'],
     ['tools/obtain.ts', '../kit/http.ts', "tools import the kit's basics only"],
-    ['tools/obtain.ts', '../orchestrator/cli/terminal.ts', "tools import the kit's basics only"],
+    ['tools/obtain.ts', '../orchestrator/commands/cli/terminal.ts', "tools import the kit's basics only"],
     ['loadtests/kv/steady.ts', '../../kit/prng.ts', 'k6 resolves relative imports'],
     ['loadtests/kv/steady.ts', 'lodash', 'k6 resolves relative imports'],
     ['grafana/kv.ts', 'fastify', 'dashboards import the foundation SDK'],
-    ['checks/run.ts', '../orchestrator/cli/main.ts', 'checks know the tree'],
+    ['checks/run.ts', '../orchestrator/commands/main.ts', 'checks know the tree'],
     ['benchmarks/check.ts', '../services/kv/app.ts', 'a benchmark measures the program from outside'],
     ['orchestrator/run/conductor.ts', '../../benchmarks/check.ts', 'knows a system through its manifest only'],
     ['simulator/run.ts', './kv/driver.ts', 'the engine of the simulator knows no system'],
@@ -106,21 +106,20 @@ describe('imports', () => {
     ['kit/metrics.ts', "import { Counter } from 'prom-client';"],
     ['services/index.ts', "export const systems = { kv: () => import('./kv/system.ts') };"],
     ['services/kv/app.ts', "import { createApp } from '../../kit/http.ts';"],
-    ['orchestrator/cli/main.ts', "import { judge } from '../verdict/judge.ts';"],
+    ['orchestrator/commands/main.ts', "import { judge } from '../verdict/judge.ts';"],
     ['orchestrator/run/conductor.ts', "import { systems } from '../../services/index.ts';"],
-    ['orchestrator/verdict/judge.ts', "import type { Cluster } from '../cluster/types.ts';"],
     ['orchestrator/verdict/judge.ts', "import type { RunRecord } from '../model/record.ts';"],
-    ['orchestrator/cli/bombarder/verify.ts', "import type { NodeStatus } from '../../../services/kv/api.ts';"],
+    ['orchestrator/commands/kv/verify.ts', "import type { NodeStatus } from '../../../services/kv/api.ts';"],
     ['benchmarks/linearizability.ts', "import { historyOf } from '../orchestrator/verdict/checkers/history.ts';"],
     ['loadtests/kv/steady.ts', "import http from 'k6/http'; import { a } from '../lib/a.ts';"],
   ])('%s may: %s', (path, source) => {
     expect(violations(path, source)).toEqual([]);
   });
 
-  test('a later stage is closed even to types', () => {
-    const source = "import type { RuleSet } from '../verdict/rules.ts';";
-    expect(complaint('orchestrator/load/k6.ts', source)).toContain(
-      'imports the types of orchestrator/verdict/rules.ts',
+  test('a later room is closed even to types', () => {
+    const source = "import type { RuleSet } from '../verdict/judge.ts';";
+    expect(complaint('orchestrator/programs/trust.ts', source)).toContain(
+      'imports the types of orchestrator/verdict/judge.ts',
     );
   });
 });
@@ -132,6 +131,10 @@ describe('names and sizes', () => {
       expect(complaint(path, '')).toContain('says nothing about its subject');
     },
   );
+
+  test('the orchestrator has no loose files', () => {
+    expect(complaint('orchestrator/loose.ts', '')).toContain('it belongs into one of the rooms');
+  });
 
   test('source files are named in snake_case', () => {
     expect(complaint('kit/two-words.ts', '')).toContain('snake_case');

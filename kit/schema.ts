@@ -1,5 +1,6 @@
 import type { ErrorObject } from 'ajv';
 import { closest, distance } from 'fastest-levenshtein';
+import { counted } from './counted.ts';
 
 /**
  * One sentence on what a value breaks in its schema, with the value and the rule: `body.key = 5: requires a string`.
@@ -20,16 +21,16 @@ export function describeViolation(error: ErrorObject, root: string): string {
     case 'enum':
       return `${shown}: requires one of ${(parameters.allowedValues as unknown[]).map((value) => JSON.stringify(value)).join(', ')}`;
     case 'minLength':
-      return `${shown}: requires at least ${count(parameters.limit, 'character')}`;
+      return `${shown}: requires at least ${counted(Number(parameters.limit), 'character')}`;
     case 'maxLength':
-      return `${shown}: requires at most ${count(parameters.limit, 'character')}, has ${String(error.data).length}`;
+      return `${shown}: requires at most ${counted(Number(parameters.limit), 'character')}, has ${String(error.data).length}`;
     case 'minimum':
     case 'maximum':
     case 'exclusiveMinimum':
     case 'exclusiveMaximum':
       return `${shown}: requires a number ${parameters.comparison} ${parameters.limit}`;
     case 'minProperties':
-      return `${path} requires at least ${count(parameters.limit, 'field')}: ${knownFields(error)}`;
+      return `${path} requires at least ${counted(Number(parameters.limit), 'field')}: ${knownFields(error)}`;
     default:
       return `${shown}: ${error.message ?? `breaks the rule "${error.keyword}"`}`;
   }
@@ -57,10 +58,6 @@ function abbreviate(value: unknown): string {
 
 function abbreviateText(text: string): string {
   return text.length <= VALUE_CHARACTERS_MAX ? text : `${text.slice(0, VALUE_CHARACTERS_MAX)}…`;
-}
-
-function count(amount: unknown, noun: string): string {
-  return `${amount} ${noun}${amount === 1 ? '' : 's'}`;
 }
 
 function article(noun: string): string {

@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { COUNT } from '../loadtests/lib/environment.ts';
 import { PROFILES } from '../loadtests/profiles.ts';
-import { DURATION } from '../orchestrator/model/units.ts';
+import { DURATION } from '../orchestrator/model/duration.ts';
 
 const schema = JSON.parse(readFileSync(join(import.meta.dirname, 'scenario.schema.json'), 'utf8'));
 

@@ -1,6 +1,7 @@
 /** Numbers and durations on a command line. */
+
 import { InvalidArgumentError } from 'commander';
-import { parseDuration } from '../model/units.ts';
+import { parseDuration } from '../model/duration.ts';
 
 export function integerFrom(min: number, max = Number.MAX_SAFE_INTEGER): (text: string) => number {
   const range = max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `from ${min} to ${max}`;

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { counted } from '../../kit/counted.ts';
 import type { SystemManifest } from '../../kit/system.ts';
 import { limitsOfSystem, scenarioLoader } from '../home/project.ts';
 import { HomeRules } from '../home/rules/home_rules.ts';
@@ -77,7 +78,7 @@ export async function checkCommand(
   else for (const text of [...limits, ...found.keys()]) print(context, text);
   note(
     context,
-    `${count(entries.length, 'scenario')} checked: ${count(errors, 'error')}, ${count(problems.length - errors, 'warning')}`,
+    `${counted(entries.length, 'scenario')} checked: ${counted(errors, 'error')}, ${counted(problems.length - errors, 'warning')}`,
   );
   if (ofVersion1.size > 0) note(context, versionNote([...ofVersion1]));
   return errors === 0 ? EXIT.pass : EXIT.usage;
@@ -132,8 +133,4 @@ async function limitsOf(manifests: readonly SystemManifest[], rules: HomeRules):
     limitsOfSystem(manifest, await rules.of(manifest)).map((limit) => `${manifest.name}: ${limit}`),
   );
   return (await Promise.all(limits)).flat();
-}
-
-function count(amount: number, noun: string): string {
-  return `${amount} ${noun}${amount === 1 ? '' : 's'}`;
 }

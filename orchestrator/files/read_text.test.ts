@@ -1,8 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { readRuleSources } from '../home/rules/rule_set.ts';
 import { decodeText } from './read_text.ts';
 
 const TEXT = 'title: Für alle\nid: x\n';
@@ -21,21 +17,9 @@ test('an empty file is empty', () => expect(decodeText(Buffer.alloc(0))).toBe(''
 
 test('another encoding is refused with its line', () => {
   expect(() => decodeText(Buffer.from(`id: x\n${TEXT}`, 'latin1'))).toThrow(
-    expect.objectContaining({ line: 2, message: expect.stringContaining('save the file as UTF-8') }),
+    expect.objectContaining({
+      details: expect.objectContaining({ line: 2 }),
+      message: expect.stringContaining('save the file as UTF-8'),
+    }),
   );
-});
-
-test('rule files are read in the same way', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'gameday-text-'));
-  try {
-    const [rules, other] = ['a.yml', 'b.yml'].map((name) => join(directory, name));
-    writeFileSync(rules!, Buffer.concat([Buffer.from([0xff, 0xfe]), little]));
-    writeFileSync(other!, Buffer.from(TEXT, 'latin1'));
-    expect(await readRuleSources([rules!])).toEqual([{ name: rules, text: TEXT }]);
-    expect(await readRuleSources([other!])).toEqual([
-      { name: other, text: expect.stringContaining('id: x'), unread: expect.objectContaining({ line: 1 }) },
-    ]);
-  } finally {
-    rmSync(directory, { recursive: true });
-  }
 });

@@ -148,3 +148,7 @@ export interface CheckersRecord {
   readonly durability: DurabilityResult | null;
   readonly states: StateComparison | null;
 }
+
+/** `linearizability` is of registers, `reads` of what may be behind. */
+export const CHECKERS = ['linearizability', 'reads', 'durability', 'states'] as const;
+export type CheckerName = (typeof CHECKERS)[number];

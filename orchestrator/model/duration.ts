@@ -1,24 +1,45 @@
-const UNITS: readonly (readonly [string, number])[] = [
-  ['y', 365 * 86_400_000],
-  ['w', 7 * 86_400_000],
-  ['d', 86_400_000],
-  ['h', 3_600_000],
-  ['m', 60_000],
-  ['s', 1000],
-  ['ms', 1],
-];
+/** Reads and writes durations. */
+const MILLISECONDS: Readonly<Record<string, number>> = {
+  ns: 1e-6,
+  us: 1e-3,
+  µs: 1e-3,
+  μs: 1e-3,
+  ms: 1,
+  s: 1000,
+  m: 60_000,
+  min: 60_000,
+  h: 3_600_000,
+  d: 86_400_000,
+  w: 7 * 86_400_000,
+  y: 365 * 86_400_000,
+};
 
-const DURATION = /^(?:(\d+)y)?(?:(\d+)w)?(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?(?:(\d+)ms)?$/;
+/** `1m30s`, `90 s`, `1.5h`, `2 min 5 s`, `0`: what Go and Prometheus take, and what Gameday prints. The schema of scenarios has the same. */
+export const DURATION = '(0|(\\d+(\\.\\d+)?\\s*([nNuUµμmM]?[sS]|[mM]([iI][nN])?|[hHdDwWyY])\\s*)+)';
+const WHOLE_DURATION = new RegExp(`^${DURATION}$`);
+/** Prometheus is stricter: whole numbers, each unit once, the largest first. */
+const PROMETHEUS_DURATION = /^(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+ms)?$/;
+
+/** `1m30s` → 90000 (whole milliseconds). */
+export function parseDuration(text: string): number | undefined {
+  const duration = milliseconds(text);
+  return duration === undefined ? undefined : Math.round(duration);
+}
+
+/** As `parseDuration`, but not rounded. */
+export function milliseconds(text: string): number | undefined {
+  if (!WHOLE_DURATION.test(text)) return undefined;
+  const parts = text.toLowerCase().matchAll(/([\d.]+)\s*([a-zµμ]+)/g);
+  return [...parts].reduce((sum, [, amount, unit]) => sum + Number(amount) * MILLISECONDS[unit!]!, 0);
+}
 
 /**
  * Milliseconds of a duration in Prometheus' notation: `1h30m`, `250ms`, or a bare number of seconds as PromQL allows. Null when it
  * is none. Source: prometheus/common model.ParseDuration.
  */
-export function parseDuration(text: string): number | null {
+export function parsePrometheusDuration(text: string): number | null {
   if (/^\d+(\.\d+)?$/.test(text)) return Math.round(Number(text) * 1000);
-  const match = DURATION.exec(text);
-  if (match === null || text === '') return null;
-  return UNITS.reduce((sum, [, ms], i) => sum + Number(match[i + 1] ?? 0) * ms, 0);
+  return PROMETHEUS_DURATION.test(text) ? (parseDuration(text) ?? null) : null;
 }
 
 /** For a person: `850 ms`, `12 s`, `12.5 s`, `3 min 20 s`, `2 h 5 min`. */

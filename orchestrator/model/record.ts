@@ -1,7 +1,7 @@
 /** `run.json`: everything that is known of one run. Written again, atomically, whenever the run enters another phase. */
 
 import type { FaultKind, SystemManifest } from '../../kit/system.ts';
-import type { CheckersRecord } from './checkers.ts';
+import type { CheckerName, CheckersRecord } from './checkers.ts';
 import type { ErrorRecord } from './error.ts';
 import type { InterruptionSignal } from './interruption.ts';
 import type { PagingRecord } from './paging.ts';
@@ -46,10 +46,6 @@ export const FINAL_READER = -1;
 export function processName(process: number): string {
   return process === FINAL_READER ? 'the final reader' : `process ${process}`;
 }
-
-/** `linearizability` is of registers, `reads` of what may be behind. */
-export const CHECKERS = ['linearizability', 'reads', 'durability', 'states'] as const;
-export type CheckerName = (typeof CHECKERS)[number];
 
 export type PhaseName = 'starting' | 'loading' | 'settling' | 'stopping' | 'judging' | 'done';
 

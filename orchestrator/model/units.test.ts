@@ -1,14 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
+import { parseDuration } from './duration.ts';
 import { objectiveMetricName } from './scenario.ts';
-import {
-  durationLiteral,
-  parseDataRate,
-  parseDuration,
-  parseObjective,
-  parseOffset,
-  parsePercent,
-  parseRate,
-} from './units.ts';
+import { durationLiteral, parseDataRate, parseObjective, parseOffset, parsePercent, parseRate } from './units.ts';
 
 describe('units', () => {
   test.each([

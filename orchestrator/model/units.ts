@@ -1,45 +1,16 @@
-/** Durations, rates and percentages as people write them in a scenario, and back. Expected mistakes are `undefined`. */
+/** Rates, percentages and objectives as people write them in a scenario, and back. Expected mistakes are `undefined`. */
+import { milliseconds, parseDuration } from './duration.ts';
 import type { Objective } from './scenario.ts';
 
-const MILLISECONDS: Readonly<Record<string, number>> = {
-  ns: 1e-6,
-  us: 1e-3,
-  µs: 1e-3,
-  μs: 1e-3,
-  ms: 1,
-  s: 1000,
-  m: 60_000,
-  min: 60_000,
-  h: 3_600_000,
-  d: 86_400_000,
-  w: 7 * 86_400_000,
-  y: 365 * 86_400_000,
-};
 const NUMBER = '(\\d+(?:\\.\\d+)?)';
-
-/** `1m30s`, `90 s`, `1.5h`, `2 min 5 s`, `0`: what Go and Prometheus take, and what Gameday prints. The schema of scenarios has the same. */
-export const DURATION = '(0|(\\d+(\\.\\d+)?\\s*([nNuUµμmM]?[sS]|[mM]([iI][nN])?|[hHdDwWyY])\\s*)+)';
-const WHOLE_DURATION = new RegExp(`^${DURATION}$`);
 
 const RATE = new RegExp(`^${NUMBER}/(s|m|h)$`);
 const PERCENT = new RegExp(`^${NUMBER}\\s*%$`);
 
-/** `1m30s` → 90000 (whole milliseconds). */
-export function parseDuration(text: string): number | undefined {
-  const duration = milliseconds(text);
-  return duration === undefined ? undefined : Math.round(duration);
-}
-
-function milliseconds(text: string): number | undefined {
-  if (!WHOLE_DURATION.test(text)) return undefined;
-  const parts = text.toLowerCase().matchAll(/([\d.]+)\s*([a-zµμ]+)/g);
-  return [...parts].reduce((sum, [, amount, unit]) => sum + Number(amount) * MILLISECONDS[unit!]!, 0);
-}
-
 /** `120/m` → 2 (a second). */
 export function parseRate(text: string): number | undefined {
   const match = RATE.exec(text);
-  return match ? (Number(match[1]) * 1000) / MILLISECONDS[match[2]!]! : undefined;
+  return match ? (Number(match[1]) * 1000) / milliseconds(`1${match[2]}`)! : undefined;
 }
 
 /** `99.9%` → 0.999. Rounded to twelve digits, so that the ratio is the decimal number that was meant. */

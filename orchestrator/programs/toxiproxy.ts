@@ -5,6 +5,7 @@ import type { LinkPlan } from '../../kit/system.ts';
 import { GamedayError } from '../model/error.ts';
 import type { DialledLink, Link } from '../model/links.ts';
 import type { Child, ChildOptions } from './process/child.ts';
+import { labelsOf, samplesOf } from './prometheus/text_format.ts';
 
 /** What happens to one stream of a proxy: `upstream` from the one who dialled, `downstream` to it. */
 export interface Toxic {
@@ -109,12 +110,14 @@ export class ToxiproxyApi {
 
   /** The bytes of each stream so far. A connection counts once it is closed. */
   async closedBytes(): Promise<(stream: Stream) => StreamBytes> {
-    const page = await this.#askForText('GET', '/metrics');
-    const lines = page.matchAll(/^toxiproxy_proxy_(\w+)_bytes_total\{direction="(\w+)".*proxy="([^"]+)".*\} (\S+)$/gm);
-    const counts = new Map([...lines].map(([, what, stream, proxy, bytes]) => [`${what} ${proxy} ${stream}`, bytes]));
+    const bytes = new Map<string, number>();
+    for (const { name, series, value } of samplesOf(await this.#askForText('GET', '/metrics'))) {
+      const { proxy, direction } = labelsOf(series);
+      bytes.set(`${name} ${proxy} ${direction}`, value);
+    }
     return ({ proxy, stream }) => ({
-      received: Number(counts.get(`received ${proxy} ${stream}`) ?? 0),
-      sent: Number(counts.get(`sent ${proxy} ${stream}`) ?? 0),
+      received: bytes.get(`toxiproxy_proxy_received_bytes_total ${proxy} ${stream}`) ?? 0,
+      sent: bytes.get(`toxiproxy_proxy_sent_bytes_total ${proxy} ${stream}`) ?? 0,
     });
   }
 

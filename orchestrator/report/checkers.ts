@@ -1,9 +1,9 @@
 /** The checkers' results in one line each, for page and Markdown. */
+import { counted } from '../../kit/counted.ts';
 import { lostText } from '../model/checkers.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Result } from '../model/verdict.ts';
 import { formatSeconds } from './format.ts';
-import { count } from './input.ts';
 
 type Checkers = NonNullable<RunRecord['checkers']>;
 
@@ -33,7 +33,7 @@ export function checkerRows({ model, linearizability, reads, durability, states,
           result: resultOf(linearizability.linearizable),
           text:
             linearizability.reason ??
-            `${linearizability.operations} operations on ${count(linearizability.keys, 'entry', 'entries')}, ${linearizability.violatingKeys} not linearizable; took ${formatSeconds(linearizability.seconds)}`,
+            `${linearizability.operations} operations on ${counted(linearizability.keys, 'entry', 'entries')}, ${linearizability.violatingKeys} not linearizable; took ${formatSeconds(linearizability.seconds)}`,
         }),
   });
   const readsRow = (): CheckerRow => ({
@@ -44,7 +44,7 @@ export function checkerRows({ model, linearizability, reads, durability, states,
           result: resultOf(reads.possible),
           text:
             reads.reason ??
-            `${reads.reads} reads of ${count(reads.keys, 'entry', 'entries')}, ${reads.impossibleReads} impossible; took ${formatSeconds(reads.seconds)}`,
+            `${reads.reads} reads of ${counted(reads.keys, 'entry', 'entries')}, ${reads.impossibleReads} impossible; took ${formatSeconds(reads.seconds)}`,
         }),
   });
   return [
@@ -57,7 +57,7 @@ export function checkerRows({ model, linearizability, reads, durability, states,
             result: resultOf(durability.durable),
             text:
               durability.reason ??
-              `${durability.writes} acknowledged writes on ${count(durability.keys, 'entry', 'entries')}, ${lostText(durability.lostWrites)} lost; took ${formatSeconds(durability.seconds)}`,
+              `${durability.writes} acknowledged writes on ${counted(durability.keys, 'entry', 'entries')}, ${lostText(durability.lostWrites)} lost; took ${formatSeconds(durability.seconds)}`,
           }),
     },
     {

@@ -1,5 +1,6 @@
 /** The input of a report, and what its formats share. */
 
+import { counted } from '../../kit/counted.ts';
 import { expandTemplate } from '../home/rules/text.ts';
 import { compareReasons, type Reason, reasonsOf } from '../model/reasons.ts';
 import { loadedMs, type RunRecord } from '../model/record.ts';
@@ -114,8 +115,8 @@ export function sentenceOf(record: RunRecord): string {
   const criteria = verdict.criteria.length;
   const injected = faults.filter((fault) => fault.injectedAt !== undefined).length;
   const left = verdict.notJudged?.length ?? 0;
-  const unjudged = left === 0 ? '' : ` ${count(left, 'other alert was', 'other alerts were')} not judged.`;
-  return `${criteria === 1 ? 'The only criterion was' : `All ${criteria} criteria were`} met, with ${count(injected, 'fault')} injected.${unjudged}`;
+  const unjudged = left === 0 ? '' : ` ${counted(left, 'other alert was', 'other alerts were')} not judged.`;
+  return `${criteria === 1 ? 'The only criterion was' : `All ${criteria} criteria were`} met, with ${counted(injected, 'fault')} injected.${unjudged}`;
 }
 
 /**
@@ -209,10 +210,6 @@ export function descriptionOf({ annotations, firing }: CriterionResult): string 
 /** From which release the nodes were upgraded: `started from 0.1.0 (v0.1.0)`. */
 export function startedFromText({ startedFrom }: RunRecord): string | false {
   return startedFrom !== undefined && `started from ${startedFrom.version} (${startedFrom.ref})`;
-}
-
-export function count(amount: number, noun: string, plural = `${noun}s`): string {
-  return `${amount} ${amount === 1 ? noun : plural}`;
 }
 
 /** Length between two instants that may be unknown. */

@@ -1,5 +1,6 @@
 /** `report.md`: the verdict for a comment on a pull request. */
 
+import { counted } from '../../kit/counted.ts';
 import { EVIDENCE_TITLES } from '../model/evidence.ts';
 import { observedText } from '../model/existing_text.ts';
 import { describeNodes } from '../model/hosting.ts';
@@ -9,7 +10,6 @@ import { asCode, asWritten } from './as_written.ts';
 import { checkerRows } from './checkers.ts';
 import { formatInstant, formatOffset, formatSeconds } from './format.ts';
 import {
-  count,
   endOf,
   expectationOf,
   furtherReasonsOf,
@@ -55,8 +55,8 @@ function others({ record }: ReportInput): string[] {
   const folded = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : ['', `<details><summary>${title}</summary>`, ...lines, '', '</details>'];
   return [
-    ...folded(`${count(criteria.length, 'criterion', 'criteria')} met`, table(criteria)),
-    ...folded(`${count(left.length, 'alert')} not judged`, left.length === 0 ? [] : ['', ...left]),
+    ...folded(`${counted(criteria.length, 'criterion', 'criteria')} met`, table(criteria)),
+    ...folded(`${counted(left.length, 'alert')} not judged`, left.length === 0 ? [] : ['', ...left]),
   ];
 }
 

@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from '@jest/globals';
 import { parser } from '@prometheus-io/lezer-promql';
+import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries } from '../programs/prometheus/api.ts';
-import type { Grid } from '../verdict/alert_state.ts';
 import { loadDashboards, parseDashboard } from './dashboards.ts';
 import { KNOWN_UNITS } from './format.ts';
 import { checkPanels, collectFiring, collectPanels, windowOf } from './panels.ts';

@@ -1,7 +1,7 @@
 /** Turns the dashboards' queries into plain series for one run's window, by range queries on the run's stored data. */
 
+import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
-import type { Grid } from '../verdict/alert_state.ts';
 import type { DashboardModel, PanelModel, Target } from './dashboards.ts';
 import { interpolate, legendLabels, legendOf, type QueryWindow } from './interpolate.ts';
 

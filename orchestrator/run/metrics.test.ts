@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
-import { CHECKERS, type FaultRecord } from '../model/record.ts';
+import { CHECKERS } from '../model/checkers.ts';
+import type { FaultRecord } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { createRunMetrics, recoveringSeconds } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';

@@ -1,9 +1,10 @@
 /** What the orchestrator itself exports: phase, objectives, faults and recoveries. Rules join it with the system's metrics. */
 
 import { createMetrics, type Metrics } from '../../kit/metrics.ts';
+import type { CheckerName } from '../model/checkers.ts';
 import { objectivesAt } from '../model/fault_objectives.ts';
 import { type PeakRecord, speedRatio } from '../model/peak.ts';
-import { type CheckerName, type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
+import { type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
 import { objectiveMetricName, type Scenario } from '../model/scenario.ts';
 import { type CheckerMetrics, createCheckerMetrics } from './checkers/metrics.ts';
 

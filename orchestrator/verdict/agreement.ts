@@ -1,7 +1,7 @@
 /** Did the run's own Prometheus see what the judge sees? Compares its `ALERTS` with the values of the rule, evaluation by evaluation. */
 
-import type { Interval, Span } from '../model/verdict.ts';
-import { type AlertTimes, alertLabels, alertValues, type Grid, lifeOf, type Series } from './alert_state.ts';
+import type { Grid, Interval, Span } from '../model/verdict.ts';
+import { type AlertTimes, alertLabels, alertValues, lifeOf, type Series } from './alert_state.ts';
 
 export interface Disagreement {
   /** Who saw the alert firing while the other did not. */

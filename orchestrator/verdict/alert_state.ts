@@ -4,14 +4,7 @@
  */
 
 import { GamedayError } from '../model/error.ts';
-import type { Interval } from '../model/verdict.ts';
-
-/** The moments of evaluation: `fromMs`, `fromMs + stepMs` … up to and including `toMs`. Epoch milliseconds. */
-export interface Grid {
-  readonly fromMs: number;
-  readonly toMs: number;
-  readonly stepMs: number;
-}
+import type { Grid, Interval } from '../model/verdict.ts';
 
 /** One series of a range query: time in epoch milliseconds and value. Moments without a value are left out. */
 export interface Series {

@@ -1,6 +1,8 @@
 /** The reason of a criterion that needs a checker's result: what the checker found and when that happened, or why there is no result. Pure. */
-import type { Operation, Violation } from '../model/checkers.ts';
-import { CHECKERS, type CheckerName, FINAL_READER, type RunRecord } from '../model/record.ts';
+
+import type { CheckerName, Operation, Violation } from '../model/checkers.ts';
+import { CHECKERS } from '../model/checkers.ts';
+import { FINAL_READER, type RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { faultWindows } from './facts.ts';
 import { activeFaults, at, underFault } from './sentence.ts';

@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
-import { parseDuration } from '../model/duration.ts';
+import { parsePrometheusDuration } from '../model/duration.ts';
 import { GamedayError } from '../model/error.ts';
 
 export interface RunConfiguration {
@@ -35,7 +35,7 @@ export async function readConfiguration(file: string): Promise<RunConfiguration>
   });
   const { global = {}, rule_files = [] } = (parseDocument(text).toJS() ?? {}) as RawConfiguration;
   const duration = (value: unknown, otherwise: number): number => {
-    const ms = value === undefined ? otherwise : parseDuration(String(value));
+    const ms = value === undefined ? otherwise : parsePrometheusDuration(String(value));
     if (ms === null) throw new GamedayError('RUN_DIRECTORY_FOREIGN', `${file}: \`${String(value)}\` is not a duration`);
     return ms;
   };

@@ -3,7 +3,6 @@
  * knows what it missed, and the labels may be others: whatever would then be taken for silence or for firing is found here.
  */
 
-import { SCRAPES } from '../backends/prometheus/copy.ts';
 import { type Selector, selectorsOf } from '../home/rules/expression.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../home/rules/rule_set.ts';
 import { shortRange } from '../home/rules/short_range.ts';
@@ -12,6 +11,9 @@ import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { slowestCadenceMs } from './cadence.ts';
 import type { Observation, RunFacts } from './inputs.ts';
 import { gaps, INTERVALS_MAX } from './scrapes.ts';
+
+/** The copy of a target's `up`. It has its own name, so that no rule reads a series that it did not ask for. */
+export const SCRAPES = 'gameday_observed_up';
 
 export interface ObservedOptions {
   readonly api: PromApi;

@@ -2,9 +2,9 @@
 
 import type { Pause } from '../model/record.ts';
 import type { Objective } from '../model/scenario.ts';
-import type { Interval, Span } from '../model/verdict.ts';
+import type { Grid, Interval, Span } from '../model/verdict.ts';
 import type { Disagreement } from './agreement.ts';
-import type { AlertLife, Grid } from './alert_state.ts';
+import type { AlertLife } from './alert_state.ts';
 import type { MachineSeries } from './machine.ts';
 
 /** A fault as far as alerts may show it: from the injection to the end of the recovery, but no later than the objective allows. */

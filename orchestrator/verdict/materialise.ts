@@ -6,10 +6,10 @@
 import { askedOverTime, type Expression } from '../home/rules/expression.ts';
 import type { RecordingRule, Rule, RuleSet } from '../home/rules/rule_set.ts';
 import { GamedayError } from '../model/error.ts';
+import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
 import { encodeWriteRequest, type WrittenSample, type WrittenSeries } from '../programs/prometheus/remote_write.ts';
-import type { Grid } from './alert_state.ts';
 
 const PREFIX = 'judged:';
 

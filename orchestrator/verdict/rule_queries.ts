@@ -13,10 +13,10 @@ import {
   recordingLag,
 } from '../home/rules/rule_set.ts';
 import { GamedayError } from '../model/error.ts';
-import type { Interval, Span } from '../model/verdict.ts';
+import type { Grid, Interval, Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { type Comparison, disagreement } from './agreement.ts';
-import { type AlertLife, alertLabels, alertLife, fixedLabels, type Grid } from './alert_state.ts';
+import { type AlertLife, alertLabels, alertLife, fixedLabels } from './alert_state.ts';
 import { uncapped } from './capped.ts';
 import { type Heartbeats, missedEvaluations } from './heartbeat.ts';
 import type { Observation, RuleFacts } from './inputs.ts';

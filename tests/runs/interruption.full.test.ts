@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { CUT_OFF, Interruptible, stoppedOf } from '../../orchestrator/testing/interruptible.ts';
+import { CUT_OFF, Interruptible, stoppedOf } from './testing/interruptible.ts';
 
 test.each([
   ['right after its start', 'SIGINT', 130],

@@ -1,6 +1,6 @@
 /** Ctrl-C in the middle of a run: no orphan, every fault healed. More signals and moments: interruption.full.test.ts. */
 import { expect, test } from '@jest/globals';
-import { CUT_OFF, Interruptible } from '../../orchestrator/testing/interruptible.ts';
+import { CUT_OFF, Interruptible } from './testing/interruptible.ts';
 
 test('SIGINT while a link is cut and a disk is full heals both, and the proxies end after the nodes', async () => {
   await using interruptible = new Interruptible(CUT_OFF);

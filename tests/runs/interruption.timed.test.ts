@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Interruptible } from '../../orchestrator/testing/interruptible.ts';
+import { Interruptible } from './testing/interruptible.ts';
 
 test('a run that is interrupted while a node is paused ends within 7.5 s', async () => {
   await using interruptible = new Interruptible();

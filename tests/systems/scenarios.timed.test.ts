@@ -1,3 +1,3 @@
-import { testScenarios } from '../../orchestrator/testing/scenarios.ts';
+import { testScenarios } from './testing/scenarios.ts';
 
 testScenarios({ judgeSpeed: true });

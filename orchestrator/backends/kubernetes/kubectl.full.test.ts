@@ -5,12 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { obtain } from '../../../tools/obtain.ts';
-import { podOf, volumeGiBOf } from '../../commands/avalanche/plan/sizing.ts';
-import { Playground, root } from '../../testing/cli.ts';
-import { Kubectl } from './kubectl.ts';
-import { find } from './objects.ts';
-import { buildOverlay } from './overlay.ts';
-import type { StatefulSet } from './types.ts';
+import { Playground } from '../../testing/cli.ts';
 
 const playground = new Playground();
 const requests: string[] = [];
@@ -19,10 +14,9 @@ const server = createServer(({ url = '' }, response) => {
   requests.push(url);
   response.writeHead(url.startsWith('/locked') ? 401 : 200).end('{"gitVersion":"v1.27.3-eks-1"}');
 });
-let kubectl: Kubectl;
 
 beforeAll(async () => {
-  kubectl = new Kubectl((await obtain(['kubectl'])).get('kubectl')!.path, undefined, '');
+  await obtain(['kubectl']);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const here = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const servers = Object.entries({
@@ -72,33 +66,3 @@ test('without a kubeconfig it says how to get a cluster', async () => {
     .finally(() => bare.remove());
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining('kubectl knows no cluster') });
 });
-
-test.each(Object.entries({ 150: 150, '1k': 1000, '5k': 5000, '10k': 10_000 }))(
-  'the overlay %s has the pods that `plan` pays for',
-  async (name, nodes) => {
-    const objects = await buildOverlay(
-      kubectl,
-      root,
-      join(root, 'deploy/kubernetes/overlays', name),
-      new AbortController().signal,
-    );
-    const { hostNodes, cores, memoryGiB } = podOf(nodes);
-    const { spec, metadata } = find(objects, 'StatefulSet', 'avalanche') as StatefulSet;
-    const { cpu, memory } = (
-      spec.template.spec.containers[0] as unknown as { resources: { requests: { cpu: string; memory: string } } }
-    ).resources.requests;
-    expect(spec.replicas).toBe(nodes / hostNodes);
-    expect(find(objects, 'ConfigMap', 'gameday')).toHaveProperty('data', {
-      GAMEDAY_PROCESSES: `${spec.replicas}`,
-      GAMEDAY_HOST_NODES: `${hostNodes}`,
-    });
-    expect([
-      Number(String(cpu).replace('m', 'e-3')),
-      Number.parseInt(memory, 10) / (memory.endsWith('Mi') ? 1024 : 1),
-    ]).toEqual([cores, memoryGiB]);
-    expect(spec.volumeClaimTemplates?.[0]?.spec.resources.requests.storage).toBe(`${volumeGiBOf(0)}Gi`);
-    expect(Math.ceil((14.4e6 * Number(metadata.annotations?.['gameday/bytes-per-operation'])) / 2 ** 30)).toBe(
-      volumeGiBOf(14.4e6),
-    );
-  },
-);

@@ -1,4 +1,5 @@
 /** One node of a cluster as processes of this machine: what a fault does to it and what can be asked of it. */
+
 import { mkdirSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { portOwner } from '../../../kit/port_owner.ts';
@@ -6,6 +7,7 @@ import type { BackingService, ClusterPlan, NodeFaultSet, NodePlace, SystemManife
 import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';
 import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted.ts';
 import { Child } from '../../programs/process/child.ts';
+import type { ExitStatus } from '../../programs/process/exit_status.ts';
 import { isRunning } from '../../programs/process/identity.ts';
 import { newMark } from '../../programs/process/mark.ts';
 import { untilPidFilesAreStale } from '../../programs/process/pid_files.ts';
@@ -14,7 +16,7 @@ import type { Ending } from '../../programs/process/process_tree.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
 import { NodeClient } from '../../run/cluster/node_client.ts';
 import { untilOutOfService } from '../../run/cluster/out_of_service.ts';
-import type { ClusterNode, ClusterOptions, ExitStatus, NodeState } from '../../run/cluster/types.ts';
+import type { ClusterNode, ClusterOptions, NodeState } from '../../run/cluster/types.ts';
 import { NodeLife } from './node_life.ts';
 import { moveDataAside } from './replacement.ts';
 

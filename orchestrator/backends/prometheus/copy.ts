@@ -11,15 +11,13 @@ import type { MatrixSeries, NativeHistogram, PromApi } from '../../programs/prom
 import { type ExponentialHistogram, exponentialHistogram } from '../../programs/prometheus/histogram.ts';
 import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import { cadenceMs } from '../../verdict/cadence.ts';
+import { SCRAPES } from '../../verdict/existing_queries.ts';
 import { type ForeignSelector, foreignSelector } from '../../verdict/foreign.ts';
 
 /** About 100 bytes each while they are copied. */
 export const SAMPLES_MAX = 2_000_000;
 /** In one answer; of native histograms each may be some kilobytes. */
 const SAMPLES_PER_REQUEST = 50_000;
-
-/** The scrapes of a target whose series were copied: `up`, under a name of its own, since rules may not read what they did not ask for. */
-export const SCRAPES = 'gameday_observed_up';
 
 export interface CopyOptions {
   readonly source: PromApi;

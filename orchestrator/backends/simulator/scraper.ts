@@ -1,6 +1,8 @@
 /** Turns pages of metrics into samples as Prometheus would: with the target's labels, `up`, and a stale marker where a series ends. */
+
 import type { ExponentialHistogram } from '../../programs/prometheus/histogram.ts';
 import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/remote_write.ts';
+import { labelsOf, samplesOf } from '../../programs/prometheus/text_format.ts';
 
 type Labels = Readonly<Record<string, string>>;
 /** Values by series, which is written as on a page: `name{label="value"}`. */
@@ -12,8 +14,7 @@ const REPEAT_MS = 5000;
 /** @param text as prom-client writes it */
 export function pageOf(text: string, leftOut?: RegExp): Map<string, number> {
   const page = new Map<string, number>();
-  for (const [, name, labels = '', value] of text.matchAll(/^(\w+)(\{.*?"\})? (\S+)/gm))
-    if (!leftOut?.test(name!)) page.set(name + labels, Number(value!.replace('Inf', 'Infinity')));
+  for (const { name, series, value } of samplesOf(text)) if (!leftOut?.test(name)) page.set(series, value);
   return page;
 }
 
@@ -42,7 +43,7 @@ export class Target {
   /** The samples since the last call. */
   take(): WrittenSeries[] {
     const taken = [...this.#samples].map(([series, samples]) => ({
-      labels: { ...labelsOf(series), ...this.#labels },
+      labels: { __name__: series.split('{', 1)[0]!, ...labelsOf(series), ...this.#labels },
       samples,
     }));
     this.#samples.clear();
@@ -52,9 +53,4 @@ export class Target {
   #add(series: string, sample: WrittenSample): void {
     if (!this.#samples.get(series)?.push(sample)) this.#samples.set(series, [sample]);
   }
-}
-
-function labelsOf(series: string): Labels {
-  const pairs = [...series.matchAll(/(\w+)=("(?:[^"\\]|\\.)*")/g)].map(([, name, value]) => [name, JSON.parse(value!)]);
-  return { __name__: series.split('{', 1)[0]!, ...Object.fromEntries(pairs) };
 }

@@ -1,7 +1,10 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { CommanderError } from 'commander';
 import { GamedayError, problemsError } from '../../model/error.ts';
-import { errorDocument } from './error_document.ts';
+import { describeError, errorDocument } from './error_document.ts';
+import { commandLineOf } from './verbose.ts';
 
 const problem = { severity: 'error', file: 'x.yaml', line: 7, column: 1, message: 'unknown field "node"' } as const;
 
@@ -16,7 +19,7 @@ test.each([
   ['a mistake in the program', new TypeError('x is undefined'), 'INTERNAL'],
 ])('%s has a code', (_, error, code) => {
   const document = errorDocument(error, 2);
-  expect(document).toEqual({ exitCode: 2, error: { code, message: error.message.replace('error: ', '') } });
+  expect(document).toMatchObject({ exitCode: 2, error: { code, message: error.message.replace('error: ', '') } });
 });
 
 test('mistakes in a scenario keep their places', () => {
@@ -24,4 +27,35 @@ test('mistakes in a scenario keep their places', () => {
     code: 'SCENARIO_INVALID',
     problems: [problem],
   });
+});
+
+test("Node's own errors are bugs and keep their stack, unless a system call failed", () => {
+  const thrown = (work: () => unknown) => {
+    try {
+      return work();
+    } catch (error) {
+      return error;
+    }
+  };
+  const bug = thrown(() => join(undefined as never));
+  expect(errorDocument(bug, 4).error.code).toBe('INTERNAL');
+  expect(describeError(bug, false)).toMatch(/\n {4}at .*\nhint: this is a bug/s);
+  expect(
+    describeError(
+      thrown(() => readFileSync('/no/such/file')),
+      false,
+    ),
+  ).toBe("ENOENT: no such file or directory, open '/no/such/file'");
+});
+
+test('an expected error shows its hint, and with --verbose its code, stack and cause', () => {
+  const error = new GamedayError('COMPOSE', 'no Docker', { hint: 'install it', cause: new Error('spawn failed') });
+  expect(describeError(error, false)).toBe('no Docker\nhint: install it');
+  expect(describeError(error, true)).toMatch(
+    /^\[COMPOSE\] .*no Docker\n {4}at .*caused by Error: spawn failed.*hint: install it$/s,
+  );
+});
+
+test('--verbose shows no password', () => {
+  expect(commandLineOf(['k6', '--out=http://me:s3@cret@host:9090/write'])).not.toMatch(/s3|cret/);
 });

@@ -1,3 +1,3 @@
-import { testDrills } from '../../testing/drills.ts';
+import { testDrills } from './testing/drills.ts';
 
 testDrills('kv', 'KvNoLeader');

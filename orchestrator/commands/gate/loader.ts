@@ -1,4 +1,5 @@
 /** Short loads with the scenario's script. Both sides get the script of the worktree, with the same seeds. */
+
 import { addAbortListener } from 'node:events';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,8 +13,8 @@ import { specifierOf } from '../../programs/k6/entry.ts';
 import { type LoadInput, loadInput } from '../../programs/k6/environment.ts';
 import { foundWanting, K6 } from '../../programs/k6/k6.ts';
 import { Child } from '../../programs/process/child.ts';
+import type { ExitStatus } from '../../programs/process/exit_status.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
-import type { ExitStatus } from '../../run/cluster/types.ts';
 import { Samples } from './samples.ts';
 import { executorOf, type Shape } from './shapes.ts';
 import { Summary } from './summary.ts';

@@ -1,6 +1,7 @@
 /** Values of flags: read and checked, with messages that say the rule. */
+
 import { InvalidArgumentError } from 'commander';
-import { parseDuration } from '../../model/units.ts';
+import { parseDuration } from '../../model/duration.ts';
 
 /** `http://127.0.0.1:8080`, without a path. A bare `127.0.0.1:8080` is taken for the same. */
 export function nodeUrl(text: string): string {

@@ -1,6 +1,8 @@
 /** Asks one node of the key-value store over HTTP. Each question has a connection of its own: a node may be another process by now. */
+
 import { request } from 'node:http';
 import type { NodeStatus, RaftHealth, ResyncAccepted, ResyncStats, SyncStatus } from '../../../services/kv/api.ts';
+import { samplesOf, sumOf } from '../../programs/prometheus/text_format.ts';
 
 export interface Answer {
   readonly status: number;
@@ -97,6 +99,5 @@ function errorOf({ status, body }: Answer): string {
 
 /** The sum of `http_requests_total` over the routes under /api/, from the Prometheus text format. */
 export function clientRequests(metrics: string): number {
-  const samples = metrics.matchAll(/^http_requests_total\{[^}]*route="\/api\/[^}]*\} (\S+)$/gm);
-  return [...samples].reduce((sum, [, value]) => sum + Number(value), 0);
+  return sumOf(samplesOf(metrics), 'http_requests_total', ({ route = '' }) => route.startsWith('/api/'));
 }

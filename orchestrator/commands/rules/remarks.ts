@@ -1,4 +1,5 @@
 /** What `rules export` says beside the rules: what it wrote, and all that it changed or left out. */
+import { counted } from '../../../kit/counted.ts';
 import { groupBy } from '../../../kit/group_by.ts';
 import { listText } from '../../../kit/list_text.ts';
 import { LATER_DOCUMENT } from '../../home/rules/documents.ts';
@@ -48,8 +49,4 @@ function resourceLines({ name, areResources, withStrategy }: RuleFile): string[]
       : []),
     ...(groups === '' ? [] : [`left out \`partial_response_strategy\` of ${groups}: only Thanos knows it`]),
   ];
-}
-
-function counted(amount: number, noun: string): string {
-  return `${amount} ${noun}${amount === 1 ? '' : 's'}`;
 }

@@ -1,6 +1,6 @@
 /** Ranges and offsets in PromQL, which may be computed: `[2 * 30s]`. A number without a unit is seconds. */
 import type { SyntaxNode } from '@lezer/common';
-import { parseDuration } from '../../model/duration.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
 
 const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
   Add: (a, b) => a + b,
@@ -20,7 +20,7 @@ export function computedDuration(node: SyntaxNode, text: string): number | null 
 function secondsOf(node: SyntaxNode, text: string): number {
   const written = text.slice(node.from, node.to);
   if (node.name === 'NumberDurationLiteralInDurationContext') {
-    const ms = parseDuration(written);
+    const ms = parsePrometheusDuration(written);
     return ms === null ? Number(written) : ms / 1000;
   }
   const values: number[] = [];

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { obtain } from '../../../tools/obtain.ts';
-import { parseDuration } from '../../model/duration.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
 import { startPrometheus } from '../../programs/prometheus/server.ts';
 import { readRuleFile } from './file.ts';
 
@@ -73,7 +73,7 @@ test('names, durations, labels and annotations are those that Prometheus serves'
   });
   try {
     const { data } = (await (await fetch(`${prometheus.url}/api/v1/rules`)).json()) as Answer;
-    const seconds = (text = '0') => parseDuration(text)! / 1000;
+    const seconds = (text = '0') => parsePrometheusDuration(text)! / 1000;
     const served = data.groups.map(({ name, interval, limit, rules }) => ({
       name,
       interval,

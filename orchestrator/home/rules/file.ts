@@ -6,7 +6,7 @@
 import { Document, isNode, visit } from 'yaml';
 import { isEmpty, type Shape, YamlFields } from '../../files/yaml_fields.ts';
 import { type ParsedYaml, parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
-import { parseDuration } from '../../model/duration.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
 import { type GamedayError, hasCode, problemsError } from '../../model/error.ts';
 import type { Problem } from '../../model/problems.ts';
 import { syntaxProblems } from '../scenario/yaml_text.ts';
@@ -234,7 +234,7 @@ class GroupReader {
   readonly #duration: Shape<string> = (node, what) => {
     const text = this.#fields.text(node, what);
     // A number without a unit is for PromQL.
-    if (text !== undefined && text !== '0' && (parseDuration(text) === null || /\d$/.test(text)))
+    if (text !== undefined && text !== '0' && (parsePrometheusDuration(text) === null || /\d$/.test(text)))
       this.#fields.mistake(node, `${what} is \`${text}\`: expected a duration like 30s or 1m30s`);
     return text;
   };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { formatDuration, parseDuration } from '../../model/duration.ts';
+import { formatDuration, parsePrometheusDuration } from '../../model/duration.ts';
 import {
   checkJudgeable,
   definition,
@@ -17,19 +17,9 @@ const rules = (...lines: string[]) =>
   parse(`groups:\n  - name: g\n    rules:\n${lines.map((line) => `      - ${line}\n`).join('')}`);
 
 test('durations in the notation of Prometheus', () => {
-  expect(['1m30s', '250ms', '1h', '1d2h', '90', '1.5', '0s', 'x', '', '5 m', '1s1m'].map(parseDuration)).toEqual([
-    90_000,
-    250,
-    3_600_000,
-    93_600_000,
-    90_000,
-    1500,
-    0,
-    null,
-    null,
-    null,
-    null,
-  ]);
+  expect(
+    ['1m30s', '250ms', '1h', '1d2h', '90', '1.5', '0s', 'x', '', '5 m', '1s1m'].map(parsePrometheusDuration),
+  ).toEqual([90_000, 250, 3_600_000, 93_600_000, 90_000, 1500, 0, null, null, null, null]);
   expect([5, 999, 1000, 12_340, 119_000, 120_000, 200_000, 7_500_000].map(formatDuration)).toEqual([
     '5 ms',
     '999 ms',

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../kit/group_by.ts';
 import { readText } from '../../files/read_text.ts';
 import { YAML_LIMITS } from '../../files/yaml_limits.ts';
-import { parseDuration } from '../../model/duration.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { boundToOneQuery, type Expression, readExpression, type Selector, selectorsOf } from './expression.ts';
 import { type FileGroup, type RuleFile, type RuleSource, readRuleFile, refuseMistakes } from './file.ts';
@@ -136,7 +136,7 @@ function rulesOf(group: FileGroup, file: RuleFile, name: string, evaluationInter
 }
 
 function milliseconds(duration: string | undefined): number {
-  return duration === undefined ? 0 : (parseDuration(duration) ?? 0);
+  return duration === undefined ? 0 : (parsePrometheusDuration(duration) ?? 0);
 }
 
 /** Recording rules of which each reads the next. */
@@ -211,7 +211,7 @@ export function recordingLag(rule: Rule, rules: RuleSet): number {
  */
 export function judgedSpan(rule: AlertingRule, rules: RuleSet): number {
   const whole = ruleSpan(rule, rules);
-  return Math.min(whole, parseDuration(rule.annotations.judged_range ?? '') ?? whole);
+  return Math.min(whole, parsePrometheusDuration(rule.annotations.judged_range ?? '') ?? whole);
 }
 
 /** Shortest time in which a new condition can make the alert fire, and longest after which an ended one lets it rest. */

@@ -5,10 +5,11 @@
 
 import type { SystemManifest } from '../../../kit/system.ts';
 import { PROFILES, plannedOperations } from '../../../loadtests/profiles.ts';
+import { parseDuration } from '../../model/duration.ts';
 import { describeNodes, hostingMistake, processesOf } from '../../model/hosting.ts';
 import { type Problem, suggestion } from '../../model/problems.ts';
 import { percent, type Scenario } from '../../model/scenario.ts';
-import { durationLiteral, parseDuration, parseRate } from '../../model/units.ts';
+import { durationLiteral, parseRate } from '../../model/units.ts';
 import { CRITERION_CHECKS } from './check_criteria.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
 import type { Locator, Path, ScenarioSource } from './document.ts';

@@ -1,8 +1,8 @@
 /** What a scenario asks of each alert. Version 1 judges the alerts that it names; in version 2 all others must stay silent. */
 
+import { parseDuration } from '../../model/duration.ts';
 import { type Asked, OTHERS } from '../../model/other_alerts.ts';
 import type { AlertNotJudged, Criterion, OtherAlerts } from '../../model/scenario.ts';
-import { parseDuration } from '../../model/units.ts';
 import type { CriterionSource, ScenarioSource } from './document.ts';
 
 /** Not for an alert that is not judged, nor for all others. */

@@ -1,7 +1,6 @@
 /** What a manifest leaves out, and what can then not be judged or done. It is said before a run, since an alert that cannot fire proves nothing. */
 import type { SystemCheckers, SystemManifest } from '../../../kit/system.ts';
 import { baseUrl, urlOf } from '../../model/node_address.ts';
-import { placeOf } from '../../model/place.ts';
 
 /** An alerting rule and the metrics without which it cannot be decided. */
 export interface JudgedRule {
@@ -59,7 +58,7 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
     named(rules.filter((rule) => rule.metrics.some(isLost)).map(({ name }) => name));
   const asks = (field: 'readAll' | 'state') => (metric: string) => CHECKER_RESULTS[metric] === field;
   const limits: [boolean, string][] = [
-    [!placeOf(manifest).isStarted, whereTheyRun(elsewhere)],
+    [manifest.start === undefined && elsewhere?.up === undefined, whereTheyRun(elsewhere)],
     [metrics === undefined, `no \`metrics\`: alerts on metrics of the nodes cannot be judged${reading(isOfNodes)}`],
     [
       paths?.ready === undefined && paths?.health === undefined,

@@ -1,7 +1,8 @@
 /** The load of a scenario: from its source to the plan, and how long it may take. */
 
+import { parseDuration } from '../../model/duration.ts';
 import type { ClosedLoad, LoadPlan } from '../../model/scenario.ts';
-import { parseDuration, parsePercent, parseRate } from '../../model/units.ts';
+import { parsePercent, parseRate } from '../../model/units.ts';
 import type { LoadSource, OverlaySource } from './document.ts';
 
 /** Clients of a closed load that names no number, as in `bombarder`'s `flood`. */

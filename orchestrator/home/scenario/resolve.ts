@@ -1,8 +1,10 @@
 /** A scenario's source → the typed scenario, with the `ci` overlay, the time scale and the command line's node count applied. */
+
 import type { FaultKind } from '../../../kit/system.ts';
+import { parseDuration } from '../../model/duration.ts';
 import { processesOf } from '../../model/hosting.ts';
 import type { FaultGroup, FaultParameters, FaultPlan, Objective, Scenario } from '../../model/scenario.ts';
-import { parseDataRate, parseDuration, parseObjective, parseOffset, parsePercent } from '../../model/units.ts';
+import { parseDataRate, parseObjective, parseOffset, parsePercent } from '../../model/units.ts';
 import { criteriaOf } from './criteria.ts';
 import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
 import { FAULT_KINDS } from './fault_kinds.ts';

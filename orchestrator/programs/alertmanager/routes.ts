@@ -4,7 +4,7 @@ import { stringify } from 'yaml';
 import { messageOf } from '../../../kit/errors.ts';
 import { readText } from '../../files/read_text.ts';
 import { parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
-import { parseDuration } from '../../model/duration.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -78,7 +78,7 @@ const GROUP_WAIT_MS = 30_000;
 export function groupWaitMs({ configuration }: Routes, receiver: string): number {
   const waits = (route: Fields, parentReceiver: unknown, parentWaitMs: number): number[] => {
     const ownReceiver = route.receiver || parentReceiver;
-    const waitMs = route.group_wait ? (parseDuration(String(route.group_wait)) ?? 0) : parentWaitMs;
+    const waitMs = route.group_wait ? (parsePrometheusDuration(String(route.group_wait)) ?? 0) : parentWaitMs;
     const children = Array.isArray(route.routes) ? route.routes.filter(isFields) : [];
     const below = children.flatMap((child) => waits(child, ownReceiver, waitMs));
     return ownReceiver === receiver ? [waitMs, ...below] : below;

@@ -5,8 +5,8 @@ import { request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { GamedayError } from '../../model/error.ts';
-import type { ExitStatus } from '../../run/cluster/types.ts';
 import type { Child, ChildOptions } from '../process/child.ts';
+import type { ExitStatus } from '../process/exit_status.ts';
 import { k6Environment } from './k6_environment.ts';
 
 export interface LoadOptions {

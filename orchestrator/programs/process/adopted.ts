@@ -1,7 +1,8 @@
 /** A process that an earlier command started and left running: known by its identity, watched by looking. */
+
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ExitStatus } from '../../run/cluster/types.ts';
 import { type Child, signalGroup } from './child.ts';
+import type { ExitStatus } from './exit_status.ts';
 import { isRunning } from './identity.ts';
 import type { TreeRoot } from './process_tree.ts';
 

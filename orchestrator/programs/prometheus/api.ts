@@ -2,7 +2,7 @@
 
 import { Agent, request } from 'undici';
 import { GamedayError } from '../../model/error.ts';
-import type { Grid } from '../../verdict/alert_state.ts';
+import type { Grid } from '../../model/verdict.ts';
 import { tlsMistake } from '../trust.ts';
 
 /** A bucket of a native histogram: which ends are included (0 `(]`, 1 `[)`, 2 `()`, 3 `[]`), its edges and its count. */

@@ -1,7 +1,8 @@
 /** What the checkers found, and a drawing of every violation. */
+import { counted } from '../../../kit/counted.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { checkerRows } from '../checkers.ts';
-import { count, type ReportInput } from '../input.ts';
+import type { ReportInput } from '../input.ts';
 import { html, type Markup } from '../markup.ts';
 import { renderSentence } from './sentence.ts';
 import { renderBadge, renderTable } from './table.ts';
@@ -27,8 +28,8 @@ function violations({ linearizability }: Checkers): Markup | false {
   const more = violatingKeys - described.length;
   return html`<h3>Operations that are not linearizable</h3>${described.slice(0, DRAWN_OPEN).map(renderViolation)}${
     folded.length > 0 &&
-    html`<details class="met"><summary class="met-count">${count(folded.length, 'more drawing')}</summary>${folded.map(renderViolation)}</details>`
-  }${more > 0 && html`<p>… and ${count(more, 'more entry', 'more entries')}.</p>`}`;
+    html`<details class="met"><summary class="met-count">${counted(folded.length, 'more drawing')}</summary>${folded.map(renderViolation)}</details>`
+  }${more > 0 && html`<p>… and ${counted(more, 'more entry', 'more entries')}.</p>`}`;
 }
 
 function impossible({ reads }: Checkers): Markup | false {

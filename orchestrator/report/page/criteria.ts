@@ -1,11 +1,11 @@
 /** The table that the verdict is made of: what was asked of each alert, what it did, and its runbook. */
 
+import { counted } from '../../../kit/counted.ts';
 import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../home/rules/text.ts';
 import type { Objective } from '../../model/scenario.ts';
 import type { CriterionResult, Interval } from '../../model/verdict.ts';
 import { formatSeconds } from '../format.ts';
 import {
-  count,
   descriptionOf,
   expectationOf,
   originOf,
@@ -84,14 +84,14 @@ function tables(input: ReportInput): Markup {
   const all = others.length === 0;
   return html`${!all && table(others, input)}${
     met.length > 0 &&
-    html`<details class="met"${all && html` open`}><summary class="met-count">${count(met.length, 'criterion', 'criteria')} met</summary>${table(met, input)}</details>`
+    html`<details class="met"${all && html` open`}><summary class="met-count">${counted(met.length, 'criterion', 'criteria')} met</summary>${table(met, input)}</details>`
   }`;
 }
 
 function notJudged({ record }: ReportInput): Markup {
   const left = record.verdict?.notJudged ?? [];
   const items = left.map(({ alert, reason }) => html`<li>${alert}: ${renderSentence(reason)}</li>`);
-  return html`${left.length > 0 && html`<details><summary class="met-count">${count(left.length, 'alert', 'alerts')} not judged</summary><ul>${items}</ul></details>`}`;
+  return html`${left.length > 0 && html`<details><summary class="met-count">${counted(left.length, 'alert', 'alerts')} not judged</summary><ul>${items}</ul></details>`}`;
 }
 
 export function renderCriteria(input: ReportInput): Markup {

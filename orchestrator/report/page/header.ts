@@ -1,5 +1,6 @@
 /** The top of the page: what came out, in one glance and one sentence. */
 
+import { counted } from '../../../kit/counted.ts';
 import { errorText } from '../../model/error.ts';
 import { observedText } from '../../model/existing_text.ts';
 import { describeNodes } from '../../model/hosting.ts';
@@ -8,7 +9,6 @@ import type { Objective } from '../../model/scenario.ts';
 import { formatInstant, formatSeconds, formatValue } from '../format.ts';
 import {
   bannerOf,
-  count,
   endOf,
   furtherReasonsOf,
   headlineOf,
@@ -68,7 +68,7 @@ export function renderHeader(input: ReportInput, tiles: readonly PanelData[]): M
 <div class="about">
 <h1>${scenario.title}</h1>
 <p class="sentence">${headline !== null && html`<b>${renderSentence(headline)}</b> `}${renderSentence(live ? liveSentenceOf(record, live) : sentenceOf(record))}</p>${live && html`<p class="facts" id="live" data-version="${live.version}">This page updates itself.</p>`}${record.pauses && html`<p class="facts">${pausesText(record)}</p>`}
-${list(further.slice(0, FURTHER_OPEN))}${further.length > FURTHER_OPEN && html`<details><summary>${count(further.length - FURTHER_OPEN, 'more reason')}</summary>${list(further.slice(FURTHER_OPEN))}</details>`}
+${list(further.slice(0, FURTHER_OPEN))}${further.length > FURTHER_OPEN && html`<details><summary>${counted(further.length - FURTHER_OPEN, 'more reason')}</summary>${list(further.slice(FURTHER_OPEN))}</details>`}
 ${record.error && errorText(record.error).trim().includes('\n') && html`<details class="whole"><summary>The whole error</summary><pre>${errorText(record.error)}</pre></details>\n`}<p class="facts"><span>${scenario.id}</span><span>${record.system}, ${describeNodes(scenario)}</span><span>${record.observed === undefined ? formatLoad(scenario.load) : 'an existing system'}</span>${startedFromText(record) && html`<span>${startedFromText(record)}</span>`}${scenario.overlay === 'ci' && html`<span>shrunk for CI</span>`}${scenario.timeScale !== 1 && html`<span>time × ${scenario.timeScale}</span>`}<span><time datetime="${new Date(record.startedAt).toISOString()}">${formatInstant(
     record.startedAt,
   )}</time></span><span>${live ? 'running for' : 'took'} ${formatSeconds((endOf(record) - record.startedAt) / 1000, 0)}</span><span>seed ${record.seed}</span></p>

@@ -2,9 +2,9 @@
  * A run that never was, for tests of the report and for looking at it: three kv nodes, 200 operations a second, the leader killed
  * at 25 s and started again at 35 s. Numbers come from formulas, so that every test sees the same.
  */
+import type { Grid } from '../../model/verdict.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { CriterionResult, Interval, Result } from '../../model/verdict.ts';
-import type { Grid } from '../../verdict/alert_state.ts';
 import type { MatrixSeries } from '../../programs/prometheus/api.ts';
 import type { RangeQueries } from '../panels.ts';
 

@@ -2,9 +2,15 @@
  * What the checkers found, as metrics. A result's series exists from the moment at which its checker has concluded and never
  * before: silence of a rule on it would otherwise be taken for a proof.
  */
+
 import type { Metrics } from '../../../kit/metrics.ts';
-import type { DurabilityResult, LinearizabilityResult, ReadsResult, StateComparison } from '../../model/checkers.ts';
-import type { CheckerName } from '../../model/record.ts';
+import type {
+  CheckerName,
+  DurabilityResult,
+  LinearizabilityResult,
+  ReadsResult,
+  StateComparison,
+} from '../../model/checkers.ts';
 
 export interface CheckerMetrics {
   linearizability(result: LinearizabilityResult): void;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { createMetrics } from '../../../kit/metrics.ts';
 import type { SystemCheckers } from '../../../kit/system.ts';
-import { CHECKERS } from '../../model/record.ts';
+import { CHECKERS } from '../../model/checkers.ts';
 import { createCheckerMetrics } from './metrics.ts';
 import { type CheckersStageOptions, runCheckers } from './stage.ts';
 

@@ -1,16 +1,13 @@
 /** What a run needs of a cluster, wherever its nodes run. `places.ts` lists the places. */
+
 import type { ClusterPlan, LinkPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../../kit/system.ts';
 import type { DialledLink } from '../../model/links.ts';
+import type { ExitStatus } from '../../programs/process/exit_status.ts';
 import type { ProcessTable } from '../../programs/process/process_table.ts';
 import type { Ending } from '../../programs/process/process_tree.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
-
-export interface ExitStatus {
-  readonly code: number | null;
-  readonly signal: NodeJS.Signals | null;
-}
 
 /** A node, or a server of the backing service. Faults that its place cannot do reject, with the reason. */
 export interface ClusterNode {

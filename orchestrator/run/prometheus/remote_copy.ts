@@ -2,6 +2,7 @@
  * A copy of everything that a run's Prometheus stores, sent to another one as it comes in (`--remote-write`), with the run's id on every series.
  * The run waits until it is out; whatever the receiver does never touches the verdict.
  */
+
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,6 +10,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
 import { type RemoteWriteRecord, RUN_FILES } from '../../model/record.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
+import { samplesOf, sumOf } from '../../programs/prometheus/text_format.ts';
 
 /** Of one request; as many may be under way, and nobody knows what becomes of them, when a run ends before the copy is out. */
 const SAMPLES_PER_SEND = 2000;
@@ -137,13 +139,10 @@ interface Queue {
 }
 
 async function readQueue(url: string): Promise<Queue> {
-  const text = await (await fetch(`${url}/metrics`)).text();
-  const sum = (what: string) =>
-    ['samples', 'histograms']
-      .map((kind) => new RegExp(`^prometheus_remote_storage_${kind}_${what}(?:\\{[^}]*\\})? (\\S+)$`, 'gm'))
-      .flatMap((pattern) => [...text.matchAll(pattern)])
-      .reduce((total, match) => total + Number(match[1]), 0);
-  const shards = Number(/^prometheus_remote_storage_shards\{[^}]*\} (\S+)$/m.exec(text)?.[1] ?? 1);
+  const page = samplesOf(await (await fetch(`${url}/metrics`)).text());
+  const metric = (name: string) => sumOf(page, `prometheus_remote_storage_${name}`);
+  const sum = (what: string) => metric(`samples_${what}`) + metric(`histograms_${what}`);
+  const shards = metric('shards') || 1;
   return {
     stored: sum('in_total'),
     attempted: sum('total') - sum('retried_total'),

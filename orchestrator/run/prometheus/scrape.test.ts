@@ -50,7 +50,7 @@ test('an answer that does not parse is said in the words of Prometheus, or in pl
   const html = target('expected a valid start token, got "<" ("INVALID") while parsing: "<"');
   const late = target('Get "http://n1/metrics": context deadline exceeded');
   await expect(scraped([target('', 'up'), broken, html, late])).rejects.toThrow(
-    'Prometheus gets metrics from only 1 of 4 targets: check `metrics` in the manifest, and what these answer\n' +
+    'Prometheus gets metrics from only 1 of 4 targets\n' +
       'node 1 (http://n1/metrics): its metrics cannot be parsed: expected value after metric, got "is"\n' +
       'node 1 (http://n1/metrics): it answers with HTML, not with metrics: check `metrics.path`\n' +
       'node 1 (http://n1/metrics): its metrics took longer than the 1 s that a scrape may take: raise `metrics.timeoutSeconds`',

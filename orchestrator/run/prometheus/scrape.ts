@@ -3,7 +3,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
 import type { NodePlace, SystemMetrics } from '../../../kit/system.ts';
-import { parseDuration } from '../../model/duration.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import { baseUrl, instanceOf } from '../../model/node_address.ts';
 import { SCRAPE_MS, type ScrapeTimes, scrapeTimes } from '../../model/scrape_times.ts';
@@ -32,7 +32,7 @@ function missingTelemetry(
 /** A value has the time at which its scrape began: rules look so far back that the slowest page is in. */
 export function delayRules(configuration: Document, metrics: SystemMetrics | undefined): void {
   const offset = ['global', 'rule_query_offset'];
-  const usualMs = parseDuration(String(configuration.getIn(offset)))!;
+  const usualMs = parsePrometheusDuration(String(configuration.getIn(offset)))!;
   configuration.setIn(offset, `${usualMs + scrapeTimes(metrics).timeoutMs - SCRAPE_MS}ms`);
 }
 

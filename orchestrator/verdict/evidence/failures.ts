@@ -1,4 +1,5 @@
 /** What failed while no fault was in force, and was judged by nothing: no objective, no alert, no threshold that selects it. */
+import { counted } from '../../../kit/counted.ts';
 import { groupBy } from '../../../kit/group_by.ts';
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -8,7 +9,6 @@ import { canFail } from '../thresholds.ts';
 import type { Requests } from '../traffic.ts';
 import {
   type AlertFacts,
-  counted,
   type EvidenceInput,
   isDrill,
   isWaived,

@@ -34,11 +34,6 @@ export interface EvidenceInput {
 export const shown = (text: string): Finding => ({ result: 'pass', text });
 export const missing = (text: string): Finding => ({ result: 'inconclusive', text });
 
-/** `1,200 requests`, `1 request` */
-export function counted(count: number, noun: string): string {
-  return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
-}
-
 /** The alerts that compare with the objective. */
 export function readersOf({ alerts, record }: EvidenceInput, name: string): AlertFacts[] {
   const metric = new RegExp(`\\b${objectiveMetricName(name, record.scenario.objectives[name]!)}\\b`);

@@ -1,10 +1,11 @@
 /** What the user wrote was judged: the criteria, the system's own alerts and the objectives, over a run that was watched to its end. */
+import { counted } from '../../../kit/counted.ts';
 import { listText } from '../../../kit/list_text.ts';
 import type { Finding } from '../../model/evidence.ts';
 import { sentenceOf } from '../../model/reasons.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import { runReasons } from '../facts.ts';
-import { counted, type EvidenceInput, isLeftOpen, isUndecided, missing, shown, wasJudged } from './inputs.ts';
+import { type EvidenceInput, isLeftOpen, isUndecided, missing, shown, wasJudged } from './inputs.ts';
 import { objectiveFindings } from './objectives.ts';
 
 const ALERTS_SHOWN = 3;

@@ -3,6 +3,7 @@
  * nothing.
  */
 
+import { counted } from '../../../kit/counted.ts';
 import { listText } from '../../../kit/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { Finding } from '../../model/evidence.ts';
@@ -13,7 +14,7 @@ import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { intersect, lengthOf } from '../spans.ts';
 import { unseenThresholds } from '../thresholds.ts';
 import { checksOfLoad, exceptionFindings, failureFindings, loopFindings } from './failures.ts';
-import { counted, type EvidenceInput, isDrill, type Load, missing, shown } from './inputs.ts';
+import { type EvidenceInput, isDrill, type Load, missing, shown } from './inputs.ts';
 import { peakFindings } from './peak.ts';
 import { addressFindings, placesText, requestFindings, unpushed } from './requests.ts';
 import { streamFindings } from './streams.ts';

@@ -1,4 +1,5 @@
 /** Each stated objective is judged: by an alert that compares with it or, where none could, by what k6 and the orchestrator counted. */
+import { counted } from '../../../kit/counted.ts';
 import { listText } from '../../../kit/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { Finding } from '../../model/evidence.ts';
@@ -9,7 +10,7 @@ import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { machineCause, starvation } from '../machine.ts';
 import { LATENCY_OBJECTIVE, type Period } from '../traffic.ts';
 import { unattendedCause } from '../unattended.ts';
-import { counted, type EvidenceInput, isWaived, type Load, missing, readersOf, shown, wasJudged } from './inputs.ts';
+import { type EvidenceInput, isWaived, type Load, missing, readersOf, shown, wasJudged } from './inputs.ts';
 import { answersOf, served, sum } from './requests.ts';
 
 export function objectiveFindings(input: EvidenceInput): Finding[] {

@@ -1,10 +1,11 @@
 /** A load with `of_peak` went as far beyond the measured peak as the scenario says. */
+import { counted } from '../../../kit/counted.ts';
 import type { Finding } from '../../model/evidence.ts';
 import { fastestPeak, speedRatio } from '../../model/peak.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { percent } from '../../model/scenario.ts';
 import { totalOf } from '../load_seen.ts';
-import { counted, type Load, missing, shown } from './inputs.ts';
+import { type Load, missing, shown } from './inputs.ts';
 
 /** Of the operations that are planned. */
 const STARTED_MIN = 0.95;

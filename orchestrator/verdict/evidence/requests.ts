@@ -1,4 +1,5 @@
 /** Where the requests of the load went, and whether the nodes served them. */
+import { counted } from '../../../kit/counted.ts';
 import { groupBy } from '../../../kit/group_by.ts';
 import { listText } from '../../../kit/list_text.ts';
 import type { Finding } from '../../model/evidence.ts';
@@ -6,7 +7,7 @@ import type { RunRecord } from '../../model/record.ts';
 import { totalOf } from '../load_seen.ts';
 import type { Outcome, Protocol, Requests, Traffic } from '../traffic.ts';
 import { nodeFinder } from './addresses.ts';
-import { counted, type Load, missing, shown } from './inputs.ts';
+import { type Load, missing, shown } from './inputs.ts';
 
 export const NOUNS: Readonly<Record<Protocol, string>> = {
   HTTP: 'HTTP request',

@@ -1,7 +1,7 @@
 /** From a failed criterion about latency or errors to the slowest traces of the time that made its alert fire. */
 
 import { groupBy } from '../../../kit/group_by.ts';
-import { parseDuration } from '../../model/duration.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
 import { describeFaultRecord, type FaultRecord, injectionName } from '../../model/record.ts';
 import { isExcused } from '../../model/scenario.ts';
 import type { SlowTraces, TraceSpan } from '../../model/traces.ts';
@@ -66,7 +66,7 @@ function slowest(
   extents: ReadonlyMap<string, Extent>,
 ): Found[] {
   const { alert, expr, firing, outside, during } = criterion;
-  const ranges = [...expr.matchAll(/\[(\w+)[\]:]/g)].flatMap(([, text]) => parseDuration(text!) ?? []);
+  const ranges = [...expr.matchAll(/\[(\w+)[\]:]/g)].flatMap(([, text]) => parsePrometheusDuration(text!) ?? []);
   const beforeMs = criterion.for + (ranges.length === 0 ? RANGE_MS_DEFAULT : Math.max(...ranges));
   const isJudged = (span: Span) =>
     firing.some(({ from, to }) => span.to >= from - beforeMs && span.from <= to) &&

@@ -1,4 +1,5 @@
 /** A run whose orchestrator was killed. Its nodes, Prometheus and k6 go on without it, and are taken over as they are. */
+
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../../../kit/system.ts';
@@ -7,6 +8,7 @@ import { loadFiles } from '../../../model/segment.ts';
 import { stopTimeoutMs } from '../../../model/stop_timeout.ts';
 import { K6 } from '../../../programs/k6/k6.ts';
 import { AdoptedProcess, type NodeProcess } from '../../../programs/process/adopted.ts';
+import type { ExitStatus } from '../../../programs/process/exit_status.ts';
 import { endLeftovers } from '../../../programs/process/leftovers.ts';
 import { isAlive } from '../../../programs/process/process_tree.ts';
 import { type RegisteredProcess, readRegistry } from '../../../programs/process/registry.ts';
@@ -14,7 +16,7 @@ import { PromApi } from '../../../programs/prometheus/api.ts';
 import type { Prometheus } from '../../../programs/prometheus/server.ts';
 import { ToxiproxyApi } from '../../../programs/toxiproxy.ts';
 import { waitUntilReady } from '../../../run/cluster/readiness.ts';
-import type { ClusterNode, ClusterOptions, ExitStatus } from '../../../run/cluster/types.ts';
+import type { ClusterNode, ClusterOptions } from '../../../run/cluster/types.ts';
 import { EXIT_CODE_CALLED_FAILED } from '../../../verdict/facts.ts';
 import { ProcessCluster } from '../cluster.ts';
 import { whyNotResumable } from './pause.ts';

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from '@jest/globals';
-import type { DrillOutcome } from '../commands/drill/outcome.ts';
-import { Playground } from './cli.ts';
+import { Playground } from '../../../testing/cli.ts';
+import type { DrillOutcome } from '../outcome.ts';
 
 /**
  * Defines the test that every alert of a system fires under its fault, and goes through Alertmanager. That all of them are silent without a

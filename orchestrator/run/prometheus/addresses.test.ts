@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { isBaseUrl, withoutPassword } from '../home/manifest/targets.ts';
-import { nodeTarget } from '../run/prometheus/scrape.ts';
-import { baseUrl, instanceOf, withCredentials } from './node_address.ts';
+import { isBaseUrl, withoutPassword } from '../../home/manifest/targets.ts';
+import { baseUrl, instanceOf, withCredentials } from '../../model/node_address.ts';
+import { nodeTarget } from './scrape.ts';
 
 test.each([
   ['HTTP://LocalHost:80/', 'http://localhost', 'localhost'],

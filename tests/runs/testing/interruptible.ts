@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
-import { Playground } from './cli.ts';
+import { Playground } from '../../../orchestrator/testing/cli.ts';
 
 const SCENARIO = `version: 1
 id: interrupted

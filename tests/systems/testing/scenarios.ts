@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { Playground, root } from './cli.ts';
+import { Playground, root } from '../../../orchestrator/testing/cli.ts';
 
 /** An objective that says how fast clients are served, such as `write_p99`. */
 const SPEED = /_p\d+$|^(throughput|core)$/;

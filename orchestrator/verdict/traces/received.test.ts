@@ -5,8 +5,8 @@ import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { RUN_FILES } from '../../model/record.ts';
 import type { TraceSpan } from '../../model/traces.ts';
-import { eachSpan } from '../../verdict/traces/stored.ts';
-import { receiveSpans, type SpanReceiver } from './receiver.ts';
+import { receiveSpans, type SpanReceiver } from '../../programs/otlp/receiver.ts';
+import { eachSpan } from './stored.ts';
 
 const SPAN = {
   trace: 'ab'.repeat(16),
