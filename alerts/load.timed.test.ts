@@ -13,7 +13,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { until } from '../kit/until.ts';
 import type { LoadInput } from '../loadtests/lib/environment.ts';
 import { FakeStore, type Misbehaviour } from '../loadtests/testing/fake_store.ts';
-import { CHECKERS } from '../orchestrator/model/checkers.ts';
+import { CHECKER_NAMES } from '../orchestrator/home/checkers/list.ts';
 import type { Scenario } from '../orchestrator/model/scenario.ts';
 import { type Prometheus, startPrometheus } from '../orchestrator/programs/prometheus/server.ts';
 import { runCheckers } from '../orchestrator/run/checkers/stage.ts';
@@ -126,7 +126,7 @@ async function check(load: Load) {
     version: '1',
     scenario,
     nodes: 3,
-    checkers: CHECKERS.filter((name) => name !== 'reads'),
+    checkers: CHECKER_NAMES.filter((name) => name !== 'reads'),
     probed: true,
     now: Date.now,
   });

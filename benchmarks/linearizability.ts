@@ -8,10 +8,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { Prng } from '../kit/prng.ts';
+import {
+  checkLinearizability,
+  checkLinearizabilityAtOnce,
+} from '../orchestrator/home/checkers/algorithms/linearizability.ts';
+import {
+  mutate,
+  simulate,
+  type Workload,
+} from '../orchestrator/home/checkers/algorithms/testing/simulated_register.ts';
+import { type History, historyOf } from '../orchestrator/home/checkers/history/history.ts';
 import type { Operation } from '../orchestrator/model/checkers.ts';
-import { type History, historyOf } from '../orchestrator/verdict/checkers/history.ts';
-import { checkLinearizability, checkLinearizabilityAtOnce } from '../orchestrator/verdict/checkers/linearizability.ts';
-import { mutate, simulate, type Workload } from '../orchestrator/verdict/checkers/testing/simulated_register.ts';
 import { type BenchContext, beside, type Metric, median } from './bench.ts';
 import { buildPorcupine, PORCUPINE_VERSION, Porcupine } from './porcupine.ts';
 

@@ -110,7 +110,7 @@ describe('imports', () => {
     ['orchestrator/run/conductor.ts', "import { systems } from '../../services/index.ts';"],
     ['orchestrator/verdict/judge.ts', "import type { RunRecord } from '../model/record.ts';"],
     ['orchestrator/commands/kv/verify.ts', "import type { NodeStatus } from '../../../services/kv/api.ts';"],
-    ['benchmarks/linearizability.ts', "import { historyOf } from '../orchestrator/verdict/checkers/history.ts';"],
+    ['benchmarks/linearizability.ts', "import { historyOf } from '../orchestrator/home/checkers/history/history.ts';"],
     ['loadtests/kv/steady.ts', "import http from 'k6/http'; import { a } from '../lib/a.ts';"],
   ])('%s may: %s', (path, source) => {
     expect(violations(path, source)).toEqual([]);

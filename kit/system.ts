@@ -131,7 +131,7 @@ export interface NodeFaults {
   read(nodeUrl: string, token: string): Promise<NodeFaultSet>;
 }
 
-/** How the checkers look at a system once the load is over (`orchestrator/verdict/checkers`). */
+/** How the checkers look at a system once the load is over (`orchestrator/home/checkers`). */
 export interface SystemCheckers {
   /**
    * What clients operate on. `register`: entries by id, each of which holds one value, and whose reads are linearizable. `replicated`: the same where

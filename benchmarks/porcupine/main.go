@@ -60,7 +60,7 @@ type input struct {
 // The register holds nothing.
 const nothing int32 = -1
 
-// The register of orchestrator/verdict/checkers/search.ts.
+// The register of orchestrator/home/checkers/algorithms/search.ts.
 func step(state, in, _ any) (bool, any) {
 	held := state.(int32)
 	operation := in.(input)

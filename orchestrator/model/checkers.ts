@@ -105,11 +105,6 @@ export interface DurabilityResult {
   readonly lost: readonly LostWrite[];
 }
 
-/** A count of lost writes for people. It is a lower bound, unless it is 0. */
-export function lostText(lostWrites: number): string {
-  return lostWrites === 0 ? '0' : `at least ${lostWrites}`;
-}
-
 export interface NodeState {
   /** Index of the node. */
   readonly node: number;
@@ -149,6 +144,5 @@ export interface CheckersRecord {
   readonly states: StateComparison | null;
 }
 
-/** `linearizability` is of registers, `reads` of what may be behind. */
-export const CHECKERS = ['linearizability', 'reads', 'durability', 'states'] as const;
-export type CheckerName = (typeof CHECKERS)[number];
+/** The name of a checker in `home/checkers/list.ts`. */
+export type CheckerName = string;

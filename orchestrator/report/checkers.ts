@@ -1,6 +1,6 @@
-/** The checkers' results in one line each, for page and Markdown. */
-import { counted } from '../../kit/counted.ts';
-import { lostText } from '../model/checkers.ts';
+/** The checkers' results as the page and the Markdown report show them. */
+import type { Examples } from '../home/checkers/checker.ts';
+import { appliesTo, CHECKERS, recordedResult } from '../home/checkers/list.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Result } from '../model/verdict.ts';
 import { formatSeconds } from './format.ts';
@@ -14,64 +14,30 @@ export interface CheckerRow {
   readonly text: string;
 }
 
-/** Load scripts begin what they write with the id of the run. It is the same everywhere, and hides where two values differ. */
+/** Shortens the run's id to `…`. Load scripts begin every value with it, which hides where two values differ. */
 export function withShortValues(checkers: Checkers, runId: string): Checkers {
   return JSON.parse(JSON.stringify(checkers).replaceAll(runId, '…')) as Checkers;
 }
 
-/** One row a checker. A checker without a result has proved nothing: inconclusive, with the reason. */
-export function checkerRows({ model, linearizability, reads, durability, states, problems }: Checkers): CheckerRow[] {
-  const noResult = (checker: keyof typeof problems) => ({
-    result: 'inconclusive' as const,
-    text: problems[checker] ?? 'not run',
+/** One row for each checker of the run. A checker without a result is inconclusive, and its row says why. */
+export function checkerRows(record: Checkers): CheckerRow[] {
+  // The oldest records name no model.
+  const { model = 'register', problems } = record;
+  return CHECKERS.flatMap((checker): CheckerRow[] => {
+    const name = checker.title;
+    const recorded = recordedResult(record, checker);
+    if (recorded === undefined || (recorded === null && !appliesTo(checker, model))) return [];
+    if (recorded === null) return [{ name, result: 'inconclusive', text: problems[checker.name] ?? 'not run' }];
+    const { result, line, sentence = line, seconds } = checker.summary(recorded);
+    return [{ name, result, text: seconds === undefined ? sentence : `${sentence}; took ${formatSeconds(seconds)}` }];
   });
-  const linearizabilityRow = (): CheckerRow => ({
-    name: 'Linearizability',
-    ...(linearizability === null
-      ? noResult('linearizability')
-      : {
-          result: resultOf(linearizability.linearizable),
-          text:
-            linearizability.reason ??
-            `${linearizability.operations} operations on ${counted(linearizability.keys, 'entry', 'entries')}, ${linearizability.violatingKeys} not linearizable; took ${formatSeconds(linearizability.seconds)}`,
-        }),
-  });
-  const readsRow = (): CheckerRow => ({
-    name: 'Possible reads',
-    ...(reads == null
-      ? noResult('reads')
-      : {
-          result: resultOf(reads.possible),
-          text:
-            reads.reason ??
-            `${reads.reads} reads of ${counted(reads.keys, 'entry', 'entries')}, ${reads.impossibleReads} impossible; took ${formatSeconds(reads.seconds)}`,
-        }),
-  });
-  return [
-    ...(model === 'ledger' ? [] : [reads === undefined ? linearizabilityRow() : readsRow()]),
-    {
-      name: 'Durability',
-      ...(durability === null
-        ? noResult('durability')
-        : {
-            result: resultOf(durability.durable),
-            text:
-              durability.reason ??
-              `${durability.writes} acknowledged writes on ${counted(durability.keys, 'entry', 'entries')}, ${lostText(durability.lostWrites)} lost; took ${formatSeconds(durability.seconds)}`,
-          }),
-    },
-    {
-      name: 'Equal states',
-      ...(states === null
-        ? noResult('states')
-        : {
-            result: states.result === 'not comparable' ? 'inconclusive' : resultOf(states.result === 'equal'),
-            text: states.reason,
-          }),
-    },
-  ];
 }
 
-function resultOf(holds: boolean | 'unknown'): Result {
-  return holds === 'unknown' ? 'inconclusive' : holds ? 'pass' : 'fail';
+/** The examples of each checker that found something wrong. */
+export function checkerExamples(record: Checkers): Examples[] {
+  return CHECKERS.flatMap((checker) => {
+    const recorded = recordedResult(record, checker);
+    const examples = recorded == null ? undefined : checker.examples?.(recorded);
+    return examples === undefined || examples.items.length === 0 ? [] : [examples];
+  });
 }

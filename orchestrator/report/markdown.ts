@@ -7,7 +7,7 @@ import { describeNodes } from '../model/hosting.ts';
 import { describeFaultRecord, injectionName } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { asCode, asWritten } from './as_written.ts';
-import { checkerRows } from './checkers.ts';
+import { checkerExamples, checkerRows } from './checkers.ts';
 import { formatInstant, formatOffset, formatSeconds } from './format.ts';
 import {
   endOf,
@@ -97,8 +97,10 @@ function checkers({ record }: ReportInput): string[] {
   const rows = checkerRows(record.checkers).map(
     ({ name, result, text }) => `- ${OUTCOMES[result].emoji} ${asWritten(name)}: ${asWritten(text)}`,
   );
-  const violations = (record.checkers.linearizability?.violations ?? []).slice(0, VIOLATIONS_MAX);
-  const drawn = violations.flatMap((violation) => ['', ...code(describeViolation(violation))]);
+  const violations = checkerExamples(record.checkers).flatMap(({ items }) =>
+    items.filter((item) => typeof item !== 'string'),
+  );
+  const drawn = violations.slice(0, VIOLATIONS_MAX).flatMap((violation) => ['', ...code(describeViolation(violation))]);
   return [
     '',
     '**Correctness**',

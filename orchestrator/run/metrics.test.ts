@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { CHECKERS } from '../model/checkers.ts';
+import { CHECKER_NAMES } from '../home/checkers/list.ts';
 import type { FaultRecord } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { createRunMetrics, recoveringSeconds } from './metrics.ts';
@@ -20,7 +20,7 @@ function create() {
     version: '1',
     scenario,
     nodes: 3,
-    checkers: CHECKERS,
+    checkers: CHECKER_NAMES,
     probed: true,
     now: () => time.now,
   });

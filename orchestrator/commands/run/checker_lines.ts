@@ -1,47 +1,26 @@
-/** The results of the checkers, for people: a line each, and why one of them has no result. */
+/** The checkers' results for the terminal: one line each, with the first example of what is wrong. */
 
-import { lostText } from '../../model/checkers.ts';
+import { CHECKERS_IN_RUN_ORDER, recordedResult } from '../../home/checkers/list.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { describeViolation } from '../../report/violation.ts';
-
-type Checkers = NonNullable<RunRecord['checkers']>;
 
 export interface CheckerLine {
   readonly text: string;
   readonly good: boolean;
 }
 
-export function describeCheckers({
-  linearizability,
-  reads = null,
-  durability,
-  states,
-  problems,
-}: Checkers): CheckerLine[] {
+export function describeCheckers(record: NonNullable<RunRecord['checkers']>): CheckerLine[] {
   const lines: CheckerLine[] = [];
-  if (states !== null) lines.push({ text: states.reason, good: states.result === 'equal' });
-  if (linearizability !== null) {
-    const { linearizable, operations, keys, violatingKeys, violations } = linearizability;
-    const judged = `${operations} operations on ${keys} entries`;
-    const good = linearizable === true;
-    lines.push({ text: good ? `${judged}: linearizable` : `${judged}: ${violatingKeys} not linearizable`, good });
-    for (const violation of violations.slice(0, 1)) lines.push({ text: describeViolation(violation), good: false });
+  for (const checker of CHECKERS_IN_RUN_ORDER) {
+    const result = recordedResult(record, checker);
+    if (result == null) continue;
+    const summary = checker.summary(result);
+    lines.push({ text: summary.line, good: summary.result === 'pass' });
+    const example = checker.examples?.(result).items[0];
+    if (example === undefined) continue;
+    lines.push({ text: typeof example === 'string' ? example : describeViolation(example), good: false });
   }
-  if (reads !== null) {
-    const { possible, keys, impossibleReads, impossible } = reads;
-    const good = possible === true;
-    const judged = `${reads.reads} reads of ${keys} entries`;
-    lines.push({ text: good ? `${judged}: all possible` : `${judged}: ${impossibleReads} impossible`, good });
-    for (const { reason } of impossible.slice(0, 1)) lines.push({ text: reason, good: false });
-  }
-  if (durability !== null) {
-    const { durable, writes, lostWrites, lost } = durability;
-    const good = durable === true;
-    lines.push({ text: `${writes} acknowledged writes: ${good ? 'none' : lostText(lostWrites)} lost`, good });
-    for (const { reason } of lost.slice(0, 1)) lines.push({ text: reason, good: false });
-  }
-  for (const [checker, problem] of Object.entries(problems)) {
-    lines.push({ text: `${checker} not checked: ${problem}`, good: false });
-  }
+  for (const [name, problem] of Object.entries(record.problems))
+    lines.push({ text: `${name} not checked: ${problem}`, good: false });
   return lines;
 }

@@ -1,6 +1,8 @@
 /** What a manifest leaves out, and what can then not be judged or done. It is said before a run, since an alert that cannot fire proves nothing. */
-import type { SystemCheckers, SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../kit/system.ts';
 import { baseUrl, urlOf } from '../../model/node_address.ts';
+import type { Checker } from '../checkers/checker.ts';
+import { appliesTo, CHECKERS, missingHook } from '../checkers/list.ts';
 
 /** An alerting rule and the metrics without which it cannot be decided. */
 export interface JudgedRule {
@@ -8,23 +10,11 @@ export interface JudgedRule {
   readonly metrics: readonly string[];
 }
 
-/** What only the checkers export, by the field of `checkers` that they ask. */
-const CHECKER_RESULTS: Readonly<Record<string, 'readAll' | 'state'>> = {
-  gameday_checker_pending: 'readAll',
-  gameday_linearizability_violations: 'readAll',
-  gameday_impossible_reads: 'readAll',
-  gameday_acknowledged_writes_lost: 'readAll',
-  gameday_state_hashes_distinct: 'state',
-};
-
-/** Results that some kinds of systems have only. */
-const MODELS: Readonly<Record<string, readonly SystemCheckers['model'][]>> = {
-  gameday_linearizability_violations: ['register'],
-  gameday_impossible_reads: ['counter', 'replicated'],
-};
+/** Exported for every system whose manifest has `checkers`. */
+const CHECKER_PENDING = 'gameday_checker_pending';
 
 /** What the orchestrator, k6 and Prometheus itself export; a colon is in the names of recording rules only. */
-const NOT_OF_NODES = /^(gameday_|k6_|up$|scrape_)|:/;
+const NOT_A_NODE_METRIC = /^(gameday_|k6_|up$|scrape_)|:/;
 /** Exported where nodes are scraped. */
 const NODES_EXPECTED = 'gameday_nodes_expected';
 
@@ -32,34 +22,49 @@ const ALERTS_SHOWN = 6;
 
 /** Why a rule that needs these metrics can never be decided for the system; undefined when it may be. */
 export function neverJudged(metrics: readonly string[], manifest: SystemManifest): string | undefined {
-  const { checkers } = manifest;
   for (const metric of metrics) {
-    if (manifest.metrics === undefined && isOfNodes(metric))
-      return `it needs ${metric}, but the manifest of ${manifest.name} has no \`metrics\``;
-    const asked = CHECKER_RESULTS[metric];
-    if (asked !== undefined && checkers?.[asked] === undefined)
-      return `it needs ${metric}, but the manifest of ${manifest.name} has no \`${checkers === undefined ? 'checkers' : `checkers.${asked}`}\``;
-    const models = MODELS[metric];
-    if (models !== undefined && (checkers === undefined || !models.includes(checkers.model)))
-      return `it is for systems of the model "${models.join('" or "')}", but ${manifest.name} has the model "${checkers?.model}"`;
+    const reason = whyNeverExported(metric, manifest);
+    if (reason !== undefined) return reason;
   }
   return undefined;
 }
 
-function isOfNodes(metric: string): boolean {
-  return metric === NODES_EXPECTED || !NOT_OF_NODES.test(metric);
+function whyNeverExported(metric: string, { name, metrics, checkers }: SystemManifest): string | undefined {
+  const lacks = (field: string) => `it needs ${metric}, but the manifest of ${name} has no \`${field}\``;
+  if (metrics === undefined && isNodeMetric(metric)) return lacks('metrics');
+  if (checkers === undefined) return isCheckerMetric(metric) ? lacks('checkers') : undefined;
+  const checker = checkerExporting(metric);
+  if (checker === undefined) return undefined;
+  const hook = missingHook(checker, checkers);
+  if (hook !== undefined) return lacks(`checkers.${hook}`);
+  if (appliesTo(checker, checkers.model)) return undefined;
+  return `it is for systems of the model "${checker.models?.join('" or "')}", but ${name} has the model "${checkers.model}"`;
+}
+
+function checkerExporting(metric: string): Checker | undefined {
+  return CHECKERS.find(({ metrics }) => Object.hasOwn(metrics, metric));
+}
+
+function isCheckerMetric(metric: string): boolean {
+  return metric === CHECKER_PENDING || checkerExporting(metric) !== undefined;
+}
+
+function isNodeMetric(metric: string): boolean {
+  return metric === NODES_EXPECTED || !NOT_A_NODE_METRIC.test(metric);
 }
 
 /** One sentence for each thing that the manifest leaves out; empty when everything can be judged. */
 export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>): string[] {
   const { elsewhere, paths, metrics, checkers, roles, faults } = manifest;
   const rules = [...alerts];
-  const reading = (isLost: (metric: string) => boolean) =>
-    named(rules.filter((rule) => rule.metrics.some(isLost)).map(({ name }) => name));
-  const asks = (field: 'readAll' | 'state') => (metric: string) => CHECKER_RESULTS[metric] === field;
+  const alertsNeeding = (isMissing: (metric: string) => boolean) =>
+    namesInBrackets(rules.filter((rule) => rule.metrics.some(isMissing)).map(({ name }) => name));
   const limits: [boolean, string][] = [
-    [manifest.start === undefined && elsewhere?.up === undefined, whereTheyRun(elsewhere)],
-    [metrics === undefined, `no \`metrics\`: alerts on metrics of the nodes cannot be judged${reading(isOfNodes)}`],
+    [manifest.start === undefined && elsewhere?.up === undefined, noStartText(elsewhere)],
+    [
+      metrics === undefined,
+      `no \`metrics\`: alerts on metrics of the nodes cannot be judged${alertsNeeding(isNodeMetric)}`,
+    ],
     [
       paths?.ready === undefined && paths?.health === undefined,
       'no `paths.ready` and no `paths.health`: a node counts as ready when it accepts a TCP connection',
@@ -70,26 +75,26 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
     ],
     [
       checkers === undefined,
-      `no \`checkers\`: linearizability, lost writes and diverged states are not checked${reading((metric) => metric in CHECKER_RESULTS)}`,
+      `no \`checkers\`: linearizability, lost writes and diverged states are not checked${alertsNeeding(isCheckerMetric)}`,
     ],
-    [
-      checkers !== undefined && checkers.state === undefined,
-      `no \`checkers.state\`: whether the nodes have the same state is not checked${reading(asks('state'))}`,
-    ],
+    ...CHECKERS.map((checker): [boolean, string] => [
+      checkers !== undefined && appliesTo(checker, checkers.model) && missingHook(checker, checkers) !== undefined,
+      `no \`checkers.${checker.requires?.hook}\`: ${checker.requires?.question} is not checked${alertsNeeding((metric) => checkerExporting(metric) === checker)}`,
+    ]),
     [roles === undefined, 'no `roles`: faults can only target `any`, `all` and `node:N`'],
     [(faults ?? []).length === 0, 'no `faults`: nodes cannot be killed, paused or restarted'],
   ];
   return limits.flatMap(([applies, text]) => (applies ? [text] : []));
 }
 
-function whereTheyRun(elsewhere: SystemManifest['elsewhere']): string {
+function noStartText(elsewhere: SystemManifest['elsewhere']): string {
   const urls = elsewhere?.targets.map((target) => baseUrl(urlOf(target))) ?? [];
   return urls.length === 0
     ? 'no `start` and no `elsewhere`: a run needs running nodes, given with `--targets URL,…`'
     : `no \`start\`: uses the running nodes at ${urls.join(', ')}, without starting or stopping them`;
 }
 
-function named(names: readonly string[]): string {
+function namesInBrackets(names: readonly string[]): string {
   if (names.length === 0) return '';
   const more = names.length > ALERTS_SHOWN ? ` and ${names.length - ALERTS_SHOWN} more` : '';
   return ` (${names.slice(0, ALERTS_SHOWN).join(', ')}${more})`;

@@ -8,13 +8,14 @@ import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemCheckers } from '../../../kit/system.ts';
 import { within } from '../../../kit/within.ts';
+import { withValue } from '../../home/checkers/algorithms/ledger.ts';
+import type { NodeEntries } from '../../home/checkers/checker.ts';
+import { operationAt } from '../../home/checkers/history/history.ts';
+import { readHistory } from '../../home/checkers/history/read_history.ts';
 import { wrongAnswer } from '../../home/manifest/answer.ts';
-import type { DurabilityResult, Operation } from '../../model/checkers.ts';
+import type { Operation } from '../../model/checkers.ts';
 import { hasCode } from '../../model/error.ts';
 import { FINAL_READER, RUN_FILES } from '../../model/record.ts';
-import { type History, operationAt } from '../../verdict/checkers/history.ts';
-import { MODELS } from '../../verdict/checkers/models.ts';
-import { readHistory } from '../../verdict/checkers/read_history.ts';
 
 /** Relative to the run directory. */
 export const FINAL_FILE = join(RUN_FILES.history, 'final.ndjson');
@@ -25,12 +26,10 @@ export interface ReadNode {
   isReady(): Promise<boolean>;
 }
 
-export interface FinalState {
-  readonly entries: ReadonlyMap<string, string>;
-  /** When it was read, and at which node. */
+export interface FinalState extends NodeEntries {
+  /** The start and the end of the read, in epoch milliseconds. */
   readonly start: number;
   readonly end: number;
-  readonly node: number;
 }
 
 interface FinalReadsOptions {
@@ -62,14 +61,19 @@ export async function readFinalStates(options: FinalReadsOptions): Promise<Final
   }
 }
 
+/** A ledger is read at every node, even if the nodes' states have the same hash. */
+function needsEveryNode({ model }: SystemCheckers): boolean {
+  return model === 'ledger';
+}
+
 async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
   const { checkers, nodes, signal } = options;
   const ready: ReadNode[] = [];
   for (const node of nodes) {
     if (await node.isReady()) ready.push(node);
-    else if (MODELS[checkers.model].isReadEverywhere) throw new Error(`node ${node.index} is not ready`);
+    else if (needsEveryNode(checkers)) throw new Error(`node ${node.index} is not ready`);
     // The nodes say themselves whether they hold the same.
-    if (ready.length > 0 && checkers.state !== undefined && !MODELS[checkers.model].isReadEverywhere) break;
+    if (ready.length > 0 && checkers.state !== undefined && !needsEveryNode(checkers)) break;
   }
   if (ready.length === 0) throw new Error('no node is ready');
   const timeoutMs = READ_MS_MAX + Math.floor((ready.length * options.known * ENTRY_MS) / 1000) * 1000;
@@ -77,7 +81,7 @@ async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
   signal.throwIfAborted();
   const states = read.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
   const failed = read.find((each) => each.status === 'rejected');
-  if (failed !== undefined && MODELS[checkers.model].isReadEverywhere) throw failed.reason;
+  if (failed !== undefined && needsEveryNode(checkers)) throw failed.reason;
   if (states.length === 0 || hasCode(failed?.reason, 'MANIFEST_ANSWER')) throw failed!.reason;
   return states;
 }
@@ -90,7 +94,9 @@ async function readOne(node: ReadNode, timeoutMs: number, options: FinalReadsOpt
   const read = async () => {
     for await (const entry of checkers.readAll(node.url, limited)) {
       if (!isEntry(entry)) throw wrongAnswer('checkers.readAll', '{ key: text, value: text }', entry);
-      entries.set(entry.key, MODELS[checkers.model].withValue?.(entries.get(entry.key), entry.value) ?? entry.value);
+      // A ledger keeps every value that an entry is given with. Otherwise the last one counts.
+      const { key, value } = entry;
+      entries.set(key, checkers.model === 'ledger' ? withValue(entries.get(key), value) : value);
     }
   };
   await within(timeoutMs, '`checkers.readAll`', read, signal);
@@ -144,7 +150,7 @@ export function writeFinalReads(file: string, runId: string, states: readonly Fi
 }
 
 /** What was written there. */
-export async function storedFinalStates(file: string, signal: AbortSignal): Promise<StoredState[]> {
+export async function storedFinalStates(file: string, signal: AbortSignal): Promise<NodeEntries[]> {
   const history = await readHistory(file, signal);
   const states = new Map<number, Map<string, string>>();
   for (let row = 0; row < history.length; row++) {
@@ -156,23 +162,4 @@ export async function storedFinalStates(file: string, signal: AbortSignal): Prom
   return states.size === 0
     ? [{ node: 0, entries: new Map() }]
     : [...states].map(([node, entries]) => ({ node, entries }));
-}
-
-type StoredState = Pick<FinalState, 'entries' | 'node'>;
-
-/** By the node where most writes are missing. */
-export function worstDurability(
-  check: (history: History, finalState: FinalState['entries']) => DurabilityResult,
-  history: History,
-  states: readonly StoredState[],
-): DurabilityResult {
-  const results = states.map(({ entries, node }) => {
-    const result = check(history, entries);
-    if (states.length === 1) return result;
-    return {
-      ...result,
-      lost: result.lost.map((lost) => ({ ...lost, reason: `${lost.reason} (read at node ${node})` })),
-    };
-  });
-  return results.reduce((worst, one) => (one.lostWrites > worst.lostWrites ? one : worst));
 }

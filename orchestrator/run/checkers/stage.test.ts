@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { createMetrics } from '../../../kit/metrics.ts';
 import type { SystemCheckers } from '../../../kit/system.ts';
-import { CHECKERS } from '../../model/checkers.ts';
+import { CHECKER_NAMES } from '../../home/checkers/list.ts';
 import { createCheckerMetrics } from './metrics.ts';
 import { type CheckersStageOptions, runCheckers } from './stage.ts';
 
@@ -86,7 +86,7 @@ async function play({
     nodes: states.map((_, index) => ({ index, url: String(index), isReady: async () => true })),
     metrics: createCheckerMetrics(
       metrics,
-      CHECKERS.filter((name) => name !== 'reads'),
+      CHECKER_NAMES.filter((name) => name !== 'reads'),
     ),
     ranBefore: false,
     signal: new AbortController().signal,

@@ -1,34 +1,27 @@
 /**
- * The checkers' stage: the load is over and every fault healed. Once the nodes are ready and at one applied index, their states are
- * compared; then everything is read and what the clients saw is judged. A checker without a result exports nothing, so that the rules on
- * it stay without data and the criteria inconclusive; `problems` says why.
+ * The checkers' stage, which begins when the load is over and every fault is healed. It runs the checkers of the nodes,
+ * reads all entries, and then runs the checkers of the history. A checker without a result exports nothing, so that its
+ * rules have no data and their criteria are inconclusive; `problems` says why.
  */
 
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../kit/errors.ts';
 import type { SystemCheckers, SystemManifest } from '../../../kit/system.ts';
-import { within } from '../../../kit/within.ts';
-import { wrongAnswer } from '../../home/manifest/answer.ts';
-import type { CheckerName, CheckersRecord, NodeState, StateComparison } from '../../model/checkers.ts';
-import { CHECKERS } from '../../model/checkers.ts';
-import { hasCode } from '../../model/error.ts';
-import { FINAL_READER, type RunRecord } from '../../model/record.ts';
-import { answered } from '../../verdict/checkers/answered.ts';
-import type { History } from '../../verdict/checkers/history.ts';
-import { checkLinearizability } from '../../verdict/checkers/linearizability.ts';
-import { MODELS } from '../../verdict/checkers/models.ts';
-import { HistoryReader } from '../../verdict/checkers/read_history.ts';
-import { compareStates } from '../../verdict/checkers/states.ts';
 import {
-  FINAL_FILE,
-  type FinalState,
-  type ReadNode,
-  readFinalStates,
-  worstDurability,
-  writeFinalReads,
-} from './final_reads.ts';
+  type Checker,
+  EQUAL_WITHIN_MS,
+  type HistoryChecker,
+  type HistoryInput,
+  type NodesChecker,
+  type NoResult,
+} from '../../home/checkers/checker.ts';
+import type { History } from '../../home/checkers/history/history.ts';
+import { HistoryReader } from '../../home/checkers/history/read_history.ts';
+import { appliesTo, CHECKERS, missingHook } from '../../home/checkers/list.ts';
+import type { CheckerName, CheckersRecord } from '../../model/checkers.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { FINAL_FILE, type FinalState, type ReadNode, readFinalStates, writeFinalReads } from './final_reads.ts';
+import { hasNothingSucceeded, readCounts, whyIncomplete } from './load_counts.ts';
 import type { CheckerMetrics } from './metrics.ts';
 
 export interface CheckersStageOptions {
@@ -38,297 +31,170 @@ export interface CheckersStageOptions {
   readonly runId: string;
   /** History files of the load, relative to the run directory; empty when none was recorded. */
   readonly historyFiles: readonly string[];
-  /** k6's own summaries, likewise. */
+  /** k6's summaries, relative to the run directory. */
   readonly summaryFiles: readonly string[];
   /** Steps of the orchestrator's own clock during the load, in words. */
   readonly clockSteps: readonly string[];
   readonly metrics: CheckerMetrics;
-  /** The nodes were not started for the run: entries may be there that its load did not write, and about which nothing is known. */
+  /** True if the nodes were not started for this run. They may then hold entries that its load did not write. */
   readonly ranBefore: boolean;
-  /** Nodes may be behind each other for so long: half a minute unless given. */
+  /** How long to wait for nodes that are behind. Default: 30 s. */
   readonly equalWithinMs?: number;
   readonly signal: AbortSignal;
   readonly onProgress: (what: string) => void;
 }
 
-/** Nodes that were healed last have to catch up; a recovery takes at most half a minute by any scenario's objective. */
-const EQUAL_INDEX_MS_MAX = 30_000;
-const POLL_MS = 100;
-/** One node's state. */
-const STATE_MS_MAX = 10_000;
-const TIME_LIMIT_MS = 60_000;
+/** The fields that `run.json` has for every model. Any other checker has a field only where it applies. */
+const ALWAYS_RECORDED = { linearizability: null, durability: null, states: null };
 
 export type CheckersResult = NonNullable<RunRecord['checkers']>;
 
+type Outcome = { readonly result: unknown } | NoResult;
+
+/** The names of the checkers that will have a result, if all goes well. */
+export function expectedCheckers({ checkers: hooks }: SystemManifest): readonly CheckerName[] {
+  if (hooks === undefined) return [];
+  const expected = CHECKERS.filter((checker) => appliesTo(checker, hooks.model) && !missingHook(checker, hooks));
+  return expected.map(({ name }) => name);
+}
+
 /** Rejects only when aborted. */
 export async function runCheckers(options: CheckersStageOptions): Promise<CheckersResult> {
-  const stage = new CheckersStage(options);
-  const states = await stage.states();
-  const seen = await stage.seen();
-  const final = seen === null ? [] : await stage.finalStates(seen);
-  const history = seen === null || final.length === 0 ? seen : await stage.withFinalReads(seen, final);
   const { model } = options.checkers;
-  const { isLinearizable, reads: checkReads, writes: checkWrites } = MODELS[model];
-  const reads =
-    checkReads === undefined
-      ? undefined
-      : await stage.attempt('reads', async () => {
-          const result = checkReads(required(history));
-          if (result.possible === 'unknown') throw new Error(result.reason ?? 'undecided');
-          if (result.possible) assertShown(required(history), 'reads');
-          options.metrics.reads(result);
-          return result;
-        });
-  const linearizability = !isLinearizable
-    ? null
-    : await stage.attempt('linearizability', async () => {
-        const result = await checkLinearizability(required(history), {
-          signal: options.signal,
-          timeLimitMs: TIME_LIMIT_MS,
-        });
-        if (result.linearizable === 'unknown') throw new Error(result.reason ?? 'undecided');
-        // The last reads are enough: without them and without others every order is possible.
-        if (result.linearizable) assertShown(required(history), final.length === 0 ? 'reads' : 'writes');
-        options.metrics.linearizability(result);
-        return result;
-      });
-  const durability = await stage.attempt('durability', async () => {
-    const result = worstDurability(checkWrites, required(final.length === 0 ? null : history), final);
-    if (result.durable === 'unknown') throw new Error(result.reason ?? 'undecided');
-    if (result.durable) assertShown(required(history), 'writes');
-    options.metrics.durability(result);
-    return result;
+  const stage = new CheckersStage(options);
+  const checkers = CHECKERS.filter((checker) => appliesTo(checker, model));
+  for (const checker of checkers)
+    if (checker.input === 'nodes') await stage.run(checker, () => checkNodes(checker, options));
+  const recorded = await stage.collect();
+  for (const checker of checkers)
+    if (checker.input !== 'nodes') await stage.run(checker, () => checkHistory(checker, recorded));
+  return { model, history: historyRecord(recorded), ...ALWAYS_RECORDED, ...stage.results, problems: stage.problems };
+}
+
+function checkNodes(checker: NodesChecker, options: CheckersStageOptions): Promise<Outcome> {
+  const { checkers: hooks, nodes, equalWithinMs = EQUAL_WITHIN_MS, summaryFiles, runDirectory, signal } = options;
+  return checker.check({
+    hooks,
+    nodes,
+    equalWithinMs,
+    hasNothingSucceeded: () => hasNothingSucceeded(summaryFiles.map((file) => join(runDirectory, file))),
+    signal,
   });
-  const results = { linearizability, durability, states, problems: stage.problems };
-  return { model, history: origin(history), ...results, reads };
 }
 
-/** The scenario asks for nothing that the checker could judge. */
-class NothingToCheck extends Error {}
-
-/** A stage before has failed, and has said why. */
-class Unavailable extends Error {}
-
-/** A violation stands whatever was acknowledged; that there is none means something only where there could have been one. */
-function assertShown(history: History, what: 'reads' | 'writes'): void {
-  const { writes, reads } = answered(history, FINAL_READER);
-  if (writes.asked === 0) throw new NothingToCheck('the load writes nothing');
-  if (writes.answered === 0)
-    throw new Error('no write of the load was acknowledged, so none could be lost or overlooked');
-  if (what === 'writes') return;
-  if (reads.asked === 0) throw new NothingToCheck('the load reads nothing');
-  if (reads.answered === 0) throw new Error('no read of the load was answered, so none could be wrong');
+/** The input of the checkers of the history. */
+interface Recorded extends HistoryInput {
+  /** Set if the final reads failed. */
+  readonly finalProblem?: NoResult;
 }
 
-const STATE = '{ appliedIndex: number, hash: text }';
-
-function isState(it: unknown): boolean {
-  const { appliedIndex, hash } = (it ?? {}) as { readonly appliedIndex?: unknown; readonly hash?: unknown };
-  return Number.isFinite(appliedIndex) && typeof hash === 'string' && hash !== '';
+async function checkHistory(checker: HistoryChecker, input: Recorded | NoResult): Promise<Outcome> {
+  if ('problem' in input) return input;
+  if (checker.input === 'final reads' && input.finalProblem !== undefined) return input.finalProblem;
+  const result = await checker.check(input);
+  const { found, undecided } = checker.tally(result);
+  if (undecided != null) return { problem: undecided };
+  // A violation always counts. Finding none counts only if there could have been one.
+  if (found > 0) return { result };
+  return checker.whyVacuous?.(input) ?? { result };
 }
 
-function required<T>(value: T | null): T {
-  if (value === null) throw new Unavailable();
-  return value;
-}
-
-function origin(history: History | null): CheckersRecord['history'] {
-  if (history === null) return { operations: 0, files: 0, truncatedLines: 0, clockSteps: [] };
-  const { length, files, truncatedLines, clockSteps } = history;
+function historyRecord(input: Recorded | NoResult): CheckersRecord['history'] {
+  if ('problem' in input) return { operations: 0, files: 0, truncatedLines: 0, clockSteps: [] };
+  const { length, files, truncatedLines, clockSteps } = input.history;
   return { operations: length, files, truncatedLines, clockSteps };
 }
 
 class CheckersStage {
   readonly #options: CheckersStageOptions;
   readonly #reader = new HistoryReader();
-  readonly problems: Partial<Record<CheckerName, string>> = {};
+  readonly results: Record<CheckerName, unknown> = {};
+  readonly problems: Record<CheckerName, string> = {};
 
   constructor(options: CheckersStageOptions) {
     this.#options = options;
   }
 
-  /** The work's result, or null with the reason noted. */
-  async attempt<T>(checker: CheckerName, work: () => Promise<T>): Promise<T | null> {
-    const { signal, metrics, onProgress } = this.#options;
-    onProgress(PROGRESS[checker]);
-    try {
-      return await work();
-    } catch (error) {
-      signal.throwIfAborted();
-      if (!(error instanceof Unavailable)) this.problems[checker] ??= messageOf(error);
-      if (error instanceof NothingToCheck) metrics.notAsked(checker);
-      else metrics.gaveUp(checker);
-      return null;
+  /** Runs one checker, and records and exports its result or the reason why it has none. */
+  async run(checker: Checker, check: () => Promise<Outcome>): Promise<void> {
+    const { checkers: hooks, metrics, onProgress } = this.#options;
+    this.results[checker.name] = null;
+    const hook = missingHook(checker, hooks);
+    if (hook !== undefined) {
+      this.problems[checker.name] = `the manifest has no \`checkers.${hook}\``;
+      return;
     }
-  }
-
-  /** Waits until all nodes have applied as much; different hashes at one index are an answer at once. */
-  states(): Promise<StateComparison | null> {
-    if (this.#options.checkers.state === undefined) {
-      this.problems.states = 'the manifest has no `checkers.state`';
-      return Promise.resolve(null);
-    }
+    onProgress(checker.progress);
     const begin = performance.now();
-    const deadline = begin + (this.#options.equalWithinMs ?? EQUAL_INDEX_MS_MAX);
-    return this.attempt('states', async () => {
-      if (this.#options.nodes.length === 1) throw new NothingToCheck('one node alone has nothing to differ from');
-      for (;;) {
-        const states = await this.#readStates();
-        const comparison = states.length === this.#options.nodes.length ? compareStates(states) : null;
-        if (comparison !== null && comparison.result !== 'not comparable') {
-          if (comparison.result === 'equal' && this.#hasNothingSucceeded())
-            throw new Error('no operation of the load succeeded, so the nodes had nothing to differ in');
-          this.#options.metrics.states(comparison, (performance.now() - begin) / 1000);
-          return comparison;
-        }
-        if (performance.now() > deadline) throw new Error(this.#notComparable(states, comparison));
-        await delay(POLL_MS, undefined, { signal: this.#options.signal });
-      }
-    });
-  }
-
-  /** False also where the load script does not count its operations. */
-  #hasNothingSucceeded(): boolean {
-    const { summaryFiles, runDirectory } = this.#options;
-    const counts = summaryFiles.map((file) => readSummary(join(runDirectory, file)).operations_succeeded?.count);
-    return counts.length > 0 && counts.every((count) => count === 0);
-  }
-
-  async #readStates(): Promise<NodeState[]> {
-    const { nodes, checkers, signal } = this.#options;
-    const asked = nodes.map(async ({ index: node, url }) => {
-      const state = await within(STATE_MS_MAX, '`checkers.state`', () => checkers.state!(url, signal), signal);
-      if (!isState(state)) throw wrongAnswer('checkers.state', STATE, state);
-      return { node, index: state.appliedIndex, hash: state.hash };
-    });
-    const states = await Promise.allSettled(asked);
-    for (const state of states)
-      if (state.status === 'rejected' && hasCode(state.reason, 'MANIFEST_ANSWER')) throw state.reason;
-    return states.flatMap((state) => (state.status === 'fulfilled' ? [state.value] : []));
-  }
-
-  #notComparable(states: readonly NodeState[], comparison: StateComparison | null): string {
-    const waited = `after ${EQUAL_INDEX_MS_MAX / 1000} s`;
-    if (comparison !== null) return `${comparison.reason} ${waited}`;
-    return `only ${states.length} of ${this.#options.nodes.length} nodes reported their state ${waited}`;
-  }
-
-  /** What the clients saw; null when it proves nothing, with the reason noted for both checkers that need it. */
-  async seen(): Promise<History | null> {
-    const { historyFiles, summaryFiles, runDirectory, clockSteps } = this.#options;
-    return this.#ofBoth(async () => {
-      if (historyFiles.length === 0) throw new Error('the scenario records no history (`history: false`)');
-      const counted = readCounts(summaryFiles.map((file) => join(runDirectory, file)));
-      const seen = await this.#read(historyFiles);
-      const missing = incompleteness(seen, counted);
-      if (missing !== null) throw new Error(missing);
-      const steps = [...clockSteps, ...seen.clockSteps.map(({ detail }) => `a client saw ${detail}`)];
-      if (steps.length === 0) return seen;
-      throw new Error(
-        `the clock of this machine jumped during the load, so the order of operations is not known: ${steps[0]}`,
-      );
-    });
-  }
-
-  /** Everything that is stored now; none when it cannot be read, with the reason noted. */
-  async finalStates(seen: History): Promise<FinalState[]> {
-    const { checkers, nodes, signal, onProgress, ranBefore, equalWithinMs = EQUAL_INDEX_MS_MAX } = this.#options;
-    onProgress('reading all entries');
-    try {
-      const select = (entries: FinalState['entries']) => (ranBefore ? entriesOfLoad(entries, seen) : entries);
-      return await readFinalStates({ checkers, nodes, signal, select, equalWithinMs, known: seen.keyCount });
-    } catch (error) {
-      signal.throwIfAborted();
-      this.problems.durability = `the final state could not be read: ${messageOf(error)}`;
-      return [];
+    const outcome = await this.#orProblem(check);
+    if ('result' in outcome) {
+      this.results[checker.name] = outcome.result;
+      metrics.concluded(checker, outcome.result, (performance.now() - begin) / 1000);
+      return;
     }
+    this.problems[checker.name] = outcome.problem;
+    if (outcome.isNotAsked) metrics.notAsked(checker);
+    else metrics.gaveUp(checker);
   }
 
-  /** With the last reads as operations, which the others have to explain. */
-  async withFinalReads({ keyNames }: History, states: readonly FinalState[]): Promise<History | null> {
-    const { runDirectory, runId } = this.#options;
-    return this.#ofBoth(async () => {
-      writeFinalReads(join(runDirectory, FINAL_FILE), runId, states, keyNames);
-      return this.#read([FINAL_FILE]);
+  /** Reads the clients' history, then all entries of the nodes, and adds those to the history as the final reads. */
+  async collect(): Promise<Recorded | NoResult> {
+    const { checkers, runDirectory, runId, signal } = this.#options;
+    const clients = await this.#orProblem(() => this.#readClientHistory());
+    if ('problem' in clients) return clients;
+    const { model } = checkers;
+    const finalStates = await this.#orProblem(() => this.#readFinalStates(clients));
+    if ('problem' in finalStates) {
+      const finalProblem = { problem: `the final state could not be read: ${finalStates.problem}` };
+      return { model, history: clients, finalStates: [], finalProblem, signal };
+    }
+    return this.#orProblem(async () => {
+      writeFinalReads(join(runDirectory, FINAL_FILE), runId, finalStates, clients.keyNames);
+      const history = await this.#reader.read(this.#paths([FINAL_FILE]), signal);
+      return { model, history, finalStates, signal };
     });
   }
 
-  #read(files: readonly string[]): Promise<History> {
-    const { runDirectory, signal } = this.#options;
-    return this.#reader.read(
-      files.map((file) => join(runDirectory, file)),
-      signal,
-    );
+  async #readClientHistory(): Promise<History | NoResult> {
+    const { historyFiles, summaryFiles, clockSteps, signal } = this.#options;
+    if (historyFiles.length === 0) return { problem: 'the scenario records no history (`history: false`)' };
+    const counts = readCounts(this.#paths(summaryFiles));
+    if ('problem' in counts) return counts;
+    const history = await this.#reader.read(this.#paths(historyFiles), signal);
+    const problem = whyIncomplete(history, counts);
+    if (problem !== null) return { problem };
+    const [step] = [...clockSteps, ...history.clockSteps.map(({ detail }) => `a client saw ${detail}`)];
+    if (step === undefined) return history;
+    return {
+      problem: `the clock of this machine jumped during the load, so the order of operations is not known: ${step}`,
+    };
   }
 
-  async #ofBoth(work: () => Promise<History>): Promise<History | null> {
-    const { checkers, signal } = this.#options;
+  #readFinalStates(history: History): Promise<FinalState[]> {
+    const { checkers, nodes, signal, onProgress, ranBefore, equalWithinMs = EQUAL_WITHIN_MS } = this.#options;
+    onProgress('reading all entries');
+    const select = (entries: FinalState['entries']) => (ranBefore ? entriesOfLoad(entries, history) : entries);
+    return readFinalStates({ checkers, nodes, signal, select, equalWithinMs, known: history.keyCount });
+  }
+
+  #paths(files: readonly string[]): string[] {
+    return files.map((file) => join(this.#options.runDirectory, file));
+  }
+
+  /** Turns a failure of the work into a problem. Rejects only when aborted. */
+  async #orProblem<T>(work: () => Promise<T>): Promise<T | NoResult> {
     try {
       return await work();
     } catch (error) {
-      signal.throwIfAborted();
-      const { isLinearizable, reads } = MODELS[checkers.model];
-      if (isLinearizable || reads) this.problems[isLinearizable ? 'linearizability' : 'reads'] = messageOf(error);
-      this.problems.durability ??= messageOf(error);
-      return null;
+      this.#options.signal.throwIfAborted();
+      return { problem: messageOf(error) };
     }
   }
 }
 
-const PROGRESS: Readonly<Record<CheckerName, string>> = {
-  linearizability: 'checking linearizability',
-  reads: 'checking that every read was possible',
-  durability: 'checking that no acknowledged write is lost',
-  states: 'comparing the states of the nodes',
-};
-
-/** Those that the load knew, and those that hold what it wrote: of a create without an answer nobody knows the key. */
+/** The entries whose key or value is in the history. The value matters because an unanswered create has no key. */
 function entriesOfLoad(entries: FinalState['entries'], { keyNames, valueNames }: History): FinalState['entries'] {
   const keys = new Set(keyNames);
   const values = new Set(valueNames);
   return new Map([...entries].filter(([key, value]) => keys.has(key) || values.has(value)));
-}
-
-const COUNTERS = ['iterations_begun', 'iterations_ended', 'operations_succeeded', 'history_lines'] as const;
-type Counts = Readonly<Record<(typeof COUNTERS)[number], number>>;
-
-function readSummary(file: string): Readonly<Record<string, { readonly count?: number } | undefined>> {
-  return (JSON.parse(readFileSync(file, 'utf8')) as { readonly metrics: ReturnType<typeof readSummary> }).metrics;
-}
-
-/** What the script counted, by k6's summary. Throws when it did not. */
-function readCounts(summaryFiles: readonly string[]): Counts {
-  const summaries = summaryFiles.map(readSummary);
-  const count = (name: string): number => {
-    let sum = 0;
-    for (const metrics of summaries) {
-      const value = metrics[name]?.count;
-      if (value === undefined)
-        throw new Error(`the load script does not count ${name}: it has to use the functions of Gameday's k6 library`);
-      sum += value;
-    }
-    return sum;
-  };
-  return Object.fromEntries(COUNTERS.map((name) => [name, count(name)])) as Counts;
-}
-
-/** What the load did and the history does not show, in words: from what is missing anything may follow. Null when it is whole. */
-function incompleteness({ length, clockSteps, files }: History, counts: Counts): string | null {
-  const cutOff = counts.iterations_begun - counts.iterations_ended;
-  if (cutOff > 0) return `${cutOff} iterations of the load were cut off, so the history is not complete`;
-  const lines = files + length + clockSteps.length;
-  if (lines !== counts.history_lines)
-    return `the history has ${lines} lines, but the load wrote ${counts.history_lines}: was the disk full?`;
-  if (length === 0) return 'the load recorded no operations';
-  if (length < counts.operations_succeeded)
-    return `${counts.operations_succeeded} operations succeeded, but the history has only ${length}: the load script does not record all of them`;
-  return null;
-}
-
-/** The checkers that will have a result, if all goes well. */
-export function expectedCheckers({ checkers }: SystemManifest): readonly CheckerName[] {
-  if (checkers === undefined) return [];
-  const { isLinearizable, reads } = MODELS[checkers.model];
-  const has = { linearizability: isLinearizable, reads, durability: true, states: checkers.state };
-  return CHECKERS.filter((name) => has[name] !== undefined);
 }

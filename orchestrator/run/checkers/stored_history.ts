@@ -2,13 +2,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { type DurabilityResult, lostText } from '../../model/checkers.ts';
+import type { Tally } from '../../home/checkers/checker.ts';
+import { readHistory } from '../../home/checkers/history/read_history.ts';
+import { CHECKERS, recordedResult } from '../../home/checkers/list.ts';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';
 import type { Verdict } from '../../model/verdict.ts';
-import { checkLinearizability } from '../../verdict/checkers/linearizability.ts';
-import { MODELS } from '../../verdict/checkers/models.ts';
-import { readHistory } from '../../verdict/checkers/read_history.ts';
-import { FINAL_FILE, storedFinalStates, worstDurability } from './final_reads.ts';
+import { FINAL_FILE, storedFinalStates } from './final_reads.ts';
 
 export interface StoredHistoryResult {
   /** One sentence. */
@@ -42,68 +41,53 @@ export function withStoredHistory(
   };
 }
 
-/** Empty where the run has no result to compare with. Rejects with what is wrong with a file that cannot be read. */
+/**
+ * Runs every checker of the history that has a recorded result again, and compares the two results. Rejects if a file
+ * cannot be read.
+ */
 export async function recheckHistory(
   runDirectory: string,
   record: RunRecord,
   signal: AbortSignal,
 ): Promise<StoredHistoryResult[]> {
-  const { model = 'register', linearizability = null, reads = null, durability = null } = record.checkers ?? {};
-  if (linearizability === null && reads === null && durability === null) return [];
+  const checkers = CHECKERS.filter((checker) => checker.input !== 'nodes').filter(
+    (checker) => recordedResult(record.checkers, checker) != null,
+  );
+  if (checkers.length === 0) return [];
   const files = globSync(join(RUN_FILES.history, '*.ndjson'), { cwd: runDirectory }).map((file) =>
     join(runDirectory, file),
   );
   if (files.length === 0)
     return [{ text: 'the operations of this run cannot be checked again: its history was deleted', same: false }];
   const history = await readHistory(files, signal);
+  const finalFile = join(runDirectory, FINAL_FILE);
+  const finalStates = existsSync(finalFile) ? await storedFinalStates(finalFile, signal) : [];
+  // The oldest records name no model.
+  const model = record.checkers?.model ?? 'register';
   const results: StoredHistoryResult[] = [];
-  if (reads !== null) {
-    const again = MODELS[model].reads!(history);
-    const now = again.impossibleReads;
-    const then = reads.impossibleReads;
-    results.push(compared('impossible reads', { ...again, found: now }, { ...reads, found: then }));
+  for (const checker of checkers) {
+    if (checker.input === 'final reads' && finalStates.length === 0) continue;
+    const again = await checker.check({ model, history, finalStates, signal });
+    results.push(compare(checker.tally(again), checker.tally(recordedResult(record.checkers, checker))));
   }
-  if (linearizability !== null) {
-    const again = await checkLinearizability(history, { signal });
-    const now = again.violatingKeys;
-    const then = linearizability.violatingKeys;
-    const what = 'entries that are not linearizable';
-    results.push(compared(what, { ...again, found: now }, { ...linearizability, found: then }));
-  }
-  const final = join(runDirectory, FINAL_FILE);
-  if (durability === null || !existsSync(final)) return results;
-  const again = worstDurability(MODELS[model].writes, history, await storedFinalStates(final, signal));
-  const counted = ({ lostWrites, writes, reason }: DurabilityResult) => ({
-    found: lostWrites,
-    operations: writes,
-    reason,
-  });
-  return [...results, compared('acknowledged writes lost', counted(again), counted(durability), lostText)];
+  return results;
 }
 
-interface Checked {
-  readonly found: number;
-  readonly operations: number;
-  /** Why nothing could be concluded; null when something was. */
-  readonly reason: string | null;
-}
-
-/** What was found counts, whatever is left of the history; that nothing was found only where all of it is there. */
-function compared(
-  what: string,
-  now: Checked,
-  then: Checked,
-  shown: (found: number) => string = String,
-): StoredHistoryResult {
-  const text = `checked ${now.operations} stored operations again: ${shown(now.found)} ${what}`;
-  if (now.found === 0 && now.reason !== null)
-    return { text: `the stored operations could not be checked again: ${now.reason}`, same: false };
-  if (now.found === 0 && now.operations < then.operations)
-    return { text: `${text}, but the run had ${then.operations} operations: the others are gone`, same: false };
+/** A violation counts however much of the history is left. Finding none counts only if the history is complete. */
+function compare(now: Tally, then: Tally): StoredHistoryResult {
+  const text = `checked ${now.checked} stored operations again: ${foundText(now)} ${now.noun}`;
+  if (now.found === 0 && now.undecided != null)
+    return { text: `the stored operations could not be checked again: ${now.undecided}`, same: false };
+  if (now.found === 0 && now.checked < then.checked)
+    return { text: `${text}, but the run had ${then.checked} operations: the others are gone`, same: false };
   if (now.found === then.found) return { text: `${text}, as recorded`, same: true };
   return {
-    text: `${text}, but the run recorded ${shown(then.found)}: the files or the checker have changed`,
+    text: `${text}, but the run recorded ${foundText(then)}: the files or the checker have changed`,
     same: false,
     result: now.found > 0 ? 'fail' : 'inconclusive',
   };
+}
+
+function foundText({ found, isLowerBound }: Tally): string {
+  return isLowerBound && found > 0 ? `at least ${found}` : String(found);
 }

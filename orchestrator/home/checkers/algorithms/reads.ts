@@ -1,0 +1,48 @@
+/** The frame of the checkers that judge each read by itself, beside everything else that was done to its key. */
+
+import type { ImpossibleRead, ReadsResult } from '../../../model/checkers.ts';
+import { clockReason, type History, NONE, operationAt, READ, UNKNOWN } from '../history/history.ts';
+
+/** Impossible reads, or wrong values, that are described; the others are counted. */
+export const DESCRIBED_MAX = 20;
+
+/** What a read gave and why that cannot be: "gave 3, and only 4 was possible". Null when it can. */
+export type ProblemOf = (read: number) => string | null;
+
+/** @param judgeOf called once for each key, with its rows */
+export function checkReads(history: History, judgeOf: (rows: readonly number[]) => ProblemOf): ReadsResult {
+  const begin = performance.now();
+  const reason = clockReason(history);
+  const impossible: ImpossibleRead[] = [];
+  let reads = 0;
+  let count = 0;
+  for (const rows of reason === null ? rowsByKey(history) : []) {
+    const problemOf = judgeOf(rows);
+    for (const row of rows) {
+      if (history.kinds[row] !== READ || history.outcomes[row] === UNKNOWN) continue;
+      reads += 1;
+      const problem = problemOf(row);
+      if (problem === null) continue;
+      count += 1;
+      if (impossible.length === DESCRIBED_MAX) continue;
+      const operation = operationAt(history, row);
+      impossible.push({ operation, reason: `the read of ${operation.key} at node ${operation.node} ${problem}` });
+    }
+  }
+  return {
+    possible: reason === null ? count === 0 : 'unknown',
+    reason,
+    operations: history.length,
+    keys: history.keyCount,
+    reads,
+    seconds: (performance.now() - begin) / 1000,
+    impossibleReads: count,
+    impossible,
+  };
+}
+
+export function rowsByKey({ length, keys, keyCount }: History): readonly (readonly number[])[] {
+  const rows: number[][] = Array.from({ length: keyCount }, () => []);
+  for (let row = 0; row < length; row++) if (keys[row] !== NONE) rows[keys[row]!]!.push(row);
+  return rows;
+}

@@ -1,0 +1,133 @@
+/** The interface of a checker. A new one is a file in `kinds/`, a line in `list.ts` and an alert rule. */
+import type { SystemCheckers } from '../../../kit/system.ts';
+import type { Operation, Violation } from '../../model/checkers.ts';
+import type { Result } from '../../model/verdict.ts';
+import type { History } from './history/history.ts';
+
+export type Model = SystemCheckers['model'];
+
+/** The time that nodes get to catch up after the last heal. No scenario's objective allows a longer recovery. */
+export const EQUAL_WITHIN_MS = 30_000;
+
+/** @typeParam R the result, which `run.json` holds as `checkers.<name>` */
+export type Checker<R = unknown> = HistoryChecker<R> | NodesChecker<R>;
+
+interface CheckerBase<R> {
+  /** The key in `run.json`, and the value of the label `checker`. */
+  readonly name: string;
+  /** The name in the report. */
+  readonly title: string;
+  /** The terminal's status line while the checker runs. */
+  readonly progress: string;
+  /** The models that it applies to. Default: all. */
+  readonly models?: readonly Model[];
+  /** An optional function of the manifest's `checkers` that it needs, and the question that stays open without it. */
+  readonly requires?: { readonly hook: Exclude<keyof SystemCheckers, 'model'>; readonly question: string };
+  /** The gauges that it exports once it has a result, by name. */
+  readonly metrics: Readonly<Record<string, { readonly help: string; value(result: R): number }>>;
+  summary(result: R): Summary;
+  /** The reason of a criterion whose alert fired because of this result. Null if nothing is wrong. */
+  finding(result: R): Finding | null;
+  /** The first things that are wrong. The terminal shows one of them, and the report all. */
+  examples?(result: R): Examples;
+}
+
+/** A checker of recorded operations. `gameday recheck` runs it again on the stored files. */
+export interface HistoryChecker<R = unknown> extends CheckerBase<R> {
+  /** With `final reads` it has no result unless the nodes' entries could be read after the load. */
+  readonly input: 'history' | 'final reads';
+  check(input: HistoryInput): R | Promise<R>;
+  tally(result: R): Tally;
+  /** Says why finding nothing in this history proves nothing, such as that no write was acknowledged. */
+  whyVacuous?(input: HistoryInput): NoResult | undefined;
+}
+
+/** A checker that asks the running nodes. It runs before the final reads, and cannot be repeated later. */
+export interface NodesChecker<R = unknown> extends CheckerBase<R> {
+  readonly input: 'nodes';
+  check(input: NodesInput): Promise<{ readonly result: R } | NoResult>;
+}
+
+export interface HistoryInput {
+  readonly model: Model;
+  /** The operations of all clients, followed by the final reads, whose process is `FINAL_READER`. */
+  readonly history: History;
+  /** The entries after the load: one state if the nodes agree, otherwise each that differs. Empty if unreadable. */
+  readonly finalStates: readonly NodeEntries[];
+  readonly signal: AbortSignal;
+}
+
+export interface NodeEntries {
+  readonly node: number;
+  /** Value by key. */
+  readonly entries: ReadonlyMap<string, string>;
+}
+
+export interface NodesInput {
+  /** The manifest's `checkers`. */
+  readonly hooks: SystemCheckers;
+  readonly nodes: readonly { readonly index: number; readonly url: string }[];
+  /** How long to wait for nodes that are behind: `EQUAL_WITHIN_MS`, or 0 in the simulator, whose time is virtual. */
+  readonly equalWithinMs: number;
+  /** Whether every operation of the load failed. False also if the load script does not count its operations. */
+  hasNothingSucceeded(): boolean;
+  readonly signal: AbortSignal;
+}
+
+/** The reason why a checker has no result. It goes into `checkers.problems` of `run.json`. */
+export interface NoResult {
+  readonly problem: string;
+  /** True if the scenario gives the checker nothing to judge. The alert CheckersMissing then stays silent. */
+  readonly isNotAsked?: boolean;
+}
+
+/** The counts of a result, by which `recheck` compares it with the recorded one. */
+export interface Tally {
+  /** The things that `found` counts: `impossible reads`. */
+  readonly noun: string;
+  readonly found: number;
+  /** Whether there may be more than `found`. */
+  readonly isLowerBound?: boolean;
+  /** The number of operations that were checked. */
+  readonly checked: number;
+  /** Why nothing could be concluded; null or absent if something was. */
+  readonly undecided?: string | null;
+}
+
+export interface Summary {
+  readonly result: Result;
+  /** One line for the terminal. */
+  readonly line: string;
+  /** One sentence for the report. Default: `line`. */
+  readonly sentence?: string;
+  /** The duration of the check, which the report adds to the sentence. */
+  readonly seconds?: number;
+}
+
+export interface Finding {
+  /** A clause: `at least 13 acknowledged writes are lost`. */
+  readonly text: string;
+  /** The clients' operations that prove it, or the first of them. Empty if it was seen only after the load. */
+  readonly operations: readonly Operation[];
+}
+
+export interface Examples {
+  /** The heading in the report. */
+  readonly title: string;
+  /** Sentences, which are listed, or violations of linearizability, which are drawn. */
+  readonly items: readonly (string | Violation)[];
+  /** The number of all cases, of which `items` are the first. */
+  readonly total: number;
+  /** Words for the cases that are not shown: `3 more entries`. Default: `3 more`. */
+  more?(count: number): string;
+}
+
+/** The summary of a result that says whether a property holds, or in `reason` why that is unknown. */
+export function summaryOf(
+  holds: boolean | 'unknown',
+  { reason, seconds }: { readonly reason: string | null; readonly seconds: number },
+  words: Pick<Summary, 'line' | 'sentence'>,
+): Summary {
+  if (holds === 'unknown') return { result: 'inconclusive', line: words.line, sentence: reason ?? words.sentence };
+  return { result: holds ? 'pass' : 'fail', ...words, seconds };
+}

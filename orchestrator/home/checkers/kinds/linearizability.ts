@@ -1,0 +1,63 @@
+/** Checks that every register behaved like a single copy that does one operation at a time. */
+import { counted } from '../../../../kit/counted.ts';
+import type { LinearizabilityResult, Operation, Violation } from '../../../model/checkers.ts';
+import { FINAL_READER } from '../../../model/record.ts';
+import { checkLinearizability } from '../algorithms/linearizability.ts';
+import { type Checker, summaryOf } from '../checker.ts';
+import { withoutReads, withoutWrites } from '../history/answered.ts';
+
+export const linearizability: Checker<LinearizabilityResult> = {
+  name: 'linearizability',
+  title: 'Linearizability',
+  progress: 'checking linearizability',
+  models: ['register'],
+  input: 'history',
+  check: ({ history, signal }) => checkLinearizability(history, { signal }),
+  // Without any reads every order is possible. The final reads are enough.
+  whyVacuous: ({ history, finalStates }) =>
+    withoutWrites(history) ?? (finalStates.length === 0 ? withoutReads(history) : undefined),
+  tally: ({ violatingKeys, operations, reason }) => ({
+    noun: 'entries that are not linearizable',
+    found: violatingKeys,
+    checked: operations,
+    undecided: reason,
+  }),
+  metrics: {
+    gameday_linearizability_violations: {
+      help: 'Entries whose operations are not linearizable.',
+      value: ({ violatingKeys }) => violatingKeys,
+    },
+    gameday_linearizability_operations_checked: {
+      help: 'Operations in the history that was checked.',
+      value: ({ operations }) => operations,
+    },
+  },
+  summary(result) {
+    const { linearizable, operations, keys, violatingKeys } = result;
+    const wrong = `${violatingKeys} not linearizable`;
+    return summaryOf(linearizable, result, {
+      line: `${operations} operations on ${keys} entries: ${linearizable === true ? 'linearizable' : wrong}`,
+      sentence: `${operations} operations on ${counted(keys, 'entry', 'entries')}, ${wrong}`,
+    });
+  },
+  finding({ violatingKeys, violations }) {
+    if (violatingKeys === 0) return null;
+    return {
+      text: `${violatingKeys} ${violatingKeys === 1 ? 'entry is' : 'entries are'} not linearizable`,
+      operations: violations.flatMap(contradiction),
+    };
+  },
+  examples: ({ violations, violatingKeys }) => ({
+    title: 'Operations that are not linearizable',
+    items: violations,
+    total: violatingKeys,
+    more: (count) => counted(count, 'more entry', 'more entries'),
+  }),
+};
+
+/** The operation that cannot be explained. If that is a final read, the last operation of a client instead. */
+function contradiction({ window, impossible }: Violation): Operation[] {
+  return window[impossible]?.process === FINAL_READER
+    ? window.filter(({ process }) => process !== FINAL_READER).slice(-1)
+    : window.slice(impossible, impossible + 1);
+}

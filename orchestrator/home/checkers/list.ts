@@ -1,0 +1,33 @@
+/** The list of checkers. A run, `recheck`, the metrics, the terminal, the reports and a manifest's limits all read it. */
+import type { SystemCheckers } from '../../../kit/system.ts';
+import type { CheckersRecord } from '../../model/checkers.ts';
+import type { Checker, Model } from './checker.ts';
+import { durability } from './kinds/durability.ts';
+import { linearizability } from './kinds/linearizability.ts';
+import { reads } from './kinds/reads.ts';
+import { states } from './kinds/states.ts';
+
+/** In the order of the report. */
+export const CHECKERS: readonly Checker[] = [linearizability, reads, durability, states];
+
+export const CHECKER_NAMES: readonly string[] = CHECKERS.map(({ name }) => name);
+
+/** Checkers of the nodes run first: they wait until the nodes have caught up, which the final reads rely on. */
+export const CHECKERS_IN_RUN_ORDER: readonly Checker[] = [
+  ...CHECKERS.filter(({ input }) => input === 'nodes'),
+  ...CHECKERS.filter(({ input }) => input !== 'nodes'),
+];
+
+export function appliesTo({ models }: Checker, model: Model): boolean {
+  return models?.includes(model) ?? true;
+}
+
+/** The function that the checker needs and the manifest lacks, if there is one. */
+export function missingHook({ requires }: Checker, hooks: SystemCheckers): string | undefined {
+  return requires !== undefined && hooks[requires.hook] === undefined ? requires.hook : undefined;
+}
+
+/** The checker's result in a record: null if it has none, undefined if the record does not know the checker. */
+export function recordedResult(record: CheckersRecord | undefined, { name }: Checker): unknown {
+  return (record as Readonly<Record<string, unknown>> | undefined)?.[name];
+}
