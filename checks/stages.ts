@@ -126,11 +126,25 @@ const integration = jest('integration', ['--maxWorkers=4'], (path) => path.endsW
 /** They judge how fast something is, which another test beside them would spoil. */
 const timed = jest('timed', ['--runInBand'], (path) => path.endsWith('.timed.test.ts'));
 /** Long tests that install, build, or use all the CPU and disk they can get. A run next to them misses scrapes, and is inconclusive. */
-const HEAVY = /^(benchmarks|packaging|services|simulator|tools|orchestrator\/(cli|gate|verdict))\//;
+const HEAVY = [
+  'benchmarks/',
+  'packaging/',
+  'services/',
+  'simulator/',
+  'tools/',
+  'orchestrator/verdict/',
+  'orchestrator/commands/avalanche/',
+  'orchestrator/commands/cli/',
+  'orchestrator/commands/cluster/replacement.',
+  'orchestrator/commands/gate/',
+  'orchestrator/commands/kv/',
+  'orchestrator/commands/simulate/',
+];
+const isHeavy = (path: string) => HEAVY.some((prefix) => path.startsWith(prefix));
 const isLong = (path: string) => path.endsWith('.full.test.ts');
-const heavy = jest('full', ['--maxWorkers=3'], (path) => isLong(path) && HEAVY.test(path), 'heavy');
+const heavy = jest('full', ['--maxWorkers=3'], (path) => isLong(path) && isHeavy(path), 'heavy');
 /** Three runs at once leave each other too little of two cores. */
-const full = jest('full', ['--maxWorkers=2'], (path) => isLong(path) && !HEAVY.test(path));
+const full = jest('full', ['--maxWorkers=2'], (path) => isLong(path) && !isHeavy(path));
 
 const inCluster = jest('kubernetes', ['--runInBand'], (path) => path.endsWith('.kubernetes.test.ts'));
 /** No other mode runs it: it needs root, or somebody's cluster. */
