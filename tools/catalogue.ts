@@ -1,80 +1,9 @@
 /** The tools that Gameday runs, never ships: where each comes from and which versions will do. A further tool is one more row. */
+import type { GoDistribution, NpmDistribution, Release, Source, Tool, ToolName } from './distribution.ts';
 import { kubernetesCatalogue } from './kubernetes_catalogue.ts';
 import { pinnedVersion } from './npm_package.mjs';
 
-export type ToolName =
-  | 'k6'
-  | 'prometheus'
-  | 'promtool'
-  | 'toxiproxy-server'
-  | 'etcd'
-  | 'nats-server'
-  | 'alertmanager'
-  | 'amtool'
-  | 'otelcol-contrib'
-  | 'jaeger'
-  | 'kubectl'
-  | 'kube-apiserver'
-  | 'kube-controller-manager'
-  | 'kube-scheduler'
-  | 'kube-proxy'
-  | 'kubelet'
-  | 'coredns'
-  | 'chaos-controller-manager'
-  | 'chaos-daemon'
-  | 'node'
-  | 'rocksdb';
-
-/** How one tool of a distribution is asked for its version. */
-export interface Tool {
-  readonly versionArguments: readonly string[];
-  /** The first group is the version, without a leading `v`. */
-  readonly versionPattern: RegExp;
-  /**
-   * Set when the tool is no program but a package that Node loads: its folder in the distribution. Node is started with
-   * `versionArguments` and that folder.
-   */
-  readonly folder?: string;
-}
-
-/** What is obtained at once. */
-interface Source<T extends Tool> {
-  readonly name: string;
-  /** The version that is obtained when none is found. */
-  readonly version: string;
-  /** semver range of what is accepted from the PATH and the cache. */
-  readonly accepts: string;
-  readonly tools: Readonly<Partial<Record<ToolName, T>>>;
-}
-
-/** An npm package, pinned in `tools/<name>/package.json`. */
-export type NpmDistribution = Source<Tool>;
-
-export interface Release {
-  /** Below https://github.com, or below `GAMEDAY_MIRROR`, which mirrors it path by path. */
-  readonly path: string;
-  /** Lines of `<sha256>  <file>`, published with the release. */
-  readonly checksums: string;
-  /**
-   * By `<process.platform>-<process.arch>`. Binaries lie in the archive, or in its one top folder; a file that is neither `.tar.gz` nor
-   * `.zip` is the one binary itself.
-   */
-  readonly archives: Readonly<Record<string, string>>;
-}
-
-/** Programs written in Go: one release archive, or built from the module in `tools/<name>/`. */
-export interface GoDistribution extends Source<Tool & { readonly goPackage: string }> {
-  /** Absent when it is always built. */
-  readonly release?: Release;
-  readonly build: {
-    /** Folder of `tools/` whose go.mod and go.sum pin it. */
-    readonly module: string;
-    readonly tags: readonly string[];
-    readonly ldflags: string;
-    /** Part of it is written in C, and needs a compiler for that. */
-    readonly cgo?: true;
-  };
-}
+export type { GoDistribution, NpmDistribution, Release, Tool, ToolName } from './distribution.ts';
 
 /** A program that is only taken as a binary: its release, or else the package of conda-forge. */
 export interface CondaDistribution extends Source<Tool> {

@@ -2,7 +2,7 @@
  * kubectl, and the programs of the cluster that the tests start. `gameday doctor` looks for none of them. Modules that only the
  * tests build are in `testing/`, which the package leaves out.
  */
-import type { GoDistribution } from './catalogue.ts';
+import type { GoDistribution } from './distribution.ts';
 
 const KUBERNETES_VERSION = '1.35.4';
 

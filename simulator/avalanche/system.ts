@@ -1,7 +1,7 @@
 import { idOf } from '../../services/avalanche/core/statements.ts';
 import type { Statement } from '../../services/avalanche/core/types.ts';
 import { type MessageFormat, simulate } from '../run.ts';
-import type { SimulatedSystem } from '../systems.ts';
+import type { SimulatedSystem } from '../simulated_system.ts';
 import type { Outcome, RunOptions, Scheduled } from '../types.ts';
 import { AvalancheDriver } from './driver.ts';
 import { generateAvalanchePlan } from './plan.ts';

@@ -1,6 +1,6 @@
 import { describeTarget } from '../describe.ts';
 import { simulate } from '../run.ts';
-import type { SimulatedSystem } from '../systems.ts';
+import type { SimulatedSystem } from '../simulated_system.ts';
 import type { Outcome, RunOptions, Scheduled } from '../types.ts';
 import { CounterDriver } from './driver.ts';
 import { counterMessages } from './messages.ts';

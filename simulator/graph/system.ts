@@ -1,7 +1,7 @@
 import { hash64 } from '../../kit/hash.ts';
 import { describeTarget } from '../describe.ts';
 import { type MessageFormat, simulate } from '../run.ts';
-import type { SimulatedSystem } from '../systems.ts';
+import type { SimulatedSystem } from '../simulated_system.ts';
 import type { Outcome, RunOptions, Scheduled } from '../types.ts';
 import { GraphDriver } from './driver.ts';
 import { generateGraphPlan } from './plan.ts';

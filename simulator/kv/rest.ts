@@ -1,10 +1,21 @@
 import { isJoint, members } from '../../services/kv/core/raft/membership.ts';
-
-import type { KvDriver } from './driver.ts';
+import type { NodeId } from '../../services/kv/core/raft/types.ts';
+import type { Clients } from './clients.ts';
 import type { SimulatedNode } from './node.ts';
+import type { Operator } from './operator.ts';
+import type { Reference } from './reference.ts';
+
+/** The parts of the driver that show whether the cluster has recovered. */
+interface ClusterView {
+  readonly nodes: ReadonlyMap<NodeId, SimulatedNode>;
+  readonly clients: Clients;
+  readonly operator: Operator;
+  readonly reference: Reference;
+  leader(): SimulatedNode | null;
+}
 
 /** What a mended cluster still lacks to be well and at rest, and which promise of liveness that is; null when nothing. */
-export function whatIsMissing(driver: KvDriver): { readonly invariant: string; readonly message: string } | null {
+export function whatIsMissing(driver: ClusterView): { readonly invariant: string; readonly message: string } | null {
   const leader = driver.leader();
   if (leader === null) return { invariant: 'leader', message: 'nobody leads' };
   if (driver.clients.open > 0)
@@ -23,7 +34,7 @@ export function whatIsMissing(driver: KvDriver): { readonly invariant: string; r
   return differentState(driver, nodes);
 }
 
-function differentState(driver: KvDriver, nodes: readonly SimulatedNode[]) {
+function differentState(driver: ClusterView, nodes: readonly SimulatedNode[]) {
   const hashes = new Set(nodes.map((node) => node.store.hash()));
   if (hashes.size !== 1) return { invariant: 'convergence', message: `states differ: ${[...hashes].join(', ')}` };
   for (const [id, value] of driver.reference.finalState()) {

@@ -1,5 +1,5 @@
 import { describeTarget } from '../describe.ts';
-import type { SimulatedSystem } from '../systems.ts';
+import type { SimulatedSystem } from '../simulated_system.ts';
 import type { Scheduled } from '../types.ts';
 import { generateKvPlan } from './plan.ts';
 import { plantedBugs } from './planted/catalogue.ts';

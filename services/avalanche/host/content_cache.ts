@@ -1,10 +1,7 @@
 import { type Height, type Id, type Report, VERTEX_HEIGHTS_MAX, type Vertex } from '../core/types.ts';
-import type { TolerantArchive } from './tolerant_archive.ts';
+import type { Content, TolerantArchive } from './tolerant_archive.ts';
 
-export interface Content {
-  readonly vertices: readonly Vertex[];
-  readonly reports: readonly Report[];
-}
+export type { Content };
 
 /** Reports are in memory for this number of heights, and then only in the archive. */
 const REPORT_HEIGHTS = 2;

@@ -1,7 +1,11 @@
-import type { Certificate, Height, Id, Vertex } from '../core/types.ts';
+import type { Certificate, Height, Id, Report, Vertex } from '../core/types.ts';
 import type { Archive } from '../storage/archive.ts';
 import { ArchiveDamagedError } from '../storage/errors.ts';
-import type { Content } from './content_cache.ts';
+
+export interface Content {
+  readonly vertices: readonly Vertex[];
+  readonly reports: readonly Report[];
+}
 
 /** An archive whose reads leave out damaged records: other processes have them, too. */
 export class TolerantArchive {

@@ -8,19 +8,13 @@
  */
 import { idOfKey, type KeyWords } from './key_table.ts';
 import { type Delta, encodeMessage, type JournalPlace, type KeyedOperation, type Message } from './messages.ts';
+import type { Operation } from './operation.ts';
 import { PnCounter } from './pn_counter.ts';
 import { Promises } from './promises.ts';
 import type { Applied, Member, Replica } from './replica.ts';
 import { RunningCount } from './totals.ts';
 
-export interface Operation {
-  readonly name: string;
-  /** Not 0; negative for a decrement. */
-  readonly amount: number;
-  readonly key?: KeyWords;
-  /** Absent when it is in no journal. */
-  readonly journal?: JournalPlace;
-}
+export type { Operation };
 
 /** `repeated`: its key was seen before, and it did not count again. `reused`: so it was, with another operation. */
 export type Outcome = 'counted' | 'repeated' | 'reused';

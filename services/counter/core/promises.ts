@@ -1,6 +1,6 @@
-import type { Operation } from './author.ts';
 import { idOfKey, type KeyWords } from './key_table.ts';
 import type { JournalPlace } from './messages.ts';
+import type { Operation } from './operation.ts';
 
 /** Sums of the operations that a node has acknowledged and that are not in the stream yet. Reads include them. */
 export class Promises {

@@ -5,9 +5,12 @@ import type { Parameters } from '../../../services/avalanche/host/parameters.ts'
 import type { AvalancheMetrics } from '../../../services/avalanche/metrics.ts';
 import type { Machines } from '../../cluster/machines.ts';
 import type { Entry } from '../../cluster/types.ts';
+import type { Client } from './client.ts';
 import type { CostTable } from './costs.ts';
 import type { Latencies } from './latencies.ts';
 import type { Requests } from './requests.ts';
+
+export type { Answer, Client } from './client.ts';
 
 /** What all processes share, in both modes. */
 export interface Network {
@@ -41,13 +44,4 @@ export interface Process {
   submit(transaction: Transaction, client: Client): void;
   misbehave(attacks: Attacks | null, isHostile: (node: NodeIndex) => boolean): void;
   entries(): Iterable<Entry>;
-}
-
-/** `broken`: the process has ended, or has refused. */
-export type Answer = 'accepted' | 'final' | 'rejected' | 'broken';
-
-export interface Client {
-  /** When its request came. */
-  readonly atUs: number;
-  hear(answer: Answer): void;
 }

@@ -2,9 +2,19 @@ import type { Id, Transaction, TransactionEvent } from '../../../services/avalan
 import { Crowd } from '../../../services/avalanche/host/crowd.ts';
 import { UNFINISHED_MAX } from '../../../services/avalanche/host/parameters.ts';
 import { ofAThird } from '../../../services/avalanche/host/third.ts';
+import type { AvalancheMetrics } from '../../../services/avalanche/metrics.ts';
 import { DIRECT_MAX } from '../../../services/avalanche/relay/groups.ts';
+import type { Machines } from '../../cluster/machines.ts';
 import type { Micros } from '../../types.ts';
-import type { Client, Network } from './network.ts';
+import type { Client } from './client.ts';
+import type { Latencies } from './latencies.ts';
+
+/** The parts of the simulated network that requests use. */
+interface NetworkView {
+  readonly machines: Machines;
+  readonly metrics: AvalancheMetrics;
+  readonly latencies: Latencies;
+}
 
 interface Request {
   readonly transaction: Transaction;
@@ -15,14 +25,14 @@ interface Request {
 
 /** The undecided transactions that clients have submitted to one process. */
 export class Requests {
-  readonly #network: Network;
+  readonly #network: NetworkView;
   readonly #process: number;
   readonly #crowd: Crowd;
   readonly #open = new Map<Id, Request>();
   /** Those that are in no stored vertex yet, oldest first. */
   readonly #unstored = new Set<Request>();
 
-  constructor(network: Network, index: number) {
+  constructor(network: NetworkView, index: number) {
     const { machines } = network;
     this.#network = network;
     this.#process = index;
