@@ -20,6 +20,7 @@ x-node: &node
   build:
     context: .
     dockerfile: deploy/Dockerfile
+    target: nodes
     args: { NODE_VERSION: "${NODE_VERSION}" }
     network: host
     secrets: [npmrc]

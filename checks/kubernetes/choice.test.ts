@@ -29,7 +29,7 @@ test.each([
   ],
   [{ KUBECONFIG: 'one', GAMEDAY_TEST_CONTEXT: 'stage', GAMEDAY_IMAGE: 'i' }, 'one has no context "stage"'],
   [{ KUBECONFIG: 'empty', GAMEDAY_IMAGE: 'i' }, 'which has no context'],
-  [{ KUBECONFIG: 'one' }, 'GAMEDAY_IMAGE is not set: build deploy/kubernetes/Dockerfile'],
+  [{ KUBECONFIG: 'one' }, 'GAMEDAY_IMAGE is not set: build deploy/Dockerfile'],
   [{ GAMEDAY_TEST_CONTEXT: 'staging' }, 'set KUBECONFIG to the file that has this context'],
 ])('%j is refused', async (environment, message) => {
   await expect(choose(environment)).rejects.toThrow(message);

@@ -22,7 +22,7 @@ export async function chooseCluster(
   const context = contextAmong(await contextsOf(kubeconfig), named, kubeconfig);
   if (image) return { kubeconfig, context, image };
   throw new ClusterError(
-    `GAMEDAY_IMAGE is not set: build deploy/kubernetes/Dockerfile, push it to where the cluster of "${context}" can pull it, and set GAMEDAY_IMAGE to its name`,
+    `GAMEDAY_IMAGE is not set: build deploy/Dockerfile, push it to where the cluster of "${context}" can pull it, and set GAMEDAY_IMAGE to its name`,
   );
 }
 

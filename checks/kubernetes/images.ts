@@ -1,4 +1,4 @@
-/** What the images hold. That of Gameday mirrors `deploy/kubernetes/Dockerfile`, with this machine's programs in place of Debian's. */
+/** What the images hold. That of Gameday mirrors `deploy/Dockerfile`, with this machine's programs in place of Debian's. */
 import { globSync, readFileSync, statSync } from 'node:fs';
 import { chmod, chown, copyFile, cp, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';

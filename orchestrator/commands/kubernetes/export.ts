@@ -31,8 +31,7 @@ export async function kubernetesExportCommand(
   const entries = context.catalogue.find([word], context.workingDirectory);
   if (entries.length !== 1) throw new GamedayError('USAGE', `${word} stands for ${entries.length} scenarios: name one`);
   const { ci, nodes, hostNodes, namespace, seed = randomInt(2 ** 31), image = process.env.GAMEDAY_IMAGE } = flags;
-  if (!image)
-    throw new GamedayError('USAGE', 'name the image of deploy/kubernetes/Dockerfile with --image or GAMEDAY_IMAGE');
+  if (!image) throw new GamedayError('USAGE', 'name the image of deploy/Dockerfile with --image or GAMEDAY_IMAGE');
   const prometheus = parseEndpoint(flags.prometheus, '--prometheus', 'GAMEDAY_PROMETHEUS', {});
   if (prometheus.credentials !== null)
     throw new GamedayError(

@@ -15,7 +15,7 @@ export interface KubernetesFlags {
   readonly startTimeout?: number;
 }
 
-const IMAGE = ['--image <image>', 'Image of deploy/kubernetes/Dockerfile (default: $GAMEDAY_IMAGE)'] as const;
+const IMAGE = ['--image <image>', 'Image of deploy/Dockerfile (default: $GAMEDAY_IMAGE)'] as const;
 
 export function withKubernetes(command: Command): Command {
   return command
