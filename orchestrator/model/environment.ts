@@ -1,0 +1,225 @@
+/** Every environment variable that Gameday reads or sets. The help and docs/reference/environment.md are made from this table. */
+import { allDistributions, toolNames, variableOf } from '../../tools/catalogue.ts';
+
+/** The groups of the reference page, with their headings. Variables of the group `internal` are not on the page. */
+export const VARIABLE_GROUPS = {
+  commands: 'Commands',
+  credentials: 'Credentials',
+  tools: 'Tools',
+  scripts: 'Set by Gameday for your scripts',
+  nodes: 'Nodes of the four systems',
+  deployment: 'Containers, pods and your own Prometheus',
+  internal: 'Internal',
+} as const;
+
+export type VariableGroup = keyof typeof VARIABLE_GROUPS;
+
+/** The help texts that have a section "Environment variables". */
+export type HelpPage = 'gameday' | 'run' | 'bombarder';
+
+export interface Variable {
+  readonly names: readonly string[];
+  readonly group: VariableGroup;
+  /** Markdown. */
+  readonly meaning: string;
+  /** A short text for the first name in a command's help, as lines that fit into 80 columns. */
+  readonly help?: { readonly page: HelpPage; readonly lines: readonly string[] };
+}
+
+const OTHER_TOOLS = allDistributions
+  .flatMap(toolNames)
+  .filter((tool) => !['k6', 'node', 'rocksdb'].includes(tool))
+  .map(variableOf);
+
+export const VARIABLES: readonly Variable[] = [
+  {
+    names: ['GAMEDAY_DIRECTORY'],
+    group: 'commands',
+    meaning: 'The folder for runs and standing clusters, instead of `.gameday`.',
+    help: { page: 'gameday', lines: ['Where runs and clusters are stored, instead of .gameday'] },
+  },
+  {
+    names: ['GAMEDAY_MIRROR'],
+    group: 'tools',
+    meaning: 'The base URL of a mirror of `https://github.com`, from which releases of tools are downloaded.',
+    help: { page: 'gameday', lines: ['Mirror of https://github.com to download tools from'] },
+  },
+  {
+    names: ['GAMEDAY_K6'],
+    group: 'tools',
+    meaning: 'The k6 binary to use, instead of one from the `PATH` or the cache.',
+    help: { page: 'gameday', lines: ['k6 binary to use; also GAMEDAY_PROMETHEUS and others,', 'see "gameday doctor"'] },
+  },
+  { names: OTHER_TOOLS, group: 'tools', meaning: 'The binary of that tool, in the same way.' },
+  {
+    names: ['GAMEDAY_NODE'],
+    group: 'tools',
+    meaning: 'The Node binary that runs a clone, and nodes that need a newer Node than the installed one.',
+  },
+  {
+    names: ['GAMEDAY_ROCKSDB'],
+    group: 'tools',
+    meaning: 'The folder of the npm package `rocksdb-native`, which QR-Avalanche needs.',
+  },
+  {
+    names: ['GAMEDAY_GRAFANA'],
+    group: 'tools',
+    meaning:
+      'The Grafana binary that `gameday open` starts, instead of `grafana` on the `PATH`. Gameday never downloads Grafana.',
+  },
+  {
+    names: ['XDG_CACHE_HOME'],
+    group: 'tools',
+    meaning: 'Tools are kept in `gameday/tools` below this folder. The default is `~/.cache`.',
+  },
+  {
+    names: ['HTTPS_PROXY', 'HTTP_PROXY', 'NO_PROXY'],
+    group: 'tools',
+    meaning: 'The proxy for downloads. The names in lower case take precedence.',
+    help: { page: 'gameday', lines: ['Proxy for downloads'] },
+  },
+  {
+    names: ['NO_COLOR'],
+    group: 'commands',
+    meaning: 'Print without colours. `TERM=dumb` does the same.',
+    help: { page: 'gameday', lines: ['Print without colours'] },
+  },
+  { names: ['GAMEDAY_IMAGE'], group: 'commands', meaning: 'The default of `--image` for Kubernetes.' },
+  { names: ['KUBECONFIG'], group: 'commands', meaning: 'The file in which kubectl looks for `--context`.' },
+  {
+    names: ['GAMEDAY_REPORTS'],
+    group: 'commands',
+    meaning: 'The folder in which `ci/gameday.sh` collects reports. The default is `.gameday/reports`.',
+  },
+  {
+    names: ['NODE_EXTRA_CA_CERTS'],
+    group: 'commands',
+    meaning: 'A file with certificates of your own authority. Gameday, k6 and Prometheus trust them.',
+  },
+  {
+    names: ['NODE_USE_ENV_PROXY'],
+    group: 'commands',
+    meaning: 'Gameday and k6 reach remote nodes through the proxy, too. Without it they connect directly.',
+  },
+  {
+    names: ['OTEL_EXPORTER_OTLP_ENDPOINT'],
+    group: 'commands',
+    meaning: "Your own OTLP/HTTP collector. Nodes send their spans there, and the run does not store the nodes' spans.",
+  },
+  {
+    names: ['GOGC', 'GOMEMLIMIT'],
+    group: 'commands',
+    meaning: "Go's garbage collector in k6. The defaults are `400` and half of the memory.",
+  },
+  {
+    names: ['K6_*'],
+    group: 'commands',
+    meaning:
+      "Those about connections and extensions reach k6, such as `K6_INSECURE_SKIP_TLS_VERIFY` and `K6_DNS`. All others are ignored, since they could replace the scenario's load.",
+  },
+  {
+    names: ['STRESS_TEST_DATA'],
+    group: 'commands',
+    meaning: 'The folder for data and logs of the key-value nodes that `bombarder` starts. The default is `data`.',
+    help: { page: 'bombarder', lines: ['Directory for data and logs of the nodes (default: data)'] },
+  },
+  {
+    names: ['GAMEDAY_PROMETHEUS_TOKEN'],
+    group: 'credentials',
+    meaning: 'The bearer token for `--prometheus`. A user and password in the URL take precedence.',
+    help: { page: 'run', lines: ['Token for --prometheus; or _USER and _PASSWORD'] },
+  },
+  {
+    names: ['GAMEDAY_PROMETHEUS_USER', 'GAMEDAY_PROMETHEUS_PASSWORD'],
+    group: 'credentials',
+    meaning: 'Basic authentication for `--prometheus`, if there is no token.',
+  },
+  {
+    names: ['GAMEDAY_REMOTE_WRITE_TOKEN', 'GAMEDAY_REMOTE_WRITE_USER', 'GAMEDAY_REMOTE_WRITE_PASSWORD'],
+    group: 'credentials',
+    meaning: 'The same for `--remote-write`.',
+    help: { page: 'run', lines: ['The same for --remote-write'] },
+  },
+  {
+    names: ['GAMEDAY_LOAD'],
+    group: 'scripts',
+    meaning: 'For a load script: one JSON document with the addresses of the nodes, the rate and the objectives.',
+  },
+  {
+    names: ['GAMEDAY_NODES'],
+    group: 'scripts',
+    meaning: 'For a file that `gameday script` runs: the base URLs of the nodes, separated by spaces.',
+  },
+  {
+    names: ['LOG_LEVEL'],
+    group: 'nodes',
+    meaning: 'The log level. The default is `info`. The key-value store reads `RUST_LOG` as well.',
+    help: {
+      page: 'bombarder',
+      lines: ['Log level of the nodes: trace, debug, info, warn or error', '(default: info); RUST_LOG works as well'],
+    },
+  },
+  {
+    names: ['GAMEDAY_ADMIN_TOKEN'],
+    group: 'nodes',
+    meaning: 'The bearer token for the endpoints that `--faults` opens.',
+  },
+  {
+    names: ['OTEL_TRACES_SAMPLER_ARG'],
+    group: 'nodes',
+    meaning: 'The share of requests that a node traces by itself, from 0 to 1. The default is 0.05.',
+  },
+  {
+    names: ['NATS_URL', 'NATS_USER', 'NATS_PASSWORD'],
+    group: 'nodes',
+    meaning: 'Counters: the NATS servers, separated by commas, and the login.',
+  },
+  {
+    names: ['NODE_ID', 'PORT', 'GUN_PEERS', 'GUN_TOKEN'],
+    group: 'nodes',
+    meaning: "Graph: the node's name and port, the URLs of the relays, and their token.",
+  },
+  {
+    names: ['GAMEDAY_IMAGE_TAG'],
+    group: 'deployment',
+    meaning: 'Compose: the tag of the image `gameday-node`. The file `.env` sets it.',
+  },
+  {
+    names: ['GAMEDAY_PROCESSES', 'GAMEDAY_HOST_NODES', 'GAMEDAY_BACKING'],
+    group: 'deployment',
+    meaning: 'Pods: the numbers of processes, of nodes in each, and of backing servers, in the ConfigMap `gameday`.',
+  },
+  {
+    names: ['GAMEDAY_SECRET'],
+    group: 'deployment',
+    meaning: 'Pods: the secret from which the nodes derive their keys, in the Secret `gameday`.',
+  },
+  {
+    names: ['GAMEDAY_DASHBOARDS'],
+    group: 'deployment',
+    meaning: 'The folder from which `grafana/provisioning/` loads the dashboards.',
+  },
+  {
+    names: ['GAMEDAY_DASHBOARD_BASE', 'GAMEDAY_RUNBOOK_BASE'],
+    group: 'deployment',
+    meaning: 'For `prometheus/prometheus.yml`: the start of the links in alerts, with a slash at the end.',
+  },
+  { names: ['GAMEDAY_LAUNCHER'], group: 'internal', meaning: 'The id of the process with which this one must end.' },
+  {
+    names: ['GAMEDAY_RUN_ID', 'GAMEDAY_RUN_DIRECTORY', 'GAMEDAY_NODE_MARK'],
+    group: 'internal',
+    meaning: 'Marks by which the processes of a run, and those of one node, are found.',
+  },
+  {
+    names: ['GAMEDAY_TEST_CONTEXT', 'GAMEDAY_TEST_CHAOS_MESH', 'GAMEDAY_TEST_NETEM'],
+    group: 'internal',
+    meaning: "The cluster of Gameday's own Kubernetes tests; see checks/kubernetes/README.md.",
+  },
+];
+
+/** The rows of the section "Environment variables" in one help text: a name, or '' for a further line, and the text. */
+export function variablesHelp(page: HelpPage): (readonly [string, string])[] {
+  return VARIABLES.flatMap(({ names, help }) =>
+    help?.page === page ? help.lines.map((line, index) => [index === 0 ? names[0]! : '', line] as const) : [],
+  );
+}
