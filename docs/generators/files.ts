@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commandsPage } from './commands.ts';
 import { environmentPage } from './environment.ts';
+import { jsonSchemaFile } from './json_schema.ts';
 
 export interface GeneratedFile {
   /** Relative to the project's root. */
@@ -14,6 +15,7 @@ export interface GeneratedFile {
 export const GENERATED: readonly GeneratedFile[] = [
   { path: 'docs/reference/commands.md', render: commandsPage },
   { path: 'docs/reference/environment.md', render: environmentPage },
+  { path: 'docs/reference/generated/gameday.schema.json', render: jsonSchemaFile },
 ];
 
 /** The files that are missing or differ from what the code gives, each with the text that it should have. */

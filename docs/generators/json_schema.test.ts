@@ -1,0 +1,47 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { errorDocument } from '../../orchestrator/commands/cli/error_document.ts';
+import { commandLine } from '../../orchestrator/commands/testing/command_line.ts';
+import { GamedayError, problemsError } from '../../orchestrator/model/error.ts';
+import { jsonSchemaFile } from './json_schema.ts';
+import { schemaProblems } from './testing/schema.ts';
+
+/** Written by `gameday run kv/leader-kill --ci`. */
+const stored = join(import.meta.dirname, 'testdata/run.json');
+const record = JSON.parse(readFileSync(stored, 'utf8'));
+const base = mkdtempSync(join(tmpdir(), 'gameday-schema-'));
+cpSync(stored, join(base, 'runs', record.id, 'run.json'));
+afterAll(() => rmSync(base, { recursive: true }));
+
+test('a stored run fits the schema, field by field', () => {
+  expect(schemaProblems('record', record)).toEqual([]);
+});
+
+test('the published schema allows new fields, and refuses a missing one and another type', () => {
+  const published = JSON.parse(jsonSchemaFile());
+  expect(schemaProblems('record', { ...record, added: 1 }, published)).toEqual([]);
+  expect(schemaProblems('record', { ...record, added: 1 })).toHaveLength(1);
+  expect(schemaProblems('record', { ...record, id: undefined, seed: '7' }, published)).toHaveLength(2);
+});
+
+test.each([
+  ['scenarios', 'list'],
+  ['runs', 'list --runs'],
+  ['check', 'check kv/smoke'],
+  ['drills', 'drill --list'],
+  ['explain', 'explain KvNoLeader'],
+  ['status', 'status'],
+] as const)('the document %s is what `%s --json` prints', async (name, words) => {
+  const { stdout } = await commandLine([...words.split(' '), '--json'], { base });
+  expect(schemaProblems(name, JSON.parse(stdout))).toEqual([]);
+});
+
+test.each([
+  new GamedayError('USAGE', 'wrong', { hint: 'try again' }),
+  problemsError('SCENARIO_INVALID', [{ severity: 'error', file: 'x.yaml', line: 1, column: 1, message: 'wrong' }]),
+  new TypeError('a bug'),
+])('the error document of "%s" fits the schema', (error) => {
+  expect(schemaProblems('error', JSON.parse(JSON.stringify(errorDocument(error, 2))))).toEqual([]);
+});
