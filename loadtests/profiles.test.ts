@@ -87,3 +87,10 @@ describe('a counted load', () => {
     expect(loadScenario(counted({ count: 100, concurrency: 50, burst }))).toMatchObject({ maxDuration: '34s' });
   });
 });
+
+test('in a chain of segments a soak starts slowly only once', () => {
+  const later = { ...input('soak'), segment: 1 };
+  expect(openModel(input('soak')).startRate).toBe(20 * 60);
+  expect(openModel(later).startRate).toBe(200 * 60);
+  expect(plannedOperations(later)).toBe(200 * 100);
+});

@@ -52,7 +52,8 @@ const OVERRUN_SECONDS = 0.5;
 /** A virtual user takes two milliseconds to make, and about a megabyte. */
 const USERS_BEFOREHAND = 300;
 
-type Profile = (rate: number, seconds: number) => Shape;
+/** `segment` counts the k6 processes of a chain from 0, and `seconds` is the length of this one. */
+type Profile = (rate: number, seconds: number, segment: number) => Shape;
 
 const constant = (rate: number, seconds: number): Shape => ({ rateFrom: rate, stages: [{ seconds, rateTo: rate }] });
 
@@ -79,9 +80,9 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
       { seconds: seconds * 0.2, rateTo: rate * multiple },
     ]),
   }),
-  /** Holds the rate for hours after a slow start; longer than an hour is a chain of segments (see README.md). */
-  soak: (rate, seconds) => ({
-    rateFrom: rate / 10,
+  /** Holds the rate for hours after a slow start. In a chain of segments only the first one starts slowly. */
+  soak: (rate, seconds, segment) => ({
+    rateFrom: segment === 0 ? rate / 10 : rate,
     stages: [
       { seconds: seconds * 0.01, rateTo: rate },
       { seconds: seconds * 0.99, rateTo: rate },
@@ -102,8 +103,9 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
   breakpoint: (rate, seconds) => ({ rateFrom: rate / 10, stages: [{ seconds, rateTo: rate * 10 }] }),
 };
 
-/** What says how much a load does. */
-export type LoadSize = Pick<LoadInput, 'profile' | 'ratePerSecond' | 'durationSeconds' | 'closed'>;
+/** The fields that set the size of a load. Without `segment` it is the whole load. */
+export type LoadSize = Pick<LoadInput, 'profile' | 'ratePerSecond' | 'durationSeconds' | 'closed'> &
+  Partial<Pick<LoadInput, 'segment'>>;
 
 type LoadShape = LoadSize & Pick<LoadInput, 'deadlineSeconds'>;
 
@@ -113,7 +115,7 @@ function shape(input: LoadSize): Shape {
     const names = [...Object.keys(PROFILES), COUNT].join(', ');
     throw new Error(`unknown load profile "${input.profile}": expected one of ${names}`);
   }
-  return profile(input.ratePerSecond, input.durationSeconds);
+  return profile(input.ratePerSecond, input.durationSeconds, input.segment ?? 0);
 }
 
 /** How many operations the profile starts in all: its count, or the area under its rate. */
@@ -136,7 +138,8 @@ export function rateAt(input: LoadSize, atSeconds: number): number {
   let left = atSeconds;
   for (const { seconds, rateTo } of stages) {
     if (left < seconds) return from + ((rateTo - from) * left) / seconds;
-    [from, left] = [rateTo, left - seconds];
+    from = rateTo;
+    left -= seconds;
   }
   return from;
 }
