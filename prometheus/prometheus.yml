@@ -33,7 +33,7 @@ scrape_configs:
 
 storage:
   tsdb:
-    # k6 retries a push that failed, and a segment's last push may come after the next one's first.
+    # The last push of one k6 process of a chain may arrive after the first push of the next.
     out_of_order_time_window: 1m
   exemplars:
     max_exemplars: 10000
