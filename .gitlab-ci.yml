@@ -30,3 +30,19 @@ nightly:
 weekly:
   rules: [{ if: $SCHEDULE == "weekly" }]
   script: ci/gameday.sh run avalanche/ST-002
+
+long-tests:
+  rules: [{ if: $SCHEDULE == "nightly" }]
+  timeout: 2h
+  script: npm run test:full -- --only heavy --only full
+
+timed-tests:
+  rules: [{ if: $SCHEDULE == "weekly" }]
+  timeout: 2h
+  script: npm run test:timed
+
+# Needs a privileged runner, or KUBECONFIG and GAMEDAY_IMAGE: see checks/kubernetes/README.md.
+kubernetes-tests:
+  rules: [{ if: $SCHEDULE == "weekly" }]
+  timeout: 2h
+  script: npm run test:kubernetes

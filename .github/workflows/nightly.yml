@@ -29,3 +29,13 @@ jobs:
           name: ${{ matrix.name }}
           path: .gameday/reports
           include-hidden-files: true
+
+  long-tests:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+        # Some tests check out earlier versions.
+        with: { persist-credentials: false, fetch-depth: 0 }
+      - uses: ./.github/actions/setup
+      - run: npm run test:full -- --only heavy --only full

@@ -21,3 +21,23 @@ jobs:
           name: soak
           path: .gameday/reports
           include-hidden-files: true
+
+  timed-tests:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+        # Some tests check out earlier versions.
+        with: { persist-credentials: false, fetch-depth: 0 }
+      - uses: ./.github/actions/setup
+      - run: npm run test:timed
+
+  kubernetes-tests:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+        # Some tests check out earlier versions.
+        with: { persist-credentials: false, fetch-depth: 0 }
+      - uses: ./.github/actions/setup
+      - run: sudo --preserve-env env "PATH=$PATH" npm run test:kubernetes
