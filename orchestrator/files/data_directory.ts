@@ -1,13 +1,14 @@
 /**
- * Where Gameday keeps runs, the clusters that `up` started, and what drills have shown: in a folder called `.gameday`.
+ * Locates the folder `.gameday`, which holds runs, the clusters that `up` started and the results of drills.
  *
- * - For a system of your own it is beside the manifest.
- * - For Gameday's own systems it is in the nearest folder that has a `.gameday`, a `package.json` or a `.git`. The search begins at the
- *   working directory, goes upwards and ends below the home directory. A `.gameday` of another user above it does not count. If it finds
- *   nothing, the working directory is used.
- * - `GAMEDAY_DIRECTORY` names another folder for both. In that one, each system of your own has a subfolder for its clusters and drills.
+ * - For a user's system it is beside the manifest.
+ * - For Gameday's own systems it is in the nearest folder that has a `.gameday`, a `package.json` or a `.git`. The
+ * search goes upwards from the working directory and stops below the home directory. It skips a `.gameday` that another
+ * user owns. If it finds nothing, the working directory is used.
+ * - `GAMEDAY_DIRECTORY` names another folder for both. There, each user's system has a subfolder for its clusters and
+ * drills.
  *
- * Earlier versions kept everything in the folder of Gameday itself. What a system of your own has there is still found.
+ * Earlier versions kept everything in Gameday's own folder. The data of a user's system is still found there.
  */
 
 import { createHash } from 'node:crypto';
@@ -29,7 +30,7 @@ import { replaceFile } from './replace_file.ts';
 export const DATA_FOLDER = '.gameday';
 /** A folder with one of these is a project. */
 const MARKS = [DATA_FOLDER, 'package.json', '.git'];
-/** The manifests that were used from here and have their data elsewhere. */
+/** Lists the manifests that were used from this folder and keep their data elsewhere. */
 const HOMES_FILE = 'homes.json';
 
 interface Place {
@@ -42,11 +43,14 @@ interface Place {
 }
 
 export class DataDirectory {
-  /** Has `runs/`; absolute. */
+  /** The absolute path of the folder that holds `runs/`. */
   readonly base: string;
-  /** Has `up/` and `drills.json`. It differs from `base` for a system of your own, when `GAMEDAY_DIRECTORY` is set. */
+  /**
+   * The folder that holds `up/` and `drills.json`. It differs from `base` for a user's system if `GAMEDAY_DIRECTORY` is
+   * set.
+   */
   readonly own: string;
-  /** Where an earlier version may have left runs and clusters. */
+  /** The folder in which an earlier version may have left runs and clusters. */
   readonly earlier: string;
   readonly #isNamed: boolean;
   readonly #manifestFile: string | undefined;
@@ -62,8 +66,9 @@ export class DataDirectory {
   }
 
   /**
-   * What `GAMEDAY_DIRECTORY` names; absolute.
-   * @param manifestFile of the working directory, when it has one
+   * The data directory that `GAMEDAY_DIRECTORY` names.
+   * @param base an absolute path
+   * @param manifestFile the manifest in the working directory, if there is one
    */
   static named(base: string, manifestFile?: string): DataDirectory {
     const real = manifestFile && realPath(manifestFile);
@@ -71,15 +76,16 @@ export class DataDirectory {
   }
 
   /**
-   * @param root the folder of Gameday itself
-   * @param end the home directory, in which no project is looked for
+   * The data directory of the project around the working directory.
+   * @param root Gameday's own folder
+   * @param end the home directory, at which the search stops
    */
   static near(workingDirectory: string, root: string, end = homeDirectory()): DataDirectory {
     const base = join(projectOf(workingDirectory, end), DATA_FOLDER);
     return new DataDirectory({ base, earlier: join(root, DATA_FOLDER), isNamed: false });
   }
 
-  /** For the system of a manifest; its path is absolute. */
+  /** The data directory of a manifest's system. `path` must be absolute. */
   ofManifest(path: string): DataDirectory {
     const manifestFile = realPath(path);
     const { base, earlier } = this;
@@ -90,25 +96,25 @@ export class DataDirectory {
     return new DataDirectory({ ...place, base, own: join(base, 'homes', `${basename(home)}-${hash}`) });
   }
 
-  /** Of the manifests that were used from here and have their data elsewhere. */
+  /** The data directories of the manifests that were used from this folder and keep their data elsewhere. */
   others(): { readonly manifestFile: string; readonly data: DataDirectory }[] {
     return this.#manifests()
       .map((manifestFile) => ({ manifestFile, data: this.ofManifest(manifestFile) }))
       .filter(({ data }) => existsSync(data.own));
   }
 
-  /** Whether a run is of the system of your own that this is about. */
+  /** Whether a run with this manifest belongs to this directory's system. */
   isOwn(manifestFile: string | undefined): boolean {
     return manifestFile !== undefined && realPath(manifestFile) === this.#manifestFile;
   }
 
-  /** Whether a run is of another system of your own, which has the same `GAMEDAY_DIRECTORY`. */
+  /** Whether a run with this manifest belongs to another user's system that shares `GAMEDAY_DIRECTORY`. */
   isForeign(manifestFile: string | undefined): boolean {
     if (!this.#isNamed || this.#manifestFile === undefined) return false;
     return manifestFile !== undefined && !this.isOwn(manifestFile);
   }
 
-  /** Makes the folders, and keeps them out of Git. @throws DATA_NOT_WRITABLE */
+  /** Creates the folders and hides them from Git. Throws DATA_NOT_WRITABLE. */
   make(): void {
     for (const folder of [this.base, this.own]) makeFolder(folder);
     if (!this.#isNamed) hideFromGit(this.base);
@@ -125,7 +131,7 @@ export class DataDirectory {
     }
   }
 
-  /** So that the system is found by its name, and its runs by their ids, from where it was used. */
+  /** Records a manifest, so that its system can be found by name, and its runs by id, from this folder. */
   #remember(manifestFile: string): void {
     const known = this.#manifests();
     if (known.includes(manifestFile) || this.ofManifest(manifestFile).own === this.own) return;
@@ -137,7 +143,7 @@ export class DataDirectory {
       if (!this.#isNamed) hideFromGit(this.base);
       replaceFile(file, `${JSON.stringify(paths, null, 2)}\n`);
     } catch {
-      // A folder that cannot be written to: the system is still found by its path.
+      // The folder is not writable. The system can still be found by its path.
     }
   }
 }
@@ -145,24 +151,27 @@ export class DataDirectory {
 /** The nearest folder that is a project, else the working directory. */
 function projectOf(workingDirectory: string, end: string | undefined): string {
   for (let folder = workingDirectory; folder !== end && folder !== dirname(folder); folder = dirname(folder)) {
-    const isTrusted = folder === workingDirectory || !isOfAnother(join(folder, DATA_FOLDER));
+    const isTrusted = folder === workingDirectory || !isOwnedByOtherUser(join(folder, DATA_FOLDER));
     if (isTrusted && MARKS.some((mark) => existsSync(join(folder, mark)))) return folder;
   }
   return workingDirectory;
 }
 
-/** What it names is run: another user, who can write to a folder above, must not choose it. */
-function isOfAnother(path: string): boolean {
+/**
+ * Whether another user owns the path. A `.gameday` names manifests that get executed, so a user who can write to a
+ * parent folder must not be able to plant one.
+ */
+function isOwnedByOtherUser(path: string): boolean {
   const owner = statSync(path, { throwIfNoEntry: false })?.uid;
   return owner !== undefined && owner !== process.getuid?.();
 }
 
-/** Without links, so that a file has one name. */
+/** Resolves symbolic links, so that a file has only one name. */
 function realPath(file: string): string {
   return existsSync(file) ? realpathSync(file) : file;
 }
 
-/** Undefined for a user without one, as in some containers. */
+/** The user's home directory; undefined if there is none, as in some containers. */
 function homeDirectory(): string | undefined {
   try {
     return homedir();
@@ -171,7 +180,10 @@ function homeDirectory(): string | undefined {
   }
 }
 
-/** Makes a folder and those above it. @param remedy for a user who cannot write there @throws DATA_NOT_WRITABLE */
+/**
+ * Creates a folder and its parents. Throws DATA_NOT_WRITABLE.
+ * @param remedy the advice in the error message
+ */
 export function makeFolder(
   folder: string,
   remedy = 'make it writable, or set GAMEDAY_DIRECTORY to another folder',
@@ -181,14 +193,14 @@ export function makeFolder(
     accessSync(folder, constants.W_OK);
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
-    // Node says this of a disk that is read-only, too.
+    // Node also reports ENOENT for a read-only disk.
     const reason = code === 'ENOENT' ? obstacle(dirname(folder)) || code : code;
     if (!['EACCES', 'EPERM', 'EROFS', 'ENOTDIR', 'EEXIST', 'ENOENT'].includes(reason)) throw error;
     throw new GamedayError('DATA_NOT_WRITABLE', `cannot write to ${folder} (${reason}): ${remedy}`);
   }
 }
 
-/** One after the other: Node's `recursive` never ends in /proc, which has no place for a folder. */
+/** Creates the folders one by one. Node's `recursive` option loops forever in /proc, where none can be created. */
 function makeEach(folder: string): void {
   if (!existsSync(dirname(folder))) makeEach(dirname(folder));
   try {
@@ -198,7 +210,7 @@ function makeEach(folder: string): void {
   }
 }
 
-/** Why nothing can be made in the nearest folder that there is; empty when something can. */
+/** The error code that prevents writing to the nearest existing folder; empty if it is writable. */
 function obstacle(folder: string): string {
   try {
     accessSync(folder, constants.W_OK);
@@ -209,7 +221,7 @@ function obstacle(folder: string): string {
   }
 }
 
-/** As many tools do with a folder of theirs in a user's project. */
+/** Adds a `.gitignore` that ignores the whole folder. */
 export function hideFromGit(folder: string): void {
   const file = join(folder, '.gitignore');
   if (!existsSync(file)) writeFileSync(file, '*\n');

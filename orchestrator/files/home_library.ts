@@ -1,6 +1,6 @@
 /**
- * What Gameday puts into `.gameday/` of a home, so that the files of a home need nothing outside of it: the library of load scripts, since
- * k6 imports relative paths and URLs only, and the schema of scenarios for editors. A home can then be moved, and used by a colleague.
+ * Copies the k6 library and the scenario schema for editors into a home's `.gameday/`. k6 imports only relative paths
+ * and URLs. With the copies a home needs nothing outside itself, so it can be moved and shared.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,22 +8,22 @@ import { DATA_FOLDER, hideFromGit, makeFolder } from './data_directory.ts';
 import { replaceFile } from './replace_file.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-/** From a home. */
+/** The folder of the k6 library, relative to a home. */
 export const K6_LIBRARY = `${DATA_FOLDER}/k6`;
 
-/** Files of the library of load scripts, such as `register.ts`. */
+/** The file names of the k6 library, such as `register.ts`. */
 export function k6Library(): string[] {
   const names = readdirSync(join(ROOT, 'loadtests/lib'));
   return [...names.filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts')), 'profiles.ts'];
 }
 
-/** Writes what is missing, or from another version. @throws DATA_NOT_WRITABLE */
+/** Writes the files that are missing or come from another version. Throws DATA_NOT_WRITABLE. */
 export function writeHomeLibrary(home: string): void {
   writeChanged(home, `${DATA_FOLDER}/scenario.schema.json`, sourceText('scenarios/scenario.schema.json'));
   for (const name of k6Library()) writeChanged(home, `${K6_LIBRARY}/${name}`, k6Source(name));
 }
 
-/** Here all files are in one folder. */
+/** The text of a library file, with its imports adjusted because the copies are all in one folder. */
 function k6Source(name: string): string {
   const text = sourceText(name === 'profiles.ts' ? 'loadtests/profiles.ts' : `loadtests/lib/${name}`);
   return `// A copy: Gameday writes it again when it is another version.\n${text.replaceAll(/ from '(?:\.\.|\.\/lib)\//g, " from './")}`;

@@ -1,4 +1,4 @@
-/** Text files as people save them: in UTF-8 or UTF-16, with a byte order mark or without. */
+/** Reads text files in UTF-8 or UTF-16, with or without a byte order mark. */
 
 import { closeSync, openSync, readSync } from 'node:fs';
 import { GamedayError } from '../model/error.ts';
@@ -6,7 +6,10 @@ import { sizeText } from './yaml_limits.ts';
 
 const CHUNK_BYTES = 2 ** 16;
 
-/** Throws ENCODING_UNKNOWN, INPUT_TOO_LARGE, and what opening a file throws. Of a file that is too large, or has no end, little more than `bytesMax` is read. */
+/**
+ * Reads a text file. It stops soon after `bytesMax`, even if the file is endless. Throws ENCODING_UNKNOWN,
+ * INPUT_TOO_LARGE or the error from opening the file.
+ */
 export function readText(path: string, bytesMax = Number.POSITIVE_INFINITY): string {
   const file = openSync(path, 'r');
   try {
@@ -28,7 +31,7 @@ export function readText(path: string, bytesMax = Number.POSITIVE_INFINITY): str
   }
 }
 
-/** Without its byte order mark. Throws ENCODING_UNKNOWN. */
+/** Decodes the bytes and drops a byte order mark. Throws ENCODING_UNKNOWN. */
 export function decodeText(bytes: Uint8Array): string {
   try {
     return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
@@ -43,7 +46,7 @@ export function decodeText(bytes: Uint8Array): string {
   }
 }
 
-/** What Gameday reads begins with a character of ASCII, of which UTF-16 makes two bytes, one of them 0. */
+/** Detects the encoding. Gameday's inputs begin with an ASCII character, which in UTF-16 has one zero byte. */
 function encodingOf([first, second]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';

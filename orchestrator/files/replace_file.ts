@@ -1,6 +1,6 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 
-/** By rename: whoever reads the file at any moment, or after a SIGKILL, sees the old content or the new one, whole. */
+/** Replaces a file atomically by renaming. A reader sees either the old or the new content, even after a SIGKILL. */
 export function replaceFile(file: string, text: string): void {
   const temporary = `${file}.${process.pid}.tmp`;
   try {

@@ -1,35 +1,35 @@
 /**
- * Reads a YAML document into fields that are known beforehand, as Prometheus does: a scalar is a text as it is written (`1.10`, `yes`), `<<`
- * merges, an empty value is none, and a field that nobody knows is a mistake.
+ * Reads a YAML document into known fields, as Prometheus does: a scalar is a string as written (`1.10`, `yes`), `<<`
+ * merges, an empty value is absent, and an unknown field is an error.
  */
 import { isAlias, isMap, isNode, isScalar, isSeq, type Node } from 'yaml';
 import { nearest, suggestion } from '../model/problems.ts';
 import type { ParsedYaml } from './yaml_limits.ts';
 
-/** Reads one value; undefined when it is wrong. `what` is its name in messages. */
+/** Reads one value; undefined if it is invalid. `what` is its name in messages. */
 export type Shape<T> = (node: Node, what: string) => T | undefined;
 export type Shapes<T> = { readonly [Field in keyof T]-?: Shape<NonNullable<T[Field]>> };
 type Texts = Readonly<Record<string, string>>;
 
 interface Pair {
   readonly key: Node;
-  /** Undefined when it is empty. */
+  /** Undefined if the value is empty. */
   readonly value: Node | undefined;
 }
 
-/** Whether it is a value that says nothing, however that is written. */
+/** Whether the node is YAML's null, in any spelling. */
 export function isEmpty(node: Node): boolean {
   const isPlain = isScalar(node) && node.type === 'PLAIN' && node.tag === undefined;
   return isPlain && /^(?:~|null|Null|NULL|)$/.test(String(node.value));
 }
 
 export class YamlFields {
-  /** How many there were. */
+  /** The number of errors reported so far. */
   mistakes = 0;
   readonly #aliases: ParsedYaml['aliases'];
   readonly #report: (offset: number, message: string) => void;
 
-  /** @param aliases of a file parsed with the schema `failsafe`, in which every scalar is a text */
+  /** @param aliases the aliases of a file parsed with the schema `failsafe`, in which every scalar is a string */
   constructor(aliases: ParsedYaml['aliases'], report: (offset: number, message: string) => void) {
     this.#aliases = aliases;
     this.#report = report;
@@ -40,7 +40,7 @@ export class YamlFields {
     this.#report(node.range?.[0] ?? 0, message);
   }
 
-  /** The fields that are there and right. */
+  /** Reads a mapping, and returns the fields that are present and valid. */
   object<T>(node: Node, what: string, shapes: Shapes<T>): Partial<T> | undefined {
     const pairs = this.#pairs(node, what);
     if (pairs === undefined) return undefined;
@@ -48,7 +48,7 @@ export class YamlFields {
     for (const [name, pair] of [...pairs]) {
       if (names.includes(name)) continue;
       const { key } = pair;
-      // Read as what was meant, it makes nothing else look wrong.
+      // Treat a misspelt field as the intended one, to avoid follow-up errors.
       const meant = nearest(name, names);
       if (meant !== undefined && !pairs.has(meant)) pairs.set(meant, pair);
       this.mistake(
@@ -75,7 +75,7 @@ export class YamlFields {
     return Object.fromEntries(read) as Texts;
   };
 
-  /** @param name of an entry, with its article */
+  /** @param name the name of an entry in messages, with its article: `a rule` */
   list<T>(item: Shape<T>, name: string): Shape<readonly T[]> {
     return (node, what) => {
       if (!isSeq(node)) return this.mistake(node, `${what} is no list: begin each entry with a dash`);
@@ -86,7 +86,10 @@ export class YamlFields {
     };
   }
 
-  /** By name. What is merged comes last: a field of the mapping itself counts more, and so does the first of several merged ones. */
+  /**
+   * The fields of a mapping by name. Its own fields override merged ones, and earlier merged mappings override later
+   * ones.
+   */
   #pairs(node: Node, what: string): Map<string, Pair> | undefined {
     if (!isMap(node)) return this.mistake(node, `${what} has no fields: write them as \`name: value\``);
     const pairs = new Map<string, Pair>();
@@ -97,10 +100,8 @@ export class YamlFields {
       if (!isScalar(name))
         this.mistake(node, `${what} has a name that is no text: put what begins with a brace in quotes`);
       else if (name.value !== '<<' || name.type !== 'PLAIN') pairs.set(String(name.value), { key: name, value: found });
-      else
-        merged.push(
-          ...(isSeq(found) ? found.items.flatMap((item) => this.#resolved(item) ?? []) : found ? [found] : []),
-        );
+      else if (isSeq(found)) merged.push(...found.items.flatMap((item) => this.#resolved(item) ?? []));
+      else if (found) merged.push(found);
     }
     for (const base of merged)
       for (const [name, pair] of this.#pairs(base, `what \`<<\` merges`) ?? [])
@@ -108,7 +109,7 @@ export class YamlFields {
     return pairs;
   }
 
-  /** What an alias stands for; undefined for an empty value. */
+  /** Resolves an alias; undefined for an empty value. */
   #resolved(value: unknown): Node | undefined {
     const node = isAlias(value) ? this.#aliases.get(value) : value;
     if (isAlias(value) && node === undefined) return this.mistake(value, `nothing is marked with &${value.source}`);

@@ -1,6 +1,6 @@
 /**
- * The limits of YAML files that users give, and a parser that keeps to them. They are far above what people write, and low enough that a
- * file within them is read in seconds and in less than 2 GB. `docs/guides/inputs.md` states them.
+ * The limits on users' YAML files, and a parser that enforces them. They are far above the size of real files, and low
+ * enough that a file is read in seconds and in less than 2 GB. `docs/guides/inputs.md` lists them.
  */
 
 import {
@@ -24,11 +24,11 @@ import {
 import { GamedayError } from '../model/error.ts';
 
 export interface YamlLimits {
-  /** Of the file. */
+  /** The size of the file. */
   readonly bytes: number;
-  /** Names, scalars, lists and mappings, each alias counted as what it stands for. */
+  /** The number of keys, scalars, lists and mappings, with aliases expanded. */
   readonly values: number;
-  /** Of one list. */
+  /** The number of entries in one list. */
   readonly entries: number;
 }
 
@@ -43,14 +43,14 @@ export const YAML_LIMITS = {
   stored: { bytes: Number.POSITIVE_INFINITY, values: Number.POSITIVE_INFINITY, entries: Number.POSITIVE_INFINITY },
 } as const satisfies Record<string, YamlLimits>;
 
-/** Lists and mappings inside each other. */
+/** The deepest nesting of lists and mappings. */
 const LEVELS_MAX = 64;
-/** Of one mapping: the parser compares each name with all before it. */
+/** The most fields in one mapping. The parser compares each key with all earlier ones. */
 const FIELDS_MAX = 5000;
-/** Aliases may make the texts of a file so many times as long as the file may be. */
+/** With aliases expanded, the strings of a file may total this multiple of its size limit. */
 const GROWTH_MAX = 2;
 const DOCUMENTS_MAX = 10_000;
-/** Punctuation costs memory, too. A file as people write it has at most one mark for each value. */
+/** Punctuation tokens cost memory too. A normal file has at most one for each value. */
 const MARKS_PER_VALUE = 1.5;
 const NO_MARKS = new Set<string | null>([
   'scalar',
@@ -65,11 +65,11 @@ const NO_MARKS = new Set<string | null>([
 export interface ParsedYaml {
   readonly documents: readonly Document.Parsed[];
   readonly lines: LineCounter;
-  /** What each alias stands for. The parser's own `resolve` walks the whole document for each. */
+  /** The target of each alias. The parser's own `resolve` walks the whole document every time. */
   readonly aliases: ReadonlyMap<Alias, Node>;
 }
 
-/** Mistakes of syntax are in the documents' `errors`. @throws INPUT_TOO_LARGE */
+/** Parses YAML within the limits. Syntax errors are in the documents' `errors`. Throws INPUT_TOO_LARGE. */
 export function parseYaml(
   text: string,
   limits: YamlLimits,
@@ -93,7 +93,10 @@ function tooMany({ values }: YamlLimits): string {
   return `the file has more than ${values} values, which is the limit: split it`;
 }
 
-/** The parser's own loop, with a look at what it holds after each token: later stages recurse, and would overflow the stack. */
+/**
+ * Runs the parser token by token and checks the limits after each, since later stages recurse and would overflow the
+ * stack.
+ */
 function* tokensOf(text: string, lines: LineCounter, limits: YamlLimits, refuse: Refuse): Generator<CST.Token> {
   const parser = new Parser(lines.addNewLine);
   lines.addNewLine(0);
@@ -131,13 +134,13 @@ interface Extent {
   readonly levels: number;
 }
 
-/** Measures documents as they are with each alias written out, without writing any out. */
+/** Measures the size of documents with their aliases expanded, without expanding them. */
 class Expansion {
   readonly aliases = new Map<Alias, Node>();
   readonly #limits: YamlLimits;
   readonly #refuse: Refuse;
   readonly #anchors = new Map<string, Node>();
-  /** Of the nodes with an anchor, once they have ended. */
+  /** The size of each anchored node that has been visited completely. */
   readonly #extents = new Map<Node, Extent>();
   #values = 0;
   #characters = 0;
@@ -152,7 +155,7 @@ class Expansion {
     this.#visit(contents, 0);
   }
 
-  /** @param above the levels around it @returns the levels in it */
+  /** Counts a node and returns its depth. `above` is the number of levels around it. */
   #visit(node: unknown, above: number): number {
     if (isPair(node)) return Math.max(this.#visit(node.key, above), this.#visit(node.value, above));
     if (isAlias(node)) return this.#follow(node, above);
@@ -171,7 +174,7 @@ class Expansion {
     return levels;
   }
 
-  /** An alias without an anchor is for the reader of the document to report. */
+  /** Counts an alias as its target. An alias without an anchor is left for the document's reader to report. */
   #follow(alias: Alias, above: number): number {
     const node = this.#anchors.get(alias.source);
     if (node === undefined) return 0;

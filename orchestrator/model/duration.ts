@@ -14,7 +14,10 @@ const MILLISECONDS: Readonly<Record<string, number>> = {
   y: 365 * 86_400_000,
 };
 
-/** `1m30s`, `90 s`, `1.5h`, `2 min 5 s`, `0`: what Go and Prometheus take, and what Gameday prints. The schema of scenarios has the same. */
+/**
+ * The pattern of a duration: `1m30s`, `90 s`, `1.5h`, `2 min 5 s` or `0`. It covers the notations of Go and Prometheus
+ * and what Gameday prints. The scenario schema has the same pattern.
+ */
 export const DURATION = '(0|(\\d+(\\.\\d+)?\\s*([nNuUµμmM]?[sS]|[mM]([iI][nN])?|[hHdDwWyY])\\s*)+)';
 const WHOLE_DURATION = new RegExp(`^${DURATION}$`);
 /** Prometheus is stricter: whole numbers, each unit once, the largest first. */
@@ -34,15 +37,15 @@ export function milliseconds(text: string): number | undefined {
 }
 
 /**
- * Milliseconds of a duration in Prometheus' notation: `1h30m`, `250ms`, or a bare number of seconds as PromQL allows. Null when it
- * is none. Source: prometheus/common model.ParseDuration.
+ * Parses a duration in Prometheus' notation into milliseconds: `1h30m`, `250ms`, or a bare number of seconds as in
+ * PromQL. Null if the text is invalid. Source: prometheus/common model.ParseDuration.
  */
 export function parsePrometheusDuration(text: string): number | null {
   if (/^\d+(\.\d+)?$/.test(text)) return Math.round(Number(text) * 1000);
   return PROMETHEUS_DURATION.test(text) ? (parseDuration(text) ?? null) : null;
 }
 
-/** For a person: `850 ms`, `12 s`, `12.5 s`, `3 min 20 s`, `2 h 5 min`. */
+/** Formats a duration for display: `850 ms`, `12 s`, `12.5 s`, `3 min 20 s`, `2 h 5 min`. */
 export function formatDuration(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 120_000) return `${Number((ms / 1000).toFixed(1))} s`;

@@ -1,4 +1,4 @@
-/** What a run has to show in order to pass. */
+/** The evidence that a run needs in order to pass. */
 
 /** Each kind with its heading, in the order in which they are shown. */
 export const EVIDENCE_TITLES = {
@@ -13,14 +13,14 @@ export type EvidenceKind = keyof typeof EVIDENCE_TITLES;
 export interface Finding {
   /** `inconclusive`: something is missing. `fail`: an objective was missed. */
   readonly result: 'pass' | 'fail' | 'inconclusive';
-  /** What was seen or, if something is missing, why, and the next step. */
+  /** A description of the evidence or, if it is missing, the reason and the next step. */
   readonly text: string;
 }
 
 export interface Evidence {
   readonly kind: EvidenceKind;
-  /** The worst of its findings. */
+  /** The worst result among the findings. */
   readonly result: Finding['result'];
-  /** At least one. */
+  /** Never empty. */
   readonly findings: readonly Finding[];
 }

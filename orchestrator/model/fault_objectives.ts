@@ -1,4 +1,4 @@
-/** The objectives that faults state for their own time, and when they hold. */
+/** Computes when the objectives that a fault states replace those of the scenario. */
 import { type FaultRecord, injectionName } from './record.ts';
 import type { Objective, Scenario } from './scenario.ts';
 import type { Span } from './verdict.ts';
@@ -6,13 +6,13 @@ import type { Span } from './verdict.ts';
 export interface ObjectiveSpan extends Span {
   /** The name of the injection. */
   readonly fault: string;
-  /** Null: nothing is promised. */
+  /** Null if the fault suspends the objective. */
   readonly objective: Objective | null;
 }
 
 /**
- * When faults replace the objective `name`, earliest first: from the injection until rules no longer see the fault, or until the next fault that
- * states it. `to` is infinite while a fault is in force.
+ * The spans in which faults replace the objective `name`, earliest first. Each lasts from the injection until rules no
+ * longer see the fault, or until the next fault that states the objective. `to` is infinite while a fault is in force.
  */
 export function objectiveSpans(scenario: Scenario, records: readonly FaultRecord[], name: string): ObjectiveSpan[] {
   const recoveryMs = 1000 * (scenario.objectives.recovery?.value ?? 0);

@@ -4,31 +4,34 @@ import type { Verdict } from './verdict.ts';
 export const GATE_FILE = 'gate.json';
 
 /**
- * `throughput`: operations a second of clients that wait for their answers. `cpu`: seconds of the nodes for each of those operations.
- * `p50`, `p95`, `mean`: seconds at a fixed rate below saturation. `mean` stands in for `throughput` where the script pauses.
+ * The figures that the gate compares.
+ * - `throughput`: operations per second under a closed load, whose clients wait for their responses.
+ * - `cpu`: the nodes' CPU seconds for each of those operations.
+ * - `p50`, `p95`, `mean`: latency in seconds at a fixed rate below saturation. `mean` replaces `throughput` if the
+ * script has think time.
  */
 export const FIGURES = ['throughput', 'cpu', 'p50', 'p95', 'mean'] as const;
 export type Figure = (typeof FIGURES)[number];
 export type Side = 'base' | 'head';
 
-/** One version on a new cluster. A figure that could not be measured is absent. */
+/** One measurement of one version on a new cluster. A figure that could not be measured is absent. */
 export interface Trial extends Readonly<Partial<Record<Figure, number>>> {
-  /** Seconds for a fixed computation, while no node ran. */
+  /** The seconds that a fixed computation took while no node was running. */
   readonly control?: number;
   /** Share of the processors that other programs used at that time. */
   readonly others?: number;
-  /** It could not keep up with the fixed rate. */
+  /** Whether the system could not keep up with the fixed rate. */
   readonly isSaturated?: boolean;
-  /** A load of it did not end in time. Requests that were still open are in no figure. */
+  /** Whether one of the trial's loads did not end in time. Requests that were still open count in no figure. */
   readonly isCutShort?: boolean;
 }
 
-/** When they are paired, trials at the same position were made together, in turns. */
+/** The trials of both sides. If they are paired, trials at the same index ran together, taking turns. */
 export interface Trials extends Readonly<Record<Side, readonly Trial[]>> {
   readonly isPaired: boolean;
 }
 
-/** By how much the head is worse: 0.1 is 10 % more time for the same work. Each bound is one-sided. */
+/** How much worse the head is than the base: 0.1 is 10 % more time for the same work. Each bound is one-sided. */
 export interface Estimate {
   readonly change: number;
   readonly lower: number;
@@ -41,20 +44,23 @@ export interface FigureResult extends Estimate, Readonly<Record<Side, number>> {
 
 /** The load for one scenario of the script. */
 export interface ScenarioLoad {
-  /** Of the closed load. */
+  /** The number of operations in the closed load. */
   readonly operations: number;
   readonly ratePerSecond: number;
-  /** Seconds of its longest iteration, if it has think time. */
+  /** The duration of the scenario's longest iteration, if it has think time. */
   readonly pausingSeconds?: number;
 }
 
-/** The same for both sides. */
+/** The load of a comparison, which is the same for both sides. */
 export interface GateLoad {
-  /** Of the closed load. */
+  /** The number of operations in the closed load. */
   readonly operations: number;
   readonly turnMs: number;
   readonly ratePerSecond: number;
-  /** Present when each request is timed: by the names of the script's scenarios, or `default` for an only one. The numbers above are their sums. */
+  /**
+   * The load by k6 scenario (`default` if there is only one); present when each request is timed. The numbers above are
+   * the sums.
+   */
   readonly scenarios?: Readonly<Record<string, ScenarioLoad>>;
 }
 
@@ -64,12 +70,12 @@ export interface SystemResult {
   readonly reason: string;
   /** The evidence that a pass would need and that is missing. It is part of `reason`, too. */
   readonly doubts?: readonly string[];
-  /** Script and size of the cluster. */
+  /** The load script and the size of the cluster. */
   readonly workload?: string;
   readonly load?: GateLoad;
   /** The first round, and its repeat if there was one. */
   readonly rounds: readonly Trials[];
-  /** Of all rounds together, with bounds at 95 %. */
+  /** The figures over all rounds, with bounds at 95 % confidence. */
   readonly figures: readonly FigureResult[];
 }
 
@@ -80,7 +86,7 @@ export interface GateRecord {
   readonly machine: string;
   /** `commit` is absent for uncommitted changes and for stored runs. */
   readonly sides: Readonly<Record<Side, { readonly name: string; readonly commit?: string }>>;
-  /** Who said that a regression is expected: a commit, or the flag. */
+  /** The commit or the flag that declared a regression to be expected. */
   readonly expected?: string;
   readonly systems: readonly SystemResult[];
 }

@@ -1,6 +1,6 @@
-/** What Alertmanager did with the alerts of a run. Times are epoch milliseconds. */
+/** The record of how Alertmanager routed the alerts of a run. Times are epoch milliseconds. */
 
-/** One alert that began or ended, as a receiver was told. */
+/** A notification to a receiver that one alert fired or resolved. */
 export interface Notification {
   readonly receiver: string;
   readonly alert: string;
@@ -11,35 +11,35 @@ export interface Notification {
   readonly annotations: Readonly<Record<string, string>>;
 }
 
-/** What Alertmanager did with one alert, which is one set of labels. */
+/** The routing of one alert, that is, of one label set. */
 export interface RoutedAlert {
   /** Alertmanager's hash of the labels. */
   readonly fingerprint: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** Where its routes lead. */
+  /** The receivers that the alert's routes lead to. */
   readonly receivers: readonly string[];
-  /** The receivers that were told, without those whose `group_wait` would have let an inhibition come first. */
+  /** The receivers that were notified, except those whose `group_wait` would have let an inhibition come first. */
   readonly notified: readonly string[];
-  /** Fingerprints. */
+  /** The fingerprints of the alerts that inhibited this one. */
   readonly inhibitedBy: readonly string[];
-  /** Names of time intervals. */
+  /** The names of the time intervals that muted the alert. */
   readonly mutedBy: readonly string[];
 }
 
-/** What Alertmanager did with all alerts of one name. */
+/** The routing of all alerts of one name. */
 export interface Routing {
-  /** Where its routes lead. */
+  /** The receivers that the alerts' routes lead to. */
   readonly receivers: readonly string[];
-  /** The alerts that inhibited it, or the time intervals that muted it. */
+  /** The alerts that inhibited them, or the time intervals that muted them. */
   readonly heldBackBy: readonly string[];
 }
 
 export interface PagingRecord {
   readonly notifications: readonly Notification[];
-  /** By the name of each alert that reached Alertmanager. */
+  /** The routing of the alerts that reached Alertmanager, by alert name. */
   readonly routed: Readonly<Record<string, Routing>>;
   /** Each alert that reached Alertmanager; absent in the records of older versions. */
   readonly alerts?: readonly RoutedAlert[];
-  /** Why notifications may be missing. */
+  /** The reason why notifications may be missing. */
   readonly problem?: string;
 }

@@ -1,9 +1,9 @@
 /** The peak throughput that a run measures before a load with `of_peak`. */
 
 export interface PeakRecord {
-  /** The most operations a second that succeeded in a step, had the machine run at `speed` in all of them. */
+  /** The highest rate of successful operations in any step, normalised to the machine speed `speed`. */
   readonly perSecond: number;
-  /** Of the machine, in pieces of work a second: the mean of the steps, and of the load. */
+  /** The machine's mean speed in units of work per second: during the steps, and (`loadSpeed`) during the load. */
   readonly speed?: number;
   readonly loadSpeed?: number;
   readonly steps: readonly PeakStep[];
@@ -12,22 +12,25 @@ export interface PeakRecord {
 /** One short, steady load. */
 export interface PeakStep {
   readonly ratePerSecond: number;
-  /** Operations. Those that k6 did not start have neither succeeded nor failed. */
+  /** The number of planned operations. Those that k6 did not start have neither succeeded nor failed. */
   readonly planned: number;
   readonly succeeded: number;
   readonly failed: number;
-  /** From the first operation to the last answer. */
+  /** The time from the first operation to the last response. */
   readonly seconds: number;
-  /** Of the machine meanwhile. */
+  /** The machine's speed during the step. */
   readonly speed?: number;
 }
 
-/** The peak at the speed of the fastest step. The load is a multiple of this one, so that a machine which gets faster is still beyond its peak. */
+/**
+ * The peak at the machine speed of the fastest step. The load is a multiple of this value, so that it still exceeds the
+ * peak if the machine speeds up.
+ */
 export function fastestPeak({ perSecond, speed, steps }: PeakRecord): number {
   return perSecond * Math.max(1, ...steps.map((step) => speedRatio(step.speed, speed)));
 }
 
-/** 1 if one of them is not known. */
+/** The ratio of two machine speeds; 1 if either is unknown. */
 export function speedRatio(speed: number | undefined, usual: number | undefined): number {
   return speed === undefined || usual === undefined ? 1 : speed / usual;
 }

@@ -1,4 +1,4 @@
-/** What is wrong with a scenario file, and where. */
+/** Errors and warnings about a scenario file, with their positions. */
 import { distance } from 'fastest-levenshtein';
 
 export interface Problem {

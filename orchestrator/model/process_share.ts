@@ -1,14 +1,14 @@
-/** A target such as `30%`: this share of the processes, each of them whole. */
+/** Resolves a fault target such as `30%` to whole processes. */
 import { percent } from './scenario.ts';
 
-/** As a ratio; undefined for a target that is no share. */
+/** The target as a ratio; undefined if it is not a percentage. */
 export function shareOf(target: string): number | undefined {
   return /^\d+(\.\d+)?\s*%$/.test(target) ? Number.parseFloat(target) / 100 : undefined;
 }
 
 /**
- * The indices of the processes, spread evenly, and the same for every fault with this target. Rounded down, so that less than a third stays less.
- * Undefined for a target that is no share.
+ * The indices of the targeted processes, spread evenly and the same for every fault with this target. The count is
+ * rounded down, so that less than a third stays less than a third. Undefined if the target is not a percentage.
  */
 export function processesIn(target: string, processes: number): number[] | undefined {
   const share = shareOf(target);
@@ -17,7 +17,7 @@ export function processesIn(target: string, processes: number): number[] | undef
   return Array.from({ length }, (_, place) => Math.floor(((place + 1) * processes) / length) - 1);
 }
 
-/** What is struck in place of a share that whole processes do not make; undefined where they do. */
+/** Describes how the share was rounded down to whole processes; undefined if it was not rounded. */
 export function roundingOf(target: string, processes: number): string | undefined {
   const struck = processesIn(target, processes)?.length;
   if (struck === undefined || Math.abs(shareOf(target)! * processes - struck) < 1e-9) return undefined;

@@ -1,7 +1,7 @@
 /**
- * A runbook is for every system that has the alert. What holds for one of them only stands in a section `## System kv`, which the others do
- * without.
- * @param leftOut headings of more sections to leave out
+ * Returns a runbook for the given systems. Systems share the runbook of an alert; a section such as `## System kv`
+ * applies to that system only and is removed for the others.
+ * @param leftOut the headings of further sections to remove
  */
 export function runbookFor(markdown: string, systems: readonly string[], leftOut: readonly string[] = []): string {
   const isMeant = (section: string) => {

@@ -3,11 +3,11 @@ import { type LoadRecord, RUN_FILES } from './record.ts';
 
 /** One k6 process. */
 export interface Segment {
-  /** From 0. */
+  /** The index of the segment, from 0. */
   readonly number: number;
   readonly apiPort: number;
   readonly durationMs: number;
-  /** Operations of this process and of all before it. */
+  /** The planned operations of this process and all earlier ones. */
   readonly planned: number;
 }
 
@@ -28,7 +28,7 @@ function summaryPath(segment: number): string {
   return segment === 0 ? RUN_FILES.k6Summary : `k6-summary-${segment}.json`;
 }
 
-/** What all segments have left for the checkers. */
+/** The history and summary files of all segments, for the checkers. */
 export function segmentFiles(
   load: LoadRecord,
   hasHistory: boolean,

@@ -1,12 +1,12 @@
-/** Words and paths for commands that a person copies. */
+/** Formats arguments and paths for commands that a user copies. */
 import { relative } from 'node:path';
 
-/** A word as a shell takes it. */
+/** Quotes a word for the shell, if it needs quoting. */
 export function shellWord(text: string): string {
   return /[^\w./@:,+-]/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : text;
 }
 
-/** A path as a person would write it in the working directory. */
+/** The path relative to the working directory, if that is shorter. */
 export function pathFrom(workingDirectory: string, path: string): string {
   const inside = relative(workingDirectory, path) || '.';
   return inside.length < path.length ? inside : path;

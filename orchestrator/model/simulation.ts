@@ -1,29 +1,29 @@
-/** `simulation.json`: the figures of a run in virtual time. Times are in seconds; a figure of nothing is null. */
+/** `simulation.json`: the figures of a run in virtual time. Times are in seconds; a figure without samples is null. */
 
 export interface SimulationFigures {
   readonly version: 1;
-  /** Of the load. */
+  /** The duration of the load. */
   readonly seconds: number;
   readonly wallSeconds: number;
   readonly served: number;
   readonly failed: number;
-  /** From the submission, at the process that took a transaction. */
+  /** The time from submission until a transaction is accepted, at the process that received it. */
   readonly accepted: Quantiles;
   readonly final: Quantiles;
-  /** What the time to accepted consists of around its p95, by name; only in the scaled mode. */
+  /** The components of the time to acceptance around its p95, by name; only in the scaled mode. */
   readonly terms: Readonly<Record<string, number>>;
   /** Shares of the main threads' time during the load, by name. */
   readonly parts: Readonly<Record<string, number>>;
-  /** Sent during the load. */
+  /** The messages sent during the load. */
   readonly messagesPerNodePerSecond: number;
   readonly bytesPerNodePerSecond: number;
-  /** An estimate. */
+  /** The estimated memory use of a node. */
   readonly memoryBytesPerNode: number;
   readonly storedBytesPerSecond: number;
   readonly vertices: number;
   /** The longest time from a heal until every process knew a checkpoint that was newer than the heal. */
   readonly recoverySeconds: number | null;
-  /** One for each second of the load. */
+  /** One entry for each second of the load. */
   readonly timeline: readonly Second[];
 }
 
@@ -34,11 +34,11 @@ export interface Quantiles {
 
 export interface Second {
   readonly served: number;
-  /** Operations that ended, by their time: up to 1 ms, 2 ms, 4 ms, … */
+  /** A histogram of the durations of finished operations, with buckets up to 1 ms, 2 ms, 4 ms, … */
   readonly durations: readonly number[];
-  /** Of the nodes: those that know what was submitted ten seconds before to be final. */
+  /** The share of the nodes that know the transactions submitted ten seconds earlier to be final. */
   readonly acceptedShare: number | null;
-  /** Shares in use, on average over all processes. */
+  /** The utilisation of each resource, averaged over all processes. */
   readonly used: Readonly<Record<Resource, number>>;
 }
 

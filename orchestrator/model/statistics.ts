@@ -1,14 +1,17 @@
 /** The mean log-ratio of head and base, with Student's interval. */
 import { type Estimate, FIGURES, type Figure, type FigureResult, type Trial, type Trials } from './gate.ts';
 
-/** Student's t on one side, by degrees of freedom from 1. The last one serves for more. */
+/** One-sided critical values of Student's t, by degrees of freedom from 1. The last value is used for any more. */
 const T = {
   95: [6.314, 2.92, 2.353, 2.132, 2.015, 1.943, 1.895, 1.86, 1.833, 1.812, 1.796, 1.782, 1.771, 1.761, 1.753],
   99: [31.821, 6.965, 4.541, 3.747, 3.365, 3.143, 2.998, 2.896, 2.821, 2.764, 2.7181, 2.681, 2.65, 2.624, 2.602],
 };
 export type Confidence = keyof typeof T;
 
-/** An allowance for how a machine differs from one day to the next, as a standard deviation. Pairs cancel that; a stored run does not. */
+/**
+ * The machine's variation from day to day, as a standard deviation. Paired trials cancel it; a comparison with a stored
+ * run does not.
+ */
 const DRIFT = 0.05;
 
 export const mean = (values: readonly number[]) => values.reduce((sum, each) => sum + each, 0) / values.length;
@@ -23,7 +26,7 @@ function interval(middle: number, squaredError: number, count: number, confidenc
   return { change: Math.expm1(middle), lower: Math.expm1(middle - margin), upper: Math.expm1(middle + margin) };
 }
 
-/** @param logs at least two */
+/** Estimates the change from at least two log-ratios. */
 export function ofLogRatios(logs: readonly number[], confidence: Confidence = 95): Estimate {
   return interval(mean(logs), variance(logs) / logs.length, logs.length, confidence);
 }
@@ -37,12 +40,12 @@ export function estimate(trials: Trials, figure: Figure | 'control', confidence:
       head.map((each, pair) => each - base[pair]!),
       confidence,
     );
-  // A single stored trial is taken to scatter as the new ones do.
+  // A single stored trial is assumed to have the variance of the new ones.
   const ofBase = variance(base.length > 1 ? base : head) / base.length;
   return interval(mean(head) - mean(base), ofBase + variance(head) / head.length + DRIFT ** 2, head.length, confidence);
 }
 
-/** Those that every trial has. */
+/** The figures that every trial has. */
 export function figuresIn({ base, head }: Trials): Figure[] {
   return FIGURES.filter((figure) => [...base, ...head].every((trial) => trial[figure]! > 0));
 }

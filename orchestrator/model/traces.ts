@@ -1,11 +1,11 @@
-/** What a run keeps of traces. Times are epoch milliseconds, with fractions. */
+/** The traces that a run stores. Times are epoch milliseconds, with fractions. */
 
 export interface TraceSpan {
   readonly trace: string;
   readonly id: string;
   readonly parent?: string;
   readonly name: string;
-  /** Who recorded it: `k6`, `node 1`. */
+  /** The process that recorded the span: `k6`, `node 1`. */
   readonly source: string;
   readonly from: number;
   readonly to: number;

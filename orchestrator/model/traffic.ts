@@ -1,4 +1,6 @@
-/** The tag that `loadtests/addresses.ts` gives to the HTTP requests of a user's script, such as `http://127.0.0.1:8080`. */
+/**
+ * The tag that `loadtests/addresses.ts` gives to the HTTP requests of a user's script, such as `http://127.0.0.1:8080`.
+ */
 export const ADDRESS_TAG = 'gameday_address';
-/** Its value in setup() and teardown(). */
+/** The value of that tag in setup() and teardown(). */
 export const OUTSIDE_LOAD = 'setup';

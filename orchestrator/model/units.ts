@@ -1,4 +1,4 @@
-/** Rates, percentages and objectives as people write them in a scenario, and back. Expected mistakes are `undefined`. */
+/** Parses and formats the rates, percentages and objectives of a scenario. Invalid text gives `undefined`. */
 import { milliseconds, parseDuration } from './duration.ts';
 import type { Objective } from './scenario.ts';
 
@@ -31,7 +31,8 @@ export function parseDataRate(text: string): number | undefined {
 /** `-1.5s` → -1500 (milliseconds). */
 export function parseOffset(text: string): number | undefined {
   const size = parseDuration(text.replace(/^[+-]/, ''));
-  return size === undefined ? undefined : text.startsWith('-') ? -size : size;
+  if (size === undefined) return undefined;
+  return text.startsWith('-') ? -size : size;
 }
 
 export function parseObjective(text: string): Objective | undefined {
@@ -44,7 +45,7 @@ export function parseObjective(text: string): Objective | undefined {
   return undefined;
 }
 
-/** As it is written in a scenario: 90000 → `1m30s`, 1500 → `1.5s`, 250 → `250ms`. */
+/** Formats a duration as in a scenario: 90000 → `1m30s`, 1500 → `1.5s`, 250 → `250ms`. */
 export function durationLiteral(milliseconds: number): string {
   const ms = Math.round(milliseconds);
   if (ms < 1000) return `${ms}ms`;

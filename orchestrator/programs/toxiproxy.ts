@@ -1,4 +1,4 @@
-/** Toxiproxy: its process, and what is asked of its HTTP interface. https://github.com/Shopify/toxiproxy#http-api */
+/** Starts Toxiproxy and calls its HTTP API. https://github.com/Shopify/toxiproxy#http-api */
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { LinkPlan } from '../../kit/system.ts';
@@ -7,7 +7,7 @@ import type { DialledLink, Link } from '../model/links.ts';
 import type { Child, ChildOptions } from './process/child.ts';
 import { labelsOf, samplesOf } from './prometheus/text_format.ts';
 
-/** What happens to one stream of a proxy: `upstream` from the one who dialled, `downstream` to it. */
+/** A fault on one stream of a proxy: `upstream` goes from the client to the server, `downstream` back. */
 export interface Toxic {
   readonly name: string;
   readonly type: 'latency' | 'bandwidth' | 'timeout' | 'reset_peer';
@@ -48,7 +48,7 @@ export interface ToxiproxyOptions {
   readonly logFile: string;
 }
 
-/** The process. Everything that it does to the links ends with it, and so do the links. */
+/** Starts Toxiproxy. When the process ends, all links and their toxics end with it. */
 export async function startToxiproxy(options: ToxiproxyOptions): Promise<{ child: Child; api: ToxiproxyApi }> {
   const { binary, apiPort, workingDirectory, logFile } = options;
   const child = await options.spawn({
@@ -92,7 +92,7 @@ export class ToxiproxyApi {
     );
   }
 
-  /** One proxy for each link. Replaces whatever there was. */
+  /** Creates one proxy for each link, after deleting all existing proxies. */
   async openLinks(dialled: readonly DialledLink[]): Promise<LinkPlan[]> {
     for (const name of Object.keys(await this.proxies())) await this.#ask('DELETE', `/proxies/${name}`);
     return Promise.all(
@@ -129,7 +129,7 @@ export class ToxiproxyApi {
     await this.#ask('DELETE', `/proxies/${proxy}/toxics/${name}`);
   }
 
-  /** Links as good as new: no toxic is left anywhere. */
+  /** Removes all toxics from all links. */
   async reset(): Promise<void> {
     await this.#ask('POST', '/reset');
   }

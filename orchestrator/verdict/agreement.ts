@@ -1,10 +1,10 @@
-/** Did the run's own Prometheus see what the judge sees? Compares its `ALERTS` with the values of the rule, evaluation by evaluation. */
+/** Compares the `ALERTS` series of the run's Prometheus with the judge's own values, evaluation by evaluation. */
 
 import type { Grid, Interval, Span } from '../model/verdict.ts';
 import { type AlertTimes, alertLabels, alertValues, lifeOf, type Series } from './alert_state.ts';
 
 export interface Disagreement {
-  /** Who saw the alert firing while the other did not. */
+  /** The side that saw the alert firing while the other did not. */
   readonly by: 'judge' | 'prometheus';
   /** The first evaluation at which they differ, epoch milliseconds. */
   readonly at: number;
@@ -13,23 +13,28 @@ export interface Disagreement {
 export interface Comparison {
   /** The values that the judge computed. */
   readonly judged: readonly Series[];
-  /** Stretches in which the stored `ALERTS` fire. */
+  /** The intervals in which the stored `ALERTS` series is firing. */
   readonly recorded: readonly Interval[];
   readonly rule: AlertTimes;
-  /** Of the judge. */
+  /** The judge's evaluation times. */
   readonly grid: Grid;
-  /** When the run's Prometheus evaluated the rule, which skips evaluations when it gets no processor. Empty when that is not known: then at every moment. */
+  /**
+   * The times at which the run's Prometheus evaluated the rule; it skips evaluations when it gets no CPU. Empty if they
+   * are unknown, and then every time of the grid counts.
+   */
   readonly evaluated: ReadonlySet<number>;
-  /** Where to compare. */
+  /** The time range to compare. */
   readonly window: Span;
-  /** By how many evaluations what the run's Prometheus saw may differ from what the judge sees at the same moment. */
+  /** The number of evaluations by which the run's Prometheus may be ahead of or behind the judge. */
   readonly slack: number;
 }
 
 /**
- * Prometheus evaluates a rule with the samples that are stored by then; the judge has all of them. So at each moment the run's Prometheus saw what the judge
- * sees there or up to `slack` evaluations away. From that follow two lives of each alert: one in which it is active whenever it possibly was, and one in which
- * it is active only when it certainly was. `ALERTS` must lie between them.
+ * Finds the first evaluation at which the judge and the run's Prometheus disagree.
+ *
+ * Prometheus evaluates a rule with the samples stored so far, while the judge has all of them. So Prometheus saw what
+ * the judge sees at the same time, or up to `slack` evaluations away. This gives two bounds for each alert: when it was
+ * possibly active, and when it was certainly active. `ALERTS` must lie between them.
  */
 export function disagreement(comparison: Comparison): Disagreement | null {
   const { recorded, grid, window } = comparison;
@@ -48,24 +53,23 @@ function isSkipped({ evaluated }: Comparison, at: number): boolean {
   return evaluated.size > 0 && !evaluated.has(at);
 }
 
-/** Both activities bound the true one, and an alert that is active more often never fires less. */
+/** The firing intervals of the lower or upper bound. They are bounds because more activity never means less firing. */
 function firing(comparison: Comparison, when: 'certain' | 'possible'): Interval[] {
   const { judged, rule, grid, slack } = comparison;
   return alertValues(judged, rule).flatMap(({ labels, values }) => {
     const active = new Map<number, number>();
     for (let now = grid.fromMs; now <= grid.toMs; now += grid.stepMs) {
       const around = Array.from({ length: 2 * slack + 1 }, (_, i) => values.has(now + (i - slack) * grid.stepMs));
-      // A skipped evaluation would have changed the alert or not.
-      const isActive = isSkipped(comparison, now)
-        ? when === 'possible'
-        : around[when === 'possible' ? 'some' : 'every'](Boolean);
+      // A skipped evaluation could have gone either way.
+      const skipped = isSkipped(comparison, now);
+      const isActive = when === 'possible' ? skipped || around.some(Boolean) : !skipped && around.every(Boolean);
       if (isActive) active.set(now, 1);
     }
     return lifeOf({ labels, values: active }, rule, grid).firing;
   });
 }
 
-/** Which alerts fire at each evaluation. `ALERTS` has labels that the rule makes, and the judge has not. */
+/** The alerts that fire at each evaluation. Labels that the rule sets are dropped, since only `ALERTS` has them. */
 function byMoment(intervals: readonly Interval[], { rule, grid }: Comparison): Map<number, Set<string>> {
   const alerts = new Map<number, Set<string>>();
   for (const { from, to, labels } of intervals) {

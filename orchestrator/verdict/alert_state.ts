@@ -1,16 +1,16 @@
 /**
- * The life of an alert, computed from the values of its expression: pending, firing, resolved. The same machine as
- * `AlertingRule.Eval` in Prometheus' rules/alerting.go, one evaluation after the other.
+ * Computes when an alert is pending, firing and resolved from the values of its expression. This is the state machine
+ * of `AlertingRule.Eval` in Prometheus' rules/alerting.go.
  */
 
 import { GamedayError } from '../model/error.ts';
 import type { Grid, Interval } from '../model/verdict.ts';
 
-/** One series of a range query: time in epoch milliseconds and value. Moments without a value are left out. */
+/** One series of a range query. Times are epoch milliseconds; times without a value are left out. */
 export interface Series {
   readonly labels: Readonly<Record<string, string>>;
   readonly points: readonly (readonly [timeMs: number, value: number])[];
-  /** Moments at which the result is a native histogram: an alert is active then, too. */
+  /** The samples that are native histograms. They also make an alert active. */
   readonly histograms?: readonly (readonly [timeMs: number, histogram: unknown])[];
 }
 
@@ -19,7 +19,7 @@ export interface AlertTimes {
   readonly keepFiringForMs: number;
   /** Labels that the rule sets, as written. */
   readonly labels: Readonly<Record<string, string>>;
-  /** Which extreme of the value is the bad one. */
+  /** Whether the worst value is the lowest one rather than the highest. */
   readonly lowIsBad: boolean;
 }
 
@@ -28,7 +28,7 @@ export interface AlertLife {
   readonly firing: readonly Interval[];
 }
 
-/** Runs the machine for every label set of the result. Intervals are ordered by their start. */
+/** Runs the state machine for every label set of the result. Intervals are ordered by their start. */
 export function alertLife(series: readonly Series[], rule: AlertTimes, grid: Grid): AlertLife {
   const lives = alertValues(series, rule).map((alert) => lifeOf(alert, rule, grid));
   const inOrder = (a: Interval, b: Interval): number =>
@@ -50,8 +50,9 @@ export function lifeOf({ labels, values }: AlertValues, rule: AlertTimes, grid: 
 }
 
 /**
- * An alert is identified by the labels of the element without the metric's name, under the labels of the rule. Two elements that
- * become one alert at the same moment are an error in Prometheus too: the rule then has no result at all.
+ * Groups a query result by alert. An alert is identified by the labels of its series, without the metric name and
+ * overridden by the rule's labels. Two series that become the same alert at the same time are an error, as in
+ * Prometheus, where the rule then has no result at all.
  */
 export function alertValues(series: readonly Series[], rule: AlertTimes): AlertValues[] {
   const fixed = fixedLabels(rule);
@@ -82,7 +83,7 @@ export function fixedLabels({ labels }: Pick<AlertTimes, 'labels'>): [name: stri
   return Object.entries(labels).filter(([, value]) => !value.includes('{{'));
 }
 
-/** Labels without the metric's name, the alert's own and those that the rule overrides. */
+/** Removes the metric name, `alertname`, `alertstate` and the labels that the rule overrides. */
 export function alertLabels(
   labels: Readonly<Record<string, string>>,
   overridden: readonly string[],
@@ -93,7 +94,7 @@ export function alertLabels(
 
 type State = 'inactive' | 'pending' | 'firing';
 
-/** The machine for one label set. Fields are named as in Prometheus' `Alert`. */
+/** The state machine for one label set. Fields are named as in Prometheus' `Alert`. */
 class LabelSetLife {
   readonly pending: Interval[] = [];
   readonly firing: Interval[] = [];

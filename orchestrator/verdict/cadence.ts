@@ -1,11 +1,11 @@
-/** How often a series has a sample, told from its samples: a Prometheus that is not ours need not say how it scrapes. */
+/** Estimates the interval between the samples of a series, since an external Prometheus may not reveal its own. */
 
-/** So few samples tell too little to speak for others that have more. */
-const SAMPLES_FOR_SURE = 5;
+/** A series with fewer samples than this is ignored if another series has enough. */
+const RELIABLE_SAMPLES_MIN = 5;
 
 /**
- * The median time between two samples, milliseconds, rounded to what a person would have configured (whole seconds, or tenths below one); null for fewer
- * than two samples. `times` ascend.
+ * The median time between two samples in milliseconds, rounded to a likely setting: whole seconds, or tenths below one
+ * second. Null for fewer than two samples. `times` must be ascending.
  */
 export function cadenceMs(times: readonly number[]): number | null {
   const steps = times
@@ -17,9 +17,9 @@ export function cadenceMs(times: readonly number[]): number | null {
   return median < 950 ? Math.max(100, Math.round(median / 100) * 100) : Math.round(median / 1000) * 1000;
 }
 
-/** Of several series the one with most time between two samples; null when none tells. */
+/** The longest sample interval among the series; null if none has two samples. */
 export function slowestCadenceMs(series: readonly (readonly number[])[]): number | null {
-  const sure = series.filter((times) => times.length >= SAMPLES_FOR_SURE);
+  const sure = series.filter((times) => times.length >= RELIABLE_SAMPLES_MIN);
   const known = (sure.length > 0 ? sure : series).flatMap((times) => cadenceMs(times) ?? []);
   return known.length === 0 ? null : Math.max(...known);
 }

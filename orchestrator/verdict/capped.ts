@@ -1,13 +1,14 @@
 /**
- * A quantile of a classic histogram is never larger than its largest finite bucket. With buckets up to 1 s, `p99 > 2` is silent while
- * every request takes a minute. So such a rule is evaluated a second time, as if what is beyond the buckets were very large.
+ * A quantile of a classic histogram is never larger than its largest finite bucket. With buckets up to 1 s, `p99 > 2`
+ * stays silent even if every request takes a minute. So such a rule is evaluated a second time, with the observations
+ * beyond the last bucket treated as very large.
  */
 import type { SyntaxNode } from '@lezer/common';
 import {
-  askedOverTime,
   calledFunction,
   type Expression,
   edited,
+  forRangeQuery,
   operands,
   parseExpression,
   textOf,
@@ -17,7 +18,7 @@ import { judgedName } from './materialise.ts';
 
 export interface Uncapped {
   readonly expression: Expression;
-  /** To be materialised first, in this order. The key is the rule that each is made from. */
+  /** The rewritten recording rules, keyed by their originals. They must be materialised first, in this order. */
   readonly recordings: ReadonlyMap<RecordingRule, RecordingRule>;
 }
 
@@ -33,14 +34,14 @@ export function uncapped(rule: Rule, rules: RuleSet): Uncapped | null {
   const names = new Set(read.filter(readsQuantile).map(({ name }) => name));
   const rename = (name: string) => (names.has(name) ? judgedName(name, rules) + SUFFIX : null);
   const rewritten = ({ expression }: Rule) =>
-    parseExpression(askedOverTime(withLargeBucket(expression), { rename, subqueryStepMs: rules.evaluationIntervalMs }));
+    parseExpression(forRangeQuery(withLargeBucket(expression), { rename, subqueryStepMs: rules.evaluationIntervalMs }));
   const recordings = read
     .filter(({ name }) => names.has(name))
     .map((one) => [one, { ...one, name: one.name + SUFFIX, expression: rewritten(one) }] as const);
   return { expression: rewritten(rule), recordings: new Map(recordings) };
 }
 
-/** The new bucket is a copy of `+Inf`. Native histograms have no label `le`, and stay as they are. */
+/** Adds a very large bucket as a copy of `+Inf`. Native histograms have no label `le` and stay unchanged. */
 function withLargeBucket({ root, text }: Expression): Expression {
   const edits = histogramsIn(root, text).map((node) => {
     const buckets = `(${textOf(node, text)})`;

@@ -63,10 +63,10 @@ test.each<[Result[], Partial<RunRecord>, Result]>([
 test('an alert that nobody named and that could not fire leaves the verdict to the others', () => {
   const result = (alert: string, change: Partial<CriterionResult>) =>
     ({ alert, result: 'inconclusive', reason: 'too short', annotations: {}, ...change }) as CriterionResult;
-  const powerless = result('Burn', { byDefault: true, couldFire: false });
+  const unableToFire = result('Burn', { byDefault: true, couldFire: false });
   const judge = (...criteria: CriterionResult[]) => conclude({}, criteria);
 
-  expect(judge(result('A', { result: 'pass' }), powerless)).toMatchObject({
+  expect(judge(result('A', { result: 'pass' }), unableToFire)).toMatchObject({
     result: 'pass',
     criteria: [{ alert: 'A' }],
     notJudged: [{ alert: 'Burn', reason: 'too short' }],
@@ -83,7 +83,7 @@ test('an alert that nobody named and that could not fire leaves the verdict to t
     byDefault: true,
     annotations: { watches: 'the test' },
   });
-  for (const all of [[powerless], [powerless, watch]])
+  for (const all of [[unableToFire], [unableToFire, watch]])
     expect(judge(...all)).toMatchObject({ result: 'inconclusive', reasons: ['none of the alerts could have fired'] });
 });
 

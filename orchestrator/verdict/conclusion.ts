@@ -10,29 +10,30 @@ import { thresholdReasons, withMachine } from './thresholds.ts';
 import { unattendedCriterion, unattendedThreshold } from './unattended.ts';
 
 /**
- * Fail if a criterion fails, an objective was missed, or k6 crossed a threshold that it was not meant to cross. Else pass only if every kind
- * of evidence is there. An interrupted run is always inconclusive.
+ * Fail if a criterion fails, an objective was missed, or k6 crossed a threshold that it was not meant to cross. Else
+ * pass only if every kind of evidence is there. An interrupted run is always inconclusive.
  */
 export function verdictOf(given: EvidenceInput): Verdict {
   const { record } = given;
-  const results = given.results.map((result) => unattendedCriterion(record, whereBlind(result)));
+  const results = given.results.map((result) => unattendedCriterion(record, excuseMonitoringGap(result)));
   const criteria = results.filter((result) => !isLeftOpen(result));
   const leftOpen = results.filter(isLeftOpen).map(({ alert, reason }) => ({ alert, reason }));
   const notJudged = [...(record.scenario.notJudged ?? []), ...leftOpen];
   const evidence = gatherEvidence({ ...given, results });
   const texts = (wanted: 'fail' | 'inconclusive') =>
     evidence.flatMap(({ findings }) => findings.filter(({ result }) => result === wanted).map(({ text }) => text));
-  const ofK6 = foundByK6(given, criteria);
+  const k6Reasons = foundByK6(given, criteria);
   const failed = [
     ...criteria.filter(({ result }) => result === 'fail').map(sentenceOf),
-    ...ofK6.failed,
+    ...k6Reasons.failed,
     ...texts('fail'),
   ];
-  // What ended the run explains the rest.
-  const open = [...new Set([...runReasons(record), ...texts('inconclusive'), ...ofK6.open])];
+  // The run's own reasons come first, because whatever ended the run explains the others.
+  const open = [...new Set([...runReasons(record), ...texts('inconclusive'), ...k6Reasons.open])];
   const isFailure = record.interrupted === undefined && failed.length > 0;
+  const otherwise = failed.length + open.length > 0 ? 'inconclusive' : 'pass';
   return {
-    result: isFailure ? 'fail' : failed.length + open.length > 0 ? 'inconclusive' : 'pass',
+    result: isFailure ? 'fail' : otherwise,
     criteria,
     notJudged: notJudged.length === 0 ? undefined : notJudged,
     evidence,
@@ -42,11 +43,14 @@ export function verdictOf(given: EvidenceInput): Verdict {
   };
 }
 
-function whereBlind(result: CriterionResult): CriterionResult {
+function excuseMonitoringGap(result: CriterionResult): CriterionResult {
   return result.result === 'fail' && watchesTest(result) ? { ...result, result: 'inconclusive' } : result;
 }
 
-/** Crossed thresholds, which are `open` where the system is not their cause, and the script's own word. */
+/**
+ * The reasons that come from k6: crossed thresholds and `exec.test.fail()`. A threshold is `open` rather than `failed`
+ * if the system did not cause it.
+ */
 function foundByK6({ record, load, machine }: EvidenceInput, criteria: readonly CriterionResult[]) {
   const { from = 0, to = from, exitCode, logPath } = record.load ?? {};
   const crossed = withMachine(load?.crossed ?? [], machine, { from, to }, faultWindows(record, to)).map((threshold) =>

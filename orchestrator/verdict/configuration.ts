@@ -1,4 +1,4 @@
-/** What the run's Prometheus was told: how often it scraped and evaluated, and by which rules. */
+/** Reads the scrape interval, evaluation interval and rule files that the run's Prometheus was configured with. */
 
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
@@ -9,9 +9,9 @@ import { GamedayError } from '../model/error.ts';
 export interface RunConfiguration {
   readonly scrapeIntervalMs: number;
   readonly evaluationIntervalMs: number;
-  /** By how much rules look into the past, so that late samples are in. */
+  /** `rule_query_offset`: how far in the past rules are evaluated, so that late samples have arrived. */
   readonly queryOffsetMs: number;
-  /** Absolute. */
+  /** Absolute paths. */
   readonly ruleFiles: readonly string[];
 }
 

@@ -61,51 +61,45 @@ describe('silent', () => {
     [
       'a series is missing',
       SILENT,
-      { observed: { missing: ['x{a="b"}', 'y'] } },
+      { data: { missing: ['x{a="b"}', 'y'] } },
       'inconclusive',
       'no series matched `x{a="b"}` (nor `y`)',
     ],
-    ['no value ever', SILENT, { observed: { evidence: [[]] } }, 'inconclusive', 'labels never match'],
+    ['no value ever', SILENT, { data: { evidence: [[]] } }, 'inconclusive', 'labels never match'],
     [
       'a value for too short',
       SILENT,
-      { observed: { evidence: [[gap(0, 4)]] } },
+      { data: { evidence: [[gap(0, 4)]] } },
       'inconclusive',
       'for at most 4 s in a row and needs 5 s',
     ],
     [
       'one of two branches without a value',
       SILENT,
-      { observed: { evidence: [[gap(0, 70)], []] } },
+      { data: { evidence: [[gap(0, 70)], []] } },
       'inconclusive',
       'no value at any time',
     ],
-    ['needs nothing', SILENT, { observed: { evidence: [] } }, 'pass', 'silent'],
+    ['needs nothing', SILENT, { data: { evidence: [] } }, 'pass', 'silent'],
     [
       'blind for long enough to hide a firing',
       SILENT,
-      { observed: { evidence: [[gap(0, 20), gap(45, 60)]], life: QUIET.life }, run: { faults: [] } },
+      { data: { evidence: [[gap(0, 20), gap(45, 60)]], life: QUIET.life }, run: { faults: [] } },
       'inconclusive',
       'no value from +20 s to +45 s',
     ],
     [
       'blind for as long as the rule takes to react',
       SILENT,
-      { observed: { evidence: [[gap(0, 20), gap(40, 60)]] }, run: { faults: [] } },
+      { data: { evidence: [[gap(0, 20), gap(40, 60)]] }, run: { faults: [] } },
       'pass',
       'silent',
     ],
-    [
-      'blind in the shadow of a fault',
-      SILENT,
-      { observed: { evidence: [[gap(0, 15), gap(45, 60)]] } },
-      'pass',
-      'silent',
-    ],
+    ['blind in the shadow of a fault', SILENT, { data: { evidence: [[gap(0, 15), gap(45, 60)]] } }, 'pass', 'silent'],
     [
       'blind while settling, when the load has ended',
       SILENT,
-      { observed: { evidence: [[gap(0, 60)]] }, rule: { spanMs: 0, forMs: 0 } },
+      { data: { evidence: [[gap(0, 60)]] }, rule: { spanMs: 0, forMs: 0 } },
       'pass',
       'silent',
     ],
@@ -120,17 +114,11 @@ describe('silent', () => {
     [
       'missed evaluations',
       SILENT,
-      { observed: { missedEvaluations: [gap(10, 12)] } },
+      { data: { missedEvaluations: [gap(10, 12)] } },
       'inconclusive',
       'missed evaluations of its group from +10 s to +12 s',
     ],
-    [
-      'evaluations missed before the load',
-      SILENT,
-      { observed: { missedEvaluations: [gap(-4, -2)] } },
-      'pass',
-      'silent',
-    ],
+    ['evaluations missed before the load', SILENT, { data: { missedEvaluations: [gap(-4, -2)] } }, 'pass', 'silent'],
     [
       'a target was not scraped',
       SILENT,
@@ -141,21 +129,21 @@ describe('silent', () => {
     [
       'Prometheus disagrees',
       SILENT,
-      { observed: { disagreement: { by: 'prometheus', at: s(5) } } },
+      { data: { disagreement: { by: 'prometheus', at: s(5) } } },
       'inconclusive',
       "Prometheus' own ALERTS shows it firing at +5 s and the judge does not",
     ],
     [
       'the judge is alone with it, so it is no proof',
       SILENT,
-      { firing: [during(5, 6)], observed: { disagreement: { by: 'judge', at: s(5) } } },
+      { firing: [during(5, 6)], data: { disagreement: { by: 'judge', at: s(5) } } },
       'inconclusive',
       'the judge sees it firing',
     ],
     [
       'it fired, whatever else is doubtful',
       SILENT,
-      { firing: [during(5, 6)], observed: { missing: ['y'], missedEvaluations: [gap(10, 12)] } },
+      { firing: [during(5, 6)], data: { missing: ['y'], missedEvaluations: [gap(10, 12)] } },
       'fail',
       'fired',
     ],
@@ -203,7 +191,7 @@ describe('silent outside faults: 0 s to 20 s and 40 s to 70 s', () => {
     [
       'no value outside',
       OUTSIDE,
-      { observed: { evidence: [[gap(21, 39)]] } },
+      { data: { evidence: [[gap(21, 39)]] } },
       'inconclusive',
       'no value at any time outside the faults',
     ],
@@ -245,20 +233,20 @@ describe('firing', () => {
     ['it stayed silent', FIRING, {}, 'fail', 'must fire but stayed silent: its condition was never true'],
     ['it came close', FIRING, { pending: [during(5, 7)] }, 'fail', 'true for at most 2 s of the 3 s'],
     ['it fired only before the load', FIRING, { firing: [during(-4, -1)] }, 'fail', 'stayed silent'],
-    ['a series is missing', FIRING, { observed: { missing: ['y'] } }, 'inconclusive', 'no series matched `y`'],
-    ['no value ever', FIRING, { observed: { evidence: [[]] } }, 'inconclusive', 'no value at any time'],
+    ['a series is missing', FIRING, { data: { missing: ['y'] } }, 'inconclusive', 'no series matched `y`'],
+    ['no value ever', FIRING, { data: { evidence: [[]] } }, 'inconclusive', 'no value at any time'],
     ['still pending at the end', FIRING, { pending: [during(69, 71)] }, 'inconclusive', 'still pending'],
     [
       'missed evaluations and silent',
       FIRING,
-      { observed: { missedEvaluations: [gap(10, 12)] } },
+      { data: { missedEvaluations: [gap(10, 12)] } },
       'inconclusive',
       'missed evaluations',
     ],
     [
       'missed evaluations and fired',
       FIRING,
-      { firing: [during(40, 52)], observed: { missedEvaluations: [gap(10, 12)] } },
+      { firing: [during(40, 52)], data: { missedEvaluations: [gap(10, 12)] } },
       'pass',
       'fired',
     ],
@@ -274,7 +262,7 @@ describe('firing', () => {
     [
       'Prometheus disagrees',
       FIRING,
-      { firing: [during(5, 6)], observed: { disagreement: { by: 'judge', at: s(5) } } },
+      { firing: [during(5, 6)], data: { disagreement: { by: 'judge', at: s(5) } } },
       'inconclusive',
       'ALERTS does not',
     ],
@@ -328,7 +316,7 @@ describe('firing during a fault, silent elsewhere', () => {
     [
       'missed evaluations, so elsewhere is unproven',
       FIRING_DURING,
-      { firing: [during(24, 33)], observed: { missedEvaluations: [gap(50, 52)] } },
+      { firing: [during(24, 33)], data: { missedEvaluations: [gap(50, 52)] } },
       'inconclusive',
       'missed',
     ],
@@ -396,7 +384,7 @@ test('the result carries what a report needs', () => {
   const result = conclude(OUTSIDE, {
     firing,
     pending: [during(19, 22)],
-    observed: { recorded: [during(22, 25, null)] },
+    data: { recorded: [during(22, 25, null)] },
   });
   expect(result).toMatchObject({
     alert: 'A',
@@ -413,11 +401,11 @@ test('the result carries what a report needs', () => {
 });
 
 test('only what could not have fired says so', () => {
-  expect(conclude(SILENT, { observed: { missing: ['x'] } }).couldFire).toBe(false);
+  expect(conclude(SILENT, { data: { missing: ['x'] } }).couldFire).toBe(false);
   expect(conclude(SILENT, { pending: [during(69, 71)] }).couldFire).toBeUndefined();
 });
 
-test('a rule that cannot be observed is inconclusive with the reason', () => {
+test('a rule that cannot be queried is inconclusive with the reason', () => {
   const result = judgeCriterion(
     { alert: 'A', expect: 'silent' },
     null,
@@ -434,32 +422,26 @@ describe('an existing system, whose labels may be others', () => {
     [
       'what fired may lack them only',
       SILENT,
-      { firing: [during(5, 9)], observed: unmatched },
+      { firing: [during(5, 9)], data: unmatched },
       'inconclusive',
       'no series matched `up{zone!=""}`',
     ],
     [
       'nor has it fired as expected',
       FIRING,
-      { firing: [during(5, 9)], observed: unmatched },
+      { firing: [during(5, 9)], data: unmatched },
       'inconclusive',
       'only because they are missing',
     ],
-    [
-      'silence does not hang on what a rule can do without',
-      SILENT,
-      { observed: unmatched },
-      'pass',
-      'could have fired',
-    ],
-    ['with all labels it fails', SILENT, { firing: [during(5, 9)], observed: { unmatched: [] } }, 'fail', 'fired'],
+    ['silence does not hang on what a rule can do without', SILENT, { data: unmatched }, 'pass', 'could have fired'],
+    ['with all labels it fails', SILENT, { firing: [during(5, 9)], data: { unmatched: [] } }, 'fail', 'fired'],
   ])('%s', (_, criterion, c, result, reason) => {
     expect(conclude(criterion, c)).toMatchObject({ result, reason: expect.stringContaining(reason) });
   });
 });
 
 test('a quantile beyond its buckets counts where the rule might have fired', () => {
-  const capped = (from: number, to: number) => ({ observed: { capped: [gap(from, to)] } });
+  const capped = (from: number, to: number) => ({ data: { capped: [gap(from, to)] } });
   expect(conclude(SILENT, capped(22, 30)).result).toBe('inconclusive');
   expect(conclude(FIRING_DURING, capped(22, 30)).result).toBe('inconclusive');
   expect(conclude(OUTSIDE, capped(22, 30)).result).toBe('pass');

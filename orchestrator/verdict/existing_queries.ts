@@ -1,6 +1,6 @@
 /**
- * What must be asked besides when an existing system is judged, from its copied series (`copy.ts`). Its Prometheus scrapes as it likes, nobody
- * knows what it missed, and the labels may be others: whatever would then be taken for silence or for firing is found here.
+ * The extra queries for judging an existing system from its copied series. Its Prometheus has its own scrape interval,
+ * may have missed scrapes and may use other labels. Each of these could be mistaken for silence or for a firing.
  */
 
 import { type Selector, selectorsOf } from '../home/rules/expression.ts';
@@ -9,32 +9,32 @@ import { shortRange } from '../home/rules/short_range.ts';
 import type { Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { slowestCadenceMs } from './cadence.ts';
-import type { Observation, RunFacts } from './inputs.ts';
+import type { RuleData, RunFacts } from './inputs.ts';
 import { gaps, INTERVALS_MAX } from './scrapes.ts';
 
-/** The copy of a target's `up`. It has its own name, so that no rule reads a series that it did not ask for. */
+/** The name under which a target's `up` is copied, so that no rule reads a series that it did not ask for. */
 export const SCRAPES = 'gameday_observed_up';
 
-export interface ObservedOptions {
+export interface ExistingSystemOptions {
   readonly api: PromApi;
   readonly rules: RuleSet;
   readonly data: Span;
   readonly window: Span;
-  /** Names of metrics that were written in place of what a run would export. */
+  /** The names of the metrics that Gameday filled in because only a run exports them. */
   readonly standIns: readonly string[];
 }
 
-export class ObservedSystem {
-  readonly #o: ObservedOptions;
+export class ExistingSystem {
+  readonly #options: ExistingSystemOptions;
   readonly #asked = new Map<string, Promise<MatrixSeries[]>>();
 
-  constructor(options: ObservedOptions) {
-    this.#o = options;
+  constructor(options: ExistingSystemOptions) {
+    this.#options = options;
   }
 
-  /** Why the rule cannot be judged on what that Prometheus stores, however long it is looked at; null when it can. */
+  /** Explains why the rule cannot be judged on the stored series, however long the window is; null if it can. */
   async objection(rule: AlertingRule): Promise<string | null> {
-    const { rules, standIns } = this.#o;
+    const { rules, standIns } = this.#options;
     const raw = rawSelectors(rule, rules);
     if (raw.length > 0 && raw.every(({ name }) => name !== null && standIns.includes(name))) {
       const names = [...new Set(raw.map(({ name }) => name))].join(', ');
@@ -49,15 +49,15 @@ export class ObservedSystem {
     return null;
   }
 
-  /** Selectors of the rule, required or not, that matched nothing in the window: where it fires, it may be because of them. */
-  async unmatched(rule: AlertingRule): Promise<Required<Pick<Observation, 'unmatched' | 'matchesNothing'>>> {
-    const { window, rules, standIns } = this.#o;
+  /** The rule's selectors, required or not, that matched nothing in the window. They may be why it fires. */
+  async unmatched(rule: AlertingRule): Promise<Required<Pick<RuleData, 'unmatched' | 'matchesNothing'>>> {
+    const { window, rules, standIns } = this.#options;
     const raw = rawSelectors(rule, rules);
     const found = await Promise.all(raw.map((selector) => this.#series(selector.text)));
     const texts = raw.filter(
       (_, i) => !found[i]!.some((series) => timesOf(series).some((time) => time >= window.from)),
     );
-    // What Gameday itself has written here is no sign of the system.
+    // Series that Gameday filled in do not show that the system was found.
     const own = raw.filter(({ name }) => name === null || !standIns.includes(name));
     return {
       unmatched: [...new Set(texts.map(({ text }) => text))],
@@ -66,16 +66,16 @@ export class ObservedSystem {
   }
 
   /**
-   * Stretches of the window in which a target, of which the rule reads series, was not scraped; where nothing tells of scrapes, in which no
-   * sample came. A scrape that failed is one: a target that is down is a rule's business.
+   * The parts of the window in which a target that the rule reads was not scraped or, without an `up` series, had no
+   * samples. A failed scrape is no gap: reporting a target that is down is up to the rules.
    */
   async scrapeGaps(rule: AlertingRule): Promise<RunFacts['scrapeGaps'][number][]> {
-    const { rules, standIns, window } = this.#o;
+    const { rules, standIns, window } = this.#options;
     const scrapes = await this.#series(SCRAPES);
     const found = new Map<string, Span & { readonly target: string }>();
     for (const { text, name } of rawSelectors(rule, rules)) {
       if (name === null || standIns.includes(name)) continue;
-      // What had ended before is not of the window.
+      // Ignore series that ended before the window.
       const series = (await this.#series(text)).filter((one) => timesOf(one).some((time) => time >= window.from));
       for (const { target, times, cadenceMs } of sourcesOf(text, series, scrapes)) {
         for (const gap of gaps(times, window, INTERVALS_MAX * cadenceMs))
@@ -86,7 +86,7 @@ export class ObservedSystem {
   }
 
   async #shortRange(part: Rule, selector: Selector): Promise<string | null> {
-    const { rules, standIns } = this.#o;
+    const { rules, standIns } = this.#options;
     const { name, text, range } = selector;
     if (range === '' || name === null || standIns.includes(name)) return null;
     const recorded = rules.recordings.get(name);
@@ -98,14 +98,14 @@ export class ObservedSystem {
   }
 
   #series(selector: string): Promise<MatrixSeries[]> {
-    const { api, data } = this.#o;
+    const { api, data } = this.#options;
     const asked = this.#asked.get(selector) ?? api.samples(selector, data.to, data.to - data.from + 1);
     this.#asked.set(selector, asked);
     return asked;
   }
 }
 
-/** Of the rule and of all that it reads. */
+/** The selectors of raw series in the rule and in all recording rules that it reads. */
 function rawSelectors(rule: AlertingRule, rules: RuleSet): Selector[] {
   return [rule, ...dependencies(rule, rules)]
     .flatMap((part) => selectorsOf(part.expression))
@@ -115,16 +115,16 @@ function rawSelectors(rule: AlertingRule, rules: RuleSet): Selector[] {
 interface Source {
   readonly target: string;
   readonly times: readonly number[];
-  /** 0 when it cannot be told: then nobody looked at any time. */
+  /** The interval between samples; 0 if it is unknown, which makes the whole window a gap. */
   readonly cadenceMs: number;
 }
 
-/** Where the series come from, each with the moments at which it was looked at. */
+/** The targets that the series come from, each with its scrape times. */
 function sourcesOf(selector: string, series: readonly MatrixSeries[], scrapes: readonly MatrixSeries[]): Source[] {
   const scraped = new Set<MatrixSeries>();
   const without: MatrixSeries[] = [];
   for (const one of series) {
-    const own = scrapes.filter((scrape) => isOf(scrape.labels, one.labels));
+    const own = scrapes.filter((scrape) => isScrapeOf(scrape.labels, one.labels));
     for (const scrape of own) scraped.add(scrape);
     if (own.length === 0) without.push(one);
   }
@@ -133,14 +133,14 @@ function sourcesOf(selector: string, series: readonly MatrixSeries[], scrapes: r
     times: timesOf(scrape),
     cadenceMs: slowestCadenceMs([timesOf(scrape)]) ?? 0,
   }));
-  // Pushed, or copied without `up`: all that the selector finds is taken for one source.
+  // Series that were pushed, or copied without `up`, are treated as one source.
   const times = [...new Set(without.flatMap(timesOf))].sort((a, b) => a - b);
   const cadenceMs = slowestCadenceMs(without.map(timesOf)) ?? 0;
   return without.length === 0 ? sources : [...sources, { target: `\`${selector}\``, times, cadenceMs }];
 }
 
-/** Whether the scrape is one of the series' target: the same job and instance, and no other label that says otherwise. */
-function isOf(scrape: Readonly<Record<string, string>>, series: Readonly<Record<string, string>>): boolean {
+/** Whether an `up` series belongs to the target of the series: same job and instance, and no conflicting label. */
+function isScrapeOf(scrape: Readonly<Record<string, string>>, series: Readonly<Record<string, string>>): boolean {
   if (scrape.job !== series.job || scrape.instance !== series.instance) return false;
   return Object.entries(scrape).every(
     ([label, value]) => label === '__name__' || series[label] === undefined || series[label] === value,

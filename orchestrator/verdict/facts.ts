@@ -1,9 +1,9 @@
-/** What `run.json` says about a run, in the terms of the evaluator. Pure. */
+/** Derives the phases, fault windows and reasons of a run from `run.json`. Pure. */
 import type { RunRecord } from '../model/record.ts';
 import type { Span } from '../model/verdict.ts';
 import type { FaultWindow } from './inputs.ts';
 
-/** The load as it was, and the judged window: load and settling. Null when the load never began. */
+/** The time of the load, and the judged window (load and settling). Null if the load never began. */
 export function judgedPhases(
   record: RunRecord,
   queryOffsetMs: number,
@@ -13,7 +13,7 @@ export function judgedPhases(
   const settling = record.phases.find((phase) => phase.name === 'settling');
   const end = settling?.to ?? settling?.from ?? loading.to ?? record.interrupted?.at;
   if (end === undefined) return null;
-  // Rules are evaluated for a moment `queryOffsetMs` in the past; what is younger was never evaluated.
+  // Rules are evaluated `queryOffsetMs` in the past, so the end of the run was never evaluated.
   const window = { from: loading.from, to: end - queryOffsetMs };
   return window.to <= window.from
     ? null
@@ -21,8 +21,9 @@ export function judgedPhases(
 }
 
 /**
- * From injection to the end of the recovery. A recovery may take as long as the scenario's objective `recovery` allows and no longer, so that a system that
- * does not recover cannot hide behind its fault; without that objective the window ends with the healing.
+ * The window of each fault, from its injection to the end of the recovery. The recovery counts for at most the
+ * objective `recovery`, so that a fault cannot excuse a system that does not recover. Without that objective the window
+ * ends when the fault is healed.
  */
 export function faultWindows(record: RunRecord, windowEnd: number): FaultWindow[] {
   const objective = record.scenario.objectives.recovery;
@@ -37,23 +38,23 @@ export function faultWindows(record: RunRecord, windowEnd: number): FaultWindow[
 
 /** k6's exit code for a load that crossed a threshold, at its end or, with `abortOnFail`, before. */
 export const EXIT_CODE_THRESHOLDS = 99;
-/** The load ran to its end, and the script had called the test failed (`exec.test.fail()`). */
+/** k6's exit code for a load that ran to its end after the script called `exec.test.fail()`. */
 export const EXIT_CODE_CALLED_FAILED = 110;
-const EXIT_CODES_OF_A_LOAD = new Set([0, EXIT_CODE_THRESHOLDS, EXIT_CODE_CALLED_FAILED]);
+const COMPLETED_EXIT_CODES = new Set([0, EXIT_CODE_THRESHOLDS, EXIT_CODE_CALLED_FAILED]);
 
-/** Whether k6 did its work, whatever it found. */
+/** Whether k6 ran the load, regardless of its result. */
 export function hasLoaded({ load }: RunRecord): boolean {
-  return load?.exitCode !== undefined && EXIT_CODES_OF_A_LOAD.has(load.exitCode);
+  return load?.exitCode !== undefined && COMPLETED_EXIT_CODES.has(load.exitCode);
 }
 
-/** Why the run was not watched and judged to its end. */
+/** The reasons why the run was not monitored and judged to its end. */
 export function runReasons(record: RunRecord): string[] {
   const reasons = [...record.inconclusive];
   const { error, interrupted, scenario } = record;
   if (error !== undefined) reasons.push(`the run failed: ${error.message.split('\n', 1)[0]} (${error.code})`);
   if (interrupted !== undefined) reasons.push(`the run was interrupted by ${interrupted.signal}`);
   if (scenario.criteria.length === 0) reasons.push('the scenario has no criteria, so there is nothing to judge');
-  // An orchestrator that was killed notes no interruption: its settling has a beginning and no end.
+  // A killed orchestrator records no interruption; its settling phase just has no end.
   if (hasLoaded(record) && interrupted === undefined && error === undefined && !hasSettled(record))
     reasons.push('the run ended before it had settled: the last scrapes and checkers are missing');
   return reasons;

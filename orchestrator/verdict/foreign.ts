@@ -1,4 +1,4 @@
-/** What a selector of a rule is called in a Prometheus that is not ours, and what is found there is called here. */
+/** Translates a rule's selectors for an external Prometheus, and the labels of the results back. */
 
 import { type LabelMatcher, labelMatchers, type Selector } from '../home/rules/expression.ts';
 import { GamedayError } from '../model/error.ts';
@@ -17,24 +17,26 @@ export function parseMatch(text: string): LabelMatcher[] {
   return found;
 }
 
-/** What k6 and the orchestrator export has jobs of its own. */
-const OF_A_RUN = /^(?:gameday_|k6_)/;
+/** Matches the metrics of k6 and the orchestrator, which have jobs of their own. */
+const RUN_METRIC = /^(?:gameday_|k6_)/;
 
 export interface ForeignSelector {
-  /** To ask for there. */
+  /** The selector to send to the external Prometheus. */
   readonly text: string;
-  /** Whether it was restricted to the system's own job, since nobody says another one. */
+  /** Whether the selector was restricted to the system's job, because neither the rule nor a matcher names a job. */
   readonly ofSystem: boolean;
-  /** Labels that what is found is given here: the rule's own value, where a matcher stands in for the rule's. */
+  /** The labels to set on the copied series: the rule's own value for each label whose matcher was replaced. */
   readonly labels: Readonly<Record<string, string>>;
 }
 
 /**
- * The selector with the matchers added. Where a matcher is about a label that the selector pins to one value, it takes that place: with
- * `job="kv-prod"`, `up{job="kv"}` asks for `up{job="kv-prod"}`, and what is found is `up{job="kv"}` here, where the rules look for it.
+ * Adds the matchers to a selector. A matcher replaces the selector's equality matcher on the same label: with
+ * `job="kv-prod"`, `up{job="kv"}` is queried as `up{job="kv-prod"}` and stored as `up{job="kv"}`, where the rules look
+ * for it.
  *
- * A run's Prometheus scrapes nobody but the system, so a rule may leave out the job, as `up{node!=""}` does. Others scrape much else: where neither
- * the rule nor a matcher says a job, only the system's own series are asked for, and those that have none, which were pushed.
+ * A run's Prometheus scrapes only the system, so a rule may leave out the job, as `up{node!=""}` does. An external one
+ * scrapes much more. If neither the rule nor a matcher names a job, the query is restricted to the system's job and to
+ * series without a job, which were pushed.
  */
 export function foreignSelector(
   { text, name }: Pick<Selector, 'text' | 'name'>,
@@ -43,7 +45,7 @@ export function foreignSelector(
 ): ForeignSelector {
   const labels: Record<string, string> = {};
   const own = labelMatchers(text);
-  const ofSystem = !OF_A_RUN.test(name ?? '') && ![...own, ...matchers].some(({ label }) => label === 'job');
+  const ofSystem = !RUN_METRIC.test(name ?? '') && ![...own, ...matchers].some(({ label }) => label === 'job');
   const kept = own.filter(({ label, operator, value }) => {
     const instead = operator === '=' && matchers.some((matcher) => matcher.label === label);
     if (instead) labels[label] = value;

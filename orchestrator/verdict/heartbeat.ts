@@ -1,6 +1,6 @@
 /**
- * A recording rule in every group that says "this group was evaluated now". It shows when each group was evaluated, to the millisecond, and
- * which evaluations are missing; ALERTS cannot, since a silent alert leaves nothing behind.
+ * A heartbeat is a recording rule, added to every group, that stores the time of each evaluation to the millisecond. It
+ * reveals missed evaluations, which `ALERTS` cannot, since a silent alert stores nothing.
  */
 
 import { type FileRule, readRuleFile, rulesYaml } from '../home/rules/file.ts';
@@ -12,9 +12,10 @@ import { union } from './spans.ts';
 const HEARTBEAT = 'gameday:rule_group_evaluation:timestamp';
 
 /**
- * The rules as a run's Prometheus takes them, with the heartbeat at the end of each group. `file` is the path; only its last two parts matter. The
- * run's configuration says how late samples may be, so a group's own `query_offset` is left out.
- * @param adapt gives each rule as the run evaluates it
+ * Rewrites a rule file for a run's Prometheus, with a heartbeat at the end of each group. A group's `query_offset` is
+ * dropped, because the run's configuration sets the offset.
+ * @param file the path of the rule file; only its last two parts matter
+ * @param adapt returns each rule as the run evaluates it
  */
 export function withHeartbeats(text: string, file: string, adapt = (rule: FileRule) => rule): string {
   const { groups } = readRuleFile({ name: file, text });
@@ -25,7 +26,10 @@ export function withHeartbeats(text: string, file: string, adapt = (rule: FileRu
   return rulesYaml({ groups: beating });
 }
 
-/** Times of evaluation by group key, epoch milliseconds, ascending. They are query times: what `rule_query_offset` shifts is shifted in them. */
+/**
+ * Evaluation times by group key, in epoch milliseconds, ascending. They are query times, so `rule_query_offset` is
+ * already subtracted.
+ */
 export type Heartbeats = ReadonlyMap<string, readonly number[]>;
 
 export async function readHeartbeats(api: PromApi, fromMs: number, toMs: number): Promise<Heartbeats> {
@@ -34,8 +38,8 @@ export async function readHeartbeats(api: PromApi, fromMs: number, toMs: number)
 }
 
 /**
- * Stretches of the window without evaluations that should have been. At the end two intervals are allowed, since the last evaluation may still have been
- * under way when Prometheus stopped.
+ * The parts of the window in which evaluations are missing. Two intervals are allowed at the end, since the last
+ * evaluation may still have been running when Prometheus stopped.
  */
 export function missedEvaluations(times: readonly number[], window: Span, stepMs: number): Span[] {
   const missed: Span[] = [];

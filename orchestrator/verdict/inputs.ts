@@ -1,38 +1,40 @@
-/** What a criterion is judged by: facts of the run, of the rule, and what the stored series show. */
+/** The inputs for judging a criterion: facts about the run and the rule, and the results of the rule's queries. */
 
 import type { Pause } from '../model/record.ts';
 import type { Objective } from '../model/scenario.ts';
 import type { Grid, Interval, Span } from '../model/verdict.ts';
 import type { Disagreement } from './agreement.ts';
 import type { AlertLife } from './alert_state.ts';
-import type { MachineSeries } from './machine.ts';
 
-/** A fault as far as alerts may show it: from the injection to the end of the recovery, but no later than the objective allows. */
+/**
+ * The time in which a fault may affect alerts: from the injection to the end of the recovery, limited by the objective
+ * `recovery`.
+ */
 export interface FaultWindow extends Span {
   readonly name: string;
-  /** What follows until the end is the recovery. */
+  /** The time of the healing. The rest of the window is the recovery. */
   readonly healedAt?: number;
 }
 
-/** What holds for the whole run. */
+/** The facts that are the same for every criterion of a run. */
 export interface RunFacts {
   /** From the start of the load to the end of settling. */
   readonly window: Span;
   readonly loading: Span;
   readonly faults: readonly FaultWindow[];
-  /** Of a run that was resumed: times in which only alerts that stay are judged. */
+  /** The pauses of a resumed run. Only alerts with the annotation `stays` are judged in them. */
   readonly pauses?: readonly Pause[];
-  /** The scenario's, which reasons name beside a value. */
+  /** The scenario's objectives, which reasons quote beside a value. */
   readonly objectives: Readonly<Record<string, Objective>>;
-  /** Those that hold at a time, which differ during faults with objectives of their own. */
+  /** The objectives that hold at a given time. A fault may have objectives of its own. */
   readonly objectivesAt?: (time: number) => RunFacts['objectives'];
-  /** Targets whose scrapes failed or are missing, with the stretch. */
+  /** The time ranges in which a target's scrapes failed or are missing. */
   readonly scrapeGaps: readonly (Span & { readonly target: string })[];
-  /** From one scrape of a node to the next. */
+  /** The interval between two scrapes of a node. */
   readonly scrapeIntervalMs: number;
-  /** A signal ended the run: what has not happened yet might have. */
+  /** Whether a signal ended the run, so that an expected firing might still have come. */
   readonly interrupted: boolean;
-  /** What the machine did; absent where nobody looked. */
+  /** The machine's load during the run; absent if it was not measured. */
   readonly machine?: MachineSeries;
 }
 
@@ -48,29 +50,42 @@ export interface RuleFacts {
   readonly annotations: Readonly<Record<string, string>>;
 }
 
-/** What the stored data says of one rule. */
-export interface Observation {
+/** The results of querying the stored series for one rule. */
+export interface RuleData {
   readonly grid: Grid;
   readonly life: AlertLife;
-  /** What `ALERTS` says; empty when there is nothing to compare with. */
+  /** The firing intervals in the stored `ALERTS` series; empty if there is nothing to compare with. */
   readonly recorded: readonly Interval[];
   readonly disagreement: Disagreement | null;
   /** Required selectors that matched no series anywhere in the window. */
   readonly missing: readonly string[];
-  /** For each thing the rule cannot be decided without, when it had a value. */
+  /** For each input that the rule requires, the time ranges in which it had a value. */
   readonly evidence: readonly (readonly Span[])[];
-  /** When it did not fire, but might have if its histograms had larger buckets; see capped.ts. */
+  /** The time ranges in which the rule might have fired with larger histogram buckets; see capped.ts. */
   readonly capped?: readonly Span[];
   readonly missedEvaluations: readonly Span[];
-  /** Of an existing system: selectors, required or not, that matched no series anywhere in the window. */
+  /** Only for an existing system: the selectors, required or not, that matched no series in the window. */
   readonly unmatched?: readonly string[];
-  /** Those are all of its selectors. */
+  /** Whether `unmatched` has all of the rule's selectors. */
   readonly matchesNothing?: boolean;
 }
 
-/** A rule that cannot be observed: unknown, or its expression fails. */
-export interface Unobservable {
+/** The reason why a rule has no query results: it is unknown, or its expression fails. */
+export interface NoRuleData {
   readonly because: string;
-  /** It is a sound rule, and only this judgement failed. */
+  /** Whether the rule itself is valid and only the query failed. */
   readonly mayHaveFired?: boolean;
+}
+
+export type Point = readonly [timeMs: number, value: number];
+
+/** The machine's load during a run. */
+export interface MachineSeries {
+  /** Share of a second in which a process of the run waited for a processor. */
+  readonly waiting: readonly Point[];
+  /** Share of the processors that others used, other machines of the hypervisor included. */
+  readonly others: readonly Point[];
+  /** The duration of an fsync, in seconds. */
+  readonly fsync: readonly Point[];
+  readonly timerDelay: readonly Point[];
 }

@@ -1,6 +1,6 @@
 /**
- * Judges a finished run: opens a clone of what it stored in a Prometheus that neither scrapes nor evaluates rules, computes every rule again and
- * compares. The run and `recheck` both end here, so there is one way to a verdict.
+ * Judges a finished run. It opens a clone of the stored series in a Prometheus that neither scrapes nor evaluates
+ * rules, computes every rule again and compares the results. Both a run and `recheck` get their verdict here.
  */
 
 import { readFile } from 'node:fs/promises';
@@ -28,16 +28,16 @@ import { withStoredSeries } from '../programs/prometheus/stored.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { verdictOf } from './conclusion.ts';
 import { type RunConfiguration, readConfiguration } from './configuration.ts';
-import { judgeAlert, judgeCriterion, type ObservedRule } from './evaluate.ts';
+import { judgeAlert, judgeCriterion, type QueriedRule } from './evaluate.ts';
 import type { AlertFacts, Load } from './evidence/inputs.ts';
-import { ObservedSystem } from './existing_queries.ts';
+import { ExistingSystem } from './existing_queries.ts';
 import { faultWindows, hasLoaded, judgedPhases } from './facts.ts';
 import { readHeartbeats } from './heartbeat.ts';
-import type { RunFacts, Unobservable } from './inputs.ts';
-import { readLoadSeen } from './load_seen.ts';
-import { type MachineSeries, machineSeries } from './machine.ts';
+import type { MachineSeries, NoRuleData, RunFacts } from './inputs.ts';
+import { readK6Output } from './load_seen.ts';
+import { machineSeries } from './machine.ts';
 import { materialise } from './materialise.ts';
-import { type LiveRun, Observer, ruleFacts } from './rule_queries.ts';
+import { type LiveRun, RuleQuerier, ruleFacts } from './rule_queries.ts';
 import { scrapeGaps } from './scrapes.ts';
 import { withSlowPages } from './slow_pages.ts';
 import { Stretch, stretchableSelectors, withStretchedSeries } from './stretch.ts';
@@ -47,24 +47,27 @@ export interface JudgeOptions {
   readonly record: RunRecord;
   /** Absolute path of `.gameday/runs/<id>`. */
   readonly runDirectory: string;
-  /** Rule files to judge by; left out, those that the run itself had (its directory keeps copies). */
+  /** The rule files to judge by. The default is the copies in the run directory. */
   readonly rulesFiles?: readonly string[];
   readonly tools: ReadonlyMap<'prometheus', { readonly path: string }>;
-  /** False for a run that no Prometheus watched live: then there is no ALERTS to agree with. Default true. */
+  /** False if no Prometheus monitored the run live, so that there is no `ALERTS` to compare with. Default true. */
   readonly live?: boolean;
   readonly signal?: AbortSignal;
   readonly onProgress?: (line: string) => void;
-  /** Told of the judge's process, so that it can be ended if this one is killed. */
+  /** Called with the id of the judge's Prometheus process, so that it can be ended if this process is killed. */
   readonly onProcess?: (pid: number) => void;
-  /** For the judge's process, on top of this one's environment. */
+  /** Extra environment variables for the judge's Prometheus. */
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-/** Throws GamedayError when there is nothing to judge (missing or damaged data, bad rules) or the judge cannot run. */
+/**
+ * Returns the verdict of a run. Throws if the data is missing or damaged, the rules are invalid or Prometheus does not
+ * start.
+ */
 export async function judge(options: JudgeOptions): Promise<Verdict> {
   const { record, runDirectory } = options;
   await checkRunDirectory(record, runDirectory);
-  // A run that never got as far as a load may have nothing of what is read below.
+  // A run that ended before its load may lack the files that are read below.
   if (judgedPhases(record, 0) === null) return unjudged(record);
   const configuration = await readConfiguration(join(runDirectory, RUN_FILES.prometheus, 'prometheus.yml'));
   const stored = await readRuleSources(configuration.ruleFiles, { isStored: true });
@@ -76,19 +79,19 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
   const phases = judgedPhases(record, configuration.queryOffsetMs);
   if (phases === null) return unjudged(record);
   const { criteria: asked } = withOthers(record.scenario, rules.alerts.keys());
-  const scene = { options, asked, configuration, rules, liveRules, phases };
+  const context = { options, asked, configuration, rules, liveRules, phases };
   const { criteria, machine, load } = await onStoredSeries(options, async (api) => ({
-    ...(await judgeAll(api, scene)),
+    ...(await judgeAll(api, context)),
     load: await loadOf(api, options),
   }));
   const results = withSlowPages(record, withCheckerReasons(record, criteria));
   return verdictOf({ record, results, alerts: await alertFacts(rules), load, machine });
 }
 
-/** Null where k6 did not run to its end, or left no summary. */
+/** Reads k6's results; null if k6 did not run to its end or left no summary. */
 async function loadOf(api: PromApi, { record, runDirectory }: JudgeOptions): Promise<Load | null> {
   if (!hasLoaded(record) || record.interrupted !== undefined) return null;
-  const seen = await readLoadSeen(runDirectory);
+  const seen = await readK6Output(runDirectory);
   return seen && { ...seen, traffic: await readTraffic(api, record, seen.summary) };
 }
 
@@ -122,7 +125,7 @@ async function checkRunDirectory(record: RunRecord, runDirectory: string): Promi
     throw new GamedayError('RUN_DIRECTORY_FOREIGN', `${runDirectory} holds the run ${String(id)}, not ${record.id}`);
 }
 
-/** With the stored series open; an interruption is told apart from what it makes fail. */
+/** Runs `work` with the stored series open. An error caused by an interruption is reported as ABORTED. */
 async function onStoredSeries<T>(options: JudgeOptions, work: (api: PromApi) => Promise<T>): Promise<T> {
   options.onProgress?.('opening the stored series');
   try {
@@ -142,8 +145,8 @@ function pathOf(tools: JudgeOptions['tools']): string {
   return tool.path;
 }
 
-/** Errors that concern one rule; anything else ends the judgement. */
-const OF_ONE_RULE: ReadonlySet<ErrorCode> = new Set([
+/** Errors that affect only one rule. Any other error ends the judgement. */
+const RULE_ERRORS: ReadonlySet<ErrorCode> = new Set([
   'EXPRESSION_INVALID',
   'EXPRESSION_UNSUPPORTED',
   'RULES_CYCLE',
@@ -152,11 +155,11 @@ const OF_ONE_RULE: ReadonlySet<ErrorCode> = new Set([
   'RESULT_UNSUPPORTED',
 ]);
 
-/** Of these, errors that say nothing against the rule: it may have fired. */
-const OF_THE_JUDGEMENT: ReadonlySet<ErrorCode> = new Set(['QUERY_FAILED', 'QUERY_TIMEOUT', 'RESULT_UNSUPPORTED']);
+/** The rule errors that do not show the rule to be invalid, so that it may have fired. */
+const QUERY_ERRORS: ReadonlySet<ErrorCode> = new Set(['QUERY_FAILED', 'QUERY_TIMEOUT', 'RESULT_UNSUPPORTED']);
 
-/** What is the same for all criteria of a run. */
-interface Scene {
+/** The inputs that all criteria of a run share. */
+interface JudgeContext {
   readonly options: JudgeOptions;
   readonly asked: readonly Criterion[];
   readonly configuration: RunConfiguration;
@@ -165,26 +168,29 @@ interface Scene {
   readonly phases: Pick<RunFacts, 'loading' | 'window'>;
 }
 
-/** Criteria as they happened, then those that are to be judged in stretched time, one Prometheus for each factor. */
+/** Judges the criteria in real time, and those with `stretch` in one more Prometheus for each factor. */
 async function judgeAll(
   api: PromApi,
-  scene: Scene,
+  context: JudgeContext,
 ): Promise<{ readonly criteria: readonly CriterionResult[]; readonly machine: MachineSeries | undefined }> {
-  const { asked: criteria } = scene;
-  const trial = await asItWas(api, scene);
+  const { asked: criteria } = context;
+  const realTime = await realTimeOptions(api, context);
   const results = new Map<Criterion, CriterionResult>();
   for (const factor of new Set(criteria.map(({ stretch }) => stretch ?? 1))) {
     const some = criteria.filter(({ stretch }) => (stretch ?? 1) === factor);
-    const judged = factor === 1 ? await new Trial(trial).judge(some) : await judgeStretched(trial, scene, factor, some);
+    const judged =
+      factor === 1
+        ? await new CriteriaJudge(realTime).judge(some)
+        : await judgeStretched(realTime, context, factor, some);
     for (const [i, criterion] of some.entries()) results.set(criterion, judged[i]!);
   }
-  return { criteria: criteria.map((criterion) => results.get(criterion)!), machine: trial.run.machine };
+  return { criteria: criteria.map((criterion) => results.get(criterion)!), machine: realTime.run.machine };
 }
 
-async function asItWas(
+async function realTimeOptions(
   api: PromApi,
-  { options, configuration, rules, liveRules, phases }: Scene,
-): Promise<TrialOptions> {
+  { options, configuration, rules, liveRules, phases }: JudgeContext,
+): Promise<CriteriaJudgeOptions> {
   const { record, onProgress } = options;
   const { window } = phases;
   const { observed, scrapeIntervalMs = configuration.scrapeIntervalMs } = record;
@@ -220,27 +226,27 @@ async function asItWas(
     live,
     data,
     run,
-    ...(observed && { observed: new ObservedSystem({ api, rules, data, window, standIns: observed.standIns }) }),
+    ...(observed && { existing: new ExistingSystem({ api, rules, data, window, standIns: observed.standIns }) }),
     onProgress,
   };
 }
 
 async function judgeStretched(
-  trial: TrialOptions,
-  { options, rules }: Scene,
+  realTime: CriteriaJudgeOptions,
+  { options, rules }: JudgeContext,
   factor: number,
   criteria: readonly Criterion[],
 ): Promise<CriterionResult[]> {
-  const stretch = new Stretch(factor, trial.data.to);
+  const stretch = new Stretch(factor, realTime.data.to);
   options.onProgress?.(`stretching time ${factor} times`);
   const selectors: string[] = [];
   for (const { alert } of criteria) {
     const named = rules.alerts.get(alert) ?? [];
     const found = await tolerated(() => named.flatMap((rule) => stretchableSelectors(rule, rules)));
-    if ('because' in found) return criteria.map((criterion) => unjudgeable(criterion, found.because, trial.run));
+    if ('because' in found) return criteria.map((criterion) => unjudgeable(criterion, found.because, realTime.run));
     selectors.push(...found.value);
   }
-  const { run } = trial;
+  const { run } = realTime;
   const virtual: RunFacts = {
     window: stretch.span(run.window),
     loading: stretch.span(run.loading),
@@ -251,16 +257,20 @@ async function judgeStretched(
     })),
     objectives: run.objectives,
     scrapeGaps: run.scrapeGaps.map((gap) => stretch.span(gap)),
-    // Samples are as many as in the run, however long their ranges have become: the rules' evidence says whether they are enough.
+    // Stretching adds no samples. The check of the rule's inputs decides whether there are enough.
     scrapeIntervalMs: 0,
     interrupted: run.interrupted,
   };
   const stored = { ...options, name: 'stretch', binary: pathOf(options.tools) };
-  return withStretchedSeries(trial.api, trial.data, selectors, stretch, stored, async (api) => {
-    // The run's own Prometheus saw another time: there is nothing to agree with.
-    const results = await new Trial({ ...trial, api, live: null, data: stretch.span(trial.data), run: virtual }).judge(
-      criteria,
-    );
+  return withStretchedSeries(realTime.api, realTime.data, selectors, stretch, stored, async (api) => {
+    // The run's Prometheus evaluated in real time, so its `ALERTS` cannot be compared.
+    const results = await new CriteriaJudge({
+      ...realTime,
+      api,
+      live: null,
+      data: stretch.span(realTime.data),
+      run: virtual,
+    }).judge(criteria);
     return results.map((result) => stretch.result(result, run.window));
   });
 }
@@ -269,63 +279,63 @@ function unjudgeable(criterion: Criterion, because: string, run: RunFacts): Crit
   return judgeCriterion(criterion, null, { because }, run);
 }
 
-interface TrialOptions {
+interface CriteriaJudgeOptions {
   readonly api: PromApi;
   readonly rules: RuleSet;
   readonly live: LiveRun | null;
   /** From the first sample to the end of the judged window. */
   readonly data: Span;
   readonly run: RunFacts;
-  /** Present when an existing system is judged. */
-  readonly observed?: ObservedSystem;
+  /** Present only when an existing system is judged. */
+  readonly existing?: ExistingSystem;
   readonly onProgress?: (line: string) => void;
 }
 
-/** One judgement, with the judge's Prometheus at hand. */
-class Trial {
-  readonly #o: TrialOptions;
-  readonly #observer: Observer;
-  /** Why a recording rule could not be computed. */
+/** Judges criteria against the series of one Prometheus. */
+class CriteriaJudge {
+  readonly #options: CriteriaJudgeOptions;
+  readonly #querier: RuleQuerier;
+  /** The error message for each recording rule that could not be computed. */
   readonly #failed = new Map<RecordingRule, string>();
 
-  constructor(options: TrialOptions) {
+  constructor(options: CriteriaJudgeOptions) {
     const { api, rules, live, data, run } = options;
-    this.#o = options;
-    this.#observer = new Observer({ api, rules, live, data, window: run.window, loading: run.loading });
+    this.#options = options;
+    this.#querier = new RuleQuerier({ api, rules, live, data, window: run.window, loading: run.loading });
   }
 
   async judge(criteria: readonly Criterion[]): Promise<CriterionResult[]> {
     await this.#materialise(criteria);
-    this.#o.onProgress?.(`judging ${criteria.length} criteria`);
+    this.#options.onProgress?.(`judging ${criteria.length} criteria`);
     return Promise.all(criteria.map((criterion) => this.#criterion(criterion)));
   }
 
-  /** Computes what the criteria's rules read, each rule after those that it reads itself. */
+  /** Computes the recording rules that the criteria depend on, in dependency order. */
   async #materialise(criteria: readonly Criterion[]): Promise<void> {
-    const { rules, api } = this.#o;
+    const { rules, api } = this.#options;
     const wanted = new Set<RecordingRule>();
     for (const rule of criteria.flatMap(({ alert }) => rules.alerts.get(alert) ?? [])) {
       const read = await tolerated(() => dependencies(rule, rules));
       if ('value' in read) for (const recording of read.value) wanted.add(recording);
     }
-    if (wanted.size > 0) this.#o.onProgress?.(`computing ${wanted.size} recording rules`);
+    if (wanted.size > 0) this.#options.onProgress?.(`computing ${wanted.size} recording rules`);
     for (const rule of wanted) {
-      const grid = this.#observer.grid(rule.group.key, rule.group.intervalMs);
+      const grid = this.#querier.grid(rule.group.key, rule.group.intervalMs);
       const done = await tolerated(() => materialise(rule, rules, grid, api));
       if ('because' in done) this.#failed.set(rule, done.because);
     }
   }
 
   async #criterion(criterion: Criterion): Promise<CriterionResult> {
-    const { rules, run } = this.#o;
+    const { rules, run } = this.#options;
     const named = rules.alerts.get(criterion.alert) ?? [];
     if (named.length === 0) return unjudgeable(criterion, `no rule file defines the alert ${criterion.alert}`, run);
-    return judgeAlert(criterion, await Promise.all(named.map((rule) => this.#observed(rule))));
+    return judgeAlert(criterion, await Promise.all(named.map((rule) => this.#queried(rule))));
   }
 
-  async #observed(rule: AlertingRule): Promise<ObservedRule> {
-    const { rules, live, run, observed: system } = this.#o;
-    const observed = await tolerated(async () => {
+  async #queried(rule: AlertingRule): Promise<QueriedRule> {
+    const { rules, live, run, existing: system } = this.#options;
+    const queried = await tolerated(async () => {
       checkJudgeable(rule, rules, live?.rules);
       for (const recording of dependencies(rule, rules)) {
         const because = this.#failed.get(recording);
@@ -335,24 +345,24 @@ class Trial {
       const objection =
         system === undefined ? shortRangeOfNodes(rule, rules, run.scrapeIntervalMs) : await system.objection(rule);
       if (objection) throw new GamedayError('EXPRESSION_UNSUPPORTED', objection);
-      return this.#observer.observe(rule);
+      return this.#querier.query(rule);
     });
-    if ('because' in observed) return { rule: ruleFacts(rule, 0), observed, run };
-    const { facts, observation } = observed.value;
-    if (system === undefined) return { rule: facts, observed: observation, run };
+    if ('because' in queried) return { rule: ruleFacts(rule, 0), data: queried, run };
+    const { facts, data } = queried.value;
+    if (system === undefined) return { rule: facts, data, run };
     const unmatched = await system.unmatched(rule);
     const scrapeGaps = await system.scrapeGaps(rule);
-    return { rule: facts, observed: { ...observation, ...unmatched }, run: { ...run, scrapeGaps } };
+    return { rule: facts, data: { ...data, ...unmatched }, run: { ...run, scrapeGaps } };
   }
 }
 
-/** The value, or the message of an error that concerns one rule only. */
-async function tolerated<T>(work: () => T | Promise<T>): Promise<{ readonly value: T } | Unobservable> {
+/** Returns the result of `work`, or the message of an error that affects only one rule. */
+async function tolerated<T>(work: () => T | Promise<T>): Promise<{ readonly value: T } | NoRuleData> {
   try {
     return { value: await work() };
   } catch (error) {
-    if (error instanceof GamedayError && OF_ONE_RULE.has(error.code))
-      return { because: error.message, mayHaveFired: OF_THE_JUDGEMENT.has(error.code) };
+    if (error instanceof GamedayError && RULE_ERRORS.has(error.code))
+      return { because: error.message, mayHaveFired: QUERY_ERRORS.has(error.code) };
     throw error;
   }
 }

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { readLoadSeen } from './load_seen.ts';
+import { readK6Output } from './load_seen.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'load-seen-'));
 mkdirSync(join(directory, 'logs'));
@@ -11,7 +11,7 @@ afterAll(() => rmSync(directory, { recursive: true }));
 function seen(summary: string, log = '') {
   writeFileSync(join(directory, 'k6-summary.json'), summary);
   writeFileSync(join(directory, 'logs/k6.log'), log);
-  return readLoadSeen(directory);
+  return readK6Output(directory);
 }
 
 test('half a summary is none', async () => expect(await seen('{"metrics": {')).toBeNull());

@@ -1,4 +1,4 @@
-/** What k6 left in a run directory: the summaries and logs of all its processes. */
+/** Reads the summaries and logs of all k6 processes of a run. */
 import { createReadStream } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -7,19 +7,19 @@ import { RUN_FILES } from '../model/record.ts';
 import { type LoadSummary, mergeLoadSummaries, parseLoadSummary } from '../programs/k6/summary.ts';
 import { type CrossedThreshold, crossedThresholds } from './thresholds.ts';
 
-export interface LoadSeen {
+export interface K6Output {
   readonly summary: LoadSummary;
-  /** Of each process. */
+  /** The crossed thresholds of all k6 processes. */
   readonly crossed: readonly CrossedThreshold[];
-  /** Iterations that the script ended with an exception, and the first of these. */
+  /** The number of iterations that ended with an exception. `exception` is the first message. */
   readonly thrown: number;
   readonly exception?: string;
-  /** Requests that k6 gave up because they were redirected too often. It counts each step of them as a success. */
+  /** The number of requests that k6 gave up after too many redirects. It counts each redirect as a success. */
   readonly redirectLoops: number;
 }
 
-/** Null where k6 left no summary. */
-export async function readLoadSeen(runDirectory: string): Promise<LoadSeen | null> {
+/** Reads and merges k6's output; null if k6 left no summary. */
+export async function readK6Output(runDirectory: string): Promise<K6Output | null> {
   const files = await filesOf(runDirectory, /^k6-summary(-\d+)?\.json$/);
   const texts = await Promise.all(files.map((file) => readFile(file, 'utf8')));
   const summary = mergeLoadSummaries(texts.flatMap((text) => parseLoadSummary(text) ?? []));
@@ -28,7 +28,7 @@ export async function readLoadSeen(runDirectory: string): Promise<LoadSeen | nul
   return { summary, crossed: texts.flatMap(crossedThresholds), ...logged };
 }
 
-/** A figure of the summary; 0 where k6 has no such metric. */
+/** One value of the summary; 0 if k6 has no such metric. */
 export function totalOf({ metrics }: LoadSummary, metric: string, field = 'count'): number {
   return metrics.find(({ name }) => name === metric)?.values[field] ?? 0;
 }
@@ -38,13 +38,16 @@ export function usesLibrary({ metrics }: LoadSummary): boolean {
   return metrics.some(({ name }) => name === 'operations_succeeded');
 }
 
-/** Of a script that uses the library. A simulated load has one operation for each iteration, and counts only those. */
+/**
+ * The operation counts of a script that uses the library. A simulated load counts only iterations, each of which is one
+ * operation.
+ */
 export function operationsOf(summary: LoadSummary): { readonly all: number; readonly failed: number } {
   const all = totalOf(summary, 'operations') || totalOf(summary, 'iterations');
   return { all, failed: Math.max(0, all - totalOf(summary, 'operations_succeeded')) };
 }
 
-/** Absolute; none where there is no such folder. */
+/** The absolute paths of the matching files; empty if the folder does not exist. */
 async function filesOf(folder: string, pattern: RegExp): Promise<string[]> {
   const names = await readdir(folder).catch(() => []);
   return names
@@ -53,8 +56,11 @@ async function filesOf(folder: string, pattern: RegExp): Promise<string[]> {
     .map((name) => join(folder, name));
 }
 
-/** k6 writes an exception with the lines of its stack, which begin with a tab and "at". One of `handleSummary` is of no iteration. */
-async function readLogs(logFiles: readonly string[]): Promise<Omit<LoadSeen, 'summary' | 'crossed'>> {
+/**
+ * Counts exceptions and redirect loops. k6 logs an exception with its stack, whose lines begin with a tab and "at". An
+ * exception in `handleSummary` belongs to no iteration.
+ */
+async function readLogs(logFiles: readonly string[]): Promise<Omit<K6Output, 'summary' | 'crossed'>> {
   let redirectLoops = 0;
   let thrown = 0;
   let exception: string | undefined;
@@ -66,7 +72,7 @@ async function readLogs(logFiles: readonly string[]): Promise<Omit<LoadSeen, 'su
         exception ??= before.trim();
       }
       if (/^Stopped after \d+ redirects/.test(line)) redirectLoops += 1;
-      // It runs last, and once.
+      // `handleSummary` runs once, at the end.
       if (line.startsWith('\tat handleSummary')) {
         thrown -= 1;
         break;

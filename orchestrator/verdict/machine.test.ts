@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { judgeCriterion } from './evaluate.ts';
-import { type MachineSeries, machineReason } from './machine.ts';
+import type { MachineSeries } from './inputs.ts';
+import { machineReason } from './machine.ts';
 
 const LATENCY = { description: 'took {{ $value | humanizeDuration }}' };
 const rule = { expr: 'x > 1', forMs: 0, spanMs: 0, annotations: LATENCY };

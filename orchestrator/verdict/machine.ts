@@ -1,36 +1,36 @@
-/** Was it the machine? Says so where its own delays explain a slow answer, by what the run recorded of it (`run/machine_watch.ts`). */
+/**
+ * Decides whether the machine's own delays explain a slow response, from the series that `run/machine_watch.ts`
+ * recorded.
+ */
 
 import { isDuration } from '../home/rules/text.ts';
 import { formatDuration } from '../model/duration.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
-import type { FaultWindow, RuleFacts } from './inputs.ts';
+import type { FaultWindow, MachineSeries, Point, RuleFacts } from './inputs.ts';
 import { intersect } from './spans.ts';
 
-type Point = readonly [timeMs: number, value: number];
-
-export interface MachineSeries {
-  /** Share of a second in which a process of the run waited for a processor. */
-  readonly waiting: readonly Point[];
-  /** Share of the processors that others used, other machines of the hypervisor included. */
-  readonly others: readonly Point[];
-  /** Seconds. */
-  readonly fsync: readonly Point[];
-  readonly timerDelay: readonly Point[];
-}
-
-/** With a tenth of the time spent waiting, the slowest hundredth of the answers is one that had to wait. */
+/** If processes wait for a processor for this share of the time, the slowest 1 % of the responses had to wait. */
 const WAITING_MAX = 0.1;
-/** Without others the run waits for itself: then the system, or the load, needs more than the machine has. */
+/**
+ * The share of the processors that other programs must use. Below it, the run waits for its own processes: the system
+ * or the load needs more than the machine has.
+ */
 const OTHERS_MIN = 0.1;
-/** Where others have half of the processors and the run waits half of the time, its operations miss their deadlines. */
+/**
+ * Operations miss their deadlines when other programs use this share of the processors and the run waits for this share
+ * of the time.
+ */
 const STARVED_MIN = 0.5;
-/** What alerts on missed deadlines read: operations that failed, and those that were not started since all clients still waited. */
+/** Matches alerts on missed deadlines: operations that failed, or were not started because all clients were busy. */
 const ON_DEADLINES = /k6_operations_total|k6_dropped_iterations_total|:operations:/;
-/** From this share of a value on, the machine's own delay decided it. */
+/** A delay of the machine explains a measured time if it is at least this share of it. */
 const SHARE_MAX = 0.5;
 
-/** Empty series for runs that recorded none. @param isElsewhere the nodes are on other machines, so that this one's disk is not theirs */
+/**
+ * Reads the machine's series, which are empty if the run recorded none.
+ * @param isElsewhere whether the nodes run on other machines, so that this machine's disk does not matter
+ */
 export async function machineSeries(api: PromApi, window: Span, isElsewhere: boolean): Promise<MachineSeries> {
   const read = async (selector: string) =>
     (await api.samples(selector, window.to, window.to - window.from)).flatMap(({ points }) => points);
@@ -41,12 +41,15 @@ export async function machineSeries(api: PromApi, window: Span, isElsewhere: boo
     isElsewhere ? [] : read('gameday_machine_fsync_seconds'),
     read('gameday_machine_timer_delay_seconds'),
   ]);
-  // One scrape has both.
+  // Both series come from the same scrapes, so their points line up.
   const all = others.map(([at, share], i) => [at, share + (hypervisor[i]?.[1] ?? 0)] as const);
   return { waiting, others: all, fsync, timerDelay };
 }
 
-/** @returns what the machine did while the alert came up and fired that explains it; null when it is about no time, or nothing does */
+/**
+ * Describes how the machine explains a firing. Null if it does not, or if the alert is about neither a duration nor
+ * missed deadlines.
+ */
 export function machineReason(
   machine: MachineSeries | undefined,
   { expr, annotations, forMs, spanMs }: Pick<RuleFacts, 'expr' | 'annotations' | 'forMs' | 'spanMs'>,
@@ -59,7 +62,7 @@ export function machineReason(
   return ON_DEADLINES.test(expr) ? starvation(machine, span, faults) : null;
 }
 
-/** Why operations were not served in time; null where a fault may have been the cause. */
+/** Describes a lack of CPU that explains missed deadlines. Null if there was none, or a fault may be the cause. */
 export function starvation(machine: MachineSeries, span: Span, faults: readonly FaultWindow[]): string | null {
   return intersect([span], faults).length === 0
     ? busy(machine, span, { waiting: STARVED_MIN, others: STARVED_MIN })
@@ -74,7 +77,7 @@ function busy(machine: MachineSeries, span: Span, from: { readonly waiting: numb
     : null;
 }
 
-/** What explains a time, in seconds, that was measured in the span. */
+/** Describes a delay of the machine that explains a duration measured in the span; null if there was none. */
 export function machineCause(machine: MachineSeries, span: Span, seconds: number): string | null {
   const reason = busy(machine, span, { waiting: WAITING_MAX, others: OTHERS_MIN });
   if (reason !== null) return reason;

@@ -1,9 +1,9 @@
 /**
- * Computes recording rules again, over the whole run, and stores the results beside the raw series under names of the judge's own. So the
- * series that the run recorded are never read, and a run can be judged by rules that it did not have.
+ * Computes recording rules again over the whole run, and stores the results beside the raw series under the prefix
+ * `judged:`. The series that the run recorded are never read, so a run can be judged by rules that it did not have.
  */
 
-import { askedOverTime, type Expression } from '../home/rules/expression.ts';
+import { type Expression, forRangeQuery } from '../home/rules/expression.ts';
 import type { RecordingRule, Rule, RuleSet } from '../home/rules/rule_set.ts';
 import { GamedayError } from '../model/error.ts';
 import type { Grid } from '../model/verdict.ts';
@@ -16,7 +16,7 @@ const PREFIX = 'judged:';
 /** The rule's expression with every recorded name replaced by the judge's. */
 export function judgedExpression(expression: Expression, rules: RuleSet): string {
   const rename = (name: string) => judgedName(name, rules);
-  return askedOverTime(expression, { rename, subqueryStepMs: rules.evaluationIntervalMs });
+  return forRangeQuery(expression, { rename, subqueryStepMs: rules.evaluationIntervalMs });
 }
 
 /** The judge's name for a recorded metric, null for any other. */
@@ -26,14 +26,14 @@ export function judgedName(name: string, rules: RuleSet): string | null {
 
 const SAMPLES_PER_REQUEST = 20_000;
 
-/** Evaluates and stores one recording rule at the moments of the grid; those it reads must have been stored before. */
+/** Evaluates and stores one recording rule at the times of the grid. The rules that it reads must be stored first. */
 export async function materialise(rule: RecordingRule, rules: RuleSet, grid: Grid, api: PromApi): Promise<void> {
   const results = await api.queryRange(judgedExpression(rule.expression, rules), grid);
   refuseOverLimit(rule, results);
   await store(recorded(rule, results, grid), api);
 }
 
-/** Prometheus then takes none of the results, so that an alert with too many is silent. */
+/** Throws if a rule has more results than its group's `limit`. Prometheus drops them all, so the alert is silent. */
 export function refuseOverLimit({ group: { limit } }: Rule, results: readonly MatrixSeries[]): void {
   if (limit === 0 || results.length <= limit) return;
   const counts = new Map<number, number>();
@@ -48,12 +48,12 @@ export function refuseOverLimit({ group: { limit } }: Rule, results: readonly Ma
   }
 }
 
-/** Writes samples of any age, in requests of a size that Prometheus takes. */
+/** Writes samples of any age, in requests small enough for Prometheus. */
 export async function store(series: readonly WrittenSeries[], api: PromApi): Promise<void> {
   for (const batch of batches(series)) await api.write(encodeWriteRequest(batch));
 }
 
-/** The series that the rule's results become. Throws when two of them would be one, as Prometheus does. */
+/** Turns a rule's results into series. Throws if two results would become the same series, as Prometheus does. */
 export function recorded(rule: RecordingRule, results: readonly MatrixSeries[], grid: Grid): WrittenSeries[] {
   const series = new Map<string, WrittenSeries>();
   for (const result of results) {
@@ -79,8 +79,8 @@ function withLabels(
 }
 
 /**
- * Where a result ends, the series gets a stale marker at the next evaluation, exactly as Prometheus' rule manager does; without it
- * the last value would be seen for the five minutes of the look-back.
+ * Adds a stale marker at the evaluation after a result ends, as Prometheus' rule manager does. Without it the last
+ * value would stay visible for the five minutes of the look-back.
  */
 function withStaleMarkers(result: MatrixSeries, grid: Grid): WrittenSample[] {
   const present: WrittenSample[] = [
@@ -106,7 +106,8 @@ function* batches(series: readonly WrittenSeries[]): Generator<WrittenSeries[]> 
       size += part.length;
       if (size < SAMPLES_PER_REQUEST) continue;
       yield batch;
-      [batch, size] = [[], 0];
+      batch = [];
+      size = 0;
     }
   }
   if (batch.length > 0) yield batch;

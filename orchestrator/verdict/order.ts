@@ -1,4 +1,4 @@
-/** Brings a verdict into the order and the words in which people read it. Pure. */
+/** Sorts and rewords the reasons of a verdict for display. Pure. */
 
 import { compareReasons, type Reason, reasonsOf, sentenceOf, thresholdMetric } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
@@ -7,8 +7,8 @@ import { withCheckerReasons } from './checker_reasons.ts';
 import { isTwin } from './thresholds.ts';
 
 /**
- * The record as people are to read it: criteria dated by what proves them, reasons in their order. The records of earlier versions become so,
- * too, and one that is so stays as it is.
+ * Returns the record with its reasons sorted, and its checker criteria dated by the operations that prove them. It is
+ * idempotent, and also works on the records of earlier versions.
  */
 export function inOrder(record: RunRecord): RunRecord {
   const { verdict } = record;
@@ -18,7 +18,7 @@ export function inOrder(record: RunRecord): RunRecord {
   const reasons = verdict.reasons.map((text) => renamed.get(text) ?? text);
   const found = reasonsOf({ ...verdict, criteria, reasons });
   const failures = verdict.failures ?? found.filter(({ result }) => result === 'fail').length;
-  // What an alert says better is not said again by a threshold of k6.
+  // Drop a k6 threshold if an alert already reports the same thing.
   const sorted = (some: readonly Reason[]) =>
     some.toSorted(compareReasons).filter((reason) => !isRepetition(reason, criteria));
   const failed = sorted(found.slice(0, failures));

@@ -1,4 +1,4 @@
-/** Asks the judge's Prometheus everything the evaluator wants to know about one rule. */
+/** Queries the judge's Prometheus for everything that evaluate.ts needs to know about one rule. */
 
 import { parseExpression, type Selector } from '../home/rules/expression.ts';
 import { lowIsBad } from '../home/rules/required_series.ts';
@@ -19,17 +19,17 @@ import { type Comparison, disagreement } from './agreement.ts';
 import { type AlertLife, alertLabels, alertLife, fixedLabels } from './alert_state.ts';
 import { uncapped } from './capped.ts';
 import { type Heartbeats, missedEvaluations } from './heartbeat.ts';
-import type { Observation, RuleFacts } from './inputs.ts';
+import type { RuleData, RuleFacts } from './inputs.ts';
 import { judgedExpression, materialise, refuseOverLimit } from './materialise.ts';
 import { intersect, spansOfSamples, subtract } from './spans.ts';
 
-/** The run as its own Prometheus saw it; null for a run that none watched live. */
+/** The rules and evaluation times of the Prometheus that monitored the run live. */
 export interface LiveRun {
   readonly rules: RuleSet;
   readonly heartbeats: Heartbeats;
 }
 
-export interface ObserverOptions {
+export interface RuleQuerierOptions {
   readonly api: PromApi;
   /** The rules to judge by. */
   readonly rules: RuleSet;
@@ -40,22 +40,22 @@ export interface ObserverOptions {
   readonly loading: Span;
 }
 
-export class Observer {
-  readonly #o: ObserverOptions;
-  /** Several rules need the same inputs; each is asked for once. Their samples are not kept: a day has 86,400 of each. */
+export class RuleQuerier {
+  readonly #options: RuleQuerierOptions;
+  /** Caches the spans of each query, since rules share inputs. Samples are not kept: a day has 86,400 per series. */
   readonly #asked = new Map<string, Promise<Span[]>>();
   readonly #uncapped = new Map<RecordingRule, Promise<void>>();
 
-  constructor(options: ObserverOptions) {
-    this.#o = options;
+  constructor(options: RuleQuerierOptions) {
+    this.#options = options;
   }
 
   /**
-   * The moments at which the rule is evaluated: those of the run's own Prometheus where they are known, since then both must come to the same result;
-   * otherwise multiples of the interval.
+   * The times at which a group is evaluated. They are those of the run's Prometheus if known, so that both come to the
+   * same result, and otherwise multiples of the interval.
    */
   grid(groupKey: string, intervalMs: number): Grid {
-    const { data, live, loading } = this.#o;
+    const { data, live, loading } = this.#options;
     if (this.#hasMissedLoad(groupKey, intervalMs)) return { fromMs: loading.to, toMs: loading.to, stepMs: intervalMs };
     const times = live?.heartbeats.get(groupKey) ?? [];
     const [first = Math.ceil(data.from / intervalMs) * intervalMs] = times;
@@ -67,26 +67,29 @@ export class Observer {
     };
   }
 
-  /** A group with a long interval may have had no turn since the middle of the load. The judge gives it one at the end of the load. */
+  /**
+   * Whether a group with a long interval was not evaluated after the middle of the load. The judge then evaluates it
+   * once, at the end of the load.
+   */
   #hasMissedLoad(groupKey: string, intervalMs: number): boolean {
-    const { live, loading, window } = this.#o;
+    const { live, loading, window } = this.#options;
     const middle = (loading.from + loading.to) / 2;
     if (live === null || intervalMs <= window.to - middle) return false;
     return !live.heartbeats.get(groupKey)?.some((time) => time >= middle);
   }
 
-  async observe(rule: AlertingRule): Promise<{ readonly facts: RuleFacts; readonly observation: Observation }> {
-    const { rules } = this.#o;
+  async query(rule: AlertingRule): Promise<{ readonly facts: RuleFacts; readonly data: RuleData }> {
+    const { rules } = this.#options;
     const twin = this.#liveTwin(rule);
     const { key } = (twin ?? rule).group;
     const grid = this.grid(key, rule.group.intervalMs);
     // A group that was never evaluated has left nothing to compare with.
-    const isUnseen = this.#hasMissedLoad(key, rule.group.intervalMs) && !this.#o.live?.heartbeats.has(key);
+    const isUnseen = this.#hasMissedLoad(key, rule.group.intervalMs) && !this.#options.live?.heartbeats.has(key);
     const live = isUnseen ? null : twin;
     const facts = ruleFacts(rule, judgedSpan(rule, rules));
     const { selectors, evidence, measured } = needs(rule, rules);
-    // First and alone: when the rule itself is wrong, its own error is the one to show.
-    const values = await this.#o.api.queryRange(judgedExpression(rule.expression, rules), grid);
+    // Query the rule before its inputs, so that an invalid rule shows its own error.
+    const values = await this.#options.api.queryRange(judgedExpression(rule.expression, rules), grid);
     refuseOverLimit(rule, values);
     const [missing, evidenceSpans, numbers, firingUncapped, recorded] = await Promise.all([
       this.#missing(selectors, grid),
@@ -99,7 +102,7 @@ export class Observer {
     const life = isRenewedByValue(rule) ? await this.#recordedLife(live, recorded, computed) : computed;
     return {
       facts,
-      observation: {
+      data: {
         grid,
         life,
         recorded,
@@ -115,7 +118,7 @@ export class Observer {
     };
   }
 
-  /** Of a rule that makes another alert of each value: only Prometheus can tell, since it expands the templates. */
+  /** The states of a rule with `$value` in a label, read from `ALERTS`, since only Prometheus expands templates. */
   async #recordedLife(live: AlertingRule | null, firing: readonly Interval[], possible: AlertLife): Promise<AlertLife> {
     if (live !== null) return { firing, pending: await this.#recorded(live, 'pending') };
     if (possible.firing.length === 0) return possible;
@@ -125,35 +128,35 @@ export class Observer {
     );
   }
 
-  /** The same rule, with all that it reads, as the run's Prometheus evaluated it; null when there is no such thing to compare with. */
+  /** The identical rule of the run's Prometheus, recording rules included; null if there is none to compare with. */
   #liveTwin(rule: AlertingRule): AlertingRule | null {
-    const { live, rules } = this.#o;
+    const { live, rules } = this.#options;
     if (live === null) return null;
     const wanted = definition(rule, rules);
     return live.rules.alerts.get(rule.name)?.find((twin) => definition(twin, live.rules) === wanted) ?? null;
   }
 
   #judged(expr: string): string {
-    return judgedExpression(parseExpression(expr), this.#o.rules);
+    return judgedExpression(parseExpression(expr), this.#options.rules);
   }
 
-  /** When the expression had any value. */
+  /** The time ranges in which the expression had a value. */
   #spans(expr: string, grid: Grid): Promise<Span[]> {
     const key = `${expr} ${grid.fromMs} ${grid.stepMs}`;
     const reduced = ([series]: MatrixSeries[]) =>
       spansOfSamples(series?.points.map(([time]) => time) ?? [], grid.stepMs);
-    if (!this.#asked.has(key)) this.#asked.set(key, this.#o.api.queryRange(expr, grid).then(reduced));
+    if (!this.#asked.has(key)) this.#asked.set(key, this.#options.api.queryRange(expr, grid).then(reduced));
     return this.#asked.get(key)!;
   }
 
-  /** When the expression had a value in the window that equals itself, as NaN does not. */
+  /** The parts of the window in which the expression had a value other than NaN, which does not equal itself. */
   async #numbers(expr: string, grid: Grid): Promise<Span[]> {
-    return intersect(await this.#spans(`count((${expr}) == (${expr}))`, grid), [this.#o.window]);
+    return intersect(await this.#spans(`count((${expr}) == (${expr}))`, grid), [this.#options.window]);
   }
 
-  /** When the rule would have fired if its histograms had larger buckets. */
+  /** The time ranges in which the rule would have fired if its histograms had larger buckets. */
   async #firingUncapped(rule: AlertingRule, facts: RuleFacts, grid: Grid): Promise<readonly Span[]> {
-    const { rules, api } = this.#o;
+    const { rules, api } = this.#options;
     const found = uncapped(rule, rules);
     if (found === null) return [];
     for (const [original, recording] of found.recordings) {
@@ -162,12 +165,13 @@ export class Observer {
         this.#uncapped.set(original, materialise(recording, rules, this.grid(key, intervalMs), api));
       await this.#uncapped.get(original);
     }
-    return alertLife(await this.#o.api.queryRange(judgedExpression(found.expression, rules), grid), facts, grid).firing;
+    return alertLife(await this.#options.api.queryRange(judgedExpression(found.expression, rules), grid), facts, grid)
+      .firing;
   }
 
-  /** Selectors that matched nothing at any evaluation in the window; what others are computed from comes first. */
+  /** The selectors that matched nothing in the window. Inputs come before the series computed from them. */
   async #missing(selectors: readonly Selector[], grid: Grid): Promise<string[]> {
-    const { window } = this.#o;
+    const { window } = this.#options;
     const found = await Promise.all(
       selectors.map(async (selector) => {
         const ranged = this.#judged(selector.text) + selector.range + selector.offset;
@@ -184,9 +188,9 @@ export class Observer {
       .reverse();
   }
 
-  /** Stretches of the stored ALERTS that are the rule's, and not another's of its name. */
+  /** The intervals of the stored `ALERTS` that belong to this rule and not to another of the same name. */
   async #recorded(rule: AlertingRule, state: 'pending' | 'firing' = 'firing'): Promise<Interval[]> {
-    const { api, data, live } = this.#o;
+    const { api, data, live } = this.#options;
     const named = live?.rules.alerts.get(rule.name) ?? [];
     const series = await api.samples(
       `ALERTS{alertname=${JSON.stringify(rule.name)}, alertstate="${state}"}`,
@@ -194,7 +198,7 @@ export class Observer {
       data.to - data.from,
     );
     return series
-      .filter(({ labels }) => makersOf(labels, named).includes(rule))
+      .filter(({ labels }) => rulesProducing(labels, named).includes(rule))
       .flatMap(({ labels, points }) => {
         const identity = alertLabels(labels, Object.keys(rule.labels));
         return spansOfSamples(
@@ -208,19 +212,19 @@ export class Observer {
   #disagreement(
     live: AlertingRule,
     compared: Pick<Comparison, 'judged' | 'recorded' | 'rule' | 'grid'>,
-  ): Observation['disagreement'] {
-    // What rules with the same labels say in `ALERTS` cannot be told apart.
-    const named = this.#o.live?.rules.alerts.get(live.name) ?? [];
-    if (makersOf(live.labels, named).length > 1) return null;
-    const evaluated = new Set(this.#o.live?.heartbeats.get(live.group.key));
-    const lag = recordingLag(live, this.#o.live?.rules ?? this.#o.rules);
-    // One evaluation for samples that arrive around it, such as a late push of k6.
+  ): RuleData['disagreement'] {
+    // Rules with the same labels cannot be told apart in `ALERTS`.
+    const named = this.#options.live?.rules.alerts.get(live.name) ?? [];
+    if (rulesProducing(live.labels, named).length > 1) return null;
+    const evaluated = new Set(this.#options.live?.heartbeats.get(live.group.key));
+    const lag = recordingLag(live, this.#options.live?.rules ?? this.#options.rules);
+    // Allow one evaluation for samples that arrive around it, such as a late push of k6.
     const slack = 1 + Math.ceil(lag / compared.grid.stepMs);
-    return disagreement({ ...compared, evaluated, window: this.#o.window, slack });
+    return disagreement({ ...compared, evaluated, window: this.#options.window, slack });
   }
 
   #missed(rule: AlertingRule): Span[] {
-    const { live, window } = this.#o;
+    const { live, window } = this.#options;
     if (live === null) return [];
     const groups = new Map([rule, ...dependencies(rule, live.rules)].map(({ group }) => [group.key, group.intervalMs]));
     return [...groups].flatMap(([key, intervalMs]) =>
@@ -229,20 +233,23 @@ export class Observer {
   }
 }
 
-/** Each other set of labels is another alert, with a `for` of its own. */
+/** Whether a label contains the value, so that each new value is a new alert whose `for` starts again. */
 function isRenewedByValue({ labels, forMs, keepFiringForMs }: AlertingRule): boolean {
   const texts = forMs + keepFiringForMs === 0 ? [] : Object.values(labels);
   return texts.some((text) => /\{\{[^}]*(?:\$value|\.Value)\b/.test(text));
 }
 
-/** Which of several rules may have made an alert with these labels: those whose own labels it has, and of them those that set the most. */
-function makersOf(labels: Readonly<Record<string, string>>, rules: readonly AlertingRule[]): AlertingRule[] {
+/**
+ * The rules that may have produced an alert with these labels: among those whose fixed labels match, the ones that set
+ * the most.
+ */
+function rulesProducing(labels: Readonly<Record<string, string>>, rules: readonly AlertingRule[]): AlertingRule[] {
   const fitting = rules.filter((rule) => fixedLabels(rule).every(([name, value]) => (labels[name] ?? '') === value));
   const most = Math.max(...fitting.map((rule) => fixedLabels(rule).length));
   return fitting.filter((rule) => fixedLabels(rule).length === most);
 }
 
-/** @param spanMs how far back it looks, recording rules included */
+/** @param spanMs how far back the rule looks, recording rules included */
 export function ruleFacts(rule: AlertingRule, spanMs: number): RuleFacts {
   return {
     expr: rule.expression.text,

@@ -1,4 +1,4 @@
-/** Was every target looked at, all the time? `up` has a sample for each scrape, also for one that failed. */
+/** Finds gaps in the scrapes of a run from `up`, which has a sample for every scrape, even a failed one. */
 
 import { instanceOf } from '../model/node_address.ts';
 import type { NodeRecord } from '../model/record.ts';
@@ -6,15 +6,15 @@ import type { Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { union } from './spans.ts';
 
-/** So many scrape intervals may pass between two samples: one lost scrape is bridged by windows of at least four. */
+/** The most scrape intervals between two samples. Ranges span at least four, so they bridge a lost scrape. */
 export const INTERVALS_MAX = 3;
 
 /** The job name of the orchestrator's own metrics: phases, faults, objectives. */
 const OWN_JOB = 'gameday';
 
 /**
- * Stretches of the window without scrapes. A node may be down (`up` is 0: an alert's business), but must have been asked; the orchestrator must have answered, since
- * without its series no rule knows the objectives or the faults.
+ * The parts of the window without scrapes. A node must have been scraped, but may be down, which is for alerts to
+ * report. The orchestrator must also have answered, since rules read the objectives and faults from its series.
  */
 export async function scrapeGaps(
   api: PromApi,
@@ -44,7 +44,7 @@ export async function scrapeGaps(
   );
 }
 
-/** Where consecutive times, or the window's edges, lie further apart than `apartMs`. */
+/** The ranges in which consecutive times, or the window's edges, lie further apart than `apartMs`. */
 export function gaps(times: readonly number[], window: Span, apartMs: number): Span[] {
   const inside = times.filter((time) => time >= window.from - apartMs && time <= window.to);
   const edges = [inside[0] !== undefined && inside[0] < window.from ? inside[0] : window.from, ...inside, window.to];

@@ -1,4 +1,4 @@
-/** The words of a reason: when, how long, how bad, and under which fault. */
+/** Builds the text of a reason: when an alert fired, for how long, with which value and during which fault. */
 
 import { listText } from '../../kit/list_text.ts';
 import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../home/rules/text.ts';
@@ -8,40 +8,43 @@ import type { Interval, Span } from '../model/verdict.ts';
 import type { RunFacts } from './inputs.ts';
 import { intersect, lengthOf } from './spans.ts';
 
-/** A fault until the system has recovered from it. */
-interface Named extends Span {
+/** The time from a fault's injection until the system has recovered. */
+interface FaultSpan extends Span {
   readonly name: string;
   readonly healedAt?: number;
 }
 
-/** `+31 s`: since the start of the load. */
+/** Formats a time relative to the start of the load: `+31 s`. */
 export function at(time: number, loading: Span): string {
   const ms = time - loading.from;
   return `${ms < 0 ? '−' : '+'}${formatDuration(Math.abs(ms))}`;
 }
 
-export function activeFaults(interval: Span, faults: readonly Named[]): string[] {
+export function activeFaults(interval: Span, faults: readonly FaultSpan[]): string[] {
   return faults.filter((fault) => fault.from < interval.to && interval.from < fault.to).map((fault) => fault.name);
 }
 
-/** What a rule says of itself that a reason repeats. */
-interface Told {
+/** The parts of a rule that a reason quotes. */
+interface QuotedRule {
   readonly expr: string;
   readonly lowIsBad: boolean;
   readonly annotations: Readonly<Record<string, string>>;
 }
 
 interface Circumstances {
-  readonly faults: readonly Named[];
+  readonly faults: readonly FaultSpan[];
   readonly loading: Span;
   readonly objectives: Readonly<Record<string, Objective>>;
   readonly objectivesAt?: RunFacts['objectivesAt'];
 }
 
-/** `fired for 12 s (+31 s to +43 s) while leader-dies was active; highest value 627 ms, objective write p99 100 ms, at node 1`. */
+/**
+ * Describes a firing: `fired for 12 s (+31 s to +43 s) while leader-dies was active; highest value 627 ms, objective
+ * write p99 100 ms, at node 1`.
+ */
 export function describeFiring(
   fired: Interval,
-  rule: Told,
+  rule: QuotedRule,
   { faults, loading, objectives, objectivesAt }: Circumstances,
 ): string {
   const what = labelsText(fired.labels);
@@ -55,8 +58,11 @@ export function describeFiring(
   return `fired for ${formatDuration(lengthOf(fired))} (${when})${underFault(fired, faults)}${value}${place}`;
 }
 
-/** What follows a time in a sentence: ` while leader-dies was active`, `, 3 s of it while …`, `, 5 s after leader-dies was over`. */
-export function underFault(span: Span, faults: readonly Named[]): string {
+/**
+ * Relates a span to the faults: ` while leader-dies was active`, `, 3 s of it while …` or
+ * `, 5 s after leader-dies was over`.
+ */
+export function underFault(span: Span, faults: readonly FaultSpan[]): string {
   const broken = faults.map((fault) => ({ ...fault, to: Math.min(fault.healedAt ?? fault.to, fault.to) }));
   const active = namesOf(activeFaults(span, broken));
   if (active !== null) {
@@ -78,7 +84,7 @@ function namesOf(all: readonly string[]): string | null {
   return names.length === 0 ? null : `${listText(names)} ${names.length === 1 ? 'was' : 'were'}`;
 }
 
-/** Which series a rule lacks; an objective by the name that the scenario would give it. */
+/** Says which series a rule lacks. An objective is given by its name in the scenario. */
 export function describeMissing([first, ...more]: readonly string[], { objectives }: RunFacts): string {
   const objective = /^gameday_objective_(\w+)_(seconds|ratio|per_second)/.exec(first!)?.[1];
   if (objective !== undefined)

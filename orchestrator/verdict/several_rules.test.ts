@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { Criterion } from '../model/scenario.ts';
 import type { Interval } from '../model/verdict.ts';
 import { judgeAlert } from './evaluate.ts';
-import type { Observation, RuleFacts, RunFacts } from './inputs.ts';
+import type { RuleData, RuleFacts, RunFacts } from './inputs.ts';
 
 const s = (seconds: number): number => seconds * 1000;
 const RUN: RunFacts = {
@@ -24,7 +24,7 @@ const RULE: RuleFacts = {
   labels: {},
   annotations: {},
 };
-const QUIET: Observation = {
+const QUIET: RuleData = {
   grid: { fromMs: s(-5), toMs: s(70), stepMs: s(1) },
   life: { pending: [], firing: [] },
   evidence: [[{ from: s(-5), to: s(71) }]],
@@ -36,12 +36,12 @@ const QUIET: Observation = {
 const fired = (from: number, to: number): Interval => ({ from: s(from), to: s(to), labels: { i: 'a' }, peak: 7 });
 
 describe('several rules of one name are one alert', () => {
-  const one = (severity: string, firing: Interval[], observed: Partial<Observation> = {}) => ({
+  const one = (severity: string, firing: Interval[], data: Partial<RuleData> = {}) => ({
     rule: { ...RULE, labels: { severity } },
-    observed: { ...QUIET, life: { pending: [], firing }, ...observed },
+    data: { ...QUIET, life: { pending: [], firing }, ...data },
     run: RUN,
   });
-  const unseen = { rule: RULE, observed: { because: 'it reads `x @ 1`' }, run: RUN };
+  const unseen = { rule: RULE, data: { because: 'it reads `x @ 1`' }, run: RUN };
   const missing = { missing: ['x'] };
 
   test.each<[string, Omit<Criterion, 'alert'>, Parameters<typeof judgeAlert>[1], string, string]>([
@@ -119,7 +119,7 @@ describe('several rules of one name are one alert', () => {
 
 test('an alert has fired for as long as the reason says: what is beyond the window does not count', () => {
   const life = { pending: [], firing: [fired(-4, 2), fired(68, 71)] };
-  const rules = [{ rule: RULE, observed: { ...QUIET, life }, run: RUN }];
+  const rules = [{ rule: RULE, data: { ...QUIET, life }, run: RUN }];
   const { firing, reason } = judgeAlert({ alert: 'A', expect: 'silent' }, rules);
   expect(firing.map(({ from, to }) => [from, to])).toEqual([
     [0, s(2)],

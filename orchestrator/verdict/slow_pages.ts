@@ -1,4 +1,7 @@
-/** To Prometheus, a node whose page of metrics takes too long is down: an alert that fired because of that says so. Pure. */
+/**
+ * Prometheus treats a node whose metrics page is too slow as down. This adds that cause to the reasons of alerts on
+ * `up`. Pure.
+ */
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 

@@ -1,11 +1,11 @@
-/** Sets of moments as ordered, disjoint stretches [from, to). */
+/** Set operations on time ranges. A set is a sorted list of disjoint spans [from, to). */
 import type { Span } from '../model/verdict.ts';
 
 export function lengthOf(span: Span): number {
   return Math.max(0, span.to - span.from);
 }
 
-/** Sorts and merges what overlaps or touches; empty stretches vanish. */
+/** Sorts the spans, merges those that overlap or touch, and drops empty ones. */
 export function union(spans: readonly Span[]): Span[] {
   const merged: { from: number; to: number }[] = [];
   for (const { from, to } of [...spans].filter((span) => span.to > span.from).sort((a, b) => a.from - b.from)) {
@@ -39,12 +39,15 @@ export function longest(spans: readonly Span[]): Span {
   return spans.reduce((best, span) => (lengthOf(span) > lengthOf(best) ? span : best), { from: 0, to: 0 });
 }
 
-/** The stretches in which samples follow each other by at most one step; each sample stands for the step after it. */
+/** The spans in which samples are at most one step apart. Each sample covers the step after it. */
 export function spansOfSamples(times: readonly number[], stepMs: number): Span[] {
   return union(times.map((time) => ({ from: time, to: time + stepMs })));
 }
 
-/** What of the spans lies in the window, each with all that it says besides. The last evaluation in a window has the next one beyond it. */
+/**
+ * Clips the pieces to the window and keeps their other fields. A piece that includes the last evaluation ends one step
+ * beyond the window.
+ */
 export function cutTo<Piece extends Span>(pieces: readonly Piece[], { from, to }: Span): Piece[] {
   return pieces
     .filter((piece) => piece.to > from && piece.from < to)

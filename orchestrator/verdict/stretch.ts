@@ -1,13 +1,13 @@
 /**
- * Judges a run of a minute as if it had lasted hours or days, by rules as they are. Rules on an error budget look at windows of up to three
- * days; a drill has a minute. So the samples that the run has really stored are moved apart: each keeps its value, and its time is multiplied, counted
- * back from the end of the judged window (into the past, since Prometheus takes no samples from the future). Recording rules, `for` and alerts are then
- * evaluated over the stretched samples at their own, unchanged interval.
+ * Judges a short run as if it had lasted hours or days, with unchanged rules. Error budget rules look at up to three
+ * days, while a drill lasts a minute. So the stored samples are moved apart: each keeps its value, and its distance
+ * from the end of the judged window is multiplied. They move into the past, since Prometheus rejects future samples.
+ * Recording rules, `for` and alerts are then evaluated at their usual interval.
  *
- * What that keeps and what it does not: a rate becomes `factor` times smaller, and a ratio of two rates over one window stays what it
- * was, because both lose the same factor. So only rules that compare ratios (or raw counters) mean the same; a rule on a rate or a
- * latency must not be stretched. Where a value would be looked up at a moment, between two samples that are now minutes apart, nothing
- * says whether the series was still there: such a rule is refused, raw series may be read by ranges only.
+ * A rate becomes `factor` times smaller, while a ratio of two rates over the same window stays the same. So only rules
+ * that compare ratios or raw counters keep their meaning; a rule on a rate or a latency must not be stretched. A rule
+ * that reads a raw series with an instant selector is refused: between two samples that are now minutes apart, it is
+ * unknown whether the series still existed.
  */
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -25,7 +25,7 @@ import { judgeConfiguration, startPrometheus } from '../programs/prometheus/serv
 import type { StoredOptions } from '../programs/prometheus/stored.ts';
 import { store } from './materialise.ts';
 
-/** Between the run's time and virtual time; both in epoch milliseconds. */
+/** Converts between the run's time and virtual time, both in epoch milliseconds. */
 export class Stretch {
   readonly factor: number;
   readonly #anchorMs: number;
@@ -44,12 +44,15 @@ export class Stretch {
     return { ...span, from: this.time(span.from), to: this.time(span.to) };
   }
 
-  /** From virtual time to the run's, to the millisecond. */
+  /** Converts virtual time back to the run's time, rounded to the millisecond. */
   undone(ms: number): number {
     return Math.round(this.#anchorMs - (this.#anchorMs - ms) / this.factor);
   }
 
-  /** The result at the run's own times, so that a report can draw it; lengths in its reason stay virtual, and it says so. */
+  /**
+   * Converts a result back to the run's time, so that a report can draw it. Durations in its reason stay virtual, and
+   * the reason says so.
+   */
   result(virtual: CriterionResult, window: Span): CriterionResult {
     const undone = (intervals: readonly Interval[]) =>
       intervals.map((interval) => ({ ...interval, from: this.undone(interval.from), to: this.undone(interval.to) }));
@@ -78,7 +81,7 @@ export class Stretch {
   }
 }
 
-/** Selectors of the raw series that the rule is computed from. Throws EXPRESSION_UNSUPPORTED for one that is read at a moment. */
+/** The selectors of the raw series that the rule depends on. Throws EXPRESSION_UNSUPPORTED for an instant selector. */
 export function stretchableSelectors(rule: AlertingRule, rules: RuleSet): string[] {
   return [...dependencies(rule, rules), rule].flatMap((part) => rawSelectors(part, rules));
 }
@@ -94,7 +97,9 @@ function rawSelectors(rule: Rule, rules: RuleSet): string[] {
   return raw.map(({ text }) => text);
 }
 
-/** Runs `work` on a Prometheus that holds what the selectors find in `from`, stretched; afterwards nothing of it is left. */
+/**
+ * Runs `work` on a temporary Prometheus that holds a stretched copy of the series that the selectors find in `from`.
+ */
 export async function withStretchedSeries<T>(
   from: PromApi,
   data: Span,
@@ -105,7 +110,7 @@ export async function withStretchedSeries<T>(
 ): Promise<T> {
   const found = new Map<string, MatrixSeries>();
   for (const selector of new Set(selectors)) {
-    // Several selectors may find one series; written twice it would be refused.
+    // Several selectors may find the same series, and Prometheus would reject a second copy.
     for (const series of await from.samples(selector, data.to, data.to - data.from))
       found.set(JSON.stringify(Object.entries(series.labels).sort()), series);
   }

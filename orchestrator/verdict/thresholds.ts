@@ -1,27 +1,33 @@
-/** Which of k6's thresholds the load crossed. They are made of the same objectives as rules, their twins (`loadtests/lib/objectives.ts`). */
+/**
+ * Reports the k6 thresholds that the load crossed. A threshold that comes from an objective
+ * (`loadtests/lib/objectives.ts`) has a twin: the alert rule that checks the same objective.
+ */
 
 import { OTHERS } from '../model/other_alerts.ts';
 import type { AlertNotJudged, Criterion } from '../model/scenario.ts';
 import type { Span } from '../model/verdict.ts';
 import { type LoadMetric, type LoadSummary, type LoadThreshold, parseLoadSummary } from '../programs/k6/summary.ts';
-import type { FaultWindow } from './inputs.ts';
-import { type MachineSeries, machineCause, starvation } from './machine.ts';
+import type { FaultWindow, MachineSeries } from './inputs.ts';
+import { machineCause, starvation } from './machine.ts';
 
 export interface CrossedThreshold {
-  /** `operations{outcome:failed}` */
+  /** The metric with its tags, such as `operations{outcome:failed}`. */
   readonly metric: string;
-  /** `count<=3` */
+  /** The condition, such as `count<=3`. */
   readonly expression: string;
-  /** What the expression was compared with, when the summary has it. */
+  /** The measured value, if the summary has it. */
   readonly value: number | null;
-  /** What the machine did that explains it. */
+  /** A cause outside the system, such as a busy machine. */
   readonly because?: string;
 }
 
-/** k6 takes the percentile of the whole load, and the rule one of each few seconds, for a time: the two may differ, and the rule decides. */
+/**
+ * Matches latency thresholds. k6 takes the percentile of the whole load, and the rule that of every few seconds. If
+ * they differ, the rule decides.
+ */
 const LATENCY = /^operation_duration\b.* p\(99\)</;
 
-/** The rule that says the same as a threshold on this metric; systems prefix theirs. */
+/** The twin alert for the thresholds on each metric. Systems add their own prefix to the alert's name. */
 const TWINS: readonly (readonly [metric: RegExp, alert: RegExp])[] = [
   [/^operations\b/, /^ErrorBudgetSpent$/],
   [/^dropped_iterations$/, /^LoadIterationsDropped$/],
@@ -38,13 +44,13 @@ export function isTwin(metric: string, alert: string): boolean {
   return twinOf(metric)?.test(alert) === true;
 }
 
-/** Metrics of k6 that are times, in milliseconds. */
+/** Matches the k6 metrics that are durations, in milliseconds. */
 const TIME = /duration|^(?:http_req|ws)_(?!failed|sessions)/;
 
-/** Metrics that count what was not served in time. */
+/** Matches the metrics that count operations that were not served in time. */
 const ON_DEADLINES = /^(?:operations\b|dropped_iterations$)/;
 
-/** With what the machine did during the load, where that explains a time, or that there was none. */
+/** Sets `because` on the thresholds that the machine's load explains. */
 export function withMachine(
   crossed: readonly CrossedThreshold[],
   machine: MachineSeries | undefined,
@@ -62,7 +68,7 @@ export function withMachine(
   });
 }
 
-/** From the text that `--summary-export` wrote. Empty when the text is none. */
+/** Reads the crossed thresholds from the output of `--summary-export`. Empty if the text is not a summary. */
 export function crossedThresholds(text: string): CrossedThreshold[] {
   const { metrics, thresholds } = parseLoadSummary(text) ?? { metrics: [], thresholds: [] };
   return thresholds
@@ -70,17 +76,18 @@ export function crossedThresholds(text: string): CrossedThreshold[] {
     .map(({ metric, expression }) => {
       const aggregate = /^(p\([\d.]+\)|\w+)/.exec(expression)?.[0] ?? '';
       const values = metrics.find(({ name }) => name === metric)?.values ?? {};
-      // The file calls the rate of a Rate its value.
+      // The summary stores the rate of a Rate metric as `value`.
       const value = values[aggregate] ?? (aggregate === 'rate' ? values.value : undefined) ?? null;
       return { metric, expression, value };
     });
 }
 
 /**
- * Thresholds that k6 calls met because the metric has no sample, such as one of requests with a name that none has. Those from the objectives
- * are left out, since their twins say so; so are counters, of which 0 is a number like any other.
+ * The thresholds that k6 reports as met only because their metric has no sample, such as one on a request name that
+ * never occurs. Thresholds from objectives are left out, since their twins report this. So are counters, for which 0 is
+ * a valid value.
  */
-export function unseenThresholds({ metrics, thresholds }: LoadSummary): string[] {
+export function thresholdsWithoutSamples({ metrics, thresholds }: LoadSummary): string[] {
   const isEmpty = ({ type, values }: LoadMetric): boolean => {
     if (type === 'rate') return values.passes === 0 && values.fails === 0;
     return type === 'trend' && (values.count ?? Math.max(...Object.values(values).map(Math.abs))) === 0;
@@ -100,12 +107,12 @@ export function canFail({ expression }: LoadThreshold): boolean {
   return !/^(\w+|p\([\d.]+\))(>=0|>-\d+)$|^rate<=1$/.test(expression.replaceAll(/\s|\.0+$/g, ''));
 }
 
-const OF_SUCCESSES = /\bstatus:\s*[123]|\bexpected_response:\s*true/;
+const SELECTS_SUCCESSES = /\bstatus:\s*[123]|\bexpected_response:\s*true/;
 
-/** PromQL selectors, such as `{"name"="cart"}`, of the HTTP requests whose failures a threshold judges. */
+/** PromQL selectors, such as `{"name"="cart"}`, for the HTTP requests whose failures a threshold judges. */
 export function failureSelectors({ thresholds }: LoadSummary): string[] {
   const judging = thresholds
-    .filter((each) => canFail(each) && !OF_SUCCESSES.test(each.metric))
+    .filter((each) => canFail(each) && !SELECTS_SUCCESSES.test(each.metric))
     .map(({ metric }) => metric);
   const ofFailures = /^http_req_failed\b|^http_reqs\{.*\b(status|error_code):|^http_reqs\{.*expected_response:\s*false/;
   return [...new Set(judging.filter((metric) => ofFailures.test(metric)))].map((metric) => {
@@ -120,10 +127,11 @@ export function failureSelectors({ thresholds }: LoadSummary): string[] {
 }
 
 /**
- * One sentence for each threshold that says something against the run. Where the twin was expected to fire, the load was meant to cross
- * it, as in a drill; whether it did so at the right time is the criterion's to say. So it is of latencies, whatever was expected. Counts
- * are exact, and k6 also has those that it could not send any more.
- * @param judged criteria with a result, and `leftOut` alerts that the scenario does not want to be judged
+ * Returns one sentence for each crossed threshold that counts against the run. A threshold does not count if its twin
+ * was expected to fire, as in a drill, or if it is a latency threshold whose twin was judged: the criterion decides.
+ * Thresholds on counts do count, since k6's totals are exact and include samples that it could no longer push.
+ * @param judged the criteria that have a result
+ * @param leftOut the alerts that the scenario marks `not_judged`
  */
 export function thresholdReasons(
   crossed: readonly CrossedThreshold[],
@@ -131,13 +139,13 @@ export function thresholdReasons(
   leftOut: readonly AlertNotJudged[] = [],
 ): string[] {
   return crossed.flatMap(({ metric, expression, value, because }) => {
-    const isOfTwin = ({ alert }: { readonly alert: string }) => isTwin(metric, alert);
+    const isItsTwin = ({ alert }: { readonly alert: string }) => isTwin(metric, alert);
     const decides = ({ expect }: Pick<Criterion, 'expect'>) =>
       expect === 'firing' || LATENCY.test(`${metric} ${expression}`);
     const isLeftOut =
-      leftOut.some(isOfTwin) ||
-      (twinOf(metric) !== undefined && !judged.some(isOfTwin) && leftOut.some(({ alert }) => alert === OTHERS));
-    if (isLeftOut || judged.filter(isOfTwin).some(decides)) return [];
+      leftOut.some(isItsTwin) ||
+      (twinOf(metric) !== undefined && !judged.some(isItsTwin) && leftOut.some(({ alert }) => alert === OTHERS));
+    if (isLeftOut || judged.filter(isItsTwin).some(decides)) return [];
     const origin = twinOf(metric) === undefined ? '' : ', which comes from the objectives';
     const was = value === null ? '' : `: it was ${Number(value.toPrecision(4))}`;
     const excuse = because === undefined ? '' : `; but ${because}: repeat it on a quiet machine`;

@@ -1,4 +1,7 @@
-/** What the load sent, to whom, and what came of it: from the series that k6 pushed, without setup() and teardown(). */
+/**
+ * Counts the requests of the load by destination and outcome, from the series that k6 pushed. Requests of setup() and
+ * teardown() are counted separately.
+ */
 
 import { objectiveSpans } from '../model/fault_objectives.ts';
 import type { RunRecord } from '../model/record.ts';
@@ -13,10 +16,13 @@ import { failureSelectors } from './thresholds.ts';
 
 export type Protocol = 'HTTP' | 'gRPC' | 'WebSocket';
 
-/** `rejected`: the server objects to the request, as with a 404 that the script names. `error`: it could not serve it, or did not answer. */
+/**
+ * `rejected`: the server refused the request, as with a 404 that the script names. `error`: the server could not serve
+ * it, or did not answer.
+ */
 export type Outcome = 'served' | 'redirect' | 'rejected' | 'error' | 'unknown';
 
-/** How many in all, and how many of them while no fault was in force. */
+/** A total (`all`), and the part of it outside faults (`calm`). */
 export interface Count {
   readonly all: number;
   readonly calm: number;
@@ -24,21 +30,21 @@ export interface Count {
 
 export interface Requests extends Count {
   readonly protocol: Protocol;
-  /** `http://127.0.0.1:8080`, or `127.0.0.1:8080` of gRPC; undefined where k6 did not record it. */
+  /** For example `http://127.0.0.1:8080`, or `127.0.0.1:8080` for gRPC; undefined if k6 did not record it. */
   readonly address: string | undefined;
-  /** k6's scenario; empty where the script has turned that tag off. */
+  /** k6's scenario; empty if the script has turned that tag off. */
   readonly scenario: string;
   readonly outcome: Outcome;
-  /** A threshold of the script on failures selects them. */
+  /** Whether one of the script's thresholds on failures selects these requests. */
   readonly hasThreshold: boolean;
-  /** How many of them ended after the last fault was recovered from; 0 where the load did not go on. */
+  /** The number of requests that ended after the last recovery; 0 if the load did not continue after it. */
   readonly late: number;
 }
 
 export interface Period {
-  /** The injection; absent for the time in which the scenario's own objective holds. */
+  /** The name of the injection; absent for the time in which the scenario's own objective holds. */
   readonly fault?: string;
-  /** The availability that is promised. */
+  /** The availability objective for this period. */
   readonly wanted: number;
   readonly all: number;
   readonly failed: number;
@@ -49,11 +55,11 @@ export interface Traffic {
   /** The HTTP requests of setup() and teardown(). */
   readonly outsideLoad: readonly Requests[];
   readonly iterations: Count;
-  /** Of Gameday's k6 library, by the index of the node. */
+  /** The attempts counted by Gameday's k6 library, by node index. */
   readonly attempts: ReadonlyMap<string, number>;
-  /** For each latency objective that k6's own times can judge: what was timed, and how much of it was in time. */
+  /** For each latency objective that k6's timings can judge: how many operations were timed, and how many met it. */
   readonly latencies: Readonly<Record<string, { readonly timed: number; readonly inTime: number }>>;
-  /** Where faults state `availability`: the operations of each of them, and those of the other time. */
+  /** The operation counts for each fault that states `availability`, and for the remaining time. */
   readonly periods?: readonly Period[];
   /** Whether Gameday tagged the script's requests with their addresses. */
   readonly isTagged: boolean;
@@ -61,27 +67,27 @@ export interface Traffic {
 
 type Labels = Readonly<Record<string, string>>;
 
-/** `write_p99` */
+/** Matches the name of a latency objective, such as `write_p99`. */
 export const LATENCY_OBJECTIVE = /^(write|read)_p(\d{2,3})$/;
 
-/** k6 pushes once a second, so what happened just before or after a fault cannot be told from what happened in it. */
+/** The margin around a fault. k6 pushes once a second, so requests close to a fault cannot be told from those in it. */
 const MARGIN_MS = { before: 1000, after: 2000 };
 
-/** One push, and a little. */
+/** The least time that the load must continue after a recovery: a little more than one push interval. */
 const LATE_MS_MIN = 1200;
 
-/** Codes by which gRPC objects to a call: INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, PERMISSION_DENIED … UNAUTHENTICATED. */
+/** The gRPC codes that reject a call: INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, … UNAUTHENTICATED. */
 const GRPC_REJECTED = new Set(['3', '5', '6', '7', '9', '10', '11', '16']);
 
 function httpOutcome({ status, expected_response: expected }: Labels, named: readonly number[] | undefined): Outcome {
   if (expected === undefined && status === undefined) return 'unknown';
-  // Without a response callback k6 calls no status expected.
+  // Without a response callback, k6 does not set `expected_response`.
   const isExpected = expected === undefined ? /^[23]/.test(status!) : expected === 'true' && status !== '0';
   if (!isExpected) return named?.includes(Number(status)) === false ? 'error' : failureOf(status);
   return /^30[12378]$/.test(status ?? '') ? 'redirect' : 'served';
 }
 
-/** 408 and 429 say that the server cannot keep up. */
+/** Classifies a failed request. 408 and 429 are errors, since they mean that the server cannot keep up. */
 function failureOf(status = ''): Outcome {
   return /^4(?!08|29)/.test(status) ? 'rejected' : 'error';
 }
@@ -99,7 +105,7 @@ function webSocketOutcome({ status }: Labels): Outcome {
 
 export async function readTraffic(api: PromApi, record: RunRecord, summary: LoadSummary): Promise<Traffic> {
   const counter = new Counter(api, record, disturbedTimes(record));
-  // Of the library's requests only totals are needed, and a soak has many series of them.
+  // With the library only request totals are needed, which saves queries over a soak's many series.
   const hasLibrary = usesLibrary(summary);
   const ofRequests = hasLibrary ? new Counter(api, record, []) : counter;
   const has = (metric: string) => summary.metrics.some(({ name }) => name === metric);
@@ -150,7 +156,10 @@ function withThresholds(range: string, selectors: readonly string[]): string {
   return `label_replace(${selected}, "threshold", "yes", "", "") or (${counts('')} unless ${selected})`;
 }
 
-/** Outside faults. Without Gameday's library, GET and HEAD are the reads and all other methods the writes. */
+/**
+ * Counts the operations outside faults that met each latency objective. Without Gameday's library, GET and HEAD are
+ * reads and all other methods are writes.
+ */
 async function latencies(counter: Counter, record: RunRecord, hasLibrary: boolean): Promise<Traffic['latencies']> {
   const found: Record<string, { timed: number; inTime: number }> = {};
   for (const [name, { value }] of Object.entries(record.scenario.objectives)) {
@@ -180,7 +189,7 @@ interface Counted {
   late: number;
 }
 
-/** Counts from the series of k6, which begin at 0 with each of its processes. */
+/** Computes counts from k6's cumulative series, which restart at 0 with each k6 process. */
 class Counter {
   readonly #api: PromApi;
   readonly #segments: readonly Span[];
@@ -199,7 +208,7 @@ class Counter {
 
   async requests(protocol: Protocol, counts: Cumulative, outcomeOf: (labels: Labels) => Outcome) {
     const kept = [ADDRESS_TAG, 'origin', 'stage', 'scenario', 'status', 'expected_response', 'threshold'];
-    // gRPC has no scheme in its URL. Of HTTP, a URL without one is the name that a script gave.
+    // A gRPC URL has no scheme. An HTTP URL without one is a name that the script gave to the request.
     const origin = protocol === 'gRPC' ? '((?:[a-z]+:/{2,3})?[^/]*)/.*' : '([a-zA-Z]+://[^/?#$]+)(?:[/?#].*)?';
     const rows = await this.count((range) => {
       const withOrigin = `label_replace(${counts(range)}, "origin", "$1", "url", "${origin}")`;
@@ -214,7 +223,7 @@ class Counter {
       all,
       calm,
       late,
-      // A group that a script calls "setup" in an iteration has a scenario.
+      // A group that the script itself names "setup" has a scenario label; the real setup() has none.
       isLoad: labels[ADDRESS_TAG] !== OUTSIDE_LOAD && (labels.stage === undefined || labels.scenario !== undefined),
       isTagged: labels[ADDRESS_TAG] !== undefined,
     }));
@@ -241,7 +250,7 @@ class Counter {
       const hasLate = this.#recoveredAt < segment.to;
       await add(segment.to, { all: 1, calm: 1, late: hasLate ? 1 : 0 });
       if (hasLate) await add(this.#recoveredAt, { late: -1 });
-      // What is calm is the total less the growth from the start of each disturbance to its end.
+      // The count outside faults is the total minus the increase during each fault.
       for (const { from, to } of intersect([segment], this.#disturbed)) {
         await add(to, { calm: -1 });
         await add(from, { calm: 1 });
@@ -251,7 +260,7 @@ class Counter {
   }
 }
 
-/** From each injection until the nodes were ready again, and the pauses of a resumed run. */
+/** The times from each injection until the nodes were ready again, and the pauses of a resumed run, with margins. */
 function disturbedTimes(record: RunRecord): Span[] {
   const { from, to: end = from } = record.load!;
   const recoveries = record.faults.flatMap(({ injectedAt, recoveredAt }) =>

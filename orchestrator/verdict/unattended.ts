@@ -1,6 +1,6 @@
 /**
- * A fault that is in force when the orchestrator is killed lasts until the run is resumed, while k6 goes on counting what fails. Totals that
- * include that time say nothing against the system.
+ * A fault that is in force when the orchestrator is killed lasts until the run is resumed, while k6 keeps counting
+ * failures. Totals that include that time do not count against the system.
  */
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
@@ -15,16 +15,16 @@ function since({ pauses = [] }: RunRecord): number {
 
 export function unattendedCriterion(record: RunRecord, criterion: CriterionResult): CriterionResult {
   const { result, alert, firing, reason } = criterion;
-  const isSpoilt = result === 'fail' && TOTALS.includes(alert) && (firing[0]?.from ?? 0) > since(record);
-  return isSpoilt ? { ...criterion, result: 'inconclusive', reason: `${reason}; but ${BECAUSE}` } : criterion;
+  const isAffected = result === 'fail' && TOTALS.includes(alert) && (firing[0]?.from ?? 0) > since(record);
+  return isAffected ? { ...criterion, result: 'inconclusive', reason: `${reason}; but ${BECAUSE}` } : criterion;
 }
 
-/** Why totals of the load say nothing against the system; undefined where they do. */
+/** The reason why the load's totals do not count against the system; undefined if they do. */
 export function unattendedCause(record: RunRecord): string | undefined {
   return Number.isFinite(since(record)) ? BECAUSE : undefined;
 }
 
 export function unattendedThreshold(record: RunRecord, threshold: CrossedThreshold): CrossedThreshold {
-  const isSpoilt = Number.isFinite(since(record)) && /^(operations\{|dropped_iterations)/.test(threshold.metric);
-  return isSpoilt ? { ...threshold, because: BECAUSE } : threshold;
+  const isAffected = Number.isFinite(since(record)) && /^(operations\{|dropped_iterations)/.test(threshold.metric);
+  return isAffected ? { ...threshold, because: BECAUSE } : threshold;
 }

@@ -1,6 +1,6 @@
 /**
- * The files of a home for a system of your own, made from `templates/`, the home of a system called `mysystem`. What changes on the way
- * is the name, and how nodes are started or where they run. No file names a path outside of the home.
+ * Generates the files of a home for a user's system from `templates/`, the home of a system called `mysystem`. It
+ * replaces the name, and how nodes are started or where they run. No file refers to a path outside the home.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
@@ -9,24 +9,29 @@ import { makeFolder } from '../../files/data_directory.ts';
 
 export interface HomeOptions {
   readonly name: string;
-  /** How a node is started: program and arguments, in the home. Neither this nor `targets`: as the template says. */
+  /**
+   * The program and arguments that start a node, run in the home. Without this and `targets`, the template's are used.
+   */
   readonly command?: readonly string[];
-  /** Base URLs of nodes that run already. */
+  /** The base URLs of nodes that are already running. */
   readonly targets?: readonly string[];
 }
 
 export interface HomeFile {
-  /** From the home. */
+  /** The path relative to the home. */
   readonly path: string;
   readonly text: string;
 }
 
 const TEMPLATES = join(import.meta.dirname, 'templates');
 const TEMPLATE_NAME = 'mysystem';
-/** `// #region command`: only where nodes are started. `// #region targets`: only where they run already. */
+/**
+ * Matches a region of the template. `// #region command` is kept if Gameday starts the nodes, `// #region targets` if
+ * they are already running.
+ */
 const REGION = /^ *\/\/ #region (\w+)\n([\s\S]*?)^ *\/\/ #endregion\n(\n?)/gm;
 
-/** Every file of the home, in the order in which a person reads them. */
+/** All files of the home, in reading order. */
 export function homeFiles(options: HomeOptions): HomeFile[] {
   return globSync('**/*.*', { cwd: TEMPLATES })
     .map((path) => path.replaceAll(sep, '/'))
@@ -43,12 +48,12 @@ export function homeFiles(options: HomeOptions): HomeFile[] {
     });
 }
 
-/** Those of the files that are there already, as paths from the home. */
+/** The paths, relative to the home, of the files that already exist. */
 export function inTheWay(directory: string, files: readonly HomeFile[]): string[] {
   return files.map(({ path }) => path).filter((path) => existsSync(join(directory, path)));
 }
 
-/** Never overwrites: rejects what is there already with EEXIST. */
+/** Writes the files. It never overwrites one, and throws EEXIST instead. */
 export function writeHome(directory: string, files: readonly HomeFile[]): void {
   for (const { path, text } of files) {
     makeFolder(dirname(join(directory, path)), 'make it writable, or choose another directory');
@@ -56,14 +61,14 @@ export function writeHome(directory: string, files: readonly HomeFile[]): void {
   }
 }
 
-/** `my-system` → `MySystem`: how the names of its alerts begin. */
+/** The prefix of a system's alert names: `my-system` → `MySystem`. */
 export function titleOf(name: string): string {
   return name.replaceAll(/(^|-)([a-z0-9])/g, (_, _dash, letter: string) => letter.toUpperCase());
 }
 
 const NAME = /^[a-z][a-z0-9-]{0,39}$/;
 
-/** The nearest name that a system can have; `name` itself when it can have that one. */
+/** The closest valid system name; `name` itself if it is valid. */
 export function nearestName(name: string): string {
   if (NAME.test(name)) return name;
   const words = name.replaceAll(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase();
@@ -71,7 +76,7 @@ export function nearestName(name: string): string {
   return plain.slice(0, 40).replace(/-+$/, '') || TEMPLATE_NAME;
 }
 
-/** What a person reads first comes first. */
+/** The position of a file in the reading order. */
 function rank(path: string): number {
   const order = ['README', 'system', 'loadtests/', 'scenarios/', 'rules/', 'runbooks/'];
   const place = order.findIndex((start) => path.startsWith(start));

@@ -1,4 +1,4 @@
-/** The rules of a system as the scenario's checks see them. */
+/** Summarises a system's alert rules for the checks of a scenario. */
 
 import { resolve } from 'node:path';
 import { GamedayError } from '../../model/error.ts';
@@ -18,7 +18,11 @@ import {
 /** Runs scrape and evaluate once a second (`prometheus/prometheus.yml`). */
 export const EVALUATION_INTERVAL_MS = 1000;
 
-/** @param files absolute, or relative to the root; `more` are rules that are in no file */
+/**
+ * Reads and parses rule files.
+ * @param files absolute paths, or relative to `root`
+ * @param more rules that are not stored in a file
+ */
 export async function readRules(
   root: string,
   files: readonly string[],
@@ -31,7 +35,7 @@ export async function readRules(
 export function alertShapes(rules: RuleSet): AlertShape[] {
   return [...rules.alerts].map(([name, named]) => {
     const shapes = named.map((rule) => shapeOf(rule, rules));
-    // It fires as soon as one of them does.
+    // An alert fires as soon as one of its rules does.
     const [quickest] = shapes.toSorted((a, b) => a.forMs + a.rangeMs - b.forMs - b.rangeMs);
     const [unjudged] = shapes.flatMap((shape) => shape.unjudged ?? []);
     const metrics = [...new Set(shapes.flatMap((shape) => shape.metrics))];
@@ -40,14 +44,14 @@ export function alertShapes(rules: RuleSet): AlertShape[] {
 }
 
 function shapeOf(rule: AlertingRule, rules: RuleSet): Omit<AlertShape, 'name' | 'isOwn'> {
-  // One that cannot be judged is in the way of nobody who does not ask for it.
+  // A rule that cannot be judged is an error only in a scenario that names it.
   const unjudged = whyUnjudged(rule, rules);
   if (unjudged !== null) return { metrics: [], forMs: rule.forMs, rangeMs: 0, unjudged };
   const metrics = needs(rule, rules).selectors.flatMap((selector) => selector.name ?? []);
   return { metrics, forMs: rule.forMs, rangeMs: judgedSpan(rule, rules) };
 }
 
-/** Why the rule, which Prometheus takes, cannot be judged after a run; null when it can. */
+/** Explains why a valid Prometheus rule cannot be judged after a run; null if it can. */
 export function whyUnjudged(rule: AlertingRule, rules: RuleSet): string | null {
   try {
     checkJudgeable(rule, rules);

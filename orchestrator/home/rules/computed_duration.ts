@@ -11,7 +11,7 @@ const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
   Pow: (a, b) => a ** b,
 };
 
-/** Milliseconds; null when it depends on the query, as `step()` does. */
+/** The duration in milliseconds; null if it depends on the query, as `step()` does. */
 export function computedDuration(node: SyntaxNode, text: string): number | null {
   const seconds = secondsOf(node, text);
   return Number.isFinite(seconds) ? Math.round(seconds * 1000) : null;

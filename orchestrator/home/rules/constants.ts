@@ -1,13 +1,14 @@
-/** Writes numbers into an expression in place of metrics: objectives, which only a run exports. */
+/** Replaces metrics in an expression with constants. It is used for objectives, which only a run exports. */
 
 import type { SyntaxNode } from '@lezer/common';
 import { GamedayError } from '../../model/error.ts';
 import { binaryOperands, children, type Edit, type Expression, edited, operands, textOf } from './expression.ts';
 
 /**
- * The expression with each selector of a metric that `constantOf` knows replaced by its value; it answers null for any other. What was
- * joined to such a value alone, as in `x > on () group_left () objective / 2`, is compared with a number: `x > 0.05 / 2`, which keeps the
- * labels of `x` just so. Anywhere else it becomes `vector(0.05)`. Throws EXPRESSION_UNSUPPORTED where it is read over time.
+ * Replaces each selector by the value that `constantOf` returns for its metric, unless that is null. A join with such a
+ * value becomes a comparison with a scalar: `x > on () group_left () objective / 2` turns into `x > 0.05 / 2`, which
+ * also keeps the labels of `x`. Anywhere else the value becomes `vector(0.05)`. Throws EXPRESSION_UNSUPPORTED if the
+ * metric is read with a range or an offset.
  */
 export function withConstants(expression: Expression, constantOf: (name: string) => number | null): string {
   const { text } = expression;
@@ -52,7 +53,7 @@ function isJoined(node: SyntaxNode): boolean {
   return ['MatchingModifierClause', 'And', 'Or', 'Unless'].some((kind) => node.getChild(kind) !== null);
 }
 
-/** `on () group_left ()`: every series on the left meets the one on the right, and stays what it is. */
+/** Whether the join is `on () group_left ()`, which matches every left series to the right one and keeps its labels. */
 function keepsAllLabels(join: SyntaxNode, text: string): boolean {
   return /^on\s*\(\s*\)\s*group_left\s*(\(\s*\))?$/i.test(textOf(join, text));
 }

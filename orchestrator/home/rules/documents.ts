@@ -1,8 +1,8 @@
-/** Which YAML documents of a rule file hold rules, and what is said about the others. */
+/** Finds the YAML documents of a rule file that hold rules, and warns about the others. */
 import { type Document, isMap, isNode, isSeq, type YAMLMap } from 'yaml';
 import { isEmpty } from '../../files/yaml_fields.ts';
 
-/** A mapping with the field `groups`, or what has to be one. */
+/** A YAML node that should be a mapping with the field `groups`. */
 export interface RuleContent {
   readonly node: unknown;
   /** Whether it is the `spec` of a PrometheusRule. */
@@ -16,15 +16,18 @@ interface DocumentWarning {
 
 export interface RuleDocuments {
   readonly contents: readonly RuleContent[];
-  /** Whether the file begins with a resource of Kubernetes. */
+  /** Whether the file begins with a Kubernetes resource. */
   readonly areResources: boolean;
   readonly warnings: readonly DocumentWarning[];
 }
 
-/** A rule somewhere in a resource, such as in the text of a ConfigMap. */
-const A_RULE = /\b(?:alert|record)"?: /;
+/** Matches a rule anywhere in a resource, such as in the text of a ConfigMap. */
+const RULE_FIELD = /\b(?:alert|record)"?: /;
 
-/** Prometheus reads the first document of a file. Here all are read, so that no rule goes unjudged or is missing in an export. */
+/**
+ * Collects the rules of all documents. Prometheus reads only the first, but no rule may go unjudged or be missing from
+ * an export.
+ */
 export function ruleDocuments(documents: readonly Document.Parsed[], text: string): RuleDocuments {
   const filled = documents.filter(({ contents }) => isNode(contents) && !isEmpty(contents));
   const areResources = isResource(filled[0]?.contents);
@@ -38,7 +41,7 @@ export function ruleDocuments(documents: readonly Document.Parsed[], text: strin
         const kind = resource.get('kind');
         const [from = 0, to] = resource.range ?? [];
         if (kind === 'PrometheusRule') contents.push({ node: resource.get('spec'), isResource: true });
-        else if (A_RULE.test(text.slice(from, to)))
+        else if (RULE_FIELD.test(text.slice(from, to)))
           warnings.push({
             offset: from,
             message: `the rules of this ${kind} are left out: only PrometheusRules are read`,

@@ -1,4 +1,7 @@
-/** The rules of a system as a Prometheus in production takes them: objectives written in, without what means something inside a run only. */
+/**
+ * Exports a system's rules for a production Prometheus. Objectives become constants, and rules that need a run are left
+ * out.
+ */
 
 import { groupBy } from '../../../kit/group_by.ts';
 import { listText } from '../../../kit/list_text.ts';
@@ -17,40 +20,40 @@ import {
 export interface LeftOut {
   readonly name: string;
   readonly kind: 'alert' | 'recording rule';
-  /** Half a sentence: `it reads k6_operations_total, which only a run has`. */
+  /** The reason as a clause: `it reads k6_operations_total, which only a run has`. */
   readonly because: string;
-  /** Whether it is a mapping of the manifest that nothing reads; otherwise it needs a run. */
+  /** True for a mapping of the manifest that no exported rule reads; false for a rule that needs a run. */
   readonly isUnread: boolean;
 }
 
 export interface Export {
   readonly groups: readonly FileGroup[];
   readonly leftOut: readonly LeftOut[];
-  /** What else differs from the files, one sentence each. */
+  /** The other differences from the source files, one sentence each. */
   readonly changes: readonly string[];
   /** The files as they were read. */
   readonly files: readonly RuleFile[];
-  /** Names of metrics of objectives that are needed and have no value, each with the rules that read it. */
+  /** The objective metrics that are required but have no value, each with the rules that read it. */
   readonly missing: ReadonlyMap<string, readonly string[]>;
-  /** Names of all metrics of objectives that any rule reads, exported or left out. */
+  /** The objective metrics that any rule reads, whether it is exported or not. */
   readonly objectives: ReadonlySet<string>;
-  /** The shortest range, in milliseconds, and the rule that reads it; null when there is none. Prometheus must scrape four times in it. */
+  /** The shortest range and the rule that reads it; null if there is none. Prometheus must scrape four times in it. */
   readonly shortest: { readonly rule: string; readonly rangeMs: number } | null;
 }
 
 export interface ExportOptions {
-  /** Values by the name of the metric that tells a run: `gameday_objective_write_p99_seconds`. */
+  /** The value of each objective by its metric name, such as `gameday_objective_write_p99_seconds`. */
   readonly objectives: ReadonlyMap<string, number>;
-  /** In place of `{{ $externalLabels.runbook_base }}` and `…dashboard_base`; the templates stay when absent. */
+  /** Replacements for `{{ $externalLabels.runbook_base }}` and `…dashboard_base`; without them the templates stay. */
   readonly runbookBase?: string;
   readonly dashboardBase?: string;
 }
 
 const OBJECTIVE = 'gameday_objective_';
 const UNREAD = 'no rule that is exported reads it';
-/** What the orchestrator and k6 export. */
-const OF_A_RUN = /^(?:gameday_|k6_)/;
-/** Annotations that Gameday reads and nobody on call. */
+/** Matches the metrics of the orchestrator and k6. */
+const RUN_METRIC = /^(?:gameday_|k6_)/;
+/** Annotations that only Gameday reads. */
 const OWN_ANNOTATIONS = new Set(['drill', 'stays', 'watches', 'judged_range']);
 
 interface Group extends Omit<FileGroup, 'rules'> {
@@ -61,13 +64,16 @@ interface Candidate {
   readonly rule: FileRule;
   readonly name: string;
   readonly metrics: readonly string[];
-  /** Those of them without which the rule means nothing: not one that has a default value, `objective or vector(0.01)`. */
+  /**
+   * The metrics that the rule requires. One with a default value, as in `objective or vector(0.01)`, is not required.
+   */
   readonly required: ReadonlySet<string>;
 }
 
 /**
- * Throws GamedayError RULES_INVALID, EXPRESSION_INVALID.
- * @param mapped rules that give a system's metrics other names: of use where an exported rule reads those, and elsewhere in the way of what has them
+ * Builds the export. Throws RULES_INVALID or EXPRESSION_INVALID.
+ * @param mapped recording rules that rename a system's metrics. They are exported only if an exported rule reads them,
+ * since they could collide with existing series.
  */
 export function exportRules(
   sources: readonly RuleSource[],
@@ -79,12 +85,12 @@ export function exportRules(
   const all = [...files.flatMap(groupsOf), ...mappings];
   const leftOut = new Map<Candidate, string>();
   const recordings = recordingsOf(all);
-  // Leaving one out may leave those without anything to read that read it.
+  // Repeat until nothing changes: leaving out a rule may remove the input of others.
   for (let before = -1; before !== leftOut.size; ) {
     before = leftOut.size;
     for (const candidate of all.flatMap(({ rules }) => rules)) {
       if (leftOut.has(candidate)) continue;
-      const because = ofARun(candidate, recordings, leftOut);
+      const because = whyRunOnly(candidate, recordings, leftOut);
       if (because !== null) leftOut.set(candidate, because);
     }
     const read = new Set(all.flatMap(({ rules }) => rules.flatMap((rule) => (leftOut.has(rule) ? [] : rule.metrics))));
@@ -175,24 +181,24 @@ function recordingsOf(groups: readonly Pick<Group, 'rules'>[]): ReadonlyMap<stri
   return groupBy(recordings, ({ name }) => name);
 }
 
-/** Why the rule means nothing outside a run; null when it does. */
-function ofARun(
+/** Explains why the rule works only inside a run; null if it works anywhere. */
+function whyRunOnly(
   { metrics }: Candidate,
   recordings: ReadonlyMap<string, readonly Candidate[]>,
   leftOut: ReadonlyMap<Candidate, string>,
 ): string | null {
   for (const metric of metrics) {
     if (isObjective(metric)) continue;
-    // One name may have several rules: what is left of them is read.
+    // Several rules may record one name. It can still be read as long as one of them is exported.
     const computed = recordings.get(metric);
     if (computed?.every((candidate) => leftOut.has(candidate)))
       return `it reads ${metric}, which is left out: ${leftOut.get(computed[0]!)}`;
-    if (computed === undefined && OF_A_RUN.test(metric)) return `it reads ${metric}, which only a run has`;
+    if (computed === undefined && RUN_METRIC.test(metric)) return `it reads ${metric}, which only a run has`;
   }
   return null;
 }
 
-/** Each rule after those of the list that it reads; otherwise as they were. */
+/** Moves each rule after the rules that it reads, and otherwise keeps the order. */
 function inOrder(rules: readonly Candidate[]): Candidate[] {
   const recordings = recordingsOf([{ rules }]);
   const places = new Map(rules.map((rule, place) => [rule, place]));
@@ -201,7 +207,10 @@ function inOrder(rules: readonly Candidate[]): Candidate[] {
   );
 }
 
-/** Groups are evaluated each for itself, but whoever reads the file from the top finds what is computed before what reads it. */
+/**
+ * Moves each group after the groups that it reads. This is for human readers; Prometheus evaluates groups
+ * independently.
+ */
 function groupsInOrder(groups: readonly Group[]): Group[] {
   const recordings = recordingsOf(groups);
   const places = new Map(groups.flatMap(({ rules }, place) => rules.map((rule) => [rule, place] as const)));
@@ -212,7 +221,10 @@ function groupsInOrder(groups: readonly Group[]): Group[] {
   });
 }
 
-/** Each item after those that `before` gives for it. It keeps a stack of its own, since a chain may be as long as a file. */
+/**
+ * Sorts topologically: each item comes after those that `before` returns for it. It uses an explicit stack, since a
+ * chain may be as long as the file.
+ */
 function ordered<T>(items: readonly T[], before: (item: T) => readonly T[]): T[] {
   const result = new Set<T>();
   const opened = new Set<T>();

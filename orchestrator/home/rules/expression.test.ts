@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { askedOverTime, parseExpression, selectorsOf } from './expression.ts';
+import { forRangeQuery, parseExpression, selectorsOf } from './expression.ts';
 import { evidenceOf, lowIsBad } from './required_series.ts';
 
 const selectors = (text: string) => selectorsOf(parseExpression(text));
@@ -89,7 +89,7 @@ test.each([
   ],
 ])('over a range of time, `%s` is asked', (text, expected) => {
   const rename = (name: string) => (name === 'a:b' ? `judged:${name}` : null);
-  expect(askedOverTime(parseExpression(text), { rename, subqueryStepMs: 1000 })).toBe(expected);
+  expect(forRangeQuery(parseExpression(text), { rename, subqueryStepMs: 1000 })).toBe(expected);
 });
 
 describe('evidence that a rule could have fired', () => {

@@ -1,4 +1,4 @@
-/** What a PromQL expression reads: its vector selectors, how far back each looks, and which of them it cannot do without. */
+/** Analyses a PromQL expression: its vector selectors, how far back each looks, and which of them are required. */
 
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
@@ -8,7 +8,10 @@ import { computedDuration } from './computed_duration.ts';
 export interface Expression {
   readonly text: string;
   readonly root: SyntaxNode;
-  /** The character, from 1, at which this parser gave up, and Prometheus' may not. Then nothing is known of what the expression reads. */
+  /**
+   * The position, from 1, at which this parser failed; Prometheus may still accept the expression. If it is set, the
+   * selectors are unknown.
+   */
   readonly unreadAt?: number;
 }
 
@@ -17,9 +20,9 @@ export interface Selector {
   readonly text: string;
   /** The metric's name, or null when the selector does not pin it to one. */
   readonly name: string | null;
-  /** How far back from the moment of evaluation it looks: its range, its offset and those of the subqueries around it. */
+  /** How far back the selector looks: the sum of its range, its offset and those of the enclosing subqueries. */
   readonly reachMs: number;
-  /** Its range and offset as written, for asking whether it has data: `[30s]`, ` offset 5m`. */
+  /** The range and the offset as written, such as `[30s]` and ` offset 5m`, for querying whether it has data. */
   readonly range: string;
   readonly offset: string;
   /** The length of `range`; null without one. */
@@ -28,9 +31,9 @@ export interface Selector {
   readonly required: boolean;
 }
 
-/** @throws GamedayError EXPRESSION_INVALID, which says where */
+/** Parses an expression. Throws EXPRESSION_INVALID with the position of the error. */
 export function parseExpression(text: string): Expression {
-  const tooLarge = pastLimit(text);
+  const tooLarge = exceededLimit(text);
   if (tooLarge !== null) throw new GamedayError('EXPRESSION_INVALID', `too large: ${tooLarge}`);
   const expression = readExpression(text);
   if (expression.unreadAt === undefined) return expression;
@@ -38,14 +41,17 @@ export function parseExpression(text: string): Expression {
 }
 
 const CHARACTERS_MAX = 100_000;
-/** Each operator, call and pair of parentheses is a level; so is each `or` of a row. What reads an expression recurses. */
+/**
+ * The deepest nesting, limited because the analysis is recursive. Each operator, call and pair of parentheses is a
+ * level, and so is each `or` in a chain.
+ */
 const LEVELS_MAX = 500;
 
-/** Which limit the expression is past, as a sentence; null when it is within both. */
-export function pastLimit(text: string): string | null {
+/** Describes the limit that the expression exceeds; null if it is within both. */
+export function exceededLimit(text: string): string | null {
   if (text.length > CHARACTERS_MAX)
     return `the expression is longer than ${CHARACTERS_MAX} characters, which is the limit: move parts into recording rules`;
-  // Each level takes a character.
+  // Each level takes at least one character, so a short text need not be parsed.
   if (text.length <= LEVELS_MAX || levelsOf(treeOf(text)) <= LEVELS_MAX) return null;
   return `the expression is nested more than ${LEVELS_MAX} levels deep, which is the limit: move parts into recording rules`;
 }
@@ -66,11 +72,14 @@ function levelsOf(tree: Tree): number {
 }
 
 function treeOf(text: string): Tree {
-  // `5.` is a number to Prometheus and not to this parser, which only has to say where things are.
+  // Prometheus accepts `5.` as a number and this parser does not. Only positions matter, so `50` can stand in.
   return parser.parse(text.replaceAll(/(?<=\d)\.(?!\d)/g, '0'));
 }
 
-/** Of a rule, whose expression Prometheus has to read. It has to be within the limits of `pastLimit`. */
+/**
+ * Parses a rule's expression without throwing, since Prometheus decides whether it is valid. The text must be within
+ * the limits of `exceededLimit`.
+ */
 export function readExpression(text: string): Expression {
   const tree = treeOf(text);
   let errorAt = -1;
@@ -79,7 +88,7 @@ export function readExpression(text: string): Expression {
       if (node.type.isError && errorAt < 0) errorAt = node.from;
     },
   });
-  // Comments may stand before it.
+  // Comments may precede the expression.
   const root = children(tree.topNode).find((node) => node.type.is('Expr'));
   if (errorAt >= 0 || root === undefined) return { text, root: NOTHING, unreadAt: Math.max(errorAt, 0) + 1 };
   const [from, to] = misplacedModifier(root) ?? [];
@@ -88,12 +97,15 @@ export function readExpression(text: string): Expression {
     : readExpression(`${text.slice(0, from)}(${text.slice(from, to)})${text.slice(to)}`);
 }
 
-/** A node without anything in it. */
+/** An empty syntax node. */
 const NOTHING = parser.parse('').topNode;
 
 const MODIFIED = new Set(['OffsetExpr', 'StepInvariantExpr']);
 
-/** This parser takes `a - b offset 5m` for `(a - b) offset 5m`, and Prometheus for `a - (b offset 5m)`: where those parentheses belong. */
+/**
+ * Finds the range that needs parentheses so that this parser agrees with Prometheus. It reads `a - b offset 5m` as
+ * `(a - b) offset 5m`, and Prometheus as `a - (b offset 5m)`.
+ */
 function misplacedModifier(node: SyntaxNode): [from: number, to: number] | undefined {
   let inner = node;
   while (MODIFIED.has(inner.name)) inner = operands(inner)[0]!;
@@ -139,8 +151,8 @@ export function isComparison(node: SyntaxNode): boolean {
 }
 
 /**
- * True when the expression has a value whenever its own selectors have one: nothing in it filters. Such an expression on the right
- * of `or` is a default value, and what stands on the left may be missing.
+ * Whether nothing in the expression filters, so that it has a value whenever its selectors do. On the right of `or`
+ * such an expression is a default value, and the left side may be missing.
  */
 export function isUnfiltered(node: SyntaxNode, text: string): boolean {
   if (isComparison(node) && node.getChild('BoolModifier') === null) return false;
@@ -178,10 +190,10 @@ export function selectorsOf(expression: Expression): Selector[] {
 }
 
 /**
- * What of the expression means something else when it is asked for over a range of time, as the judge does: as written, with the reason. Null when
- * there is nothing.
+ * Finds a part of the expression that changes its meaning in a range query, which the judge uses. Returns its text with
+ * the reason, or null.
  */
-export function boundToOneQuery({ root, text }: Expression): string | null {
+export function unsupportedInRangeQuery({ root, text }: Expression): string | null {
   const visit = (node: SyntaxNode, inSubquery: boolean): string | null => {
     const shown = `\`${textOf(node, text)}\``;
     if (node.name === 'StepInvariantExpr' && (inSubquery || !isNow(node)))
@@ -199,7 +211,7 @@ export function boundToOneQuery({ root, text }: Expression): string | null {
   return visit(root, false);
 }
 
-/** `@ end()` and `@ start()`: the moment at which a rule is evaluated. */
+/** Whether the node is `@ end()` or `@ start()`, which in a rule mean the evaluation time. */
 function isNow(node: SyntaxNode): boolean {
   return node.name === 'StepInvariantExpr' && node.getChild('AtModifierPreprocessors') !== null;
 }
@@ -211,14 +223,14 @@ export function binaryOperands(node: SyntaxNode): [SyntaxNode, SyntaxNode] {
   return [left, right];
 }
 
-/** How the node widens the reach of what is inside it. */
+/** Adds the node's range or offset to the reach of the selectors inside it. */
 function reached(node: SyntaxNode, text: string, place: Place): Place {
   if (node.name === 'MatrixSelector' || node.name === 'SubqueryExpr') {
     const range = node.getChild('DurationExpr');
     if (range === null) return place;
     const rangeMs = computedDuration(range, text) ?? 0;
     const reachMs = place.reachMs + rangeMs;
-    // A subquery asks its inside at many moments, so for the inside the outer range only adds reach.
+    // A subquery evaluates its inner expression at many times, so its range only adds reach.
     if (node.name === 'SubqueryExpr') return { ...place, reachMs, range: '', rangeMs: null };
     return { ...place, reachMs, range: `[${textOf(range, text)}]`, rangeMs };
   }
@@ -244,7 +256,7 @@ function selectedName(selector: SyntaxNode, text: string): string | null {
   return namePart(selector, text)?.name ?? null;
 }
 
-/** Where a selector says its metric's name: `name{…}`, `{"name", …}` or `{__name__="name"}`. */
+/** Finds the metric name in a selector: `name{…}`, `{"name", …}` or `{__name__="name"}`. */
 function namePart(selector: SyntaxNode, text: string): NamePart | null {
   const identifier = selector.getChild('Identifier');
   if (identifier !== null) return { node: identifier, name: textOf(identifier, text), quoted: false };
@@ -267,11 +279,11 @@ export interface LabelMatcher {
   /** `=`, `!=`, `=~` or `!~`. */
   readonly operator: string;
   readonly value: string;
-  /** As written. */
+  /** The matcher as written. */
   readonly text: string;
 }
 
-/** Label matchers of a selector, as written; its name, however it is written, is none of them. */
+/** The label matchers of a selector, without the metric name in any of its forms. */
 export function labelMatchers(selector: string): LabelMatcher[] {
   const { root, text } = parseExpression(selector);
   const list = root.name === 'VectorSelector' ? root.getChild('LabelMatchers') : null;
@@ -295,7 +307,7 @@ export function labelMatchers(selector: string): LabelMatcher[] {
   });
 }
 
-/** The string that a literal stands for. */
+/** The value of a string literal. */
 function unescaped(literal: string): string {
   if (!literal.includes('\\') || literal.startsWith('`')) return unquote(literal);
   try {
@@ -309,15 +321,18 @@ function unquote(literal: string): string {
   return literal.slice(1, -1);
 }
 
-export interface OverTime {
-  /** The name to read instead; null for one that stays. */
+export interface RangeQueryOptions {
+  /** Returns the metric name to read instead, or null to keep it. */
   readonly rename: (metric: string) => string | null;
-  /** The step of subqueries that have none, which is a setting of each Prometheus. */
+  /** The step for subqueries that have none. It is written out because the default is a setting of each Prometheus. */
   readonly subqueryStepMs: number;
 }
 
-/** The expression as it is asked over a range of time to get what a rule has at each moment: there `@ end()` is the end of the range. */
-export function askedOverTime({ root, text }: Expression, { rename, subqueryStepMs }: OverTime): string {
+/**
+ * Rewrites a rule's expression for a range query, so that each step gives the result of a rule evaluation. `@ end()`
+ * and `@ start()` are removed, since they would refer to the whole range.
+ */
+export function forRangeQuery({ root, text }: Expression, { rename, subqueryStepMs }: RangeQueryOptions): string {
   const edits: Edit[] = [];
   const visit = (node: SyntaxNode): void => {
     for (const child of children(node)) visit(child);

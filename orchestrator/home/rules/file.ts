@@ -1,6 +1,6 @@
 /**
- * A rule file as Prometheus reads it (`model/rulefmt`): strictly, and texts as they are written. The PrometheusRule resources of its
- * Kubernetes operator are read, too, and so are documents after the first.
+ * Reads a rule file as Prometheus does (`model/rulefmt`): strictly, and with scalars as they are written. It also reads
+ * the PrometheusRule resources of the Kubernetes operator, and documents after the first.
  */
 
 import { Document, isNode, visit } from 'yaml';
@@ -11,7 +11,7 @@ import { type GamedayError, hasCode, problemsError } from '../../model/error.ts'
 import type { Problem } from '../../model/problems.ts';
 import { syntaxProblems } from '../scenario/yaml_text.ts';
 import { type RuleContent, ruleDocuments } from './documents.ts';
-import { pastLimit } from './expression.ts';
+import { exceededLimit } from './expression.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -34,9 +34,9 @@ export interface FileGroup {
   readonly rules: readonly FileRule[];
 }
 
-/** A group as it is read. */
+/** A group as it is written in the file. */
 interface WrittenGroup extends FileGroup {
-  /** Prometheus does not know it, and its operator does, for Thanos. */
+  /** A field for Thanos, which the Prometheus operator accepts and Prometheus does not. */
   readonly partial_response_strategy?: string;
 }
 
@@ -44,23 +44,23 @@ interface WrittenGroup extends FileGroup {
 export interface RuleSource {
   readonly name: string;
   readonly text: string;
-  /** Where it is on the disk. */
+  /** The path of the file on disk. */
   readonly path?: string;
-  /** Why not all of the text could be read. */
+  /** The error that kept the text from being read completely. */
   readonly unread?: GamedayError;
-  /** Whether it is the copy in a run directory, to which no limit of size applies. */
+  /** Whether this is the copy in a run directory, to which no size limit applies. */
   readonly isStored?: boolean;
 }
 
 export interface RuleFile extends Pick<RuleSource, 'name' | 'path'> {
   readonly groups: readonly FileGroup[];
-  /** Whether it has resources of Kubernetes, which Prometheus itself does not read. */
+  /** Whether the file holds Kubernetes resources, which Prometheus itself does not read. */
   readonly areResources: boolean;
-  /** Names of the groups whose `partial_response_strategy` is not in `groups`. */
+  /** The names of the groups from which `partial_response_strategy` was removed. */
   readonly withStrategy: readonly string[];
-  /** Errors are what Prometheus refuses; `groups` has the rest. Warnings are about what it does not read. */
+  /** Errors for what Prometheus would refuse, and warnings for what it would ignore. `groups` has the valid rules. */
   readonly problems: readonly Problem[];
-  /** Where a rule begins. */
+  /** The position at which a rule begins. */
   at(rule: FileRule): Pick<Problem, 'file' | 'line' | 'column'>;
 }
 
@@ -74,11 +74,11 @@ export function readRuleFile(source: RuleSource): RuleFile {
 }
 
 function readWithinLimits({ name: file, text: saved, path, unread, isStored }: RuleSource): RuleFile {
-  // The line ends of an old Mac.
+  // Convert the line endings of classic Mac OS.
   const text = saved.replace(/\r(?!\n)/g, '\n');
   const limits = isStored ? YAML_LIMITS.stored : YAML_LIMITS.rules;
   const { documents: all, lines, aliases } = parseYaml(text, limits, { schema: 'failsafe' });
-  // The run's Prometheus has read only the first.
+  // The run's Prometheus read only the first document.
   const documents = isStored ? all.slice(0, 1) : all;
   const problems: Problem[] = [];
   const at = (offset: number) => {
@@ -98,7 +98,7 @@ function readWithinLimits({ name: file, text: saved, path, unread, isStored }: R
   const read = contents.map((content) => new GroupReader(content, aliases, report, places).read());
   if (read.flat().length === 0 && problems.length === 0)
     report(0, `the file has no rules${areResources ? ': its resources are no PrometheusRules' : ''}`, 'warning');
-  // Within one document, a name that is there twice has been reported.
+  // A duplicate name within one document has already been reported.
   const groups = read.length > 1 ? withDistinctNames(read.flat()) : read.flat();
   return {
     name: file,
@@ -111,18 +111,18 @@ function readWithinLimits({ name: file, text: saved, path, unread, isStored }: R
   };
 }
 
-/** The warnings of the files: what of them is not read, or not read by Prometheus. */
+/** The warnings of the files, about parts that Gameday or Prometheus does not read. */
 export function warningsOf(files: readonly RuleFile[]): Problem[] {
   return files.flatMap(({ problems }) => problems.filter(({ severity }) => severity === 'warning'));
 }
 
-/** @throws RULES_INVALID */
+/** Throws RULES_INVALID if any of the files has an error. */
 export function refuseMistakes(files: readonly RuleFile[]): void {
   const mistakes = files.flatMap(({ problems }) => problems.filter(({ severity }) => severity === 'error'));
   if (mistakes.length > 0) throw problemsError('RULES_INVALID', mistakes);
 }
 
-/** Groups of several files as those of one, where each needs a name of its own: `disk`, `disk (2)`. */
+/** Numbers duplicate group names, so that the groups fit into one file: `disk`, `disk (2)`. */
 export function withDistinctNames<Group extends { readonly name: string }>(groups: readonly Group[]): Group[] {
   const taken = new Set<string>();
   const counts = new Map<string, number>();
@@ -139,7 +139,7 @@ export function withDistinctNames<Group extends { readonly name: string }>(group
   });
 }
 
-/** Kubernetes reads YAML 1.1, where `yes` without quotes is no text. */
+/** Writes rules as YAML 1.1, which Kubernetes reads and in which an unquoted `yes` is not a string. */
 export function rulesYaml(content: object): string {
   const document = new Document(content, { compat: 'yaml-1.1', aliasDuplicateObjects: false });
   visit(document, {
@@ -151,14 +151,14 @@ export function rulesYaml(content: object): string {
   return document.toString({ lineWidth: 0 }).replace(ODD_CHARACTERS, escaped);
 }
 
-/** To other readers of YAML these end a line, or are not allowed. */
+/** Characters that other YAML parsers treat as line breaks or reject. */
 const ODD_CHARACTERS = /[\x7f-\x9f\u2028\u2029\ufffe\uffff]/g;
-/** Nor is a text that begins with a tab, unless it is in quotes. */
+/** Matches strings that need double quotes: those with such characters, and those that begin with a tab. */
 const NEEDS_ESCAPES = new RegExp(`^\\s*\\t|${ODD_CHARACTERS.source}`);
 
 type Report = (offset: number, message: string, severity?: Problem['severity']) => void;
 
-/** The groups of one document or resource. */
+/** Reads the groups of one document or resource. */
 class GroupReader {
   readonly #content: RuleContent;
   readonly #fields: YamlFields;
@@ -219,12 +219,12 @@ class GroupReader {
       annotations: texts,
     });
     const { alert, record, expr } = found ?? {};
-    // One that is misspelt has been reported.
+    // Do not report a field as missing if it was already reported as misspelt.
     const isWhole = this.#fields.mistakes === before;
     if (!alert === !record)
       return isWhole ? this.#fields.mistake(node, `${what} needs exactly one of \`alert\` and \`record\``) : undefined;
     if (!expr) return isWhole ? this.#fields.mistake(node, `${alert ?? record} has no \`expr\``) : undefined;
-    const tooLarge = pastLimit(expr);
+    const tooLarge = exceededLimit(expr);
     if (tooLarge !== null) return this.#fields.mistake(node, `${alert ?? record}: ${tooLarge}`);
     const rule = { ...found, expr };
     this.#places.set(rule, node.range?.[0] ?? 0);
@@ -233,7 +233,7 @@ class GroupReader {
 
   readonly #duration: Shape<string> = (node, what) => {
     const text = this.#fields.text(node, what);
-    // A number without a unit is for PromQL.
+    // A number without a unit is a duration only in PromQL.
     if (text !== undefined && text !== '0' && (parsePrometheusDuration(text) === null || /\d$/.test(text)))
       this.#fields.mistake(node, `${what} is \`${text}\`: expected a duration like 30s or 1m30s`);
     return text;

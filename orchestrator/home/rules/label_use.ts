@@ -2,15 +2,18 @@
 import type { SyntaxNode } from '@lezer/common';
 import { calledFunction, children, type Expression, operands, textOf } from './expression.ts';
 
-/** Functions whose text arguments are names of labels, apart from a pattern, a replacement or a separator. */
-const OF_LABELS = new Set(['label_replace', 'label_join', 'sort_by_label', 'sort_by_label_desc']);
+/** Functions whose string arguments are label names, apart from a pattern, a replacement or a separator. */
+const LABEL_FUNCTIONS = new Set(['label_replace', 'label_join', 'sort_by_label', 'sort_by_label_desc']);
 
-/** The labels in `by`, `without`, `on`, `ignoring`, `group_left` and `group_right`, and in the arguments of `label_replace` and its like. */
+/**
+ * The labels in `by`, `without`, `on`, `ignoring`, `group_left` and `group_right`, and in the arguments of
+ * `label_replace` and its like.
+ */
 export function groupingLabels({ root, text }: Expression): Set<string> {
   const found = new Set<string>();
   const visit = (node: SyntaxNode): void => {
     if (node.name === 'GroupingLabels') for (const label of labelsIn(node, text)) found.add(label);
-    if (node.name === 'FunctionCall' && OF_LABELS.has(calledFunction(node, text)))
+    if (node.name === 'FunctionCall' && LABEL_FUNCTIONS.has(calledFunction(node, text)))
       for (const operand of operands(node)) if (operand.name === 'StringLiteral') found.add(nameOf(operand, text));
     for (const child of children(node)) visit(child);
   };
@@ -18,7 +21,9 @@ export function groupingLabels({ root, text }: Expression): Set<string> {
   return found;
 }
 
-/** The labels in `without (…)` of an aggregation, or in `ignoring (…)` of a binary operator; none for any other node. */
+/**
+ * The labels in `without (…)` of an aggregation, or in `ignoring (…)` of a binary operator; none for any other node.
+ */
 export function droppedLabels(node: SyntaxNode, text: string): string[] {
   const modifier = node.getChild('AggregateModifier') ?? node.getChild('MatchingModifierClause');
   const list = modifier?.getChild('GroupingLabels');

@@ -1,6 +1,6 @@
 /**
- * What Prometheus says of rules: its promtool reads them, all at once however many there are. It knows every function of PromQL and of templates,
- * and the version is that of the Prometheus that will judge.
+ * Checks rules with promtool, in one call for all of them. It knows every function of PromQL and of templates, and has
+ * the version of the Prometheus that will judge the run.
  */
 import { execFile } from 'node:child_process';
 import { locate } from '../../../tools/locate.ts';
@@ -8,25 +8,25 @@ import { thisMachine } from '../../../tools/surroundings.ts';
 import { type Problem, suggestion } from '../../model/problems.ts';
 import { type FileGroup, type RuleFile, rulesYaml } from './file.ts';
 
-/** `group "3", rule 2, "KvNoLeader": could not parse …`; groups are sent with their number as their name. */
+/** Matches `group "3", rule 2, "KvNoLeader": could not parse …`. Groups are sent with their index as their name. */
 const REFUSAL = /group "(\d+)", rule (\d+), ".*?": (.*)$/gm;
-const OF_A_RULE = /^[\d: ]*group "/;
-/** What templates know by itself. */
+const RULE_ERROR = /^[\d: ]*group "/;
+/** The variables that Prometheus predefines in templates. */
 const VARIABLES = ['$labels', '$value', '$externalLabels', '$externalURL'];
 
-/** Its path; undefined as long as it has not been obtained. */
+/** The path of promtool; undefined if it is not installed yet. */
 export async function promtool(): Promise<string | undefined> {
   return (await locate('promtool', thisMachine())).tool?.path;
 }
 
-/** All that it refuses; undefined as long as no promtool has been obtained: then a run's Prometheus refuses it. */
+/** The errors that promtool reports. Undefined if it is not installed yet; the run's Prometheus then reports them. */
 export async function refusedByPrometheus(files: readonly RuleFile[]): Promise<Problem[] | undefined> {
   const program = await promtool();
   if (program === undefined) return undefined;
   const unread = await refusedFiles(program, files);
   const ofRules = await refusedRules(program, files);
   if (Array.isArray(ofRules)) return [...unread, ...ofRules];
-  // It read none of them, because of some.
+  // One bad file kept promtool from reading any rule, so check the files one by one.
   const others = files.filter(({ name }) => unread.every(({ file }) => file !== name));
   const alone = others.map(async (file) => {
     const refused = await refusedRules(program, [file]);
@@ -35,37 +35,40 @@ export async function refusedByPrometheus(files: readonly RuleFile[]): Promise<P
   return [...unread, ...(await Promise.all(alone)).flat()];
 }
 
-/** Files that its reader of YAML, which is another one than ours, does not take. */
+/** Reports the files that promtool's YAML parser rejects; it differs from ours. */
 async function refusedFiles(program: string, files: readonly RuleFile[]): Promise<Problem[]> {
   const stored = files.flatMap(({ name, path, areResources, problems }) => {
     const isRead = !areResources && problems.every(({ severity }) => severity === 'warning');
     return isRead && path !== undefined ? [{ name, path }] : [];
   });
   if (stored.length === 0) return [];
-  const output = await answer(
+  const output = await checkRules(
     program,
     stored.map(({ path }) => path),
   );
   return stored.flatMap(({ name, path }) => {
     const [, message] = output.split(`\n${path}: `);
-    return message === undefined || OF_A_RULE.test(message) ? [] : [refusal(name, message)];
+    return message === undefined || RULE_ERROR.test(message) ? [] : [refusal(name, message)];
   });
 }
 
-/** `yaml: line 7: found a tab character …`, or `yaml: unmarshal errors:` and such lines. */
+/**
+ * Turns promtool's output into a problem: `yaml: line 7: found a tab character …`, or `yaml: unmarshal errors:`
+ * followed by such lines.
+ */
 function refusal(file: string, output: string): Problem {
   const [, line = '1', reason = ''] = /^(?:yaml: )?(?:unmarshal errors:\s+)?(?:line (\d+): )?(.*)/.exec(output)!;
-  // As it sees UTF-16 without a byte order mark.
+  // This is how promtool reports UTF-16 without a byte order mark.
   const advice = reason.startsWith('control characters') ? ': save the file as UTF-8' : '';
   const message = `Prometheus cannot read it: ${reason}${advice}`;
   return { severity: 'error', file, line: Number(line), column: 1, message };
 }
 
-/** Mistakes in expressions, labels and templates; or the reason for which it read none of the rules. */
+/** The errors in expressions, labels and templates, or promtool's message if it could not read the rules at all. */
 async function refusedRules(program: string, files: readonly RuleFile[]): Promise<Problem[] | string> {
   const groups = files.flatMap((file) => file.groups.map((group) => ({ file, group })));
   const input = rulesYaml({ groups: groups.map(({ group }, index) => numbered(group, index)) });
-  const output = await answer(program, [], input);
+  const output = await checkRules(program, [], input);
   const refused = [...output.matchAll(REFUSAL)].map(([, index, number, message]): Problem => {
     const { file, group } = groups[Number(index)]!;
     const rule = group.rules[Number(number) - 1]!;
@@ -74,20 +77,20 @@ async function refusedRules(program: string, files: readonly RuleFile[]): Promis
   return refused.length > 0 || output.includes('SUCCESS') ? refused : output.split('FAILED:\n').at(-1)!;
 }
 
-/** With the group's labels at each rule, where a mistake in them has a place. */
+/** Names the group by its index, and moves its labels to each rule so that an error in them has a position. */
 function numbered({ labels, rules, ...group }: FileGroup, index: number): FileGroup {
   const labelled = rules.map((rule) => ({ ...rule, labels: { ...labels, ...rule.labels } }));
   return { ...group, name: `${index}`, rules: labelled };
 }
 
-function answer(program: string, files: readonly string[], input = ''): Promise<string> {
+function checkRules(program: string, files: readonly string[], input = ''): Promise<string> {
   return new Promise((resolve) => {
-    // It ends with 1 where it refuses something.
+    // The exit code is ignored: it is 1 whenever promtool finds an error.
     const words = ['check', 'rules', '--lint=none', ...files];
     const child = execFile(program, words, { maxBuffer: Number.POSITIVE_INFINITY }, (_error, stdout, stderr) =>
       resolve(`${stdout}\n${stderr}`),
     );
-    // One that does not read to the end has said why.
+    // If promtool stops reading its input, its output says why.
     child.stdin!.on('error', () => undefined).end(input);
   });
 }

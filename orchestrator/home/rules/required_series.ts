@@ -1,7 +1,8 @@
 /**
- * Could a rule have fired? Its expression is turned into one that has a value at every moment at which the rule could have been
- * decided, whichever way: `errors / requests > 0.01` becomes `errors / requests`, `lag > on() limit` becomes `lag > bool on() limit`. A join
- * whose labels never match has no evidence although both sides have data.
+ * Derives the queries that show whether a rule could have fired. The rule's expression is rewritten to have a value
+ * whenever the rule could be decided either way: `errors / requests > 0.01` becomes `errors / requests`, and
+ * `lag > on() limit` becomes `lag > bool on() limit`. A join whose labels never match gives no evidence, even though
+ * both sides have data.
  */
 import type { SyntaxNode } from '@lezer/common';
 import {
@@ -17,8 +18,8 @@ import {
 } from './expression.ts';
 
 /**
- * PromQL expressions of which each must have a value for the rule to be decidable: one for every branch of a top-level `or` of
- * conditions. Empty when the rule can always be decided (`absent(…)`, `… or vector(0)`).
+ * The PromQL expressions that must all have a value for the rule to be decidable: one for each branch of a top-level
+ * `or` of conditions. Empty if the rule can always be decided (`absent(…)`, `… or vector(0)`).
  */
 export function evidenceOf(expression: Expression): string[] {
   const { text } = expression;
@@ -32,8 +33,9 @@ export function evidenceOf(expression: Expression): string[] {
 }
 
 /**
- * Sides of comparisons that have to be a number at some time. A quantile without observations is NaN, and so are errors divided by
- * requests where there are none: the rule is silent then, and has shown nothing. A side that filters may well have no value.
+ * The operands of comparisons that must be a number at some time. A quantile without observations is NaN, and so is an
+ * error ratio without requests; the rule is then silent but proves nothing. Operands that filter are left out, since
+ * they may have no value.
  */
 export function measuredOf(expression: Expression): string[] {
   const { text } = expression;
@@ -49,7 +51,10 @@ export function measuredOf(expression: Expression): string[] {
   return [...new Set(sides(expression.root))];
 }
 
-/** Null means "needs nothing": scalars, literals, `absent`, and whatever is built of them alone. */
+/**
+ * The evidence expression for a node. Null if it needs no data: scalars, literals, `absent`, and anything built only
+ * from them.
+ */
 function evidence(node: SyntaxNode, text: string): string | null {
   switch (node.name) {
     case 'VectorSelector':
@@ -103,7 +108,7 @@ export function lowIsBad(expression: Expression): boolean {
     if (isComparison(node)) {
       const below = node.getChild('Lss') !== null || node.getChild('Lte') !== null;
       const above = node.getChild('Gtr') !== null || node.getChild('Gte') !== null;
-      // The value of the result is the vector's: `0.9 > availability` is about the right side.
+      // The result takes the value of the vector operand, which in `0.9 > availability` is the right one.
       return isScalar(left, text) && right !== undefined && !isScalar(right, text) ? above : below;
     }
     if (node.name !== 'ParenExpr' && node.name !== 'BinaryExpr') return false;

@@ -1,31 +1,34 @@
-/** The rules as the judge needs them: alerts, recording rules, and what each reads. */
+/** The parsed alerting and recording rules, and the dependencies between them. */
 
 import { groupBy } from '../../../kit/group_by.ts';
 import { readText } from '../../files/read_text.ts';
 import { YAML_LIMITS } from '../../files/yaml_limits.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
-import { boundToOneQuery, type Expression, readExpression, type Selector, selectorsOf } from './expression.ts';
+import { type Expression, readExpression, type Selector, selectorsOf, unsupportedInRangeQuery } from './expression.ts';
 import { type FileGroup, type RuleFile, type RuleSource, readRuleFile, refuseMistakes } from './file.ts';
 import { evidenceOf, measuredOf } from './required_series.ts';
 
 export interface RuleGroup {
-  /** Unique over all files, the same in the project and in a run's snapshot: `alerts/kv.rules.yml;availability`. */
+  /**
+   * A key that is unique across files, and the same in the project and in a run's copy:
+   * `alerts/kv.rules.yml;availability`.
+   */
   readonly key: string;
   readonly intervalMs: number;
-  /** How many results a rule may have at once; 0 for any number. */
+  /** The most results that a rule may have at once; 0 for no limit. */
   readonly limit: number;
 }
 
 interface RuleBase {
   readonly name: string;
   readonly expression: Expression;
-  /** As written; a group's labels are merged in. */
+  /** The labels as written, merged with those of the group. */
   readonly labels: Readonly<Record<string, string>>;
   readonly group: RuleGroup;
-  /** Its place among the rules of its group, which are evaluated in that order. */
+  /** The rule's position in its group, which is the order of evaluation. */
   readonly index: number;
-  /** `alerts/kv.rules.yml:12`, for messages. */
+  /** The file and line for messages: `alerts/kv.rules.yml:12`. */
   readonly place: string;
 }
 
@@ -43,11 +46,11 @@ export interface AlertingRule extends RuleBase {
 export type Rule = RecordingRule | AlertingRule;
 
 export interface RuleSet {
-  /** By name; several rules of one name, such as for two severities, are one alert. */
+  /** The alerting rules by name. Several rules of one name, such as for two severities, are one alert. */
   readonly alerts: ReadonlyMap<string, readonly AlertingRule[]>;
-  /** By recorded name; several rules may record under one, with different labels. */
+  /** The recording rules by recorded name. Several rules may record one name with different labels. */
   readonly recordings: ReadonlyMap<string, readonly RecordingRule[]>;
-  /** Where a group does not say another one. */
+  /** The interval of groups that do not set their own. */
   readonly evaluationIntervalMs: number;
 }
 
@@ -73,13 +76,13 @@ export async function readRuleSources(
 }
 
 export interface ParseOptions {
-  /** What an earlier version has stored was judged by it as it is. */
+  /** Accept files with errors. Rules that an earlier version stored in a run were judged as they are. */
   readonly tolerant?: boolean;
 }
 
 /**
- * `evaluationIntervalMs` holds for groups without an interval of their own. Throws GamedayError RULES_INVALID with everything that
- * Prometheus would refuse.
+ * Parses rule files. Throws RULES_INVALID with every error for which Prometheus would refuse them.
+ * @param evaluationIntervalMs the interval of groups that do not set their own
  */
 export function parseRules(
   sources: readonly RuleSource[],
@@ -105,7 +108,10 @@ export function parseRules(
   };
 }
 
-/** Folder, file and group; the folder because alerts and recording rules of one system have files of the same name. */
+/**
+ * Builds the key from folder, file and group. The folder is needed because a system's alert and recording rule files
+ * have the same name.
+ */
 export function groupKey(file: string, group: string): string {
   return `${file.split(/[\\/]/).slice(-2).join('/')};${group}`;
 }
@@ -139,10 +145,10 @@ function milliseconds(duration: string | undefined): number {
   return duration === undefined ? 0 : (parsePrometheusDuration(duration) ?? 0);
 }
 
-/** Recording rules of which each reads the next. */
+/** The longest chain of recording rules that read each other. */
 const CHAIN_MAX = 100;
 
-/** The recording rules that the given rule reads, directly or through others, each after those that it reads itself. */
+/** The recording rules that the rule reads, directly or indirectly, in dependency order. */
 export function dependencies(rule: Rule, rules: RuleSet): RecordingRule[] {
   const ordered = new Set<RecordingRule>();
   const visit = (current: Rule, path: readonly Rule[]): void => {
@@ -174,8 +180,8 @@ function recordingsRead(selector: Selector, rules: RuleSet): readonly RecordingR
 }
 
 /**
- * How far into the past the rule looks, in milliseconds: the longest chain of ranges, subqueries and offsets, through the
- * recording rules that it reads. A change in the system is out of its sight after so long.
+ * How far back the rule looks, in milliseconds: the longest chain of ranges, subqueries and offsets through its
+ * recording rules. After this time a change in the system no longer affects the rule.
  */
 export function ruleSpan(rule: Rule, rules: RuleSet): number {
   const spans = new Map<Rule, number>();
@@ -190,8 +196,9 @@ export function ruleSpan(rule: Rule, rules: RuleSet): number {
 }
 
 /**
- * How much older than the judge's the recorded series may be that the run's Prometheus saw. Rules of one group are evaluated in their order, each after the results
- * of those before it are stored. Groups do not wait for each other: a rule may be evaluated before the newest result of another group is stored.
+ * How far, in milliseconds, the recorded series that the run's Prometheus saw may lag behind the judge's. Within a
+ * group, each rule sees the results of the rules before it. Groups do not wait for each other, so a rule may miss the
+ * newest result of another group.
  */
 export function recordingLag(rule: Rule, rules: RuleSet): number {
   const lags = new Map<Rule, number>();
@@ -206,29 +213,29 @@ export function recordingLag(rule: Rule, rules: RuleSet): number {
 }
 
 /**
- * The range that a run must hold for the alert to be judged: all that the rule reads or, where its longer ranges only add further ways to fire,
- * what its annotation `judged_range` says.
+ * The range that a run must cover for the alert to be judged. This is the rule's whole span or, if its longer ranges
+ * only add further ways to fire, the value of its annotation `judged_range`.
  */
 export function judgedSpan(rule: AlertingRule, rules: RuleSet): number {
   const whole = ruleSpan(rule, rules);
   return Math.min(whole, parsePrometheusDuration(rule.annotations.judged_range ?? '') ?? whole);
 }
 
-/** Shortest time in which a new condition can make the alert fire, and longest after which an ended one lets it rest. */
+/** The time that the alert needs to react when its condition begins or ends: range, `for` and two evaluations. */
 export function reactionTime(rule: AlertingRule, rules: RuleSet): number {
   return ruleSpan(rule, rules) + rule.forMs + 2 * rule.group.intervalMs;
 }
 
 export interface Needs {
-  /** Selectors that must match something; a recorded name and what it is computed from both count. */
+  /** The selectors that must match something, both recorded names and the series that they are computed from. */
   readonly selectors: readonly Selector[];
-  /** Expressions of which each must have a value; see evidence.ts. */
+  /** The expressions that must all have a value; see required_series.ts. */
   readonly evidence: readonly string[];
-  /** Expressions of which each must be a number at some time. */
+  /** The expressions that must all be a number at some time. */
   readonly measured: readonly string[];
 }
 
-/** What must have data before the rule's silence means anything. The rule by which it is derived: docs/adr/0003. */
+/** The data without which the rule's silence proves nothing. docs/adr/0003 explains how it is derived. */
 export function needs(rule: Rule, rules: RuleSet): Needs {
   const found = new Map<string, Selector>();
   const visited = new Set<Rule>();
@@ -251,7 +258,8 @@ export function needs(rule: Rule, rules: RuleSet): Needs {
 }
 
 /**
- * Refuses what the judge cannot evaluate faithfully after the run. Throws GamedayError, also where recording rules read each other in a circle.
+ * Throws EXPRESSION_UNSUPPORTED if the judge cannot reproduce the rule's results after the run, and RULES_CYCLE if its
+ * recording rules form a cycle.
  * @param before the rules that the run had, whose results are stored with the raw series
  */
 export function checkJudgeable(rule: Rule, rules: RuleSet, before: RuleSet = rules): void {
@@ -259,7 +267,7 @@ export function checkJudgeable(rule: Rule, rules: RuleSet, before: RuleSet = rul
     const { expression } = part;
     const because =
       unread(expression) ??
-      boundToOneQuery(expression) ??
+      unsupportedInRangeQuery(expression) ??
       selectorsOf(expression)
         .flatMap((selector) => unjudgeable(selector, rules, before) ?? [])
         .at(0);
@@ -282,7 +290,7 @@ function unjudgeable({ name, text }: Selector, rules: RuleSet, before: RuleSet):
   return null;
 }
 
-/** A text that is equal for two rules exactly when they mean the same, with everything they read. */
+/** A canonical text of the rule and its recording rules, for testing two rules for equality. */
 export function definition(rule: AlertingRule, rules: RuleSet): string {
   const parts = [...dependencies(rule, rules), rule].map((part) => ({
     name: part.name,

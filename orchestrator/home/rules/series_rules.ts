@@ -1,12 +1,15 @@
-/** A system's metrics under the names that shared rules use: `metrics.series` of its manifest as recording rules. */
+/**
+ * Turns `metrics.series` of a manifest into recording rules, which give a system's metrics the names that shared rules
+ * use.
+ */
 import { stringify } from 'yaml';
 import type { SystemManifest } from '../../../kit/system.ts';
 import type { RuleSource } from './file.ts';
 
-/** The last two parts name the rules' group, in a run directory as in a check. */
+/** The name of the generated file. It is part of the group key, so it must be the same in a run and in a check. */
 export const SERIES_FILE = 'recording/metrics.series.rules.yml';
 
-/** One rule file, or none where nothing is mapped. */
+/** One rule file, or none if the manifest maps no series. */
 export function seriesRules({ metrics }: Pick<SystemManifest, 'metrics'>): RuleSource[] {
   const rules = Object.entries(metrics?.series ?? {}).map(([record, expr]) => ({ record, expr }));
   return rules.length === 0 ? [] : [{ name: SERIES_FILE, text: stringify({ groups: [{ name: 'series', rules }] }) }];

@@ -1,6 +1,6 @@
 /**
- * What a rule says of its value and labels, for people. Alertmanager's templates know far more; these are the forms that the rules
- * of `alerts/` use, and whatever else there is stays as it is written.
+ * Formats a rule's value and labels for display. It supports only the template forms that the rules in `alerts/` use,
+ * and leaves other template text unchanged.
  */
 
 import { formatDuration } from '../../model/duration.ts';
@@ -9,26 +9,29 @@ import type { Interval } from '../../model/verdict.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
-/** How the description writes the value is all that says what the number is. */
+/** Matches the formatting of `$value` in a description, which is the only hint of the value's unit. */
 const VALUE = /\{\{\s*\$value\s*\|\s*(humanizeDuration|humanizePercentage|printf "%\.(\d)f")\s*\}\}/;
 
-/** The same for all that a rule finds in one run: they tell no two intervals apart. */
-const LABELS_OF_THE_RUN = new Set(['severity', 'system', 'route', 'job', 'run_id', 'segment']);
+/** Labels that are the same for all alerts of a rule in one run, and so are not shown. */
+const RUN_LABELS = new Set(['severity', 'system', 'route', 'job', 'run_id', 'segment']);
 
-/** The name of a metric that tells rules the scenario's objective: its name and unit follow. */
+/** Matches the metric that exposes an objective to rules. The group captures its name and unit. */
 const OBJECTIVE = /gameday_objective_(\w+)/;
 
-/** With the unit that the rule's description gives it: `627 ms`, `93.46 %`, `7`. */
+/** Formats a value with the unit that the rule's description gives it: `627 ms`, `93.46 %`, `7`. */
 export function formatRuleValue(value: number, { description = '' }: Texts): string {
   return valueText(value, VALUE.exec(description));
 }
 
-/** Whether the value says how bad it was. That of `up == 0`, `absent(up)` or `a != b` does not, unless the description makes something of it. */
+/**
+ * Whether the rule's value measures severity. That of `up == 0`, `absent(up)` or `a != b` does not, unless the
+ * description uses it.
+ */
 export function isMeasure(expr: string, { description = '' }: Texts): boolean {
   return /[<>]/.test(expr) || description.includes('$value');
 }
 
-/** Whether the rule's value is a time, such as a latency. */
+/** Whether the rule's value is a duration, such as a latency. */
 export function isDuration({ description = '' }: Texts): boolean {
   return VALUE.exec(description)?.[1] === 'humanizeDuration';
 }
@@ -39,22 +42,25 @@ export function objectiveText(expr: string, objectives: Readonly<Record<string, 
   const found = Object.entries(objectives).find(([name, { unit }]) => metric === `${name}_${unit}`);
   if (found === undefined) return null;
   const [name, { unit, value }] = found;
-  const form = unit === 'seconds' ? 'humanizeDuration' : unit === 'ratio' ? 'humanizePercentage' : '';
+  const form = { seconds: 'humanizeDuration', ratio: 'humanizePercentage', per_second: '' }[unit];
   return `${name.replaceAll('_', ' ')} ${valueText(value, ['', form])}${unit === 'per_second' ? '/s' : ''}`;
 }
 
-/** What it is about: `node 1 (127.0.0.1:40123)`, `fault chaos, injection 2`; empty when it is about the whole run. */
+/**
+ * Describes an alert's labels: `node 1 (127.0.0.1:40123)`, `fault chaos, injection 2`. Empty if the alert concerns the
+ * whole run.
+ */
 export function labelsText(labels: Texts): string {
   const { node, instance, ...others } = labels;
   const where = node === undefined ? [] : [`node ${node}${instance === undefined ? '' : ` (${instance})`}`];
-  // The orchestrator's own port says nothing; a label of somebody else's rule may be all there is.
+  // The orchestrator's own address is of no use, but for a user's rule `instance` may be the only label.
   const alone =
     node === undefined && instance !== undefined && labels.job !== 'gameday' ? [`instance ${instance}`] : [];
-  const rest = Object.entries(others).filter(([label]) => !LABELS_OF_THE_RUN.has(label));
+  const rest = Object.entries(others).filter(([label]) => !RUN_LABELS.has(label));
   return [...where, ...alone, ...rest.map(([label, value]) => `${label} ${value}`)].join(', ');
 }
 
-/** A template with an interval's labels and value; what it does not have is shown by its name: `‹peer›`. */
+/** Expands a template with an interval's labels and value. A missing one is shown by its name: `‹peer›`. */
 export function expandTemplate(template: string, interval: Interval | undefined): string {
   const labels = interval?.labels ?? {};
   return template
@@ -72,7 +78,8 @@ function valueText(value: number, form: readonly string[] | null): string {
   const [, name, digits] = form ?? [];
   if (name === 'humanizeDuration') return formatSeconds(value);
   if (name === 'humanizePercentage') return `${Number((value * 100).toPrecision(4))} %`;
-  return digits === undefined ? short(value) : Number.isInteger(value) ? String(value) : value.toFixed(Number(digits));
+  if (digits === undefined) return short(value);
+  return Number.isInteger(value) ? String(value) : value.toFixed(Number(digits));
 }
 
 function formatSeconds(seconds: number): string {

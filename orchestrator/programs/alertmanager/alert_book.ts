@@ -1,4 +1,6 @@
-/** What Alertmanager does with each alert. An alert is one set of labels: two severities of one name are two alerts. */
+/**
+ * Records how Alertmanager routes each alert. An alert is one label set, so two severities of one name are two alerts.
+ */
 import { groupBy } from '../../../kit/group_by.ts';
 import type { Notification, RoutedAlert, Routing } from '../../model/paging.ts';
 import { dropsAlerts, groupWaitMs, type Routes } from './routes.ts';
@@ -9,7 +11,7 @@ export interface ListedAlert {
   readonly status: { readonly inhibitedBy: readonly string[]; readonly mutedBy: readonly string[] };
 }
 
-/** An entry of `GET /api/v2/alerts/groups`, which alone says what is muted. */
+/** An entry of `GET /api/v2/alerts/groups`, the only endpoint that shows which alerts are muted. */
 export interface AlertGroup {
   readonly receiver: { readonly name: string };
   readonly alerts: readonly ListedAlert[];
@@ -28,17 +30,17 @@ interface Entry {
 export class AlertBook {
   readonly #routes: Routes;
   /** The receivers that have an integration. */
-  readonly #telling: ReadonlySet<unknown>;
-  /** By fingerprint. */
+  readonly #withIntegration: ReadonlySet<unknown>;
+  /** The alerts by fingerprint. */
   readonly #entries = new Map<string, Entry>();
 
   constructor(routes: Routes) {
     this.#routes = routes;
-    const telling = routes.configuration.receivers.filter((receiver) => !dropsAlerts(receiver));
-    this.#telling = new Set(telling.map(({ name }) => name));
+    const withIntegration = routes.configuration.receivers.filter((receiver) => !dropsAlerts(receiver));
+    this.#withIntegration = new Set(withIntegration.map(({ name }) => name));
   }
 
-  /** @param inhibitors fingerprints of all alerts that inhibit an alert, by its fingerprint */
+  /** @param inhibitors for each alert's fingerprint, the fingerprints of all alerts that inhibit it */
   noteGroups(groups: readonly AlertGroup[], inhibitors: ReadonlyMap<string, readonly string[]>, now: number): void {
     const listed = groups.flatMap(({ alerts }) => alerts);
     const names = new Map(listed.map(({ fingerprint, labels }) => [fingerprint, labels.alertname]));
@@ -46,11 +48,12 @@ export class AlertBook {
       for (const { fingerprint, labels, status } of alerts) {
         const entry = this.#entry(fingerprint, labels, now);
         entry.receivers.add(receiver.name);
-        // A route that drops an alert is a gap whatever inhibits it, unless that is another severity or instance of the same alert.
-        const isTelling = this.#telling.has(receiver.name);
+        // A route that drops an alert is a gap even if the alert is inhibited, unless the inhibitor is another severity
+        // or instance of the same alert.
+        const hasIntegration = this.#withIntegration.has(receiver.name);
         for (const source of inhibitors.get(fingerprint) ?? [])
-          if (isTelling || names.get(source) === labels.alertname) entry.inhibitedBy.add(source);
-        if (isTelling) for (const interval of status.mutedBy) entry.mutedBy.add(interval);
+          if (hasIntegration || names.get(source) === labels.alertname) entry.inhibitedBy.add(source);
+        if (hasIntegration) for (const interval of status.mutedBy) entry.mutedBy.add(interval);
         if (entry.inhibitedBy.size > 0) entry.inhibitedAt ??= now;
       }
     }
@@ -67,7 +70,7 @@ export class AlertBook {
   isWaiting(): boolean {
     return [...this.#entries.values()].some(({ receivers, notified, inhibitedBy, mutedBy }) => {
       const isSettled = notified.size + inhibitedBy.size + mutedBy.size > 0;
-      return !isSettled && [...receivers].some((name) => this.#telling.has(name));
+      return !isSettled && [...receivers].some((name) => this.#withIntegration.has(name));
     });
   }
 
@@ -82,7 +85,7 @@ export class AlertBook {
     }));
   }
 
-  /** The alerts of each name taken together. */
+  /** The routing of the alerts, merged by alert name. */
   byName(): Record<string, Routing> {
     const nameOf = (fingerprint: string) => this.#entries.get(fingerprint)?.labels.alertname ?? [];
     const named = [...groupBy(this.alerts(), ({ labels }) => labels.alertname ?? '')].map(([name, alerts]) => {
@@ -93,7 +96,10 @@ export class AlertBook {
     return Object.fromEntries(named);
   }
 
-  /** A rehearsal sends at once. With the `group_wait` of the configuration, such an alert would not have been sent. */
+  /**
+   * Whether the alert was inhibited within the configured `group_wait`. A rehearsal sends it at once, but production
+   * would not have sent it.
+   */
   #isInhibitedWhileWaiting({ seenAt, inhibitedAt }: Entry, receiver: string): boolean {
     return inhibitedAt !== undefined && inhibitedAt - seenAt < groupWaitMs(this.#routes, receiver);
   }

@@ -1,4 +1,7 @@
-/** All alerts that inhibit an alert. Alertmanager names only the first that it finds, so it is asked which alerts match each rule. */
+/**
+ * Finds all alerts that inhibit an alert. Alertmanager names only the first, so it is asked which alerts match each
+ * inhibit rule.
+ */
 import { parse } from 'yaml';
 import type { ListedAlert } from './alert_book.ts';
 
@@ -8,7 +11,7 @@ export type Ask = <Answer>(path: string) => Promise<Answer>;
 type Texts = Readonly<Record<string, string>>;
 type Side = 'source' | 'target';
 
-/** An entry of `inhibit_rules` as Alertmanager writes it: each text of `…_matchers` is one matcher. */
+/** An entry of `inhibit_rules` as Alertmanager writes it: each string in `…_matchers` is one matcher. */
 export type InhibitRule = { readonly equal?: readonly string[] } & {
   readonly [Field in `${Side}_match` | `${Side}_match_re`]?: Texts;
 } & { readonly [Field in `${Side}_matchers`]?: readonly string[] };
@@ -18,7 +21,7 @@ export async function readInhibitRules(ask: Ask): Promise<readonly InhibitRule[]
   return parse(config.original, { schema: 'failsafe' }).inhibit_rules ?? [];
 }
 
-/** @returns fingerprints of the inhibiting alerts, by the fingerprint of each alert that is inhibited now */
+/** Maps the fingerprint of each currently inhibited alert to the fingerprints of its inhibitors. */
 export async function findInhibitors(
   ask: Ask,
   rules: readonly InhibitRule[],
@@ -40,7 +43,7 @@ export async function findInhibitors(
   return found;
 }
 
-/** @returns labels by fingerprint */
+/** The labels, by fingerprint, of the alerts that match one side of the rule. */
 async function matching(ask: Ask, rule: InhibitRule, side: Side): Promise<Map<string, Texts>> {
   const written = (operator: string, values: Texts = {}) =>
     Object.entries(values).map(([name, value]) => `${name}${operator}${JSON.stringify(value)}`);

@@ -1,4 +1,4 @@
-/** Takes Alertmanager's webhooks on loopback. */
+/** Receives Alertmanager's webhooks on loopback. */
 import { randomUUID } from 'node:crypto';
 import type { Notification } from '../../model/paging.ts';
 
@@ -18,7 +18,7 @@ export interface Receiver {
 
 const BODY_BYTES_MAX = 32 * 2 ** 20;
 
-/** Each webhook repeats all alerts of its group; `onNotification` is told only what is new. */
+/** Starts the receiver. Each webhook repeats all alerts of its group; `onNotification` is called only for new ones. */
 export async function startReceiver(
   onNotification: (notification: Notification, fingerprint: string) => void,
 ): Promise<Receiver> {

@@ -26,7 +26,7 @@ export interface RehearsalOptions {
 
 const START_MS = 30_000;
 const POLL_MS = 250;
-/** For an answer, and for a notification after its alert. */
+/** The time to wait for an API response, and for a notification after its alert. */
 const ANSWER_MS = 5000;
 const LOG = join(RUN_FILES.logs, 'alertmanager.log');
 
@@ -46,7 +46,7 @@ export class Rehearsal {
     this.#book = new AlertBook(options.routes);
   }
 
-  /** Call `stop` even if it rejects. @returns Alertmanager's URL @throws ROUTES_INVALID */
+  /** Starts Alertmanager and returns its URL. Call `stop` even if this rejects. Throws ROUTES_INVALID. */
   async start(): Promise<string> {
     const { binary, routes, registry, onNotification } = this.#options;
     this.#receiver = await startReceiver((notification, fingerprint) => {
@@ -80,7 +80,7 @@ export class Rehearsal {
     prometheus.set('alerting', { alertmanagers: [{ static_configs: [{ targets: [new URL(this.#url).host] }] }] });
   }
 
-  /** Fires alerts that no Prometheus sends. They get the `run_id` that the run's own have. */
+  /** Sends alerts directly, without Prometheus. They get the same `run_id` as the run's own alerts. */
   async send(alerts: readonly Pick<Notification, 'labels' | 'annotations'>[]): Promise<void> {
     const { registry, signal } = this.#options;
     const posted = alerts.map((alert) => ({ ...alert, labels: { run_id: registry.runId, ...alert.labels } }));
@@ -88,7 +88,7 @@ export class Rehearsal {
     const post = () => fetch(`${this.#url}/api/v2/alerts`, { ...request, signal });
     const response = await within(ANSWER_MS, 'Alertmanager', post, signal);
     if (!response.ok) this.#problem = `Alertmanager refused the alerts: ${(await response.text()).trim()}`;
-    // It puts them into their groups after it has answered.
+    // Alertmanager groups the alerts only after it has responded.
     const names = alerts.map(({ labels }) => labels.alertname ?? '');
     const isListed = () => names.every((name) => name in this.#book.byName());
     const deadline = performance.now() + ANSWER_MS;
@@ -98,7 +98,7 @@ export class Rehearsal {
   /** Waits for notifications that are on their way. */
   async finish(): Promise<PagingRecord> {
     const deadline = performance.now() + ANSWER_MS;
-    await this.#look();
+    await this.#poll();
     this.#options.signal.throwIfAborted();
     while (this.#book.isWaiting() && performance.now() < deadline)
       await delay(POLL_MS, undefined, { signal: this.#options.signal });
@@ -126,20 +126,20 @@ export class Rehearsal {
     }
     const [, refusal] = /Loading configuration file failed.* err="(.*)"$/m.exec(child.logTail(50)) ?? [];
     if (refusal === undefined) throw new GamedayError('PROCESS_START', `Alertmanager did not start: see ${LOG}`);
-    // Its line numbers are those of the rehearsal's copy.
+    // Drop the line numbers, which refer to the rehearsal's copy of the file.
     const reason = refusal.replaceAll(/\\n *(line \d+: )?/g, ' ').replaceAll('\\"', '"');
     throw routesError(routes.file, `Alertmanager refuses it: ${reason}`);
   }
 
-  /** Alertmanager does not list an alert that has ended, so it is asked all the time. */
+  /** Polls continuously, since Alertmanager does not list an alert once it has ended. */
   async #watch(): Promise<void> {
     while (!this.#stopping.signal.aborted) {
-      await this.#look();
+      await this.#poll();
       await delay(POLL_MS, undefined, { ref: false });
     }
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const signal = AbortSignal.any([this.#options.signal, this.#stopping.signal]);
     const ask: Ask = async <Answer>(path: string) => {
       const get = async () => (await fetch(`${this.#url}/api/v2/${path}`, { signal })).json();

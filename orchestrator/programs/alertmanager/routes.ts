@@ -1,4 +1,6 @@
-/** An Alertmanager configuration, and its form for a rehearsal, in which nobody is notified but a receiver on this machine. */
+/**
+ * Reads an Alertmanager configuration, and rewrites it for a rehearsal that notifies only a receiver on this machine.
+ */
 
 import { stringify } from 'yaml';
 import { messageOf } from '../../../kit/errors.ts';
@@ -10,7 +12,7 @@ import { GamedayError, hasCode } from '../../model/error.ts';
 type Fields = Readonly<Record<string, unknown>>;
 
 export interface Routes {
-  /** For messages. */
+  /** The file's name, for messages. */
   readonly file: string;
   readonly configuration: Fields & { readonly route: Fields; readonly receivers: readonly Fields[] };
 }
@@ -19,7 +21,10 @@ export function routesError(file: string, reason: string): GamedayError {
   return new GamedayError('ROUTES_INVALID', `${file}: ${reason}`);
 }
 
-/** Only what a rehearsal changes is checked here; Alertmanager checks the rest. @throws ROUTES_INVALID */
+/**
+ * Reads a configuration. It checks only the parts that a rehearsal changes; Alertmanager checks the rest. Throws
+ * ROUTES_INVALID.
+ */
 export function readRoutes(file: string): Routes {
   let found: unknown;
   try {
@@ -37,9 +42,9 @@ export function readRoutes(file: string): Routes {
   return { file, configuration: { ...found, route: found.route, receivers: found.receivers } };
 }
 
-/** Messages do not quote the file, which may hold secrets. */
+/** Parses the YAML. Error messages do not quote the file, which may hold secrets. */
 function contentOf(text: string): unknown {
-  // Labels are text as written: `release: 1.10` is no number.
+  // Labels are strings as written: `release: 1.10` is not a number.
   const { documents, lines } = parseYaml(text, YAML_LIMITS.rules, {
     merge: true,
     schema: 'failsafe',
@@ -55,7 +60,10 @@ function contentOf(text: string): unknown {
 
 const KEPT = ['inhibit_rules', 'time_intervals', 'mute_time_intervals'];
 
-/** The same routes, groups and inhibitions without waiting times, addresses or credentials. Without `url` nobody is notified. @returns YAML */
+/**
+ * The YAML for a rehearsal: the same routes, groups and inhibitions, without waiting times, addresses or credentials.
+ * Without `url` no receiver is notified.
+ */
 export function rehearsalOf({ configuration }: Routes, url?: string): string {
   const { route, receivers } = configuration;
   const local = receivers.map((receiver) => ({
@@ -74,7 +82,10 @@ export function dropsAlerts(receiver: Fields): boolean {
 /** Alertmanager's default. */
 const GROUP_WAIT_MS = 30_000;
 
-/** The shortest `group_wait` of the routes that lead to the receiver. A route inherits both from its parent. */
+/**
+ * The shortest `group_wait` of the routes that lead to the receiver. A route inherits its receiver and `group_wait`
+ * from its parent.
+ */
 export function groupWaitMs({ configuration }: Routes, receiver: string): number {
   const waits = (route: Fields, parentReceiver: unknown, parentWaitMs: number): number[] => {
     const ownReceiver = route.receiver || parentReceiver;
@@ -86,12 +97,12 @@ export function groupWaitMs({ configuration }: Routes, receiver: string): number
   return Math.min(...waits(configuration.route, undefined, GROUP_WAIT_MS));
 }
 
-/** The other fields keep their names, so that Alertmanager still refuses a misspelt one. */
+/** Sets all fields but `kept` to null. Their names stay, so that Alertmanager still refuses a misspelt one. */
 function emptied(fields: Fields, kept: readonly string[]): Fields {
   return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, kept.includes(name) ? value : null]));
 }
 
-/** The faults of a drill last seconds. */
+/** Removes the waiting times of a route and its children, because the faults of a drill last only seconds. */
 function withoutWaiting(route: unknown): unknown {
   if (!isFields(route)) return route;
   const routes = Array.isArray(route.routes) ? route.routes.map(withoutWaiting) : route.routes;

@@ -1,15 +1,22 @@
-/** The module that k6 runs in place of a user's script whose requests would not show their addresses. */
+/**
+ * Generates a wrapper module that k6 runs in place of a user's script if the script's metrics would not show the
+ * addresses of its requests.
+ */
 import { realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { sourcesOf } from './imports.ts';
 
-/** Request names, tags that are turned off, names that lead elsewhere, and modules that are not read here and may do any of that. */
+/**
+ * Matches source that may hide addresses: request names, disabled tags, host overrides, and modules that are not
+ * inspected here and may do any of these.
+ */
 const HIDES_ADDRESSES = /\bname\b|\bsystemTags\b|\bhosts\b|\bhttp\.url\b|\burl`|require\(|from\s*['"]https?:/;
 
 /**
- * Undefined where the script can run as it is. Gameday's own scripts count their requests by node.
+ * The source of the wrapper; undefined if the script can run as it is. Gameday's own scripts need none, since they
+ * count their requests by node.
  * @param root Gameday's folder
- * @param workingDirectory where the files of `handleSummary` belong
+ * @param workingDirectory the folder for the files that `handleSummary` writes
  */
 export function entryFor(script: string, root: string, workingDirectory: string): string | undefined {
   const own = join(root, 'loadtests');
@@ -35,8 +42,8 @@ export async function handleSummary(data) {
 }
 
 /**
- * How the entry of a script imports a file, as a literal. k6 reads that as a URL, so it is relative: a folder with `%` in its name, as
- * Jenkins makes them, must not be in it.
+ * The string literal with which the wrapper imports a file. k6 reads it as a URL, so it is relative: an absolute path
+ * could include a folder with `%` in its name, as Jenkins creates them.
  */
 export function specifierOf(file: string, script: string): string {
   const real = (path: string) => join(realpathSync(dirname(path)), basename(path));

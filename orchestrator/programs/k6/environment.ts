@@ -1,21 +1,21 @@
 /**
- * What a load script is told, as environment variables: `GAMEDAY_LOAD` holds one JSON document of the type `LoadInput`, the rest
- * is k6's own configuration. Scripts under `loadtests/` read it as `JSON.parse(__ENV.GAMEDAY_LOAD)`.
+ * The environment of a load script. `GAMEDAY_LOAD` holds a `LoadInput` as JSON, and the other variables configure k6.
+ * Scripts under `loadtests/` read it with `JSON.parse(__ENV.GAMEDAY_LOAD)`.
  */
 import type { ClosedLoad, Objective, Scenario } from '../../model/scenario.ts';
 
 export interface LoadInput {
   readonly runId: string;
-  /** Counts the k6 processes of one run, from 0: a soak is a chain of them. */
+  /** The index of this k6 process in the run, from 0. A soak is a chain of processes. */
   readonly segment: number;
   readonly seed: number;
   /** Base URLs of all nodes, in the order of their indices, e.g. `http://127.0.0.1:40123`. */
   readonly targets: readonly string[];
   readonly profile: string;
-  /** Operations started a second; means nothing with the profile `count`. */
+  /** Operations started per second; ignored with the profile `count`. */
   readonly ratePerSecond: number;
   readonly durationSeconds: number;
-  /** Of the profile `count`. */
+  /** The settings of the profile `count`. */
   readonly closed?: {
     readonly count: number;
     readonly concurrency: number;
@@ -24,17 +24,17 @@ export interface LoadInput {
   readonly readShare?: number;
   /** Whether every operation is recorded. */
   readonly history: boolean;
-  /** Whether a node may be behind what another one has acknowledged. */
+  /** Whether a node may lag behind a write that another node has acknowledged. */
   readonly readsMayLag?: boolean;
   /** Share of the operations that are traced. */
   readonly traceShare?: number;
   /** Whether k6's own summary counts by outcome. */
   readonly summaryByOutcome?: boolean;
-  /** An operation, retries included, that has not succeeded by then has failed. */
+  /** The time, retries included, after which an operation counts as failed. */
   readonly deadlineSeconds: number;
-  /** k6 judges the whole load and cannot leave a fault's window out, so thresholds differ where faults are planned. */
+  /** Whether the scenario has faults. Thresholds differ then, since k6 cannot exclude a fault's window from them. */
   readonly faultsPlanned: boolean;
-  /** Durations in seconds, percentages as ratios, rates a second. */
+  /** The objectives, with durations in seconds, percentages as ratios and rates per second. */
   readonly objectives: Readonly<Record<string, Objective>>;
 }
 

@@ -1,4 +1,4 @@
-/** Whether k6 will find what a load script imports: it says so itself only when the nodes run and the load begins. */
+/** Checks that k6 will find a load script's imports. k6 itself would fail only after the nodes have started. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, parse, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
@@ -6,7 +6,7 @@ import { nearestName } from '../../../kit/schema.ts';
 import { K6_LIBRARY, k6Library, writeHomeLibrary } from '../../files/home_library.ts';
 
 export interface LostImport {
-  /** Of the file that imports it, from the home. */
+  /** The importing file, relative to the home. */
   readonly file: string;
   readonly line: number;
   readonly column: number;
@@ -14,22 +14,25 @@ export interface LostImport {
 }
 
 interface Import {
-  /** Absolute, of the file that imports. */
+  /** The absolute path of the importing file. */
   readonly file: string;
   readonly source: string;
   readonly at: number;
   readonly path: string;
 }
 
-/** With the path as a group. `import type` is taken away before k6 looks. */
+/** Matches an import and captures its path. It skips `import type`, which k6 strips. */
 const IMPORT = /^[ \t]*(?:import|export)\s+(?!type\s)(?:[^'";]*?\sfrom\s*)?['"]([^'"]+)['"]/gm;
-/** Or a text, in which the signs of a comment mean nothing. */
+/** Matches a comment, or a string literal, in which comment markers mean nothing. */
 const COMMENT = /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\.|[^`\\])*`|\/\*[\s\S]*?\*\/|\/\/[^\n]*/g;
-/** Anything else is a module of k6 or a URL, or k6 does not load it. */
+/** Matches a file path. Any other import must be a k6 module or a URL, or k6 does not load it. */
 const IS_PATH = /^\.{0,2}\//;
-const IS_OF_K6 = /^(k6$|k6\/|\w+:\/\/)/;
+const K6_MODULE_OR_URL = /^(k6$|k6\/|\w+:\/\/)/;
 
-/** What the script, or a file that it imports, does not find. The home's library is written when one of them needs it. */
+/**
+ * The unresolved imports of the script and the files that it imports. Writes the home's k6 library if one of them needs
+ * it.
+ */
 export async function lostImports(home: string, script: string): Promise<LostImport[]> {
   const imports = importsOf(script);
   const library = join(home, K6_LIBRARY) + sep;
@@ -46,7 +49,7 @@ export function sourcesOf(script: string): string[] {
   return [...files].map((file) => withoutComments(readFileSync(file, 'utf8')));
 }
 
-/** Of the file, and of those that it imports. */
+/** The imports of the file and, recursively, of the files that it imports. */
 function importsOf(script: string, seen = new Set<string>()): Import[] {
   if (seen.has(script) || !existsSync(script)) return [];
   seen.add(script);
@@ -58,20 +61,20 @@ function importsOf(script: string, seen = new Set<string>()): Import[] {
   return [...own, ...own.flatMap((each) => (IS_PATH.test(each.path) ? importsOf(targetOf(each), seen) : []))];
 }
 
-/** Everything else stays at its place. */
+/** Replaces comments with spaces, so that positions stay the same. */
 function withoutComments(source: string): string {
   return source.replaceAll(COMMENT, (found) => (found.startsWith('/') ? found.replaceAll(/[^\n]/g, ' ') : found));
 }
 
 function isFound(each: Import): boolean {
-  return IS_PATH.test(each.path) ? existsSync(targetOf(each)) : IS_OF_K6.test(each.path);
+  return IS_PATH.test(each.path) ? existsSync(targetOf(each)) : K6_MODULE_OR_URL.test(each.path);
 }
 
 function targetOf({ file, path }: Import): string {
   return resolve(dirname(file), path);
 }
 
-/** k6 drops an import of which only types are used. */
+/** Whether the import survives compilation. k6 drops an import of which only types are used. */
 async function isKept({ source, path }: Import): Promise<boolean> {
   const { createJiti } = await import('jiti');
   const code = createJiti(import.meta.url, { fsCache: false }).transform({ source, ts: true });
@@ -85,7 +88,9 @@ function describe(home: string, { file, source, at, path }: Import): LostImport 
   return { ...place, message: `${path} ${what}${remedy(home, file, path)}` };
 }
 
-/** Homes of earlier versions import the library from a clone of Gameday, and everything else from the package `gameday`. */
+/**
+ * Suggests a fix. Homes of earlier versions import the library from a clone of Gameday or from the package `gameday`.
+ */
 function remedy(home: string, file: string, path: string): string {
   if (!/(\/loadtests\/lib|\/\.gameday\/k6|^gameday\/k6)\/[^/]+$/.test(path))
     return IS_PATH.test(path) ? similar(home, file, path) : '';
@@ -94,7 +99,7 @@ function remedy(home: string, file: string, path: string): string {
   return `: import ${relative(dirname(file), join(home, K6_LIBRARY, name))} instead; Gameday writes it`;
 }
 
-/** Another script of the home whose name is like that of the path. */
+/** Suggests another script of the home with a similar name. */
 function similar(home: string, file: string, path: string): string {
   const scripts = globSync('loadtests/**/*.{ts,js}', { cwd: home, absolute: true }).filter((other) => other !== file);
   const byName = new Map(scripts.map((other) => [parse(other).name, other]));

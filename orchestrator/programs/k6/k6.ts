@@ -1,4 +1,4 @@
-/** Runs k6 on one load script and follows it by its REST API. */
+/** Runs k6 on one load script and monitors it through its REST API. */
 
 import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
@@ -20,14 +20,15 @@ export interface LoadOptions {
   readonly workingDirectory: string;
   readonly summaryFile: string;
   readonly logFile: string;
-  /** Where the script's console goes: the history of all operations. */
+  /** The file for the script's console output, which is the history of all operations. */
   readonly historyFile: string;
-  /** A free port for its REST API. */
+  /** A free port for k6's REST API. */
   readonly apiPort: number;
   readonly spawn: (options: ChildOptions) => Promise<Child>;
   /**
-   * Collects garbage once before the load, and then only at the limit of memory: on one core a collection holds up all users for seconds.
-   * The load reuses the memory of the init code. On a virtual machine, touching new memory takes k6 as long as its requests do.
+   * Collect garbage once before the load, and after that only at the memory limit: on one core a collection stalls all
+   * virtual users for seconds. The load then reuses the memory of the init code. On a virtual machine, touching new
+   * memory takes k6 as long as its requests do.
    */
   readonly collectsFirst?: boolean;
 }
@@ -35,28 +36,33 @@ export interface LoadOptions {
 export interface LoadProgress {
   /** Operations finished since the start. */
   readonly operations: number;
-  /** Of these; 0 where the script does not count them. */
+  /** The number of those that failed; 0 if the script does not count them. */
   readonly failed: number;
 }
 
-/** From k6's `errext/exitcodes`: the load ran, and a threshold or the script itself (`exec.test.fail()`) found the system wanting. */
-const FOUND_WANTING = new Set([99, 110]);
-/** Names the Prometheus that receives what k6 measures; without it k6 has its summary only. */
+/**
+ * The exit codes (k6's `errext/exitcodes`) of a load that ran, but crossed a threshold or called `exec.test.fail()`.
+ */
+const TEST_FAILED_EXIT_CODES = new Set([99, 110]);
+/** The variable that names the Prometheus for k6's metrics. Without it k6 writes only its summary. */
 const REMOTE_WRITE_URL = 'K6_PROMETHEUS_RW_SERVER_URL';
-/** k6's own choice, with the count: a threshold on a metric without samples is met, and the other numbers are 0 then. */
+/**
+ * k6's default statistics, plus `count`, which reveals a metric without samples: its other values are 0, and its
+ * thresholds are met.
+ */
 const SUMMARY_STATISTICS = ['count', 'avg', 'min', 'med', 'max', 'p(90)', 'p(95)', 'p(99)'];
-/** k6's execution status. It limits setup() and teardown() itself, by the options `setupTimeout` and `teardownTimeout`. */
+/** k6's execution statuses. k6 itself limits setup() and teardown(), by `setupTimeout` and `teardownTimeout`. */
 const STATUS = { pausedBeforeRun: 4, setup: 6, running: 7, teardown: 8 } as const;
-/** For the init code of the script and of all virtual users. */
+/** The time allowed for the init code of the script and of all virtual users. */
 const INIT_TIMEOUT_MS = 300_000;
 const POLL_MS = 25;
 const ANSWER_TIMEOUT_MS = 1000;
 const COLLECTION_TIMEOUT_MS = 30_000;
 
-/** True when k6 did its work and found the system wanting; false when it found nothing; throws `LOAD_FAILED` otherwise. */
+/** Whether k6 ran the load and reported a failed test. Throws LOAD_FAILED if k6 itself failed. */
 export function foundWanting(status: ExitStatus, logTail: string): boolean {
   if (status.code === 0) return false;
-  if (status.code !== null && FOUND_WANTING.has(status.code)) return true;
+  if (status.code !== null && TEST_FAILED_EXIT_CODES.has(status.code)) return true;
   const how = status.signal ? `was ended by ${status.signal}` : `exited with code ${status.code}`;
   throw new GamedayError('LOAD_FAILED', `k6 ${how}; the end of its log:\n${logTail}`);
 }
@@ -76,16 +82,27 @@ export class K6 {
 
   static async start(options: LoadOptions): Promise<K6> {
     const address = `127.0.0.1:${options.apiPort}`;
-    // In place of the user's own configuration of k6, which may have thresholds turned off. What the script says goes before it.
+    // This file replaces the user's k6 configuration, which may turn thresholds off. The script's options override it.
     const configFile = join(dirname(options.summaryFile), 'k6-config.json');
     writeFileSync(configFile, `${JSON.stringify({ summaryTrendStats: SUMMARY_STATISTICS })}\n`);
     const words = [
-      ...['run', '--quiet', '--no-color', '--no-usage-report', '--address', address, '--config', configFile],
+      'run',
+      '--quiet',
+      '--no-color',
+      '--no-usage-report',
+      '--address',
+      address,
+      '--config',
+      configFile,
       ...(REMOTE_WRITE_URL in options.environment ? ['--out', 'experimental-prometheus-rw'] : []),
-      ...['--summary-export', options.summaryFile],
+      '--summary-export',
+      options.summaryFile,
       ...(options.collectsFirst ? ['--paused', '--profiling-enabled'] : []),
-      // Raw, since the console would otherwise be wrapped in k6's log lines; k6's own log loses its levels by that.
-      ...['--console-output', options.historyFile, '--log-format', 'raw'],
+      // Raw format, or k6 would wrap the console output in log lines. The cost is that k6's own log has no levels.
+      '--console-output',
+      options.historyFile,
+      '--log-format',
+      'raw',
       options.entry === undefined ? options.script : '-',
     ];
     const { environment, workingDirectory, logFile, binary, spawn } = options;
@@ -95,7 +112,7 @@ export class K6 {
       command: binary,
       arguments: words,
       environment: k6Environment(shell, environment),
-      // k6 looks for protocol files beside the script that it runs, or in this directory if it reads the script from its input.
+      // k6 looks for protocol files beside its script, or in the working directory if the script comes from stdin.
       workingDirectory: options.entry === undefined ? workingDirectory : realpathSync(dirname(options.script)),
       input: options.entry,
       logFile,
@@ -104,7 +121,7 @@ export class K6 {
   }
 
   /**
-   * Resolves with the time (epoch ms) at which iterations began; rejects with `LOAD_FAILED` when k6 ends before.
+   * Resolves with the time (epoch ms) at which iterations began. Rejects with LOAD_FAILED if k6 ends first.
    * @param onSetup called whenever k6 is seen in the script's setup()
    */
   async running(signal: AbortSignal, onSetup?: () => void): Promise<number> {
@@ -135,7 +152,7 @@ export class K6 {
     }
   }
 
-  /** For a k6 whose orchestrator was killed: it may still wait to be started. */
+  /** Waits until k6 is running or has ended. A k6 whose orchestrator was killed may still be waiting to be started. */
   async runningOrEnded(signal: AbortSignal): Promise<void> {
     const over = new AbortController();
     try {
@@ -153,7 +170,7 @@ export class K6 {
     return this.#child.exited;
   }
 
-  /** Undefined when k6 does not answer, as when it has ended. */
+  /** The operation counts so far; undefined if k6 does not answer, as when it has ended. */
   async progress(): Promise<LoadProgress | undefined> {
     const [iterations, operations = 0, succeeded = operations] = await Promise.all(
       ['iterations', 'operations', 'operations_succeeded'].map((metric) => this.#count(metric)),
@@ -168,7 +185,9 @@ export class K6 {
     return answer?.data?.attributes?.sample?.count;
   }
 
-  /** Lets it stand still until the returned function is called. What should have begun meanwhile begins then, all at once. */
+  /**
+   * Stops k6 until the returned function is called. Iterations that were due in the meantime then start all at once.
+   */
   pause(): () => Promise<void> {
     this.#child.signal('SIGSTOP');
     return async () => this.#child.signal('SIGCONT');
@@ -189,13 +208,13 @@ export class K6 {
   }
 
   async #collectAndStart(): Promise<void> {
-    // Go collects before it makes this profile.
+    // Requesting this heap profile makes Go collect garbage.
     await this.#ask('/debug/pprof/heap?gc=1', { timeout: COLLECTION_TIMEOUT_MS });
     const body = JSON.stringify({ data: { type: 'status', id: 'default', attributes: { paused: false } } });
     await this.#ask('/v1/status', { method: 'PATCH', body });
   }
 
-  /** Undefined when there is no answer in JSON. */
+  /** Calls the REST API; undefined if there is no JSON response. */
   async #ask(path: string, { method = 'GET', body: sent = '', timeout = ANSWER_TIMEOUT_MS } = {}): Promise<unknown> {
     return new Promise((resolve) => {
       const asked = request(this.#api + path, { method, agent: false, timeout }, (response) => {

@@ -1,4 +1,7 @@
-/** Gives k6 a core of its own, with Linux' `taskset`: beyond the peak it would otherwise take the time that the system needs. */
+/**
+ * Pins k6 to a core of its own with Linux's `taskset`. Beyond the peak it would otherwise compete with the system for
+ * CPU.
+ */
 
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -8,11 +11,11 @@ import type { ChildOptions } from '../process/child.ts';
 
 export interface CoreSplit {
   readonly load: number;
-  /** Of the nodes, and of all else that the run has started. */
+  /** The cores for the nodes and all other processes of the run. */
   readonly others: readonly number[];
 }
 
-/** Of the cores that this process may use; undefined if there is only one, or the kernel does not say. */
+/** Splits the cores that this process may use; undefined if there is only one, or the kernel does not list them. */
 export function splitCores(status = ownStatus()): CoreSplit | undefined {
   const list = /^Cpus_allowed_list:\s*(\S+)/m.exec(status)?.[1];
   const cores = (list?.split(',') ?? []).flatMap((range) => {
@@ -22,7 +25,10 @@ export function splitCores(status = ownStatus()): CoreSplit | undefined {
   return cores.length < 2 ? undefined : { load: cores.at(-1)!, others: cores.slice(0, -1) };
 }
 
-/** Moves these processes off the last core. @returns how to start k6 on it, or as it is where no core can be set aside @throws LOAD_FAILED */
+/**
+ * Moves the processes off the last core, and returns the options that start k6 on it. If no core can be set aside, the
+ * options are unchanged. Throws LOAD_FAILED.
+ */
 export async function onOwnCore(k6: ChildOptions, pids: readonly number[], status?: string): Promise<ChildOptions> {
   const split = splitCores(status);
   if (split === undefined) return k6;

@@ -1,16 +1,19 @@
-/** Finds the most operations a second that a system serves: steady loads that double until one is too much twice, then two in between. */
+/**
+ * Finds a system's peak throughput. The rate of a steady load doubles until it overloads the system twice in a row, and
+ * two bisection steps follow.
+ */
 import { GamedayError } from '../../model/error.ts';
 import { type PeakRecord, type PeakStep, speedRatio } from '../../model/peak.ts';
 
-/** A step of which less is served is beyond the peak. */
+/** A step is beyond the peak if less than this share of its operations succeeds. */
 const SERVED_MIN = 0.95;
 const DOUBLINGS_MAX = 8;
-/** They leave a gap of 19 % between the rate that was served and the one that was not. */
+/** Two bisections leave a gap of 19 % between the rate that was served and the one that was not. */
 const BISECTIONS = 2;
 
 /**
- * @param offer makes a steady load of so many operations a second
- * @throws LOAD_FAILED if no step was too much for the system, or it served nothing
+ * Runs the search. Throws LOAD_FAILED if no step overloaded the system, or if it served none.
+ * @param offer runs a steady load at the given operations per second
  */
 export async function findPeak(firstRate: number, offer: (rate: number) => Promise<PeakStep>): Promise<PeakRecord> {
   const steps: PeakStep[] = [];
@@ -26,7 +29,8 @@ export async function findPeak(firstRate: number, offer: (rate: number) => Promi
     if (doublings > DOUBLINGS_MAX) throw notFound(`the system served ${served} operations a second: raise \`rate\``);
     await step(firstRate * 2 ** doublings);
     if (tooMuch === Number.POSITIVE_INFINITY) continue;
-    // The first load beyond all earlier ones meets cold code and new connections. A peak that is too low would make the test easy.
+    // Repeat the step: the first load at a new rate meets cold code and new connections, and a peak that is too low
+    // would make the test too easy.
     tooMuch = Number.POSITIVE_INFINITY;
     await step(firstRate * 2 ** doublings);
   }

@@ -1,9 +1,12 @@
-/** The statuses from 400 to 499 that a script provokes on purpose, as far as its source shows it. */
+/** Finds, from a script's source, the statuses from 400 to 499 that it provokes on purpose. */
 import { sourcesOf } from './imports.ts';
 
 const ALL = Array.from({ length: 100 }, (_, offset) => 400 + offset);
 
-/** Those that it names. 400 is also a usual number of milliseconds, so it counts only in a line about a status. */
+/**
+ * The 4xx statuses that the script names. 400 is also a common number of milliseconds, so it counts only in a line that
+ * mentions a status.
+ */
 export function namedStatuses(script: string): number[] {
   const source = sourcesOf(script).join('\n');
   if (/status\s*<\s*500\b/.test(source)) return ALL;

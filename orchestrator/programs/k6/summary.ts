@@ -1,4 +1,4 @@
-/** What k6 itself says at its end (`k6-summary.json`), in one shape. */
+/** Parses k6's end-of-test summary (`k6-summary.json`), from either of its two formats. */
 
 export interface LoadMetric {
   readonly name: string;
@@ -17,7 +17,7 @@ export interface LoadThreshold {
 /** One check of the script, in one group. */
 export interface LoadCheck {
   readonly name: string;
-  /** `::checkout::status is 200` */
+  /** The group and the name, such as `::checkout::status is 200`. */
   readonly path: string;
   readonly passes: number;
   readonly fails: number;
@@ -40,7 +40,10 @@ function numbersOf(value: Record<string, unknown>): Record<string, number> {
   );
 }
 
-/** k6's own metrics that are times: the file of `--summary-export` does not say it. Scripts name theirs alike. */
+/**
+ * Matches the metrics that are durations, which the file of `--summary-export` does not mark. Scripts name their own
+ * metrics alike.
+ */
 const TIME = /duration|^(http_req|ws|grpc)_/;
 
 /** A trend has quantiles, a counter `count`, a rate `passes` or `rate` alone, a gauge `value`. */
@@ -51,7 +54,8 @@ function typeOf(values: Readonly<Record<string, number>>): string {
 }
 
 /**
- * `{ ok }` a threshold of handleSummary's data. The file of `--summary-export` has a bare boolean, true when it was crossed.
+ * Reads a metric's thresholds. In handleSummary's data each is `{ ok }`; in the file of `--summary-export` it is a
+ * boolean that is true if the threshold was crossed.
  */
 function thresholdsOf(metric: string, thresholds: unknown): LoadThreshold[] {
   if (!isRecord(thresholds)) return [];
@@ -69,7 +73,7 @@ function checksOf(group: unknown): LoadCheck[] {
   return [...own, ...Object.values(group.groups ?? {}).flatMap(checksOf)];
 }
 
-/** Null when the text is not a summary that k6 wrote: the report does without. */
+/** Parses a summary; null if the text is not one. */
 export function parseLoadSummary(text: string): LoadSummary | null {
   let parsed: unknown;
   try {
@@ -96,12 +100,12 @@ export function parseLoadSummary(text: string): LoadSummary | null {
 }
 
 /**
- * Of the k6 processes that followed each other: counts in all, and of times and rates those of the worst, since quantiles cannot be added. A
- * threshold is met when all of them have met it.
+ * Merges the summaries of consecutive k6 processes. Counts are added. Durations and rates take the worst value, since
+ * quantiles cannot be added. A threshold is met only if every process met it.
  */
 export function mergeLoadSummaries(summaries: readonly LoadSummary[]): LoadSummary | null {
   if (summaries.length === 0) return null;
-  // k6 writes no metric without a value, so each process may have others.
+  // k6 omits metrics without values, so the processes may have different metrics.
   const metrics = new Map<string, LoadMetric>();
   for (const metric of summaries.flatMap((summary) => summary.metrics)) {
     const before = metrics.get(metric.name);
@@ -131,7 +135,8 @@ const SUMS: readonly string[] = ['count', 'passes', 'fails'];
 function mergeValues(one: LoadMetric['values'], other: LoadMetric['values']): LoadMetric['values'] {
   const merged = Object.entries(one).map(([name, value]) => {
     const next = other[name] ?? value;
-    return [name, SUMS.includes(name) ? value + next : name === 'min' ? Math.min(value, next) : Math.max(value, next)];
+    if (SUMS.includes(name)) return [name, value + next];
+    return [name, name === 'min' ? Math.min(value, next) : Math.max(value, next)];
   });
   return Object.fromEntries(merged);
 }

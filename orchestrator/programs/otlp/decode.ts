@@ -1,4 +1,7 @@
-/** Reads the body of an OTLP/HTTP export of traces, as JSON or protobuf. Attributes of spans are not kept: they may hold users' data. */
+/**
+ * Reads the body of an OTLP/HTTP export of traces, as JSON or protobuf. Attributes of spans are not kept: they may hold
+ * users' data.
+ */
 import protobuf from 'protobufjs';
 import type { TraceSpan } from '../../model/traces.ts';
 
@@ -39,7 +42,7 @@ interface OtlpSpan {
 const STATUS_ERROR = 2;
 const TEXT_MAX = 80;
 
-/** @throws when the body is no such export */
+/** Decodes the spans of an export. Throws if the body is not a valid export. */
 export function readExport(body: Buffer, format: 'json' | 'protobuf'): TraceSpan[] {
   const { resourceSpans = [] }: { resourceSpans?: readonly ResourceSpans[] } =
     format === 'json' ? JSON.parse(body.toString()) : EXPORT.toObject(EXPORT.decode(body), { longs: String });
@@ -73,7 +76,7 @@ function sourceOf(resource: ResourceSpans['resource']): string {
   return /^\d+$/.test(instance) ? `node ${instance}` : instance;
 }
 
-/** It is printed in a terminal. */
+/** Shortens a text and replaces its control characters, since it is printed in a terminal. */
 function printable(text: string): string {
   return text.slice(0, TEXT_MAX).replaceAll(/\p{Cc}/gu, ' ');
 }

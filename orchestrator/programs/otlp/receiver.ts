@@ -1,4 +1,4 @@
-/** Takes the nodes' spans by OTLP/HTTP on loopback, and appends them to a file of the run. A run needs no collector. */
+/** Receives the nodes' spans by OTLP/HTTP on loopback and appends them to a file, so that a run needs no collector. */
 import { once } from 'node:events';
 import { appendFileSync, statSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';
@@ -10,10 +10,10 @@ import { readExport } from './decode.ts';
 
 export interface SpanReceiverOptions {
   readonly file: string;
-  /** Any free one when absent. */
+  /** The port to listen on; by default any free one. */
   readonly port?: number;
   readonly fileBytesMax?: number;
-  /** Told once, when spans are lost. No verdict depends on them. */
+  /** Called once, the first time that spans are lost. The verdict does not depend on them. */
   readonly onLoss: (message: string) => void;
 }
 
@@ -44,7 +44,7 @@ export async function receiveSpans(options: SpanReceiverOptions): Promise<SpanRe
       store(readExport(await bodyOf(request), FORMATS[type]));
       response.writeHead(200, { 'content-type': type }).end(FORMATS[type] === 'json' ? '{}' : '');
     } catch (error) {
-      // Exporters do not send again after a 400.
+      // Exporters do not retry after a 400.
       response.writeHead(400).end();
       // A node that is killed may be in the middle of a request.
       if (hasLost || (error as NodeJS.ErrnoException).code === 'ECONNRESET') return;

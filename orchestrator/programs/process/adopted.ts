@@ -1,4 +1,4 @@
-/** A process that an earlier command started and left running: known by its identity, watched by looking. */
+/** A process that an earlier command started and left running. It is not a child of this one, so it is polled. */
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Child, signalGroup } from './child.ts';
@@ -6,12 +6,12 @@ import type { ExitStatus } from './exit_status.ts';
 import { isRunning } from './identity.ts';
 import type { TreeRoot } from './process_tree.ts';
 
-/** What a node needs of its process. */
+/** The parts of `Child` that a node uses. */
 export type NodeProcess = Pick<Child, 'pid' | 'root' | 'status' | 'exited' | 'signal' | 'stop' | 'release'>;
 
-/** Outside Linux each look starts `ps`, and a process may be watched for hours. */
+/** Outside Linux each poll starts `ps`, and a process may be watched for hours. */
 const POLL_MS = process.platform === 'linux' ? 20 : 500;
-/** How it ended is told to its parent only, which is gone. */
+/** The exit status of an adopted process is unknown: only its parent, which is gone, could get it. */
 const GONE: ExitStatus = { code: null, signal: null };
 
 export class AdoptedProcess implements NodeProcess {
@@ -30,7 +30,7 @@ export class AdoptedProcess implements NodeProcess {
     return isRunning(this.root) ? undefined : GONE;
   }
 
-  /** Looks for its end from the first time that somebody asks. */
+  /** Resolves when the process has ended. Polling starts at the first access. */
   get exited(): Promise<ExitStatus> {
     this.#exited ??= (async () => {
       while (isRunning(this.root)) await delay(POLL_MS);
@@ -51,6 +51,6 @@ export class AdoptedProcess implements NodeProcess {
     return this.exited;
   }
 
-  /** It never was this process's child. */
+  /** Does nothing, since the process is not a child of this one. */
   release(): void {}
 }

@@ -1,4 +1,4 @@
-/** Child processes: each the leader of a process group of its own, registered, its output in a log file. */
+/** Starts child processes. Each leads its own process group, is registered, and writes its output to a log file. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, fstatSync, openSync } from 'node:fs';
@@ -12,18 +12,18 @@ import { ProcessTree, type TreeRoot } from './process_tree.ts';
 import type { ProcessRegistry } from './registry.ts';
 
 export interface ChildOptions {
-  /** For people: `node 1`. */
+  /** The name in messages, such as `node 1`. */
   readonly name: string;
   readonly command: string;
   readonly arguments: readonly string[];
-  /** On top of the orchestrator's own environment; undefined takes a variable away. */
+  /** Variables added to the orchestrator's environment; an undefined value removes one. */
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly workingDirectory: string;
-  /** Appended to. */
+  /** The file to which the output is appended. */
   readonly logFile: string;
-  /** Its standard input; by default it has none. */
+  /** The text for its standard input; by default it has none. */
   readonly input?: string;
-  /** See `mark.ts`. A marked child stays in the registry when it ends: its descendants may go on. */
+  /** See `mark.ts`. A marked child stays in the registry when it ends, since its descendants may still run. */
   readonly mark?: string;
 }
 
@@ -38,7 +38,7 @@ function startError({ name, command, workingDirectory }: ChildOptions, cause: No
   return new GamedayError('PROCESS_START', `cannot start ${name}: ${why}`, { cause });
 }
 
-/** Where in a file the output of a process begins; before it is that of earlier ones. */
+/** A log file, and the offset at which this process's output begins after that of earlier processes. */
 interface ChildLog {
   readonly file: string;
   readonly start: number;
@@ -84,7 +84,7 @@ export class Child {
         mark === undefined ? words : withMarkAsLimit(words, mark, { path: env.PATH, workingDirectory });
       const child = spawn(command!, rest, {
         cwd: workingDirectory,
-        // A group of its own: signals reach what it started too, and Ctrl-C in the terminal reaches only the orchestrator.
+        // In its own group, signals also reach its children, and Ctrl-C in the terminal reaches only the orchestrator.
         detached: true,
         stdio: [options.input === undefined ? 'ignore' : 'pipe', log, log],
         env,
@@ -104,7 +104,7 @@ export class Child {
       try {
         registry.add(options.name, pid, mark);
       } catch (error) {
-        // Nobody would find it again.
+        // An unregistered process could never be found again.
         new ProcessTree([root]).killNow();
         throw error;
       }
@@ -116,7 +116,7 @@ export class Child {
     }
   }
 
-  /** Undefined while it runs. */
+  /** The exit status; undefined while the process runs. */
   get status(): ExitStatus | undefined {
     return this.#status;
   }
@@ -126,18 +126,18 @@ export class Child {
     return tailOf(this.#log.file, lines, this.#log.start);
   }
 
-  /** The orchestrator may end while the child goes on; the registry keeps it. */
+  /** Lets the orchestrator exit while the child keeps running. The child stays in the registry. */
   release(): void {
     this.#released = true;
     this.#process.unref();
   }
 
-  /** To the whole group. A process that is gone is no mistake. */
+  /** Signals the whole process group. Does nothing if the process has ended. */
   signal(signal: NodeJS.Signals): void {
     if (this.#status === undefined) signalGroup(this.pid, signal);
   }
 
-  /** SIGTERM (and SIGCONT, since a stopped process hears nothing else), then SIGKILL after `graceMs`. */
+  /** Sends SIGTERM, and SIGCONT so that a stopped process handles it, then SIGKILL after `graceMs`. */
   async stop(graceMs: number): Promise<ExitStatus> {
     this.signal('SIGTERM');
     this.signal('SIGCONT');
@@ -149,7 +149,7 @@ export class Child {
   }
 }
 
-/** To the process group of that number, or to the process alone when it leads none. One that is gone is no mistake. */
+/** Signals the process group `pid`, or only the process if it leads no group. Does nothing if it has ended. */
 export function signalGroup(pid: number, signal: NodeJS.Signals): void {
   for (const receiver of [-pid, pid]) {
     try {
@@ -161,7 +161,10 @@ export function signalGroup(pid: number, signal: NodeJS.Signals): void {
   }
 }
 
-/** Proxies are for the tools' downloads; what runs here talks to itself over loopback, and k6 to nodes that `added` names. */
+/**
+ * The child's environment, with `NO_PROXY` extended. A proxy is only for downloading tools, not for loopback or for the
+ * nodes in `added.NO_PROXY`.
+ */
 function childEnvironment(own: NodeJS.ProcessEnv, added: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const loopback = '127.0.0.1,localhost,::1';
   const noProxy = [own.NO_PROXY ?? own.no_proxy, loopback, added.NO_PROXY].filter(Boolean).join(',');

@@ -1,19 +1,22 @@
 /**
- * Who a process is. A pid alone is reused by the system, so it goes together with the time the process started; nothing is ever
- * signalled unless both still match.
+ * Identifies a process by its pid and its start time, since pids are reused. A process is signalled only if both still
+ * match.
  */
 import { readProcess } from './process_table.ts';
 
 export interface ProcessIdentity {
   readonly pid: number;
-  /** Opaque; equal for the same process only. */
+  /** The start time as an opaque string, only for comparing. */
   readonly started: string;
 }
 
-/** The `started` of a process that had ended before it could be looked at. No living process has it. */
+/** The `started` value of a process that ended before its start time could be read. It matches no live process. */
 export const ENDED_AT_ONCE = '';
 
-/** Undefined when no such process exists. A zombie counts as gone: it holds nothing and hears nothing. */
+/**
+ * The identity of a process; undefined if it does not exist. A zombie counts as gone, since it holds no resources and
+ * handles no signals.
+ */
 export function identify(pid: number): ProcessIdentity | undefined {
   const row = readProcess(pid);
   return row && { pid, started: row.started };

@@ -1,4 +1,7 @@
-/** What a killed orchestrator left behind, found by the registries of its runs and by the marker in the children's environment. */
+/**
+ * Finds and ends the processes that a killed orchestrator left behind, by the registries of its runs and by the marker
+ * in their environment.
+ */
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
@@ -17,9 +20,9 @@ export interface Leftover extends RegisteredProcess {
 }
 
 export interface LeftoverSearch {
-  /** Nobody looks after them any more. */
+  /** The processes whose orchestrator is gone. */
   readonly leftovers: readonly Leftover[];
-  /** Runs whose orchestrator is alive; they are let alone. */
+  /** The runs whose orchestrator is alive. Their processes are left alone. */
   readonly alive: readonly { readonly runId: string; readonly orchestrator: ProcessIdentity }[];
 }
 
@@ -28,13 +31,13 @@ export function findLeftovers(base: string): LeftoverSearch {
   const registries = globSync('{runs,up,bench,watch,gates,scale,scale/*/runs}/*/processes.json', { cwd: base })
     .map((file) => ({ directory: dirname(join(base, file)), content: readRegistry(join(base, file)) }))
     .filter((entry): entry is { directory: string; content: RegistryContent } => entry.content !== undefined);
-  const looksAfter = ({ orchestrator }: RegistryContent) => orchestrator !== undefined && isRunning(orchestrator);
-  const alive = registries.filter((entry) => looksAfter(entry.content));
+  const hasOrchestrator = ({ orchestrator }: RegistryContent) => orchestrator !== undefined && isRunning(orchestrator);
+  const alive = registries.filter((entry) => hasOrchestrator(entry.content));
   const aliveIds = new Set(alive.map((entry) => entry.content.runId));
   const registered = registries
-    .filter((entry) => !looksAfter(entry.content))
+    .filter((entry) => !hasOrchestrator(entry.content))
     .flatMap(({ content }) => content.processes.map((entry) => ({ ...entry, runId: content.runId })))
-    .flatMap(livingOf);
+    .flatMap(liveProcessesOf);
   const known = new Set(registered.map((entry) => entry.pid));
   const marked = markedProcesses(base).filter((entry) => !known.has(entry.pid) && !aliveIds.has(entry.runId));
   return {
@@ -43,13 +46,13 @@ export function findLeftovers(base: string): LeftoverSearch {
   };
 }
 
-/** Of a node all its processes, also when its command has ended. */
-function livingOf(entry: Leftover): Leftover[] {
+/** The live processes of a registry entry. For a node these are all its descendants, even if its command has ended. */
+function liveProcessesOf(entry: Leftover): Leftover[] {
   if (entry.mark === undefined) return isRunning(entry) ? [entry] : [];
   return new ProcessTree([entry]).members().map(({ pid, started }) => ({ ...entry, pid, started }));
 }
 
-/** Ends them and their descendants: a paused one is woken first. Resolves with those that would not go. */
+/** Ends the leftovers and their descendants, including paused ones. Resolves with those that could not be ended. */
 export async function endLeftovers(leftovers: readonly Leftover[], graceMs: number): Promise<Leftover[]> {
   if (leftovers.length === 0) return [];
   try {
@@ -63,8 +66,9 @@ export async function endLeftovers(leftovers: readonly Leftover[], graceMs: numb
 }
 
 /**
- * Deletes the copies of stored series that a judge works on, and the credentials of nodes and of a `--remote-write`, that a killed one left in its run's directory; those of runs that are `inUse`
- * are let alone. Returns how many they were.
+ * Deletes the temporary folders that a killed orchestrator left in run directories: the judge's copies of the series,
+ * and the credentials for nodes and for `--remote-write`. Runs that are `inUse` are skipped. Returns the number of
+ * folders deleted.
  */
 export function removeJudgeCopies(base: string, inUse: (runDirectory: string) => boolean): number {
   const copies = globSync('{runs,bench}/*/.{judge-*,remote-write-*,node-credentials}', {
@@ -77,7 +81,10 @@ export function removeJudgeCopies(base: string, inUse: (runDirectory: string) =>
   return left.length;
 }
 
-/** Linux only: elsewhere a process's environment cannot be read, and the registry is all there is. */
+/**
+ * Finds processes by the marker in their environment. Only Linux can read it; elsewhere the registry is the only
+ * source.
+ */
 function markedProcesses(base: string): Leftover[] {
   if (process.platform !== 'linux') return [];
   const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name) && Number(name) !== process.pid);
@@ -95,7 +102,7 @@ function environmentOf(pid: string): Map<string, string> {
     const entries = readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0');
     return new Map(entries.map((entry) => [entry.slice(0, entry.indexOf('=')), entry.slice(entry.indexOf('=') + 1)]));
   } catch {
-    return new Map(); // It ended, or it is somebody else's.
+    return new Map(); // It ended, or it belongs to another user.
   }
 }
 

@@ -1,16 +1,16 @@
-/** What went wrong in a process, from the end of its log: one line that a person can read, whatever wrote the log. */
+/** Extracts the cause of a process's failure from the end of its log, as one readable line, for any log format. */
 import { readFileSync } from 'node:fs';
 
 const SERIOUS =
   /\b(error|exception|panic|fatal|cannot|could not|failed|refused|denied|in use|requires?|invalid|unknown)\b/i;
 /** Lines of a stack trace, and the fields of an error that Node prints after it. */
 const STACK = /^\s*(at |\^|throw |\}|\w+: (\[|'|undefined))/;
-/** Of a log in which nothing looks serious. */
+/** The number of last lines to show if no line looks like an error. */
 const LINES_MAX = 3;
-/** From here on a level of pino or bunyan is an error. */
+/** The lowest level of pino and bunyan that is an error. */
 const ERROR_LEVEL = 50;
 
-/** The last lines of a log, from that byte on; empty when it cannot be read. */
+/** The last lines of a log after the byte offset `start`; empty if the file cannot be read. */
 export function tailOf(file: string, lines: number, start = 0): string {
   try {
     return readFileSync(file).subarray(start).toString().trimEnd().split('\n').slice(-lines).join('\n');
@@ -19,7 +19,10 @@ export function tailOf(file: string, lines: number, start = 0): string {
   }
 }
 
-/** The last serious line of text, else the last error of a JSON log, else the last lines of text. Undefined when there is none. */
+/**
+ * The last serious line of text, else the last error of a JSON log, else the last lines of text. Undefined when there
+ * is none.
+ */
 export function causeIn(log: string): string | undefined {
   const lines = log.split('\n').filter((line) => line.trim() !== '');
   const records = lines.map(recordOf);
@@ -52,11 +55,11 @@ function isError({ level }: LogRecord): boolean {
   return typeof level === 'number' ? level >= ERROR_LEVEL : /error|fatal|panic|critical/i.test(String(level));
 }
 
-/** `msg: err.message`, as pino and zap write them. */
+/** Formats a JSON record of pino or zap as `msg: err.message`. */
 function sentenceOf({ msg, message = msg, err, error = err }: LogRecord): string {
   const because = typeof error === 'object' && error !== null ? (error as { message?: unknown }).message : error;
   const parts = [message, because].filter((part): part is string => typeof part === 'string' && part !== '');
   const [first = '', second = ''] = parts;
-  // Both make `msg` of the error's message when they are given nothing else.
+  // Both loggers use the error's message as `msg` if they are given no other.
   return first.includes(second) ? first : `${first}: ${second}`;
 }

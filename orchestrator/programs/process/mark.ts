@@ -1,9 +1,9 @@
 /**
- * The mark of a node: a random number that its command hands down to every descendant, so that orphans are found, too.
+ * The mark of a node is a random number that all descendants of its command inherit, so that even orphans are found.
  *
- * It is a variable of the environment. Programs clear that, or write their title over it (PostgreSQL, Redis, nginx). So on Linux the
- * mark is also the soft limit on file locks: the kernel has ignored that limit since 2.4.25 (getrlimit(2)), children inherit it, and
- * `/proc` shows it.
+ * It is an environment variable. Some programs clear their environment or overwrite it with their title (PostgreSQL,
+ * Redis, nginx). So on Linux the mark is also the soft limit on file locks: the kernel has ignored that limit since
+ * 2.4.25 (getrlimit(2)), children inherit it, and `/proc` shows it.
  */
 import { randomInt } from 'node:crypto';
 import { accessSync, constants, readFileSync, statSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { delimiter, resolve } from 'node:path';
 
 export const MARK_VARIABLE = 'GAMEDAY_NODE_MARK';
 
-/** Marks have 15 digits, as no limit has that a person sets. */
+/** Marks have 15 digits, so that they cannot be mistaken for a real limit. */
 const MARK_MIN = 10 ** 14;
 const MARKS = 2 ** 47;
 
@@ -19,7 +19,7 @@ export function newMark(): string {
   return String(MARK_MIN + randomInt(MARKS));
 }
 
-/** Linux only. Undefined for a process that has no mark, or has ended. */
+/** The mark of a process, on Linux only. Undefined if it has none or has ended. */
 export function markOf(pid: number): string | undefined {
   const limit = /^Max file locks +(\d{15}) /m.exec(procFile(pid, 'limits'))?.[1];
   return limit ?? markIn(procFile(pid, 'environ').split('\0'));
@@ -31,8 +31,8 @@ export function markIn(environment: readonly string[]): string | undefined {
 }
 
 /**
- * The words that start a command with the mark as its limit: `prlimit` sets it and becomes the command. They stay as they are where
- * that cannot be done, and for a command that cannot be started, so that the error is the command's own.
+ * Prefixes a command line with `prlimit`, which sets the mark as the limit and then executes the command. The line is
+ * unchanged if that is not possible, or if the command cannot be started, so that the error names the command.
  * @param path the `PATH` that the command gets
  */
 export function withMarkAsLimit(
@@ -60,7 +60,7 @@ function isProgram(file: string): boolean {
   }
 }
 
-/** Empty when the process has ended, or is somebody else's. */
+/** Reads a file of a process in `/proc`; empty if the process has ended or belongs to another user. */
 function procFile(pid: number, name: string): string {
   try {
     return readFileSync(`/proc/${pid}/${name}`, 'utf8');

@@ -1,13 +1,13 @@
 /**
- * A server that is killed together with its wrapper stays a zombie until init collects it, which takes seconds in some containers.
- * PostgreSQL takes that zombie for a living server, by the number in `postmaster.pid`, and refuses to start.
+ * A server that is killed together with its wrapper stays a zombie until init reaps it, which takes seconds in some
+ * containers. PostgreSQL mistakes the zombie named in `postmaster.pid` for a live server, and refuses to start.
  */
 import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { globSync } from 'tinyglobby';
 import { identify } from './identity.ts';
 
-/** Some containers have no init that collects zombies. */
+/** The longest wait, since some containers have no init that reaps zombies. */
 const COLLECTED_MS_MAX = 4000;
 const POLL_MS = 50;
 
@@ -28,7 +28,7 @@ function pidIn(file: string): number {
 
 function isZombie(pid: number): boolean {
   try {
-    // Signal 0 only asks whether the number is taken.
+    // Signal 0 only tests whether the pid exists.
     return pid > 0 && process.kill(pid, 0) && identify(pid) === undefined;
   } catch {
     return false;

@@ -3,8 +3,8 @@ import { randomInt } from 'node:crypto';
 import { createServer, type Server } from 'node:net';
 
 /**
- * Below the range that Linux (32768) and macOS (49152) take outgoing connections from: between the release of a port and the
- * bind of the node nothing but another listener can take it. A node that finds its port taken all the same is started on others.
+ * The range lies below the ephemeral ports of Linux (32768) and macOS (49152), so only another listener can take a port
+ * between its release and the node's bind. If that happens, the node is started on other ports.
  */
 const LOWEST = 20_000;
 const HIGHEST = 30_000;

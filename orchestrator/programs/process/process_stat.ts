@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 
-/** What Linux says of a process. Times are in ticks of 10 ms. */
+/** The process group and CPU time from `/proc/<pid>/stat`. Times are in ticks of 10 ms. */
 export interface ProcessStat {
   readonly group: number;
   readonly ticks: number;
-  /** Of its children that have ended. */
+  /** The CPU time of its children that have ended. */
   readonly childTicks: number;
 }
 
-/** Undefined for a process that has ended. */
+/** Reads the statistics of a process; undefined if it has ended. */
 export function processStat(pid: number, proc = '/proc'): ProcessStat | undefined {
   try {
     const stat = readFileSync(`${proc}/${pid}/stat`, 'utf8');

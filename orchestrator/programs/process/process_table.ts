@@ -1,4 +1,4 @@
-/** The living processes of this machine: from `/proc` on Linux, from `ps` elsewhere. */
+/** Lists the live processes of this machine: from `/proc` on Linux, from `ps` elsewhere. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { markIn, markOf } from './mark.ts';
@@ -8,7 +8,7 @@ export interface ProcessRow {
   /** See `ProcessIdentity`. */
   readonly started: string;
   readonly parent: number;
-  /** The pid of the session's leader. From `ps` it is the process group: macOS shows no sessions. */
+  /** The pid of the session leader. With `ps` it is the process group, since macOS does not show sessions. */
   readonly session: number;
   /** One letter: `T` is stopped, `t` stopped under a debugger, `D` waits in the kernel. */
   readonly state: string;
@@ -17,11 +17,14 @@ export interface ProcessRow {
 /** All processes at one moment. */
 export interface ProcessTable {
   readonly rows: readonly ProcessRow[];
-  /** The processes that carry a mark. @param since `started` of the marked command: older processes need no look */
+  /**
+   * The processes that carry a mark.
+   * @param since `started` of the marked command; older processes are skipped
+   */
   marked(mark: string, since: string): readonly ProcessRow[];
 }
 
-/** How often `/proc` is listed for one table, while processes keep appearing. */
+/** The most listings of `/proc` for one table, if new processes keep appearing. */
 const LISTINGS_MAX = 5;
 const PS_COLUMNS = 'pid=,ppid=,pgid=,stat=,lstart=';
 const PS_OUTPUT_BYTES_MAX = 256 * 1024 * 1024;
@@ -30,7 +33,7 @@ export function readProcessTable(): ProcessTable {
   return process.platform === 'linux' ? tableFromProc() : tableFromPs();
 }
 
-/** Undefined when no such process lives. */
+/** Reads one process; undefined if it is not alive. */
 export function readProcess(pid: number): ProcessRow | undefined {
   if (process.platform === 'linux') return rowFromProc(pid, bootId());
   try {
@@ -47,7 +50,7 @@ export function isStopped({ state }: ProcessRow): boolean {
 function tableFromProc(): ProcessTable {
   const boot = bootId();
   const listed = new Map<number, ProcessRow | undefined>();
-  // A process may fork and end between the listing and the look at it. The next listing has its child.
+  // A process may fork and end between being listed and being read. The next listing then has its child.
   for (let listing = 0; listing < LISTINGS_MAX; listing += 1) {
     const pids = readdirSync('/proc').map(Number).filter(Number.isInteger);
     const unread = pids.filter((pid) => !listed.has(pid));
@@ -77,7 +80,7 @@ function rowFromProc(pid: number, boot: string): ProcessRow | undefined {
     // A zombie whose other threads have not ended yet still holds its files and ports.
     const threads = Number(field(20));
     if ((state === 'Z' || state === 'X') && threads <= 1) return undefined;
-    // The start is counted from boot, so the boot belongs to it.
+    // The start time counts from boot, so it needs the boot id to be unique.
     return { pid, started: `${boot}:${field(22)}`, parent: Number(field(4)), session: Number(field(6)), state };
   } catch {
     return undefined;
@@ -88,7 +91,7 @@ function bootId(): string {
   return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
 }
 
-/** 0 for a start that is not known. */
+/** The start time in ticks since boot; 0 if it is unknown. */
 function ticksOf(started: string): number {
   return Number(started.split(':')[1]) || 0;
 }
@@ -120,7 +123,10 @@ function rowsFromPs(output: string): ProcessRow[] {
   });
 }
 
-/** `ps e` appends the environment to the command. The command is cut off: a mark among its words is none. */
+/**
+ * Reads the marks from `ps e`, which appends the environment to the command. The command is removed first, so that an
+ * argument cannot pass for a mark.
+ */
 function marksFromPs(): Map<number, string | undefined> {
   const commands = commandsFromPs('axww');
   const marks = new Map<number, string | undefined>();

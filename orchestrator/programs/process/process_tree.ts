@@ -1,7 +1,7 @@
 /**
- * All processes that descend from a command, whatever their group or session. A process belongs to the tree when it was seen in it
- * before, carries the command's mark, is the child of a member, or is in a session that a member has founded. Numbers alone prove
- * nothing, since they are reused: each rule starts from a process whose start time or mark matches.
+ * Tracks all descendants of a command, in any group or session. A process is a member if it was one before, carries the
+ * command's mark, is the child of a member, or is in a session that a member created. Pids are reused, so each rule
+ * starts from a process whose start time or mark matches.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { isRunning, type ProcessIdentity } from './identity.ts';
@@ -16,18 +16,20 @@ export interface TreeRoot extends ProcessIdentity {
 /** How a tree has ended after SIGTERM. */
 export type Ending = 'in order' | 'killed';
 
-/** A signal is delivered at once; this is for a machine that is not there at the moment, or a slow disk. */
+/**
+ * The time allowed for a signal to take effect. That is normally instant, but not on a stalled machine or a slow disk.
+ */
 const SIGNAL_MS_MAX = 5000;
-/** Who is interrupted has seconds left, of which a slow shutdown gets so much. */
+/** The grace period after an interruption, when the orchestrator itself has only seconds left. */
 const INTERRUPTED_GRACE_MS = 1000;
 const POLL_MS = { min: 5, max: 200 };
-/** Stopped processes fork no more, so few rounds find all. */
+/** Stopped processes cannot fork, so a few rounds find them all. */
 const FREEZE_ROUNDS_MAX = 20;
 
 export class ProcessTree {
   readonly #roots: readonly TreeRoot[];
   readonly #readTable: () => ProcessTable;
-  /** The members at the last look. */
+  /** The members at the last scan. */
   #known: readonly ProcessIdentity[];
 
   constructor(roots: readonly TreeRoot[], readTable = readProcessTable) {
@@ -36,26 +38,30 @@ export class ProcessTree {
     this.#readTable = readTable;
   }
 
-  /** The living members, parents before their children. */
+  /** The live members, parents before their children. */
   members(table = this.#readTable()): readonly ProcessRow[] {
-    return this.#look(table, []);
+    return this.#scan(table, []);
   }
 
-  /** Call the moment that a root has ended: its number is not reused yet, so its session still holds only its own orphans. */
+  /**
+   * Call this as soon as a root has ended. Its pid is not reused yet, so its session still holds only its own orphans.
+   */
   noteOrphans(): void {
-    this.#look(
+    this.#scan(
       this.#readTable(),
       this.#roots.map(({ pid }) => pid),
     );
   }
 
-  /** SIGSTOP; resolves with the members once all stand still. Rejects, with all awake, when one does not. */
+  /**
+   * Sends SIGSTOP, and resolves with the members once all have stopped. If one does not, it resumes all and rejects.
+   */
   async pause(): Promise<readonly ProcessRow[]> {
     const started = performance.now();
-    // Only a look that begins when all stand still has every child that they have forked.
+    // Only a scan that begins after all members have stopped is sure to include all their children.
     for (let still: readonly ProcessRow[] = []; ; ) {
       const members = this.members();
-      const moving = members.filter((member) => !standsStill(member, members));
+      const moving = members.filter((member) => !isHalted(member, members));
       if (moving.length === 0 && members.every((member) => includes(still, member))) return members;
       still = members.filter((member) => !moving.includes(member));
       send(moving, 'SIGSTOP');
@@ -72,7 +78,10 @@ export class ProcessTree {
     send(this.members().toReversed(), 'SIGCONT');
   }
 
-  /** SIGKILL, after SIGSTOP for all: none forks meanwhile, and none sees another end. @returns the members that it was sent to */
+  /**
+   * Sends SIGSTOP to all members and then SIGKILL, so that none forks in between or sees another one end. Returns the
+   * members that it signalled.
+   */
   killNow(): readonly ProcessRow[] {
     const frozen: ProcessRow[] = [];
     for (let round = 0; round < FREEZE_ROUNDS_MAX; round += 1) {
@@ -100,19 +109,20 @@ export class ProcessTree {
   }
 
   /**
-   * SIGTERM for each member, and SIGKILL for all that are left after `graceMs`; resolves when all are gone.
-   * @param interruption shortens the wait to a second
+   * Sends SIGTERM to each member, and SIGKILL to those left after `graceMs`. Resolves when all are gone.
+   * @param interruption shortens the wait to one second
    */
   async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
     const started = performance.now();
     let deadline = started + graceMs;
     const told: ProcessRow[] = [];
     for (let members = this.members(); members.length > 0; members = this.members()) {
-      // A later child may be a part of its parent's shutdown. It is told only when it has no parent any more.
+      // A child that appears later may be part of its parent's shutdown, so it is signalled only once the parent is
+      // gone.
       const isDue = (member: ProcessRow) => told.length === 0 || !members.some(({ pid }) => pid === member.parent);
       const due = members.filter((member) => !includes(told, member) && isDue(member));
       send(due, 'SIGTERM');
-      // A stopped process hears nothing else.
+      // A stopped process handles SIGTERM only after SIGCONT.
       send(due.toReversed(), 'SIGCONT');
       told.push(...due);
       if (interruption?.aborted) deadline = Math.min(deadline, performance.now() + INTERRUPTED_GRACE_MS);
@@ -122,7 +132,7 @@ export class ProcessTree {
     return 'in order';
   }
 
-  #look(table: ProcessTable, ownSessions: readonly number[]): ProcessRow[] {
+  #scan(table: ProcessTable, ownSessions: readonly number[]): ProcessRow[] {
     const rows = table.rows.filter(({ pid }) => pid !== process.pid);
     const marked = this.#roots.flatMap(({ mark, started }) => (mark === undefined ? [] : table.marked(mark, started)));
     const sessions = new Set(ownSessions);
@@ -134,7 +144,7 @@ export class ProcessTree {
       for (const row of rows) {
         if (members.has(row.pid) || !belongs(row)) continue;
         members.set(row.pid, row);
-        // A root that a person has started is in the session of that person's shell.
+        // A root that the user started is in the session of the user's shell, which must not join the tree.
         const isFounded = row.session === row.pid || this.#roots.some(({ pid }) => pid === row.session);
         if (isFounded) sessions.add(row.session);
       }
@@ -153,11 +163,11 @@ export function isAlive(root: TreeRoot): boolean {
 /** Whether any of the processes that were paused runs again. */
 export function anyAwake(paused: readonly ProcessRow[]): boolean {
   const now = paused.flatMap(({ pid }) => readProcess(pid) ?? []).filter((row) => includes(paused, row));
-  return now.some((row) => !standsStill(row, now));
+  return now.some((row) => !isHalted(row, now));
 }
 
-/** A process in `vfork` waits in the kernel for its child, and stops only when that goes on. */
-function standsStill(row: ProcessRow, members: readonly ProcessRow[]): boolean {
+/** Whether a process is stopped. A parent in `vfork` counts if its child is stopped, since it waits in the kernel. */
+function isHalted(row: ProcessRow, members: readonly ProcessRow[]): boolean {
   if (isStopped(row)) return true;
   return row.state === 'D' && members.some((child) => child.parent === row.pid && isStopped(child));
 }
@@ -173,7 +183,9 @@ function depthOf(row: ProcessRow, members: ReadonlyMap<number, ProcessRow>): num
   return depth;
 }
 
-/** A process that is gone is no mistake. One of another user stays as it is, which the next look shows. */
+/**
+ * Signals the processes. It ignores those that have ended, and those of another user, which the next scan still shows.
+ */
 function send(processes: readonly ProcessRow[], signal: NodeJS.Signals): void {
   for (const { pid } of processes) {
     try {
@@ -185,12 +197,12 @@ function send(processes: readonly ProcessRow[], signal: NodeJS.Signals): void {
   }
 }
 
-/** The longer a wait has lasted, the rarer the looks. */
+/** Waits for the next poll. The interval grows with the time already waited. */
 function pollAfter(started: number): Promise<void> {
   return delay(Math.min(POLL_MS.max, POLL_MS.min + (performance.now() - started) / 10));
 }
 
-/** `process 12 is`, `processes 12, 13 are` */
+/** The subject of a message: `process 12 is`, `processes 12, 13 are`. */
 function describeProcesses(processes: readonly ProcessRow[]): string {
   const pids = processes.map(({ pid }) => pid).join(', ');
   return processes.length === 1 ? `process ${pids} is` : `processes ${pids} are`;

@@ -1,18 +1,18 @@
 /**
- * `processes.json` of a run: which processes it started, written before anything else can go wrong, so that `down --all` finds
- * them after the orchestrator itself was killed.
+ * `processes.json` lists the processes that a run has started. Each is added at once, so that `down --all` finds it
+ * even after the orchestrator was killed.
  */
 import { readFileSync } from 'node:fs';
 import { replaceFile } from '../../files/replace_file.ts';
 import { ENDED_AT_ONCE, identify, type ProcessIdentity } from './identity.ts';
 import { isAlive, type TreeRoot } from './process_tree.ts';
 
-/** Environment variables that every child carries; on Linux they find even a child that was never registered. */
+/** Every child gets these environment variables. On Linux they identify even a child that was never registered. */
 export const RUN_ID_VARIABLE = 'GAMEDAY_RUN_ID';
 export const RUN_DIRECTORY_VARIABLE = 'GAMEDAY_RUN_DIRECTORY';
 
 export interface RegisteredProcess extends TreeRoot {
-  /** `node 1`, `prometheus`, `k6`. */
+  /** For example `node 1`, `prometheus` or `k6`. */
   readonly name: string;
 }
 
@@ -35,9 +35,12 @@ export class ProcessRegistry {
     readonly file: string;
     readonly runId: string;
     readonly runDirectory: string;
-    /** Of a cluster that stays. Several commands may work on it at once, so the file has the last word. */
+    /**
+     * True for a cluster that `up` leaves running. Several commands may change it at once, so the file is
+     * authoritative.
+     */
     readonly detached?: boolean;
-    /** Of an earlier registry in the same place, still running. */
+    /** Processes of an earlier registry in the same file that are still running. */
     readonly inherited?: readonly RegisteredProcess[];
   }) {
     this.#file = options.file;
@@ -51,7 +54,7 @@ export class ProcessRegistry {
       orchestrator: self,
       processes: options.inherited ?? [],
     };
-    // Without an orchestrator there is nothing new to say before the first process.
+    // Without an orchestrator there is nothing to write until the first process is added.
     if (self !== undefined) this.#write();
   }
 
@@ -60,12 +63,12 @@ export class ProcessRegistry {
     return { [RUN_ID_VARIABLE]: this.runId, [RUN_DIRECTORY_VARIABLE]: this.runDirectory };
   }
 
-  /** Those that have not ended. */
+  /** The registered processes that have not ended. */
   get processes(): readonly RegisteredProcess[] {
     return this.#content.processes;
   }
 
-  /** The processes of that name that any command has started in a cluster that stays. Empty in a run. */
+  /** The processes of this name that any command has started in a detached cluster. Empty in a run. */
   sharedAs(name: string): readonly RegisteredProcess[] {
     return this.#isShared ? this.#latest().filter((entry) => entry.name === name) : [];
   }
@@ -77,9 +80,12 @@ export class ProcessRegistry {
     this.#write();
   }
 
-  /** Never throws: an entry that stays on a full disk names a process that is gone, and is known to be. */
+  /**
+   * Removes an entry. It never throws: if the disk is full the stale entry stays, and readers see that its process is
+   * gone.
+   */
   remove(pid: number, mark?: string): void {
-    // A node's entry may outlast its command, whose number another entry then has.
+    // A node's entry may outlast its command, and another entry may then have the same pid.
     const others = this.#latest().filter((entry) => entry.pid !== pid || entry.mark !== mark);
     this.#content = { ...this.#content, processes: others };
     try {
@@ -97,7 +103,7 @@ export class ProcessRegistry {
   }
 }
 
-/** Undefined when there is none or it is not one of ours. */
+/** Reads a registry; undefined if the file is missing or is not a registry. */
 export function readRegistry(file: string): RegistryContent | undefined {
   try {
     const content = JSON.parse(readFileSync(file, 'utf8')) as RegistryContent;

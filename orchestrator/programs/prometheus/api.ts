@@ -1,11 +1,15 @@
-/** Prometheus' HTTP API, as far as the orchestrator uses it. https://prometheus.io/docs/prometheus/latest/querying/api/ */
+/**
+ * Prometheus' HTTP API, as far as the orchestrator uses it. https://prometheus.io/docs/prometheus/latest/querying/api/
+ */
 
 import { Agent, request } from 'undici';
 import { GamedayError } from '../../model/error.ts';
 import type { Grid } from '../../model/verdict.ts';
 import { tlsMistake } from '../trust.ts';
 
-/** A bucket of a native histogram: which ends are included (0 `(]`, 1 `[)`, 2 `()`, 3 `[]`), its edges and its count. */
+/**
+ * A bucket of a native histogram: which ends are included (0 `(]`, 1 `[)`, 2 `()`, 3 `[]`), its edges and its count.
+ */
 export type HistogramBucket = readonly [inclusion: number, left: string, right: string, count: string];
 
 export interface NativeHistogram {
@@ -55,11 +59,7 @@ interface RawSeries {
 /** Most steps in one range query; Prometheus refuses more than 11,000. */
 const STEPS_MAX = 10_000;
 
-/**
- * Errors are GamedayError QUERY_FAILED, QUERY_TIMEOUT, PROMETHEUS_UNREACHABLE, TSDB_CORRUPT; of a Prometheus that is not our own also
- * PROMETHEUS_FOREIGN (something else answers), PROMETHEUS_REFUSED (401, 403), PROMETHEUS_TLS and QUERY_PARTIAL. None shows what `headers` say.
- */
-/** As `/api/v1/targets` has it. */
+/** A target of `/api/v1/targets`. */
 export interface ScrapeTarget {
   readonly labels: Readonly<Record<string, string>>;
   readonly scrapeUrl: string;
@@ -68,6 +68,11 @@ export interface ScrapeTarget {
   readonly lastError: string;
 }
 
+/**
+ * A client for one Prometheus. Its methods throw QUERY_FAILED, QUERY_TIMEOUT, PROMETHEUS_UNREACHABLE or TSDB_CORRUPT.
+ * For an external server they may also throw PROMETHEUS_FOREIGN (something else answers), PROMETHEUS_REFUSED (401,
+ * 403), PROMETHEUS_TLS or QUERY_PARTIAL. No message includes the request headers.
+ */
 export class PromApi {
   readonly #url: string;
   /** The query of the URL, which every request carries. It may hold a key, so no message shows it. */
@@ -78,7 +83,10 @@ export class PromApi {
   // An agent of our own: a proxy from the environment must not stand between two processes on loopback.
   readonly #agent = new Agent({ connections: 8 });
 
-  /** @param o `headers` of every request, such as its authorization; `whole` refuses an answer that comes with a warning, since what is missing would be taken for silence */
+  /**
+   * @param o `headers` are sent with every request, for example for authorization. `whole` refuses a response with a
+   * warning, since missing series would be mistaken for silence.
+   */
   constructor(
     url: string,
     o: {
@@ -124,7 +132,7 @@ export class PromApi {
     return data.result.map(matrixSeries);
   }
 
-  /** Range query at the moments of the grid; longer grids than one request may have are asked for in pieces. */
+  /** Range query at the times of the grid. A grid that is too long for one request is queried in pieces. */
   async queryRange(expr: string, grid: Grid): Promise<MatrixSeries[]> {
     const merged = new Map<string, MatrixSeries>();
     for (let fromMs = grid.fromMs; fromMs <= grid.toMs; fromMs += STEPS_MAX * grid.stepMs) {
@@ -167,7 +175,7 @@ export class PromApi {
     return (await this.#call<{ alerts: ActiveAlert[] }>('alerts')).alerts;
   }
 
-  /** What is scraped now, and how the last scrape of each went. */
+  /** The active targets, with the result of their last scrape. */
   async targets(): Promise<ScrapeTarget[]> {
     return (await this.#call<{ activeTargets: ScrapeTarget[] }>('targets?state=active')).activeTargets;
   }
@@ -185,7 +193,7 @@ export class PromApi {
   }
 
   #post<T>(path: string, body: Record<string, string>): Promise<T> {
-    // So that VictoriaMetrics' cache gets more hits, it answers for other times than it was asked for, and leaves out the last 30 s.
+    // Bypass VictoriaMetrics' cache, which shifts query times to get more hits and leaves out the last 30 s.
     return this.#call(path, new URLSearchParams({ ...body, ...(this.#whole ? { nocache: '1' } : {}) }));
   }
 
@@ -198,12 +206,12 @@ export class PromApi {
     if (status === 401 || status === 403) throw this.#refused(status);
     const answer = parsedAnswer<T>(text);
     if (answer === null) {
-      // A query that took too long is a 503 too, but with a body that says so.
+      // A query timeout is also a 503, but it has a JSON body.
       if (status === 503) throw this.#unavailable(status);
       throw this.#foreign(path, status, text);
     }
     if (answer.status === 'success') {
-      // What PromQL remarks on an expression is another matter.
+      // Warnings about the PromQL expression do not mean that data is missing.
       const warnings = (answer.warnings ?? []).filter((warning) => !warning.startsWith('PromQL '));
       if (answer.isPartial === true) warnings.push('isPartial');
       if (this.#whole && warnings.length > 0) throw this.#partial(warnings);
@@ -284,13 +292,13 @@ interface Answer<T> {
   readonly data: T;
   readonly errorType?: string;
   readonly error?: string;
-  /** What is wrong with the data although it is a success: a store behind it that did not answer, say. */
+  /** Problems with a successful response, such as a store behind the server that did not answer. */
   readonly warnings?: readonly string[];
-  /** The same, of VictoriaMetrics. */
+  /** VictoriaMetrics' flag for an incomplete response. */
   readonly isPartial?: boolean;
 }
 
-/** Null for anything that is not an answer in the form of Prometheus' API. */
+/** Parses a response; null if it does not have the form of Prometheus' API. */
 function parsedAnswer<T>(text: string): Answer<T> | null {
   try {
     const answer = JSON.parse(text) as Answer<T> | null;

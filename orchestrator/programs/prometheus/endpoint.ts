@@ -1,6 +1,4 @@
-/**
- * The address of the user's own Prometheus, and the credentials for it. They are kept apart, so that the address can be shown.
- */
+/** The address and the credentials of a user's Prometheus. They are kept apart, so that the address can be shown. */
 import { GamedayError } from '../../model/error.ts';
 
 export type Credentials =
@@ -8,7 +6,7 @@ export type Credentials =
   | { readonly kind: 'basic'; readonly user: string; readonly password: string };
 
 export interface Endpoint {
-  /** Without credentials and without a slash at its end. */
+  /** The URL without credentials and without a trailing slash. */
   readonly url: string;
   /** `url` without a query, which may hold a key. */
   readonly shown: string;
@@ -16,11 +14,11 @@ export interface Endpoint {
 }
 
 /**
- * Reads `http://user:password@host:9090/prefix`. Credentials of the URL go before those of the environment: `<variable>_TOKEN`, or
- * `<variable>_USER` with `<variable>_PASSWORD`. Throws USAGE; its message shows nothing of the URL, which may hold a password.
- *
- * @param flag as a person wrote it, for messages: `--prometheus`
- * @param variable the beginning of the variables' names: `GAMEDAY_PROMETHEUS`
+ * Parses `http://user:password@host:9090/prefix`. Credentials in the URL override those in the environment:
+ * `<variable>_TOKEN`, or `<variable>_USER` with `<variable>_PASSWORD`. Throws USAGE, with a message that does not quote
+ * the URL, which may hold a password.
+ * @param flag the flag's name for messages, such as `--prometheus`
+ * @param variable the prefix of the variables, such as `GAMEDAY_PROMETHEUS`
  */
 export function parseEndpoint(
   text: string,
@@ -67,7 +65,7 @@ export function urlBelow({ url, shown }: Pick<Endpoint, 'url' | 'shown'>, path: 
   return shown + path + url.slice(shown.length);
 }
 
-/** The header that shows the credentials. */
+/** The `Authorization` header for the credentials, if there are any. */
 export function authorization({ credentials }: Endpoint): Record<string, string> {
   if (credentials === null) return {};
   if (credentials.kind === 'bearer') return { authorization: `Bearer ${credentials.token}` };

@@ -1,4 +1,6 @@
-/** Turns a native histogram of a query's answer back into the one that was stored, for a recording rule that yields histograms. */
+/**
+ * Converts a native histogram from a query response back to its stored form, for recording rules that yield histograms.
+ */
 import { GamedayError } from '../../model/error.ts';
 import type { HistogramBucket, NativeHistogram } from './api.ts';
 import { parseValue } from './api.ts';
@@ -8,7 +10,10 @@ interface BucketSpan {
   readonly length: number;
 }
 
-/** Bucket i covers (base^(i−1), base^i] with base = 2^(2^−schema). Counts are absolute and may be fractions (a float histogram). */
+/**
+ * Bucket i covers (base^(i−1), base^i] with base = 2^(2^−schema). Counts are absolute and may be fractions (a float
+ * histogram).
+ */
 export interface ExponentialHistogram {
   readonly schema: number;
   readonly count: number;
@@ -21,13 +26,13 @@ export interface ExponentialHistogram {
   readonly negativeCounts: readonly number[];
 }
 
-/** The finest schema that there is: what an empty histogram gets, since merging reduces to the coarser one. */
+/** The finest schema. An empty histogram gets it, since merging reduces to the coarser schema. */
 const SCHEMA_MAX = 8;
 const SCHEMA_MIN = -4;
 /** Prometheus' default width of the zero bucket, for a histogram that shows none. */
 const ZERO_THRESHOLD = 2 ** -128;
 
-/** Throws GamedayError RESULT_UNSUPPORTED for buckets of other than exponential widths. */
+/** Converts a histogram. Throws RESULT_UNSUPPORTED if its buckets are not exponential. */
 export function exponentialHistogram(histogram: NativeHistogram): ExponentialHistogram {
   const buckets = (histogram.buckets ?? []).map(parseBucket);
   const zero = buckets.find((bucket) => bucket.zero);
@@ -48,7 +53,7 @@ export function exponentialHistogram(histogram: NativeHistogram): ExponentialHis
 }
 
 interface Bucket {
-  /** Edges by their distance from zero. */
+  /** The edge nearer to zero (`near`) and the other one (`far`), as absolute values. */
   readonly near: number;
   readonly far: number;
   readonly count: number;
@@ -84,7 +89,7 @@ function isEdge(edge: number, schema: number): boolean {
   return Math.abs(index - Math.round(index)) < 1e-3;
 }
 
-/** Buckets nearest to zero first. */
+/** Encodes buckets as spans. They must be ordered by their distance from zero. */
 function spansOf(buckets: readonly Bucket[], schema: number): BucketSpan[] {
   const spans: { offset: number; length: number }[] = [];
   let next = 0;

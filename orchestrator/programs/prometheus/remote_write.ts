@@ -3,7 +3,7 @@ import protobuf from 'protobufjs';
 import { compress } from 'snappyjs';
 import type { ExponentialHistogram } from './histogram.ts';
 
-/** What one series is given at one moment; `stale` says that it has ended. Times in epoch milliseconds. */
+/** One sample to write; `stale` marks the end of the series. Times are epoch milliseconds. */
 export type WrittenSample =
   | { readonly timeMs: number; readonly value: number }
   | { readonly timeMs: number; readonly histogram: ExponentialHistogram }
@@ -11,13 +11,14 @@ export type WrittenSample =
 
 export interface WrittenSeries {
   readonly labels: Readonly<Record<string, string>>;
-  /** In order of time. */
+  /** The samples in time order. */
   readonly samples: readonly WrittenSample[];
 }
 
 /**
- * Fields and numbers of Prometheus' prompb/types.proto. Two fields that are `double` there are `fixed64` here, which is the same on the wire: a
- * stale marker is a NaN with a certain payload, and JavaScript does not promise to keep the payload of a NaN.
+ * Fields and numbers of Prometheus' prompb/types.proto. Two fields that are `double` there are `fixed64` here, which is
+ * the same on the wire: a stale marker is a NaN with a certain payload, and JavaScript does not promise to keep the
+ * payload of a NaN.
  */
 const { WriteRequest } = protobuf.Root.fromJSON({
   nested: {
@@ -91,7 +92,7 @@ function histogramSample(sample: WrittenSample): object[] {
     const { count, zeroCount, sum, ...rest } = sample.histogram;
     return [{ ...rest, countFloat: count, zeroCountFloat: zeroCount, sum: bitsOf(sum), timestamp: sample.timeMs }];
   }
-  // A histogram's stale marker is its sum.
+  // A histogram carries the stale marker in its sum.
   if ('stale' in sample && sample.stale === 'histogram')
     return [{ countFloat: 0, zeroCountFloat: 0, sum: STALE, schema: 0, timestamp: sample.timeMs }];
   return [];

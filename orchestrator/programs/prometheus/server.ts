@@ -11,21 +11,24 @@ import { PromApi } from './api.ts';
 export interface PrometheusOptions {
   /** Path of the executable. */
   readonly binary: string;
-  /** Where the TSDB is or will be. */
+  /** The directory of the TSDB, which need not exist yet. */
   readonly directory: string;
   readonly configFile: string;
-  /** On 127.0.0.1; left out, the system chooses a free one. */
+  /** The port on 127.0.0.1; by default the system chooses a free one. */
   readonly port?: number;
   readonly logFile: string;
-  /** `run` scrapes and evaluates as its configuration says; for `judge` use a configuration without either (judgeConfiguration). */
+  /**
+   * `run` scrapes and evaluates as its configuration says; for `judge` use a configuration without either
+   * (judgeConfiguration).
+   */
   readonly mode: 'run' | 'judge';
   /** Aborting stops the process. */
   readonly signal?: AbortSignal;
   /** Default 30 s: replaying a long write-ahead log takes a while. */
   readonly readyTimeoutMs?: number;
-  /** On top of this process' own. */
+  /** Variables added to this process's environment. */
   readonly environment?: Readonly<Record<string, string>>;
-  /** Told the process id as soon as there is one. */
+  /** Called with the process id as soon as the process exists. */
   readonly onProcess?: (pid: number) => void;
 }
 
@@ -34,23 +37,31 @@ export interface Prometheus {
   readonly url: string;
   readonly pid: number;
   readonly api: PromApi;
-  /** SIGTERM, and SIGKILL after the time-out (default 10 s). Answers how it ended; calling it again is harmless. */
+  /**
+   * Sends SIGTERM, and SIGKILL after the timeout (default 10 s). Returns how it ended; calling it again is harmless.
+   */
   stop(timeoutMs?: number): Promise<'clean' | 'killed'>;
-  /** Whether the process is gone, stopped or not. */
+  /** Whether the process has ended, by `stop` or by itself. */
   hasEnded(): boolean;
 }
 
-/** For a judge: no scrapes, no rules, and samples of any age are accepted, since it writes recomputed series into the past. */
+/**
+ * The judge's configuration: no scrapes and no rules. It accepts samples of any age, since the judge writes recomputed
+ * series into the past.
+ */
 export function judgeConfiguration(): string {
   return 'global: {}\nstorage:\n  tsdb:\n    out_of_order_time_window: 3650d\n';
 }
 
-/** Both modes must look back equally far, otherwise the judge would see stale values that the run did not, or the reverse. */
+/**
+ * Both modes must look back equally far, otherwise the judge would see stale values that the run did not, or the
+ * reverse.
+ */
 const LOOKBACK = '5m';
 
 /**
- * Series of days would be made into blocks two hours long while they are judged, and a query that runs just then finds chunks gone that
- * it has begun to read ("head chunk file does not exist"). What a judge holds is held for moments: it stays as it is.
+ * Long blocks turn compaction off, which a short-lived judge does not need. Otherwise days of series would be compacted
+ * into two-hour blocks during judging, and a running query would fail with "head chunk file does not exist".
  */
 const JUDGE_FLAGS = [
   '--query.timeout=1m',
@@ -62,7 +73,7 @@ function commandLine(options: PrometheusOptions): string[] {
   return [
     `--config.file=${options.configFile}`,
     `--storage.tsdb.path=${options.directory}`,
-    // A run is judged again whenever somebody asks; nothing may expire.
+    // A run can be judged again at any time, so nothing may expire.
     '--storage.tsdb.retention.time=100y',
     `--web.listen-address=127.0.0.1:${options.port ?? 0}`,
     '--web.enable-remote-write-receiver',
@@ -70,15 +81,16 @@ function commandLine(options: PrometheusOptions): string[] {
     `--query.lookback-delta=${LOOKBACK}`,
     // Five seconds by default, which a run would wait for its first scrape.
     '--scrape.discovery-reload-interval=500ms',
-    // A minute by default; whoever sends a copy elsewhere has waited for it before.
+    // The default is a minute. A run that uses remote write has already waited for it before stopping Prometheus.
     '--storage.remote.flush-deadline=1s',
     ...(options.mode === 'judge' ? JUDGE_FLAGS : []),
   ];
 }
 
 /**
- * Starts Prometheus and waits until it serves. The process gets a session of its own, so that Ctrl-C in a terminal reaches only the
- * orchestrator, which stops it in order. Throws GamedayError PORT_IN_USE, PROMETHEUS_NOT_STARTED, TSDB_CORRUPT or ABORTED.
+ * Starts Prometheus and waits until it is ready. The process gets its own session, so that Ctrl-C in a terminal reaches
+ * only the orchestrator, which then stops it cleanly. Throws PORT_IN_USE, PROMETHEUS_NOT_STARTED, TSDB_CORRUPT or
+ * ABORTED.
  */
 export async function startPrometheus(options: PrometheusOptions): Promise<Prometheus> {
   options.signal?.throwIfAborted();
@@ -110,7 +122,7 @@ export async function startPrometheus(options: PrometheusOptions): Promise<Prome
   }
 }
 
-/** The child, from its start to its end. */
+/** Tracks the Prometheus child process from its start to its end. */
 class PrometheusProcess {
   readonly #child: ChildProcess;
   readonly #exited: Promise<void>;
@@ -199,7 +211,10 @@ class PrometheusProcess {
   }
 }
 
-/** The exporter-toolkit logs the address it really listens on, which is the only way to learn a port chosen by the system. */
+/**
+ * The exporter-toolkit logs the address it really listens on, which is the only way to learn a port chosen by the
+ * system.
+ */
 export function listeningUrl(log: string): string | null {
   const match = /msg="Listening on".*address=(\S+)/.exec(log);
   return match === null ? null : `http://${match[1]}`;

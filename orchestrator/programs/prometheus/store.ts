@@ -1,4 +1,4 @@
-/** The time series a run has stored: checked, and cloned, so that judging leaves them as they are. */
+/** Checks and clones the TSDB of a run, so that judging leaves the original unchanged. */
 
 import { constants } from 'node:fs';
 import { copyFile, link, mkdir, mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
@@ -8,8 +8,11 @@ import { GamedayError } from '../../model/error.ts';
 /** Names of TSDB blocks are ULIDs. */
 const BLOCK = /^[0-9A-HJKMNP-TV-Z]{26}$/;
 
-/** A lock and a query log belong to the process that had the store open; a shared lock would let no two judges work at once. */
-const OF_THE_PROCESS = new Set(['lock', 'queries.active']);
+/**
+ * Files that belong to the process that had the store open. Sharing the lock would keep two judges from running at
+ * once.
+ */
+const PROCESS_FILES = new Set(['lock', 'queries.active']);
 
 /** Throws TSDB_MISSING unless the directory holds a write-ahead log with something in it, or a block. */
 export async function checkStore(directory: string): Promise<void> {
@@ -30,8 +33,8 @@ export async function checkStore(directory: string): Promise<void> {
 }
 
 /**
- * A clone to judge on, beside the original. Opening a TSDB writes to it (log segments, repairs, compaction), and the judge adds series, so a second
- * judgement would otherwise see what the first one wrote. The large files of a block never change and are linked.
+ * Clones the TSDB beside the original. Opening a TSDB writes to it (log segments, repairs, compaction) and the judge
+ * adds series, which a second judgement must not see. The large files of a block never change, so they are hard-linked.
  */
 export async function cloneStore(directory: string): Promise<{ readonly path: string; remove(): Promise<void> }> {
   const path = await mkdtemp(join(dirname(directory), '.judge-'));
@@ -51,7 +54,7 @@ async function cloneTree(from: string, to: string, inBlock: boolean): Promise<vo
   for (const entry of await readdir(from, { withFileTypes: true })) {
     const source = join(from, entry.name);
     const target = join(to, entry.name);
-    if (OF_THE_PROCESS.has(entry.name)) continue;
+    if (PROCESS_FILES.has(entry.name)) continue;
     if (entry.isDirectory()) await cloneTree(source, target, inBlock || BLOCK.test(entry.name));
     else if (inBlock && isImmutable(source)) await link(source, target).catch(() => copy(source, target));
     else await copy(source, target);
@@ -62,18 +65,18 @@ function isImmutable(file: string): boolean {
   return /[/\\](?:index|chunks[/\\]\d+)$/.test(file);
 }
 
-/** Shares the blocks of the file where the file system can. */
+/** Copies a file, with copy-on-write if the file system supports it. */
 async function copy(source: string, target: string): Promise<void> {
   await copyFile(source, target, constants.COPYFILE_FICLONE);
 }
 
-/** On network drives Prometheus warns of what might happen; a quicker start that it had to do without loses nothing. */
+/** Matches harmless warnings: about network drives, and about a missing snapshot that only speeds up the start. */
 const HARMLESS = /filesystem is not supported|safe to delete|fast startup|chunk snapshot/i;
 const DAMAGE = /attempting repair|corrupt|skipping|failed to (?:open|read|load)|loading on-disk chunks failed/i;
 
 /**
- * Prometheus repairs a damaged store by dropping what it cannot read, and goes on. A verdict on what is left would be worth nothing, so its
- * log is searched for it. Throws TSDB_CORRUPT.
+ * Throws TSDB_CORRUPT if Prometheus' log shows a repair. Prometheus drops what it cannot read and continues, and a
+ * verdict on the remaining data would be worthless.
  */
 export async function checkUndamaged(logFile: string, directory: string): Promise<void> {
   const log = await readFile(logFile, 'utf8');

@@ -1,4 +1,4 @@
-/** Opens what a run has stored, for reading, without changing it. */
+/** Opens the stored series of a run for reading, without changing them. */
 import { rename, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { RUN_FILES } from '../../model/record.ts';
@@ -10,7 +10,9 @@ export interface StoredOptions {
   /** Path of the Prometheus executable. */
   readonly binary: string;
   readonly runDirectory: string;
-  /** Its log ends up as `logs/<name>.log` of the run; after a failure it keeps the name that the message shows. */
+  /**
+   * The name of the log, which ends up as `logs/<name>.log`. After a failure it keeps the name that the message shows.
+   */
   readonly name: string;
   readonly signal?: AbortSignal;
   readonly environment?: Readonly<Record<string, string>>;
@@ -20,20 +22,20 @@ export interface StoredOptions {
 export interface StoredSeries {
   readonly url: string;
   readonly api: PromApi;
-  /** Ends Prometheus and removes the clone; nothing is lost, since the clone is thrown away. */
+  /** Stops Prometheus at once and removes the clone. */
   stop(): Promise<void>;
 }
 
 /**
- * Starts a Prometheus on a clone of the run's series, which neither scrapes nor evaluates rules. Throws GamedayError when the series
- * are missing or damaged, or Prometheus does not start; then neither process nor clone is left.
+ * Starts a Prometheus that neither scrapes nor evaluates rules on a clone of the run's series. Throws TSDB_MISSING,
+ * TSDB_CORRUPT or an error of `startPrometheus`, and then leaves neither process nor clone behind.
  */
 export async function openStoredSeries(options: StoredOptions): Promise<StoredSeries> {
   const { runDirectory, name, binary, signal, environment, onProcess } = options;
   const stored = join(runDirectory, RUN_FILES.tsdb);
   await checkStore(stored);
   const clone = await cloneStore(stored);
-  // Of its own while it runs: two judges at once must not read each other's address in one log.
+  // The log has a unique name while Prometheus runs, so that concurrent judges do not read each other's address.
   const logFile = join(runDirectory, RUN_FILES.logs, `${name}${basename(clone.path)}.log`);
   try {
     const configFile = join(clone.path, 'prometheus.yml');
@@ -66,7 +68,10 @@ export async function openStoredSeries(options: StoredOptions): Promise<StoredSe
   }
 }
 
-/** Runs `work` on the run's stored series; whatever happens, process and clone are gone afterwards. Throws as `openStoredSeries`. */
+/**
+ * Runs `work` on the run's stored series, and always removes the process and the clone afterwards. Throws like
+ * `openStoredSeries`.
+ */
 export async function withStoredSeries<T>(options: StoredOptions, work: (api: PromApi) => Promise<T>): Promise<T> {
   const series = await openStoredSeries(options);
   try {

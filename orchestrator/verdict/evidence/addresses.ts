@@ -1,12 +1,15 @@
-/** Whether an address that the load used is one of a node. */
+/** Matches the addresses that the load used to the nodes. */
 import { groupBy } from '../../../kit/group_by.ts';
 import type { RunRecord } from '../../model/record.ts';
 
 const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'http:': '80', 'ws:': '80', 'https:': '443', 'wss:': '443' };
-/** All are this machine, to a client. */
+/** Host names that a client resolves to this machine. */
 const LOOPBACK = /^(localhost\.?|.+\.localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\]|\[::ffff:7f00:1\])$/;
 
-/** `localhost:8080`, the same for every spelling of an address. One of gRPC has no scheme, or that of a resolver, and 443 by default. */
+/**
+ * Normalises an address to a form such as `localhost:8080`. A gRPC address has no scheme or a resolver's scheme, and
+ * its default port is 443.
+ */
 function canonical(address: string): string {
   const withScheme = /^(https?|wss?):\/\//i.test(address) ? address : `https://${address.replace(/^\w+:\/{2,3}/, '')}`;
   const url = URL.parse(withScheme);
@@ -14,7 +17,7 @@ function canonical(address: string): string {
   return `${LOOPBACK.test(url.hostname) ? 'localhost' : url.hostname}:${url.port || DEFAULT_PORTS[url.protocol]}`;
 }
 
-/** @returns a function from an address to what it is of: `node 1`, an entry of `load.via`, or undefined */
+/** Returns a function that names the owner of an address: `node 1`, an entry of `load.via`, or undefined. */
 export function nodeFinder({ nodes, scenario }: RunRecord): (address: string) => string | undefined {
   const known = new Map((scenario.load.via ?? []).map((url) => [canonical(url), canonical(url)]));
   const listeners = nodes.flatMap(({ index, url, ports }) => {
@@ -22,7 +25,7 @@ export function nodeFinder({ nodes, scenario }: RunRecord): (address: string) =>
     const addresses = new Set([canonical(url), ...Object.values(ports).map((port) => `${host}:${port}`)]);
     return [...addresses].map((address) => ({ address, index }));
   });
-  // Nodes behind one proxy differ only by their paths, which are not counted.
+  // Nodes behind one proxy differ only by path, and requests are not counted by path.
   for (const [address, some] of groupBy(listeners, (listener) => listener.address))
     known.set(address, some.length === 1 ? `node ${some[0]!.index}` : `the nodes at ${address}`);
   return (address) => known.get(canonical(address));

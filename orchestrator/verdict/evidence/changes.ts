@@ -1,4 +1,7 @@
-/** Whatever Gameday changed or left out, it says. A change that spoils the meaning of an alert that was asked for is no pass. */
+/**
+ * Lists everything that Gameday changed or left out. A change that affects the meaning of a judged alert makes the run
+ * inconclusive.
+ */
 import type { Finding } from '../../model/evidence.ts';
 import { injectionName } from '../../model/record.ts';
 import { ADDRESS_TAG } from '../../model/traffic.ts';

@@ -1,4 +1,4 @@
-/** What failed while no fault was in force, and was judged by nothing: no objective, no alert, no threshold that selects it. */
+/** Finds failures outside faults that no objective, alert or threshold judges. */
 import { counted } from '../../../kit/counted.ts';
 import { groupBy } from '../../../kit/group_by.ts';
 import type { Finding } from '../../model/evidence.ts';
@@ -20,12 +20,18 @@ import {
 } from './inputs.ts';
 import { answersOf, NOUNS, served, sum } from './requests.ts';
 
-/** Without the objective `availability`, errors and failed checks may have this share. A few never count. */
+/**
+ * The share of errors and failed checks that is tolerated without the objective `availability`. Up to `FAILED_FEW`
+ * failures are always tolerated.
+ */
 const FAILED_MAX = 0.05;
 const FAILED_FEW = 2;
-/** A script with checks may provoke 404 or 401 on purpose, and a scenario may want an alert to fire under its load. Then half has to succeed. */
+/**
+ * The share of failures that is tolerated when they may be intended: a script with checks may provoke 404 or 401, and a
+ * scenario may want its load to make an alert fire.
+ */
 const INTENDED_MAX = 0.5;
-/** An exception now and then is a failed operation; more than this share of them hides what failed. */
+/** The share of iterations that may throw. A rare exception is a failed operation; more of them hide what failed. */
 const THROWN_MAX = 0.01;
 
 /** The share of the iterations that ended while a fault was in force. */
@@ -33,7 +39,10 @@ export function disturbedShare({ traffic: { iterations } }: Load): number {
   return iterations.all === 0 ? 0 : 1 - iterations.calm / iterations.all;
 }
 
-/** k6 has only totals of these, so faults excuse as many as ended during them. */
+/**
+ * Whether the failures exceed the share `most`. k6 reports only totals, so as many failures are excused as the share of
+ * iterations that ended during faults.
+ */
 function isTooMany(failed: number, of: number, load: Load, most: number): boolean {
   const share = disturbedShare(load);
   return failed - share * of > (1 - share) * of * most;
@@ -42,7 +51,7 @@ function isTooMany(failed: number, of: number, load: Load, most: number): boolea
 export function exceptionFindings(load: Load): Finding[] {
   const { summary, thrown, exception } = load;
   const iterations = totalOf(summary, 'iterations');
-  // The library meets faults without an exception. A plain script throws where it cannot connect or parse an answer.
+  // The library does not throw during faults. A plain script throws when it cannot connect or parse a response.
   const isHiding = usesLibrary(summary)
     ? thrown > iterations * THROWN_MAX
     : isTooMany(thrown, iterations, load, THROWN_MAX);
@@ -62,7 +71,7 @@ export function failureFindings(input: EvidenceInput, load: Load): Finding[] {
   if (isDrill(record)) return [];
   const { availability } = record.scenario.objectives;
   const budget = availability === undefined ? FAILED_MAX : 1 - availability.value;
-  const most = expectsTrouble(record) ? INTENDED_MAX : budget;
+  const most = expectsFiringUnderLoad(record) ? INTENDED_MAX : budget;
   const checks = isRead(input, /\bk6_checks_/) ? [] : failedChecks(load, most);
   // The objective judges requests and operations, unless an alert of the system compares something else with it.
   const isOwnJudge = ({ isOwn, name }: AlertFacts) => isOwn && wasJudged(input, name);
@@ -83,11 +92,11 @@ export function failureFindings(input: EvidenceInput, load: Load): Finding[] {
   return [...(failed.length > 0 ? failed : deadAfterFaults(rows)), ...checks];
 }
 
-function expectsTrouble({ scenario }: RunRecord): boolean {
+function expectsFiringUnderLoad({ scenario }: RunRecord): boolean {
   return scenario.criteria.some(({ expect, during }) => expect === 'firing' && during === undefined);
 }
 
-/** Whether one of the system's own alerts has such a selector and was judged, or the scenario has said that it need not. */
+/** Whether one of the system's own alerts reads a matching selector and was either judged or marked `not_judged`. */
 function isRead(input: EvidenceInput, selector: RegExp): boolean {
   const readers = input.alerts.filter(({ isOwn, selectors }) => isOwn && selectors.some((text) => selector.test(text)));
   return readers.some(({ name }) => wasJudged(input, name) || isWaived(input, name));
@@ -104,10 +113,10 @@ function failedOperations(load: Load, most: number, next: string): Finding[] {
 function failedRequests(all: readonly Requests[], { summary, traffic }: Load, most: number, next: string): Finding[] {
   const rejectedMax = checksOfLoad(summary).length > 0 ? INTENDED_MAX : most;
   const selected = (rows: readonly Requests[]) => sum(rows.filter(({ hasThreshold }) => hasThreshold));
-  // A threshold that selects mostly requests of setup() says little of the load.
+  // A threshold that selects mostly requests of setup() says little about the load.
   const isDiluted = selected(traffic.outsideLoad) > selected(all);
   return [...groupBy(all, ({ protocol }) => protocol)].flatMap(([protocol, ofProtocol]) => {
-    // That none was served is said elsewhere.
+    // requests.ts reports a protocol of which no request was served.
     if (served(ofProtocol).length === 0) return [];
     const rows = ofProtocol.filter(({ hasThreshold }) => isDiluted || !hasThreshold);
     const steps = protocol === 'HTTP' ? `${next}, or give the script a threshold on \`http_req_failed\`` : next;
@@ -130,7 +139,10 @@ function failedRequests(all: readonly Requests[], { summary, traffic }: Load, mo
   });
 }
 
-/** The seconds after a recovery are excused, and may be all that is left of the load. A node has to have served something in them. */
+/**
+ * Finds nodes that served nothing after the last fault. Failures in the seconds after a recovery are excused, and those
+ * seconds may be all that is left of the load.
+ */
 function deadAfterFaults(all: readonly Requests[]): Finding[] {
   const rows = all.filter(({ hasThreshold }) => !hasThreshold);
   return [...groupBy(rows, ({ address }) => address)]
@@ -142,7 +154,7 @@ function deadAfterFaults(all: readonly Requests[]): Finding[] {
     );
 }
 
-/** Each check for itself: one that always fails must not hide among others that pass. */
+/** Judges each check separately, so that one that always fails cannot hide among others that pass. */
 function failedChecks(load: Load, most: number): Finding[] {
   const { summary } = load;
   const limited = new Set(summary.thresholds.filter(canFail).map(({ metric }) => metric));
@@ -163,7 +175,10 @@ function failedChecks(load: Load, most: number): Finding[] {
     );
 }
 
-/** Without those of setup() and teardown(); all as one without a name where k6 does not tell them apart. */
+/**
+ * The checks of the load, without those of setup() and teardown(). If the summary does not list them, they are merged
+ * into one check without a name.
+ */
 export function checksOfLoad(summary: LoadSummary): LoadCheck[] {
   const { checks = [] } = summary;
   if (checks.length > 0) return checks.filter(({ path }) => !/^::(setup|teardown)::/.test(path));

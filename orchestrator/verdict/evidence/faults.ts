@@ -1,4 +1,7 @@
-/** Each fault had its effect, while it lasted. Whoever injects a fault verifies it, and notes what was seen in the fault's record. */
+/**
+ * Evidence that each fault had its effect while it lasted. The code that injects a fault verifies the effect and stores
+ * it in the fault's record.
+ */
 import type { Finding } from '../../model/evidence.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import type { FaultPlan } from '../../model/scenario.ts';

@@ -5,17 +5,17 @@ import { judgedFindings } from './judged.ts';
 
 const reasons = (given: Given) => objections(judgedFindings(inputOf(given)));
 const last = (given: Given) => judgedFindings(inputOf(given)).at(-1);
-const powerless = { result: 'inconclusive', couldFire: false, reason: 'too short' } as const;
+const unableToFire = { result: 'inconclusive', couldFire: false, reason: 'too short' } as const;
 const shared = { alert: 'TargetMissing', isOwn: false };
 
 test('a written criterion that could not be judged is missing, with `outside: faults` too', () => {
-  const written = { alert: 'B', ...powerless, byDefault: undefined, outside: 'faults' } as const;
+  const written = { alert: 'B', ...unableToFire, byDefault: undefined, outside: 'faults' } as const;
   expect(reasons({ alerts: [{ alert: 'A' }, written] })).toEqual(['B: too short']);
   expect(reasons({ alerts: [{ alert: 'A' }, { ...written, byDefault: true }] })).toEqual([]);
 });
 
 test("one of the system's own alerts has to be judged, where it has any", () => {
-  expect(reasons({ alerts: [shared, { alert: 'A', ...powerless }] })).toEqual([
+  expect(reasons({ alerts: [shared, { alert: 'A', ...unableToFire }] })).toEqual([
     expect.stringMatching(/^none of the system's own alerts could be judged \(A\): make the run longer/),
   ]);
   expect(reasons({ alerts: [shared] })).toEqual([]);
@@ -33,7 +33,7 @@ describe('objectives', () => {
     const scenario = stating('lag', 'seconds', 1);
     const reader = { alert: 'Lag', selectors: ['gameday_objective_lag_seconds'] };
     expect(last({ scenario, alerts: [reader] })).toEqual({ result: 'pass', text: 'lag, by Lag' });
-    const alerts = [{ alert: 'A' }, { ...reader, ...powerless }];
+    const alerts = [{ alert: 'A' }, { ...reader, ...unableToFire }];
     expect(reasons({ scenario, alerts })).toEqual([expect.stringMatching(/"lag" was not judged: Lag: too short/)]);
     expect(reasons({ scenario: { ...scenario, notJudged: [{ alert: 'Lag' }] }, alerts })).toEqual([]);
     expect(reasons({ scenario })).toEqual([expect.stringMatching(/no alert compares with it/)]);

@@ -1,4 +1,7 @@
-/** What the user wrote was judged: the criteria, the system's own alerts and the objectives, over a run that was watched to its end. */
+/**
+ * Evidence that the run was monitored to its end, and that the criteria, the system's own alerts and the objectives
+ * were judged.
+ */
 import { counted } from '../../../kit/counted.ts';
 import { listText } from '../../../kit/list_text.ts';
 import type { Finding } from '../../model/evidence.ts';
@@ -24,7 +27,10 @@ export function judgedFindings(input: EvidenceInput): Finding[] {
   ];
 }
 
-/** Such a rule says that nobody saw the system, not that it did wrong. A scenario that names it asks for more. */
+/**
+ * Whether the alert reports a gap in the test's own monitoring (annotation `watches`) rather than a failure of the
+ * system. If the scenario names it, it is judged like any other alert.
+ */
 export function watchesTest({ byDefault, annotations }: CriterionResult): boolean {
   return byDefault === true && annotations.watches !== undefined;
 }

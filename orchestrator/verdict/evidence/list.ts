@@ -13,7 +13,7 @@ const EVIDENCE: Readonly<Record<EvidenceKind, (input: EvidenceInput) => Finding[
   changes: changeFindings,
 };
 
-/** A kind that has nothing to show is missing. */
+/** Collects the evidence of every kind. A kind without findings counts as missing. */
 export function gatherEvidence(input: EvidenceInput): Evidence[] {
   return (Object.keys(EVIDENCE) as EvidenceKind[]).map((kind) => {
     const found = EVIDENCE[kind](input);

@@ -1,6 +1,6 @@
 /**
- * The load reached these nodes and was served. Rules are silent when a system gets no requests or serves none, and such silence proves
- * nothing.
+ * Evidence that the load reached the nodes and was served. Rules are silent when a system gets no requests or serves
+ * none, and such silence proves nothing.
  */
 
 import { counted } from '../../../kit/counted.ts';
@@ -12,16 +12,16 @@ import type { LoadPlan } from '../../model/scenario.ts';
 import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
 import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
 import { intersect, lengthOf } from '../spans.ts';
-import { unseenThresholds } from '../thresholds.ts';
+import { thresholdsWithoutSamples } from '../thresholds.ts';
 import { checksOfLoad, exceptionFindings, failureFindings, loopFindings } from './failures.ts';
 import { type EvidenceInput, isDrill, type Load, missing, shown } from './inputs.ts';
 import { peakFindings } from './peak.ts';
 import { addressFindings, placesText, requestFindings, unpushed } from './requests.ts';
 import { streamFindings } from './streams.ts';
 
-/** The load may differ from the plan by this share: the ends of ramps, and the last operations. */
+/** The share by which the load may differ from the plan, to allow for the ends of ramps and the last operations. */
 const DIFFERENCE_MAX = 0.2;
-/** It may seem so much shorter than it was, and by this share: k6 is asked whether it has begun. */
+/** The load may appear shorter than planned by this time plus this share, because its start is found by polling k6. */
 const SHORTER_MS_MAX = 1000;
 const SHORTER_MAX = 0.1;
 
@@ -35,7 +35,7 @@ export function loadFindings(input: EvidenceInput): Finding[] {
     ...exceptionFindings(load),
     ...loopFindings(load),
     ...failureFindings(input, load),
-    ...unseenThresholds(load.summary).map((threshold) =>
+    ...thresholdsWithoutSamples(load.summary).map((threshold) =>
       missing(
         `k6 had nothing to compare with the threshold ${threshold}: correct its tags, or let the script add to the metric`,
       ),
@@ -53,7 +53,10 @@ function whyUnknown(record: RunRecord): string {
   return 'k6 left no summary, so what the load was is not known';
 }
 
-/** The library takes its addresses from the run, but a client of the user's may not use them. */
+/**
+ * Findings for a script that uses Gameday's k6 library. Addresses are checked too: the library takes them from the run,
+ * but a user's client may ignore them.
+ */
 function operationFindings(record: RunRecord, { summary, traffic }: Load): Finding[] {
   const { all, failed } = operationsOf(summary);
   const astray = addressFindings(record, traffic);
@@ -70,14 +73,18 @@ function plainFindings(record: RunRecord, load: Load): Finding[] {
   const checks = checksOfLoad(load.summary);
   const passed = checks.reduce((total, { passes }) => total + passes, 0);
   const made = checks.reduce((total, { fails }) => total + fails, passed);
-  const ofChecks = made === 0 ? [] : [shown(`${passed.toLocaleString('en')} of ${counted(made, 'check')} passed`)];
-  if (load.traffic.requests.length > 0) return [...requestFindings(record, load), ...streamFindings(load), ...ofChecks];
+  const checkFindings = made === 0 ? [] : [shown(`${passed.toLocaleString('en')} of ${counted(made, 'check')} passed`)];
+  if (load.traffic.requests.length > 0)
+    return [...requestFindings(record, load), ...streamFindings(load), ...checkFindings];
   const lost = unpushed(load);
-  return lost.length > 0 ? lost : [ofAnotherProtocol(record, load, passed), ...ofChecks];
+  return lost.length > 0 ? lost : [otherProtocolFinding(record, load, passed), ...checkFindings];
 }
 
-/** k6 counts no requests of protocols such as that of Redis. Its connections and the script's checks are all there is. */
-function ofAnotherProtocol(record: RunRecord, { summary }: Load, checksPassed: number): Finding {
+/**
+ * The finding for a protocol whose requests k6 does not count, such as that of Redis. The only evidence is k6's
+ * connections and the script's checks.
+ */
+function otherProtocolFinding(record: RunRecord, { summary }: Load, checksPassed: number): Finding {
   const nodes = (record.load!.connectedNodes ?? []).map((index) => `node ${index}`);
   const iterations = counted(totalOf(summary, 'iterations'), 'iteration');
   const none = `the ${iterations} made no HTTP request, gRPC call or WebSocket connection`;
@@ -86,7 +93,7 @@ function ofAnotherProtocol(record: RunRecord, { summary }: Load, checksPassed: n
   return shown(`${iterations} in a protocol that k6 does not count, connected to ${listText(nodes)}`);
 }
 
-/** The part of the load's time in which faults were in force: they explain what is not started then. */
+/** The share of the load's duration in which faults were in force. Faults excuse iterations dropped in that time. */
 function disturbedTime(record: RunRecord): number {
   const { from, to = from } = record.load!;
   const disturbed = intersect([{ from, to }], faultWindows(record, to)).reduce((sum, span) => sum + lengthOf(span), 0);
@@ -107,18 +114,15 @@ function difference({ summary }: Load, record: RunRecord): string[] {
     texts.push(`the load had ${begun} iterations, and the scenario plans ${planned}`);
   else if (to - from < wantedMs * (1 - SHORTER_MAX) - SHORTER_MS_MAX)
     texts.push(`the load lasted ${formatDuration(to - from)}, and the scenario plans ${formatDuration(wantedMs)}`);
-  const why =
-    exitCode === EXIT_CODE_THRESHOLDS && begun <= planned
-      ? 'a threshold with `abortOnFail` ended it early'
-      : dropped > explained
-        ? `k6 did not start ${dropped}, since all its clients were waiting for answers`
-        : begun === 0
-          ? 'k6 cut all of them off at the end, so let them end within the duration and `gracefulStop`'
-          : "take the script's options from `loadOptions`, or write its own ones into the scenario";
+  let why = "take the script's options from `loadOptions`, or write its own ones into the scenario";
+  if (exitCode === EXIT_CODE_THRESHOLDS && begun <= planned) why = 'a threshold with `abortOnFail` ended it early';
+  else if (dropped > explained) why = `k6 did not start ${dropped}, since all its clients were waiting for answers`;
+  else if (begun === 0)
+    why = 'k6 cut all of them off at the end, so let them end within the duration and `gracefulStop`';
   return texts.map((text) => `${text}: ${why}`);
 }
 
-/** With a number of operations, the last one begins before the time is over. */
+/** The shortest valid duration of the load. With a fixed number of operations, the last one starts before the end. */
 function shortestMs({ durationMs, closed }: LoadPlan): number {
   return closed === undefined ? durationMs : durationMs * (1 - 1 / closed.count);
 }

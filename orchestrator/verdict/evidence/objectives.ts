@@ -1,4 +1,7 @@
-/** Each stated objective is judged: by an alert that compares with it or, where none could, by what k6 and the orchestrator counted. */
+/**
+ * Evidence that each objective was judged: by an alert that compares with it or, failing that, by the counts of k6 and
+ * the orchestrator.
+ */
 import { counted } from '../../../kit/counted.ts';
 import { listText } from '../../../kit/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
@@ -21,7 +24,7 @@ export function objectiveFindings(input: EvidenceInput): Finding[] {
     const names = readersOf(input, name).map((alert) => alert.name);
     const judges = names.filter((alert) => wasJudged(input, alert));
     if (judges.length > 0) return shown(`${name}, by ${listText(judges)}`);
-    // It may have fired, and its own reason says why that is not known.
+    // The alert may have fired, and its own reason already says why that is unknown.
     if (input.results.some(({ alert, couldFire }) => names.includes(alert) && couldFire !== false)) return [];
     const waived = names.filter((alert) => isWaived(input, alert));
     if (waived.length > 0) return shown(`${name} is left out: the scenario says \`not_judged\` of ${listText(waived)}`);
@@ -36,7 +39,7 @@ function why(readers: readonly string[], { results }: EvidenceInput): string {
   return `${asked.alert}: ${asked.reason}; mend that, or remove the objective`;
 }
 
-/** Undefined where there is nothing to count. */
+/** Judges an objective directly from counts and times; undefined if there are none. */
 function byCounts(name: string, { value }: Objective, input: EvidenceInput): Finding | undefined {
   if (name === 'recovery') return recovery(value * 1000, input);
   if (input.load === null) return undefined;
@@ -44,7 +47,7 @@ function byCounts(name: string, { value }: Objective, input: EvidenceInput): Fin
   return LATENCY_OBJECTIVE.test(name) ? latency(name, value, input, input.load) : undefined;
 }
 
-/** A miss that has another cause than the system says nothing against it. */
+/** The finding for a missed objective: a failure, or inconclusive if something other than the system caused it. */
 function missed(text: string, cause: string | null | undefined): Finding {
   return cause ? missing(`${text}; but ${cause}`) : { result: 'fail', text };
 }
@@ -63,7 +66,7 @@ function recovery(limitMs: number, { record }: EvidenceInput): Finding | undefin
   return missed(`${took}, and the objective is ${formatDuration(limitMs)}`, undefined);
 }
 
-/** Over the whole load, faults included. */
+/** Judges `availability` over the whole load, faults included. */
 function availability(wanted: number, input: EvidenceInput, load: Load): Finding | undefined {
   const { record, machine } = input;
   const hasLibrary = usesLibrary(load.summary);
@@ -102,7 +105,7 @@ function requestsOf({ record }: EvidenceInput, { summary, traffic, thrown }: Loa
   const rows = answersOf(record, traffic);
   if (rows.length === 0) return { all: 0, failed: 0 };
   const failed = sum(rows) - sum(served(rows));
-  // The summary is exact. Its rate counts failures, so its passes are failed requests.
+  // The summary is exact, unlike the pushed series. The "passes" of `http_req_failed` are the failed requests.
   const http = [...traffic.requests.filter(({ protocol }) => protocol === 'HTTP'), ...traffic.outsideLoad];
   const unpushed = Math.max(0, totalOf(summary, 'http_req_failed', 'passes') - (sum(http) - sum(served(http))));
   // A gRPC client that cannot connect throws, and k6 counts no call.

@@ -1,4 +1,4 @@
-/** A load with `of_peak` went as far beyond the measured peak as the scenario says. */
+/** Evidence that a load with `of_peak` reached the multiple of the measured peak that the scenario asks for. */
 import { counted } from '../../../kit/counted.ts';
 import type { Finding } from '../../model/evidence.ts';
 import { fastestPeak, speedRatio } from '../../model/peak.ts';
@@ -7,11 +7,14 @@ import { percent } from '../../model/scenario.ts';
 import { totalOf } from '../load_seen.ts';
 import { type Load, missing, shown } from './inputs.ts';
 
-/** Of the operations that are planned. */
+/** The share of the planned operations that k6 must start. */
 const STARTED_MIN = 0.95;
-/** Of the multiple of the peak that the scenario asks for. */
+/** The share of the requested multiple of the peak that the load must reach. */
 const REACHED_MIN = 0.9;
-/** Of the machine's speed when the peak was measured. On a slower one that peak says too little. */
+/**
+ * The machine's lowest speed during the load, relative to its speed when the peak was measured. Below it the measured
+ * peak no longer applies.
+ */
 const SPEED_MIN = 0.6;
 
 export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: Load): Finding[] {
@@ -22,7 +25,8 @@ export function peakFindings({ scenario, peak, load }: RunRecord, { summary }: L
       missing('no peak was measured, so the load had its `rate` as written: `of_peak` needs real processes and k6'),
     ];
   const offered = ofPeak * fastestPeak(peak);
-  const [started, planned = 0] = [totalOf(summary, 'iterations'), load!.planned];
+  const started = totalOf(summary, 'iterations');
+  const planned = load!.planned ?? 0;
   const advice = hasOwnCore ? 'it needs a faster machine' : 'give it a core of its own with `own_core`';
   if (started < STARTED_MIN * planned)
     return [

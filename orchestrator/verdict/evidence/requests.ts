@@ -1,4 +1,4 @@
-/** Where the requests of the load went, and whether the nodes served them. */
+/** Checks where the requests of the load went, and whether the nodes served them. */
 import { counted } from '../../../kit/counted.ts';
 import { groupBy } from '../../../kit/group_by.ts';
 import { listText } from '../../../kit/list_text.ts';
@@ -15,9 +15,15 @@ export const NOUNS: Readonly<Record<Protocol, string>> = {
   WebSocket: 'WebSocket connection',
 };
 
-/** A script may ask another server once for each request to a node, as for a token. The rest allows for iterations that were cut short. */
+/**
+ * The most requests to other servers for each request to a node. A script may make one, for example to get a token; the
+ * rest allows for iterations that were cut short.
+ */
 const ELSEWHERE_MAX = 1.2;
-/** Prometheus may lack this share of k6's requests, and a few more: k6 skips a sample that has the millisecond of the last one. */
+/**
+ * Prometheus may lack this share of k6's requests, plus `UNPUSHED_FEW`: k6 skips a sample that falls into the same
+ * millisecond as the previous one.
+ */
 const UNPUSHED_MAX = 0.05;
 const UNPUSHED_FEW = 10;
 const PLACES_SHOWN = 4;
@@ -25,7 +31,7 @@ const PLACES_SHOWN = 4;
 const USE_TARGETS =
   'let the script use the addresses in `JSON.parse(__ENV.GAMEDAY_LOAD).targets`, or list a proxy in front of the nodes in `load.via`';
 
-/** k6 follows so many redirects of one request. */
+/** The number of redirects that k6 follows for one request. */
 const REDIRECTS_MAX = 10;
 
 export function sum<Field extends string = 'all'>(
@@ -35,7 +41,7 @@ export function sum<Field extends string = 'all'>(
   return rows.reduce((total, row) => total + row[field], 0);
 }
 
-/** A redirect that is left among the answers is the answer that the script wanted. */
+/** The served requests. A redirect that `answersOf` has kept is the response that the script wanted, so it counts. */
 export function served(rows: readonly Requests[]): Requests[] {
   return rows.filter(({ outcome }) => outcome === 'served' || outcome === 'redirect');
 }
@@ -46,8 +52,8 @@ function atNodes(record: RunRecord, { requests }: Traffic): Requests[] {
 }
 
 /**
- * The answers for which the nodes are responsible. k6 counts a redirect that it follows as a request of its own. Then only what it leads to
- * is an answer, and a failure there is the nodes' failure, on whatever server.
+ * The responses for which the nodes are responsible. k6 counts a redirect that it follows as a separate request. In
+ * that case only the final response counts, and its failure counts against the nodes, whichever server sent it.
  */
 export function answersOf(record: RunRecord, traffic: Traffic): Requests[] {
   const own = new Set(atNodes(record, traffic));
@@ -58,7 +64,7 @@ export function answersOf(record: RunRecord, traffic: Traffic): Requests[] {
   return final.filter((row) => own.has(row) || (row.protocol === 'HTTP' && row.outcome !== 'served'));
 }
 
-/** `node 0 (600) and node 1 (598)` */
+/** Formats counts by destination: `node 0 (600) and node 1 (598)`. */
 export function placesText(counts: Iterable<readonly [place: string, count: number]>): string {
   const sorted = [...counts]
     .filter(([, count]) => count > 0)
@@ -73,7 +79,7 @@ function placesOf(rows: readonly Requests[], nameOf = (address: string): string 
   return placesText([...byPlace].map(([place, some]) => [place, sum(some)] as const));
 }
 
-/** What is wrong with the addresses of the requests; those without a recorded address are left to the caller. */
+/** Findings about requests that went to no node. Requests without a recorded address are left to the caller. */
 export function addressFindings(record: RunRecord, traffic: Traffic): Finding[] {
   const known = traffic.requests.filter(({ address }) => address !== undefined);
   const own = new Set(atNodes(record, traffic));
@@ -92,7 +98,7 @@ export function addressFindings(record: RunRecord, traffic: Traffic): Finding[] 
   );
 }
 
-/** Of a script without Gameday's library: one finding for each protocol, and what is missing. */
+/** Findings for a script without Gameday's library: one for each protocol, plus any missing evidence. */
 export function requestFindings(record: RunRecord, load: Load): Finding[] {
   const { traffic } = load;
   const unknown = traffic.requests.filter(({ address, outcome }) => address === undefined || outcome === 'unknown');
@@ -126,16 +132,15 @@ function protocolFinding(
   const parts = Object.entries({ served: count, redirected, rejected: having('rejected'), failed: having('error') });
   const outcomes = parts.flatMap(([word, some]) => (some > 0 ? `${some.toLocaleString('en')} ${word}` : [])).join(', ');
   if (count > 0) return shown(`${what}: ${outcomes}`);
-  const next =
-    redirected > 0 && having('error') + having('rejected') === 0
-      ? 'if the redirect is the answer, set `maxRedirects: 0`'
-      : protocol === 'HTTP' && having('error') === 0
-        ? 'if their status is meant, say so with `http.expectedStatuses`'
-        : "see the nodes' logs, and k6's";
+  let next = "see the nodes' logs, and k6's";
+  if (redirected > 0 && having('error') + having('rejected') === 0)
+    next = 'if the redirect is the answer, set `maxRedirects: 0`';
+  else if (protocol === 'HTTP' && having('error') === 0)
+    next = 'if their status is meant, say so with `http.expectedStatuses`';
   return missing(`none of the ${what} succeeded (${outcomes}): ${next}`);
 }
 
-/** k6 does not repeat a push that failed. */
+/** Reports HTTP requests that are missing from Prometheus. k6 does not retry a failed push. */
 export function unpushed({ summary, traffic }: Load): Finding[] {
   const made = totalOf(summary, 'http_reqs');
   const stored = sum(traffic.requests.filter(({ protocol }) => protocol === 'HTTP')) + sum(traffic.outsideLoad);

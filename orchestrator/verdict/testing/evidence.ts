@@ -1,4 +1,4 @@
-/** The input of the evidence for tests: a run of 120 iterations in 6 s on one node, healthy unless a test says otherwise. */
+/** Builds evidence input for tests: a run of 120 iterations in 6 s on one node, healthy by default. */
 
 import type { Finding } from '../../model/evidence.ts';
 import type { FaultRecord, LoadRecord, RunRecord } from '../../model/record.ts';
@@ -8,7 +8,7 @@ import type { AlertFacts, EvidenceInput } from '../evidence/inputs.ts';
 import type { Requests, Traffic } from '../traffic.ts';
 
 export interface Given {
-  /** Of k6's summary. */
+  /** The metrics of k6's summary. */
   readonly metrics?: object;
   readonly checks?: readonly { path: string; passes: number; fails: number }[];
   readonly requests?: readonly Partial<Requests>[];
@@ -19,7 +19,7 @@ export interface Given {
   readonly faults?: readonly Partial<FaultRecord>[];
   readonly scenario?: object;
   readonly record?: object;
-  /** Each is an alert of the system's own that was silent, unless it says otherwise. */
+  /** By default each alert is one of the system's own and was silent. */
   readonly alerts?: readonly (Partial<CriterionResult> & Partial<AlertFacts> & { readonly alert: string })[];
 }
 
@@ -74,7 +74,7 @@ export function inputOf(given: Given = {}): EvidenceInput {
   };
 }
 
-/** The texts of what is missing or was missed. */
+/** The texts of the findings that do not pass. */
 export function objections(findings: readonly Finding[]): string[] {
   return findings.filter(({ result }) => result !== 'pass').map(({ text }) => text);
 }

@@ -1,4 +1,4 @@
-/** A small run for tests: an exporter under the test's control, a real Prometheus that watches it, and the run directory they leave. */
+/** A small run for tests: an exporter that the test controls, a real Prometheus and a run directory. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -14,9 +14,9 @@ export interface GameOptions {
   readonly directory: string;
   /** Text of a rule file. */
   readonly rules: string;
-  /** The exposition of the node at this scrape; null answers 500. */
+  /** Returns the node's metrics page for a scrape; null makes it answer 500. */
   readonly expose: () => string | null;
-  /** Between two scrapes, and between two evaluations. */
+  /** The scrape interval and the evaluation interval. */
   readonly intervalMs: number;
   readonly queryOffsetMs?: number;
 }
@@ -25,12 +25,12 @@ export interface Game {
   readonly prometheus: Prometheus;
   /** Base URL of the node. */
   readonly nodeUrl: string;
-  /** The latest stretch since then in which Prometheus missed no scrape and no evaluation, as it does when the machine is busy. */
+  /** The latest span after `sinceMs` without a missed scrape or evaluation. A busy machine causes such misses. */
   unbroken(sinceMs: number): Promise<Span>;
   stop(): Promise<void>;
 }
 
-/** Jobs as in a run: `kv` is the node, `gameday` the orchestrator. */
+/** Starts the exporters and Prometheus. As in a run, the job `kv` is the node and `gameday` the orchestrator. */
 export async function startGame(options: GameOptions): Promise<Game> {
   const node = await serve(options.expose);
   const own = await serve(() => 'gameday_phase{phase="loading"} 1\n');
@@ -111,7 +111,7 @@ export interface RecordOptions {
   readonly changes?: Partial<RunRecord>;
 }
 
-/** A record of a run in which everything went as planned, and `run.json`. */
+/** Writes `run.json` for a run in which everything went as planned, and returns the record. */
 export async function writeRecord(directory: string, o: RecordOptions): Promise<RunRecord> {
   const record: RunRecord = {
     version: 1,

@@ -2,11 +2,13 @@
 import type { Criterion } from '../../model/scenario.ts';
 import type { Interval, Span } from '../../model/verdict.ts';
 import { judgeCriterion } from '../evaluate.ts';
-import type { Observation, RuleFacts, RunFacts } from '../inputs.ts';
+import type { RuleData, RuleFacts, RunFacts } from '../inputs.ts';
 
 export const s = (seconds: number): number => seconds * 1000;
 
-/** A load of 60 s, settling for 10 s, a fault from 20 s to 30 s; one evaluation a second. Times below are in seconds. */
+/**
+ * A load of 60 s, settling for 10 s, a fault from 20 s to 30 s; one evaluation a second. Times below are in seconds.
+ */
 export const RUN: RunFacts = {
   window: { from: 0, to: s(70) },
   loading: { from: 0, to: s(60) },
@@ -36,7 +38,7 @@ export const during = (from: number, to: number, peak: number | null = 7): Inter
   peak,
 });
 
-export const QUIET: Observation = {
+export const QUIET: RuleData = {
   grid: { fromMs: s(-5), toMs: s(70), stepMs: s(1) },
   life: { pending: [], firing: [] },
   recorded: [],
@@ -49,7 +51,7 @@ export const QUIET: Observation = {
 export interface Case {
   readonly firing?: Interval[];
   readonly pending?: Interval[];
-  readonly observed?: Partial<Observation>;
+  readonly data?: Partial<RuleData>;
   readonly rule?: Partial<RuleFacts>;
   readonly run?: Partial<RunFacts>;
 }
@@ -59,7 +61,7 @@ export function conclude(criterion: Omit<Criterion, 'alert'>, c: Case = {}) {
   return judgeCriterion(
     { alert: 'A', ...criterion },
     { ...RULE, ...c.rule },
-    { ...QUIET, life, ...c.observed },
+    { ...QUIET, life, ...c.data },
     { ...RUN, ...c.run },
   );
 }

@@ -1,4 +1,4 @@
-/** From a failed criterion about latency or errors to the slowest traces of the time that made its alert fire. */
+/** Finds the slowest traces from the time in which an alert on latency or errors fired. */
 
 import { groupBy } from '../../../kit/group_by.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
@@ -9,17 +9,19 @@ import type { CriterionResult, Span } from '../../model/verdict.ts';
 import { waterfallOf } from './waterfall.ts';
 
 const SHOWN = 3;
-/** In the name of an alert, or in its expression. */
+/** Matches the name or the expression of an alert on latency or errors. */
 const LATENCY_OR_ERRORS = /latency|duration|quantile|availability|error|success_ratio|(?<!Too)Slow/i;
-/** Such a rule measures requests. Others measure work that goes on after the answer, such as convergence. */
-const OF_REQUESTS = /k6_|http_|grpc_|availability|error/i;
-/** For a rule that has no range of its own, but reads a recorded one. */
+/**
+ * Matches rules that measure requests. Other rules measure work that continues after the response, such as convergence.
+ */
+const MEASURES_REQUESTS = /k6_|http_|grpc_|availability|error/i;
+/** The range assumed for a rule that has none of its own because it reads a recording rule. */
 const RANGE_MS_DEFAULT = 15_000;
 
 interface Extent {
-  /** From the first span to the last. */
+  /** The time from the start of the first span to the end of the last. */
   readonly whole: Span;
-  /** Of the span without a parent. */
+  /** The time of the root span. */
   readonly request: Span | undefined;
 }
 
@@ -72,7 +74,7 @@ function slowest(
     firing.some(({ from, to }) => span.to >= from - beforeMs && span.from <= to) &&
     !faults.some((fault) => isExcused(outside, fault) && isDuring(span, fault)) &&
     (during === undefined || faults.some((fault) => fault.name === during && isDuring(span, fault)));
-  const ofRequests = OF_REQUESTS.test(alert + expr);
+  const ofRequests = MEASURES_REQUESTS.test(alert + expr);
   return [...extents]
     .map(([trace, { whole, request = whole }]) => ({ trace, ...(ofRequests ? request : whole) }))
     .filter(isJudged)

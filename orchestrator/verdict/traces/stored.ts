@@ -1,4 +1,4 @@
-/** Reads the spans of a run: those of the nodes from their file, those of k6 from between the lines of the history. */
+/** Reads the trace spans of a run: the nodes' spans from their own file, and k6's from the history files. */
 import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { RUN_FILES } from '../../model/record.ts';
@@ -20,7 +20,7 @@ export async function eachSpan(
   }
 }
 
-/** None in a line that was cut off when its writer was killed. */
+/** Parses the spans of one line. A line that was cut off when its writer was killed has none. */
 function spansIn(line: string): TraceSpan[] {
   try {
     return (JSON.parse(line) as { spans: TraceSpan[] }).spans;

@@ -3,10 +3,10 @@ import { groupBy } from '../../../kit/group_by.ts';
 import type { TraceSpan, Waterfall } from '../../model/traces.ts';
 import type { Span } from '../../model/verdict.ts';
 
-/** Three traces fit on two screens. */
+/** The most spans shown for a trace, so that three traces fit on two screens. */
 const SPANS_MAX = 20;
 
-/** A span whose parent is missing, as after a kill, stands at the top level. */
+/** Builds the waterfall of a trace. A span whose parent is missing, as after a kill, goes to the top level. */
 export function waterfallOf(spans: readonly TraceSpan[], { from, to }: Span): Waterfall {
   const byId = new Map(spans.map((span) => [span.id, span]));
   const sorted = [...byId.values()].sort((a, b) => a.from - b.from);
@@ -22,7 +22,7 @@ export function waterfallOf(spans: readonly TraceSpan[], { from, to }: Span): Wa
   return { trace: spans[0]!.trace, from, to, spans: shown, omitted: byId.size - shown.length };
 }
 
-/** What one node did stays together. */
+/** Orders the spans so that those of one node stay together. */
 function bySource(spans: readonly TraceSpan[]): TraceSpan[] {
   return [...groupBy(spans, ({ source }) => source).values()].flat();
 }

@@ -1,10 +1,13 @@
-/** The manifest: all that Gameday knows of the system. Go through what is marked "Decide", and delete what the system does not have. */
+/**
+ * The manifest describes your system to Gameday. Go through the comments marked "Decide", and delete what your system
+ * does not have.
+ */
 import type { SystemManifest } from 'gameday';
 
 // #region command
-/** Decide: how one node is started. It runs in this folder. */
+/** Decide: how one node is started. The command runs in this folder. */
 const start: SystemManifest['start'] = (node, plan) => {
-  /** Where this node reaches another one: its port, or the proxy that stands before it when a scenario disturbs the network. */
+  /** The address at which this node reaches a peer: the peer's port, or a proxy if the scenario has network faults. */
   const address = (peer: typeof node) => {
     const link = plan.links?.find(({ from, to }) => from === node.index && to === peer.index);
     return link ? `http://${link.host}:${link.port}` : `http://${peer.host}:${peer.ports.http}`;
@@ -16,9 +19,9 @@ const start: SystemManifest['start'] = (node, plan) => {
       PORT: String(node.ports.http),
       /** The addresses of all nodes, in the order of their indices. */
       NODES: plan.nodes.map(address).join(','),
-      /** Which of them this node is, from 0. */
+      /** The index of this node in NODES, from 0. */
       NODE_INDEX: String(node.index),
-      /** A folder of this node alone. It is empty at first, and stays when the node is started again. */
+      /** This node's own data folder. It starts empty and is kept when the node restarts. */
       DATA_DIRECTORY: node.dataDirectory,
     },
   };
@@ -26,7 +29,10 @@ const start: SystemManifest['start'] = (node, plan) => {
 // #endregion
 
 // #region targets
-/** Decide: how a node that runs elsewhere is killed, started, paused and woken. A fault without its functions is refused. */
+/**
+ * Decide: how a node that Gameday did not start is killed, started, paused and resumed. Gameday refuses a fault whose
+ * functions are missing from `elsewhere`.
+ */
 async function ask(verb: 'kill' | 'start' | 'pause' | 'unpause', index: number): Promise<void> {
   const { promisify } = await import('node:util');
   const { execFile } = await import('node:child_process');
@@ -34,7 +40,10 @@ async function ask(verb: 'kill' | 'start' | 'pause' | 'unpause', index: number):
 }
 // #endregion
 
-/** Decide: reads everything that is stored, from one node, after the load. Gameday compares it with what clients were told. */
+/**
+ * Decide: how to read all stored data from one node. After the load, Gameday compares it with the writes that were
+ * acknowledged to clients.
+ */
 async function* readAll(nodeUrl: string, signal: AbortSignal): AsyncGenerator<{ key: string; value: string }> {
   const response = await fetch(`${nodeUrl}/registers`, { signal });
   if (!response.ok) throw new Error(`GET ${nodeUrl}/registers was answered with ${response.status}`);
@@ -46,7 +55,7 @@ export default {
   name: 'mysystem',
   title: 'Mysystem',
   nodes: { default: 3, min: 1, max: 9 },
-  // Clients and Prometheus use the first port. Decide: add another one if nodes talk to each other on a port of its own.
+  // Clients and Prometheus use the first port. Decide: add another one if nodes use a separate port between them.
   ports: [{ name: 'http', first: 8101 }],
   // #region command
   start,
@@ -60,25 +69,28 @@ export default {
     resume: (index) => ask('unpause', index),
   },
   // #endregion
-  // Decide: what Gameday asks a node by GET. 200 means yes. Leave out what there is not: `gameday check` says what is then not measured.
-  // - `ready`: can this node serve clients? The load begins, and a fault is over, when all nodes can. A node that only tells whether its
-  //   process lives has `health` instead.
-  // - `probe`: does the system as a whole work? It shows for how long a fault keeps clients from being served. It is asked many times a
-  //   second then, so the answer has to be cheap.
+  // Decide: the paths that Gameday checks with GET; status 200 means yes. Leave out those that your system lacks, and
+  // `gameday check` says what is then not measured.
+  // - `ready`: can this node serve clients? The load begins, and a fault is over, when all nodes can. If a node only
+  //   reports that its process is alive, use `health` instead.
+  // - `probe`: does the system as a whole work? It measures how long a fault keeps clients from being served. It is
+  //   requested many times a second during a fault, so it must be cheap.
   paths: { ready: '/ready', probe: '/registers' },
-  // Decide: where a node has its metrics, in Prometheus' text format. Without metrics delete this line, and the rules that read them.
+  // Decide: the path of a node's metrics, in Prometheus' text format. If there are none, delete this line and the rules
+  // that read them.
   metrics: { path: '/metrics' },
-  // Decide: roles that a fault can strike, such as `leader: async (nodeUrl) => …`. `any`, `all` and `node:0` always work.
+  // Decide: the roles that a fault can target, such as `leader: async (nodeUrl) => …`. `any`, `all` and `node:0` always
+  // work.
   roles: {},
-  // Decide: what the system has to survive: `kill`, `pause`, `restart`.
+  // Decide: the faults that the system must survive: `kill`, `pause`, `restart`.
   faults: ['kill', 'pause'],
   // #region command
-  // Decide: partitions, delays and other faults of the network. To allow them, uncomment `links`. A run that needs them then puts a proxy
-  // between every two nodes, and NODES has the addresses of the proxies. Two things are up to the nodes: they send everything that is for
-  // another node to its address in their own NODES, and they tell each other indices, since an address means something else to each.
+  // Decide: to allow partitions, delays and other network faults, uncomment `links`. A run with such faults then puts a
+  // proxy between every two nodes, and NODES lists the proxies. Each node must reach its peers only through its own
+  // NODES. Nodes must refer to each other by index, since each one has different addresses for its peers.
   // links: { port: 'http' },
   // #endregion
-  // Decide: `register` if every node shows a write as soon as it is acknowledged, `replicated` if other nodes may be behind for a while.
+  // Decide: `register` if every node shows a write as soon as it is acknowledged, `replicated` if other nodes may lag.
   checkers: { model: 'register', readAll },
   defaultScenario: 'smoke',
   files: {

@@ -1,4 +1,5 @@
-// Named registers that a majority of the nodes agrees on (Attiya, Bar-Noy, Dolev 1995): every node serves reads and writes, none leads.
+// Named registers that a majority of the nodes agrees on (Attiya, Bar-Noy, Dolev 1995). There is no leader: every node
+// serves reads and writes.
 import { randomUUID } from 'node:crypto';
 import { mkdir, open, readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -21,7 +22,7 @@ for (const line of text.split('\n').slice(0, -1)) {
 }
 const file = await open(path, 'a');
 
-/** What a node does for another one, or for itself. */
+/** Handles a message from a peer or from this node: stores newer entries and returns the requested ones. */
 async function handle({ names, entries = [] }) {
   const fresh = entries.filter(([name, entry]) => isNewer(entry, stored.get(name)));
   if (fresh.length > 0) {
@@ -59,7 +60,7 @@ function majority(message) {
   });
 }
 
-/** The newest of each; written back, so that no later read sees an older one. */
+/** Reads the newest entry of each name, and writes it back so that no later read sees an older one. */
 async function read(names) {
   const newest = new Map();
   for (const [name, entry] of (await majority({ names })).flat())

@@ -1,8 +1,8 @@
-/** Decide: how one value is written and read. Retries, other nodes, metrics and the history are looked after by `steady.ts`. */
+/** Decide: how one value is written and read. `steady.ts` takes care of retries, failover, metrics and the history. */
 import http from 'k6/http';
 import type { RegisterClient } from '../.gameday/k6/register.ts';
 
-/** Metrics are filed under this name: the URL would make one series for each key. */
+/** k6 tags the metrics with this name. With the URL there would be one series for each key. */
 const tags = { name: '/registers/:key' };
 
 export const client: RegisterClient = {
@@ -22,7 +22,10 @@ interface Answer {
   readonly timings: { readonly blocked: number; readonly connecting: number; readonly duration: number };
 }
 
-/** 2xx: it is done. 404: there is no such key. 5xx, and status 0 for no answer: another node is asked. */
+/**
+ * Reports a response to Gameday. 2xx means success and 404 that the key does not exist. After a 5xx, or status 0 for no
+ * response, another node is tried.
+ */
 function reply({ status, error_code: errorCode, timings }: Answer) {
   return { status, errorCode, seconds: (timings.blocked + timings.connecting + timings.duration) / 1000 };
 }

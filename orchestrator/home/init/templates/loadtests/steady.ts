@@ -1,4 +1,7 @@
-/** Users that each write keys of their own, and read them back: at another node, or in the model `replicated` at the one that acknowledged. */
+/**
+ * The load: each virtual user writes its own keys and reads them back. It reads from another node or, with the model
+ * `replicated`, from the node that acknowledged the write.
+ */
 import { readLoadInput } from '../.gameday/k6/environment.ts';
 import { loadOptions } from '../.gameday/k6/options.ts';
 import { RegisterUser } from '../.gameday/k6/register.ts';

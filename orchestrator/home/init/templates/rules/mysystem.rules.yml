@@ -1,4 +1,5 @@
-# Rules of the system's own, on its own metrics: the same ones in a run, in Grafana and on the pager. `job` is the system's name.
+# Alert rules on your system's metrics. Use the same rules in tests and in production. In a run, the label `job` is
+# the system's name.
 groups:
   - name: mysystem
     rules:

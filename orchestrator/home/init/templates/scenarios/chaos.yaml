@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../.gameday/scenario.schema.json
-# Random nodes, one after the other. A failed run prints the command with its seed, which strikes the same nodes again.
+# Faults hit random nodes, one after the other. A failed run prints a command with its seed, which picks the same
+# nodes again.
 version: 2
 id: mysystem-chaos
 title: Random nodes are killed and paused under load

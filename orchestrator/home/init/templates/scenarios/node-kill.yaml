@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../.gameday/scenario.schema.json
-# What clients were told has to be true when a node dies, and they have to be served meanwhile. So short that it is quickly tried:
-# a minute shows more.
+# When a node dies, clients must still be served and no acknowledged write may be lost. The load is short so that
+# you can try it quickly; a minute finds more.
 version: 2
 id: mysystem-node-kill
 title: A node is killed under load and comes back

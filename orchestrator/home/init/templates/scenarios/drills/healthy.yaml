@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../.gameday/scenario.schema.json
-# What every drill is compared with: each alert is silent, and could have fired.
+# The baseline for the other drills: every alert must stay silent, although it could have fired.
 version: 2
 id: mysystem-drill-healthy
 title: "Drill: nothing is wrong, every alert is silent"
