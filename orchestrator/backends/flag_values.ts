@@ -1,4 +1,4 @@
-/** Numbers and durations on a command line. */
+/** Parsers for the values of flags. Backends and commands share them. */
 
 import { InvalidArgumentError } from 'commander';
 import { parseDuration } from '../model/duration.ts';
@@ -25,4 +25,8 @@ export function share(text: string): number {
   const value = /\d%$/.test(text) ? Number(text.slice(0, -1)) / 100 : Number(text || Number.NaN);
   if (!(value >= 0 && value <= 1)) throw new InvalidArgumentError('Expected 0% to 100%, or a number from 0 to 1.');
   return value;
+}
+
+export function commaSeparated(text: string): readonly string[] {
+  return text.split(',').map((part) => part.trim());
 }

@@ -2,9 +2,9 @@
 
 import type { Command } from 'commander';
 import { benches } from '../../benchmarks/index.ts';
-import { FAULT_KINDS } from '../home/scenario/fault_kinds.ts';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
+import { FAULT_KINDS } from '../model/fault_kinds.ts';
 import { type Context, print } from './cli/context.ts';
 import { allRules } from './drill/command.ts';
 

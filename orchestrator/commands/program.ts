@@ -1,20 +1,25 @@
 /** The commands, their flags and their help. */
+
+import { HOST_NODES, RUN } from './cli/flags.ts';
 import { join } from 'node:path';
-import { Command, InvalidArgumentError, Option } from 'commander';
-import { integerFrom, share } from '../backends/flag_values.ts';
-import { withPrometheus } from '../backends/prometheus/flags.ts';
+import { Command, Option } from 'commander';
+import { targetsOption } from '../backends/elsewhere/backend.ts';
+import { commaSeparated, integerFrom } from '../backends/flag_values.ts';
 import type { ExitCode } from '../model/exit_code.ts';
 import { addPlanCommand } from './avalanche/plan/flags.ts';
-import { addScaleCommand, withSimulator } from './avalanche/scale/flags.ts';
+import { addScaleCommand } from './avalanche/scale/flags.ts';
 import { type BenchFlags, benchCommand, HAS_BENCHMARKS } from './bench.ts';
+import { addCheckCommand } from './check.ts';
 import { type Context, pathWord } from './cli/context.ts';
+import type { Done } from './cli/flags.ts';
+import { AS_JSON, inconclusiveOption, JSON_ONLY, withSystem } from './cli/flags.ts';
 import { EXIT_CODES, examples, HELP_COMMAND, pointToOwnHelp, section, withHelp } from './cli/help.ts';
 import type { SystemFlags } from './cli/system_choice.ts';
 import { type DownFlags, downCommand, statusCommand, type UpFlags, upCommand } from './cluster/command.ts';
 import { verifyStandingCommand } from './cluster/verify.ts';
 import { completionCommand, SHELLS } from './completion.ts';
 import { doctorCommand } from './doctor.ts';
-import { type DrillFlags, drillCommand } from './drill/command.ts';
+import { addDrillCommand } from './drill/flags.ts';
 import { explainCommand } from './explain.ts';
 import {
   type FaultFlags,
@@ -26,15 +31,15 @@ import {
 import { faultOptions } from './fault/flags.ts';
 import { addGateCommand } from './gate/flags.ts';
 import { type InitFlags, initCommand } from './init.ts';
-import { addKubernetesCommand, withKubernetes } from './kubernetes/flags.ts';
+import { addKubernetesCommand } from './kubernetes/flags.ts';
 import { intervalOption } from './kv/options.ts';
 import { bombarderCommand } from './kv/program.ts';
 import { addRulesCommand, exportCommand } from './rules/command.ts';
-import { type RunFlags, runCommand, startCommand } from './run/command.ts';
-import { type ResumeFlags, resumeCommand } from './run/resume.ts';
+import { addRunCommand, addStartCommand } from './run/flags.ts';
+import { addResumeCommand } from './run/resume.ts';
 import { openCommand, type RecheckFlags, type ReportFlags, recheckCommand, reportCommand } from './runs/command.ts';
 import { listRunsCommand } from './runs/list.ts';
-import { checkCommand, listCommand, type ScenarioFlags } from './scenarios.ts';
+import { listCommand, type ScenarioFlags } from './scenarios.ts';
 import { type ScriptFlags, scriptCommand } from './script.ts';
 import { addSimulationCommand } from './simulate/flags.ts';
 import { watchCommand } from './watch/command.ts';
@@ -46,11 +51,6 @@ const ENVIRONMENT = section('Environment variables', [
   ['', 'see "gameday doctor"'],
   ['HTTPS_PROXY', 'Proxy for downloads'],
   ['NO_COLOR', 'Print without colours'],
-]);
-
-const CREDENTIALS = section('Environment variables', [
-  ['GAMEDAY_PROMETHEUS_TOKEN', 'Token for --prometheus; or _USER and _PASSWORD'],
-  ['GAMEDAY_REMOTE_WRITE_TOKEN', 'The same for --remote-write'],
 ]);
 
 /** Headings of `gameday --help`, in its order. */
@@ -89,7 +89,10 @@ export function createProgram(
   addDoctorCommand(program, context, done);
   program.commandsGroup(GROUP.scenarios);
   addRunCommand(program, context, done);
+  addResumeCommand(program, context, done);
   addScenarioCommands(program, context, done);
+  addCheckCommand(program, context, done);
+  addDrillCommand(program, context, done);
   addAlertCommands(program, context, done);
   addSimulationCommand(program, context, done);
   addScaleCommand(program, context, done);
@@ -111,99 +114,6 @@ export function createProgram(
   return program;
 }
 
-type Done = (code: ExitCode) => void;
-
-function addStartCommand(program: Command, context: Context, done: Done): void {
-  withKubernetes(withRunFlags(program.command('start').argument('[system]', 'System to run, or "all"')))
-    .description('Run a first scenario: start a cluster, break it, get a verdict')
-    .addHelpText('after', `${EXIT_CODES}\n${examples('gameday start', 'gameday start counter', 'gameday start all')}`)
-    .action(async (system: string | undefined, flags: RunFlags) => done(await startCommand(context, system, flags)));
-}
-
-function addRunCommand(program: Command, context: Context, done: Done): void {
-  const run = program
-    .command('run')
-    .argument('[scenario...]', 'Name, id or file of a scenario, a folder such as kv, or "all"');
-  withKubernetes(withSimulator(withPrometheus(withRunFlags(run))))
-    .description('Run scenarios, judge them and write reports')
-    .addHelpText(
-      'after',
-      [
-        CREDENTIALS,
-        EXIT_CODES,
-        examples(
-          'gameday run kv/leader-kill',
-          'gameday run kv --ci --json > result.json',
-          'gameday run scenarios/kv/smoke.yaml --nodes 5',
-          'gameday run kv/leader-kill --backend kubernetes --context my-cluster',
-          'gameday run --system ./my-system/system.ts storm',
-        ),
-      ].join('\n'),
-    )
-    .action(async (words: string[], flags: RunFlags) => done(await runCommand(context, words, flags)));
-  program
-    .command('resume')
-    .description('Continue a run after Gameday was killed')
-    .argument('[run]', RUN)
-    .option('--json', JSON_ONLY, false)
-    .addOption(inconclusiveOption())
-    .addHelpText('after', EXIT_CODES)
-    .action(async (run: string | undefined, flags: ResumeFlags) => done(await resumeCommand(context, run, flags)));
-}
-
-function withSystem(command: Command): Command {
-  return command.option('--system <name or path>', 'System to use: its name, or the path of its manifest');
-}
-
-function withTargets(command: Command): Command {
-  return withSystem(command).option(
-    '--targets <urls>',
-    'Use nodes that are already running, at these base URLs (comma-separated)',
-    urls,
-  );
-}
-
-const HOST_NODES = 'Number of nodes in each process, for systems that can host several';
-const SEED = 'Repeat the random choices of an earlier run';
-const JSON_ONLY = 'Print one JSON document on stdout, and progress on stderr';
-const RUN = 'Id of a run, the start of one, or a directory (default: the last run)';
-const AS_JSON = 'Print JSON';
-
-function withRunFlags(command: Command): Command {
-  return withTargets(command)
-    .addOption(
-      new Option(
-        '--backend <where>',
-        'Run nodes as processes, in the containers of docker-compose.scale-test.yml, as pods, or in virtual time',
-      )
-        .choices(['processes', 'compose', 'kubernetes', 'simulator'])
-        .default('processes'),
-    )
-    .option('--ci', "Use the scenario's smaller and shorter version for CI", false)
-    .option('--nodes <count>', 'Number of nodes (default: as in the scenario)', integerFrom(1))
-    .option('--host-nodes <count>', HOST_NODES, integerFrom(1))
-    .option('--seed <number>', SEED, integerFrom(0))
-    .addOption(
-      new Option('--time-scale <factor>', 'Shorten the schedule, but not the objectives: 0.5 takes half the time')
-        .argParser(factor)
-        .default(1),
-    )
-    .option(
-      '--traces <share>',
-      'Share of the operations to trace, such as 1%; 0 for none (default: five a second)',
-      share,
-    )
-    .option('--json', JSON_ONLY, false)
-    .option('--keep', 'Never delete this run; without it, only the last 30 runs are kept', false)
-    .addOption(inconclusiveOption());
-}
-
-function inconclusiveOption(): Option {
-  return new Option('--inconclusive <how>', 'With "warn", an inconclusive run exits with 0')
-    .choices(['fail', 'warn'])
-    .default('fail');
-}
-
 function addScenarioCommands(program: Command, context: Context, done: Done): void {
   withSystem(program.command('list'))
     .description('List scenarios, or with --runs what was run')
@@ -212,19 +122,6 @@ function addScenarioCommands(program: Command, context: Context, done: Done): vo
     .action(async (flags: ScenarioFlags & { readonly runs: boolean }) =>
       done(await (flags.runs ? listRunsCommand : listCommand)(context, flags)),
     );
-  withTargets(program.command('check'))
-    .description('Find mistakes in scenarios and manifests without running them')
-    .argument('[scenario...]', 'As for "gameday run" (default: all)')
-    .option('--json', AS_JSON, false)
-    .addHelpText(
-      'after',
-      examples(
-        'gameday check',
-        'gameday check scenarios/kv/leader-kill.yaml',
-        'gameday check --system ./my-system/system.ts',
-      ),
-    )
-    .action(async (words: string[], flags: ScenarioFlags) => done(await checkCommand(context, words, flags)));
 }
 
 function addInitCommand(program: Command, context: Context, done: Done): void {
@@ -236,7 +133,7 @@ function addInitCommand(program: Command, context: Context, done: Done): void {
     .option('--command <command>', "Command that starts a node, e.g. 'node server.mjs'")
     .addOption(
       new Option('--targets <urls>', 'Base URLs of nodes that are already running (comma-separated)')
-        .argParser(urls)
+        .argParser(commaSeparated)
         .conflicts('command'),
     )
     .addHelpText(
@@ -250,24 +147,6 @@ function addInitCommand(program: Command, context: Context, done: Done): void {
 }
 
 function addAlertCommands(program: Command, context: Context, done: Done): void {
-  withTargets(program.command('drill'))
-    .description('Prove that alerts fire under their fault, and only then')
-    .argument('[alert...]', 'Names of alerts')
-    .option('--all', 'Drill every alert', false)
-    .option('--list', 'List alerts with the fault that makes them fire, and run nothing', false)
-    .option('--no-healthy', 'Skip the run without a fault')
-    .option('--page', 'Send the alerts through Alertmanager to this terminal; nobody else is notified', false)
-    .addOption(
-      new Option('--routes <file>', 'Like --page, with your own Alertmanager configuration').implies({ page: true }),
-    )
-    .option('--seed <number>', SEED, integerFrom(0))
-    .option('--json', JSON_ONLY, false)
-    .option('--keep', 'Never delete these runs', false)
-    .addHelpText(
-      'after',
-      `${EXIT_CODES}\n${examples('gameday drill KvNoLeader', 'gameday drill KvNoLeader --page', 'gameday drill --all', 'gameday drill --list')}`,
-    )
-    .action(async (alerts: string[], flags: DrillFlags) => done(await drillCommand(context, alerts, flags)));
   withSystem(program.command('explain'))
     .description("Show an alert's rule, runbook, last drill and current state")
     .argument('<alert>', 'Name of the alert')
@@ -297,7 +176,7 @@ function addClusterCommands(program: Command, context: Context, done: Done): voi
   withSystem(program.command('down'))
     .description('Stop a cluster')
     .argument('[system]', SYSTEM)
-    .option('--all', 'Stop all clusters, and everything that a killed run left behind', false)
+    .option('--all', 'Stop all clusters, and remove the processes, containers and pods of killed runs', false)
     .option('--delete-data', 'Also delete the data of the nodes', false)
     .action(async (system: string | undefined, flags: DownFlags) => done(await downCommand(context, system, flags)));
   withSystem(program.command('status'))
@@ -321,7 +200,8 @@ function addClusterCommands(program: Command, context: Context, done: Done): voi
     .action(async (system: string | undefined, flags: SystemFlags & { json: boolean }) =>
       done(await verifyStandingCommand(context, system ?? flags.system, flags)),
     );
-  withTargets(program.command('script'))
+  withSystem(program.command('script'))
+    .addOption(targetsOption())
     .description('Run your own TypeScript test against a running cluster')
     .argument('<file>', 'TypeScript file')
     .argument('[arguments...]', 'Arguments of the script; write -- before one that starts with a dash')
@@ -431,14 +311,4 @@ function addMachineCommands(program: Command, context: Context, done: Done): voi
     .description('Print a completion script for your shell')
     .argument('<shell>', SHELLS.join(', '))
     .action(async (shell: string) => done(await completionCommand(context, shell, program)));
-}
-
-function urls(text: string): readonly string[] {
-  return text.split(',').map((url) => url.trim());
-}
-
-function factor(text: string): number {
-  const value = Number(text);
-  if (!(value > 0 && value <= 1)) throw new InvalidArgumentError('Expected a number above 0 and at most 1.');
-  return value;
 }

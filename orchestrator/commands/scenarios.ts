@@ -1,19 +1,7 @@
-/** `list` and `check`. */
+/** `list`: shows the scenarios. */
 
-import { readFileSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
-import { counted } from '../../kit/counted.ts';
-import type { SystemManifest } from '../../kit/system.ts';
-import { limitsOfSystem, scenarioLoader } from '../home/project.ts';
-import { HomeRules } from '../home/rules/home_rules.ts';
-import { type LostScenario, scenarioFinder } from '../home/rules/links.ts';
-import { promtool } from '../home/rules/promtool.ts';
-import type { CatalogueEntry } from '../home/scenario/catalogue.ts';
-import type { LoadedScenario } from '../home/scenario/load.ts';
-import { hasCode } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
-import { formatProblem, type Problem } from '../model/problems.ts';
-import { type Context, MANIFEST, note, print, printJson } from './cli/context.ts';
+import { type Context, print, printJson } from './cli/context.ts';
 import { contextOf, type SystemFlags } from './cli/system_choice.ts';
 import { columns } from './cli/terminal.ts';
 
@@ -34,103 +22,4 @@ export async function listCommand(command: Context, flags: ScenarioFlags): Promi
     );
   }
   return EXIT.pass;
-}
-
-/** The manifests and their rules; and every scenario, or those named, in full length and with its `ci` overlay; nothing is run. */
-export async function checkCommand(
-  command: Context,
-  words: readonly string[],
-  flags: ScenarioFlags,
-): Promise<ExitCode> {
-  const context = await contextOf(command, flags, { scenarios: words });
-  const { catalogue } = context;
-  const entries = words.length === 0 ? catalogue.list() : catalogue.find(words, context.workingDirectory);
-  const rules = new HomeRules(context.root, context.systems.home, { despiteMistakes: true });
-  const loader = scenarioLoader(context.root, context.systems, rules);
-  const manifests = await manifestsOf(context, words.length === 0 ? context.systems.names() : systemsOf(entries));
-  const lostScenario = scenarioFinder(context.systems.home, catalogue);
-  const ofRules = (await Promise.all(manifests.map((manifest) => rules.problems(manifest, lostScenario)))).flat();
-  const ofManifests =
-    words.length === 0 ? manifests.flatMap((manifest) => lostDefault(context, manifest, lostScenario)) : [];
-  const found = new Map([...ofManifests, ...ofRules].map((problem) => [formatProblem(problem), problem]));
-  const limits = await limitsOf(manifests, rules);
-  if ((await promtool()) === undefined)
-    limits.push('no promtool yet: functions and templates in rules are checked once a run has obtained Prometheus');
-  const ofVersion1 = new Set<string>();
-  for (const { file } of entries) {
-    for (const ci of [false, true]) {
-      const problems = await loader.load(file, { ci, timeScale: 1 }).then(
-        async (loaded) => {
-          if (loaded.scenario.version === 1) ofVersion1.add(file);
-          return [...loaded.warnings, ...(await problemsOfSimulator(loaded))];
-        },
-        (error: unknown) => {
-          if (hasCode(error, 'SCENARIO_INVALID')) return error.details.problems!;
-          throw error;
-        },
-      );
-      for (const problem of problems) found.set(formatProblem(problem), problem);
-    }
-  }
-  const problems = [...found.values()];
-  const errors = problems.filter((problem) => problem.severity === 'error').length;
-  if (flags.json) printJson(context, { checked: entries.map((entry) => entry.file), problems, limits });
-  else for (const text of [...limits, ...found.keys()]) print(context, text);
-  note(
-    context,
-    `${counted(entries.length, 'scenario')} checked: ${counted(errors, 'error')}, ${counted(problems.length - errors, 'warning')}`,
-  );
-  if (ofVersion1.size > 0) note(context, versionNote([...ofVersion1]));
-  return errors === 0 ? EXIT.pass : EXIT.usage;
-}
-
-async function problemsOfSimulator(loaded: LoadedScenario): Promise<Problem[]> {
-  if (loaded.scenario.simulator === undefined) return [];
-  const reason = (await import('../backends/simulator/limits.ts')).whyNotSimulated(loaded);
-  if (reason === undefined) return [];
-  const line = lineOf(resolve(loaded.home, loaded.file), 'simulator:');
-  return [{ severity: 'error', file: loaded.file, line, column: 1, message: `the simulator cannot run it: ${reason}` }];
-}
-
-function lineOf(path: string, word: string): number {
-  const lines = readFileSync(path, 'utf8').split('\n');
-  return (
-    1 +
-    Math.max(
-      0,
-      lines.findIndex((text) => text.includes(word)),
-    )
-  );
-}
-
-function versionNote(files: readonly string[]): string {
-  const which = files.length === 1 ? `${files[0]} has` : `${files.length} of them have`;
-  return `${which} \`version: 1\`, which judges only the alerts that it names. With \`version: 2\` all others must stay silent, and lines with only \`expect: silent\` can go.`;
-}
-
-function systemsOf(entries: readonly CatalogueEntry[]): string[] {
-  return [...new Set(entries.map(({ system }) => system))];
-}
-
-/** A name that is unknown is a mistake of its scenario. */
-function manifestsOf({ systems }: Context, names: readonly string[]): Promise<SystemManifest[]> {
-  return Promise.all(names.filter((name) => systems.names().includes(name)).map((name) => systems.manifest(name)));
-}
-
-/** The scenario of `gameday start` is looked for where the manifest says it. */
-function lostDefault({ root, systems }: Context, manifest: SystemManifest, lostScenario: LostScenario): Problem[] {
-  const { name, defaultScenario } = manifest;
-  const lost = lostScenario(defaultScenario);
-  if (lost === undefined) return [];
-  const path = systems.manifestFile ?? join(root, 'services', name, MANIFEST);
-  const place = { file: relative(systems.home, path), line: lineOf(path, 'defaultScenario'), column: 1 };
-  return [{ severity: 'error', ...place, message: `\`defaultScenario\`: ${lost}` }];
-}
-
-/** What the manifests leave out, which is no mistake. */
-async function limitsOf(manifests: readonly SystemManifest[], rules: HomeRules): Promise<string[]> {
-  const limits = manifests.map(async (manifest) =>
-    limitsOfSystem(manifest, await rules.of(manifest)).map((limit) => `${manifest.name}: ${limit}`),
-  );
-  return (await Promise.all(limits)).flat();
 }

@@ -2,11 +2,10 @@
 import type { SystemManifest } from '../../kit/system.ts';
 import type { Scenario } from './scenario.ts';
 
-type Size = Pick<Scenario, 'nodes' | 'hostNodes' | 'simulator' | 'inPods'>;
+type Size = Pick<Scenario, 'nodes' | 'hostNodes' | 'simulator'>;
 
 /** More than one machine can start. */
 const PROCESSES_MAX = 100;
-const PODS_MAX = 1000;
 
 /** What is started, scraped and struck by faults. */
 export function processesOf({ nodes, hostNodes = 1 }: Size): number {
@@ -15,8 +14,9 @@ export function processesOf({ nodes, hostNodes = 1 }: Size): number {
 
 /** Why the system cannot be started so, in words; undefined when it can. */
 export function hostingMistake(
-  { nodes, hostNodes, simulator, inPods }: Size,
+  { nodes, hostNodes, simulator }: Size,
   manifest: SystemManifest,
+  most = PROCESSES_MAX,
 ): string | undefined {
   if (hostNodes === undefined) return undefined;
   const { name, hosting } = manifest;
@@ -25,7 +25,6 @@ export function hostingMistake(
   if (nodes % hostNodes !== 0)
     return `${nodes} nodes cannot be divided into processes of ${hostNodes}: expected a multiple of ${hostNodes}`;
   const processes = processesOf({ nodes, hostNodes });
-  const most = inPods ? PODS_MAX : PROCESSES_MAX;
   if (processes > most && simulator === undefined)
     return `${nodes} nodes with ${hostNodes} per process need ${processes} processes: expected at most ${most}`;
   return undefined;

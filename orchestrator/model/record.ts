@@ -1,8 +1,9 @@
 /** `run.json`: everything that is known of one run. Written again, atomically, whenever the run enters another phase. */
 
-import type { FaultKind, SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../kit/system.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
 import type { ErrorRecord } from './error.ts';
+import type { FaultKind } from './fault_kinds.ts';
 import type { InterruptionSignal } from './interruption.ts';
 import type { PagingRecord } from './paging.ts';
 import type { PeakRecord } from './peak.ts';
@@ -93,6 +94,8 @@ export interface KubernetesRecord {
   readonly version: string;
   /** The command that removes what the run made; absent once all of it is gone. */
   readonly cleanUp?: string;
+  /** The value of the run's label, and the resources that bear it. Present while `cleanUp` is. */
+  readonly owned?: { readonly mark: string; readonly resources: string };
 }
 
 /** Something that Gameday changed or left out. */
@@ -116,6 +119,15 @@ export interface RunRecord {
   readonly files?: SystemManifest['files'];
   /** The file that `--system` named, absolute; absent for the project's own systems. */
   readonly manifestFile?: string;
+  /** The name of the backend. Absent in older records: see `backendOf`. */
+  readonly backend?: string;
+  /**
+   * The flags of `gameday run` that repeat the run, apart from `--system` and `--seed`. Paths are absolute, and passwords
+   * are left out. Absent in older records.
+   */
+  readonly arguments?: readonly string[];
+  /** Rows that the backend adds to the report's environment, in place of the list of nodes. */
+  readonly backendFacts?: readonly (readonly [label: string, text: string])[];
   /** From one scrape of a node to the next; absent where nodes are not scraped, and in the records of older versions. */
   readonly scrapeIntervalMs?: number;
   /** A sentence for each node whose metrics took too long, outside faults; absent when none did. */

@@ -2,7 +2,7 @@
  * A scenario as the rest of the orchestrator sees it: parsed, checked, the `ci` overlay and the time scale applied.
  * Every duration is in milliseconds from the start of the load, every share is a ratio in [0, 1].
  */
-import type { FaultKind } from '../../kit/system.ts';
+import type { FaultKind } from './fault_kinds.ts';
 
 export interface Scenario {
   /** Of the file. */
@@ -21,7 +21,7 @@ export interface Scenario {
   readonly startFrom?: 'previous';
   /** Present when it runs in virtual time. */
   readonly simulator?: SimulatorPlan;
-  /** Set when its processes are pods of Kubernetes. */
+  /** Set in the record of a run on Kubernetes, for programs that read `run.json`. */
   readonly inPods?: true;
   readonly load: LoadPlan;
   /** By the name in the file, e.g. `availability`, `write_p99`, `recovery`. */

@@ -1,68 +1,83 @@
 /**
- * Conducts one run: tools, then cluster, load, faults and Prometheus (`observe`), then judgement and report. Whatever happens on
- * the way, every child is ended, every fault healed, and `run.json` says how far the run came.
+ * Conducts one run: obtains the tools, lets the backend gather the data, judges them and writes the report. Whatever
+ * happens on the way, `run.json` says how far the run came.
  */
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ToolName } from '../../tools/catalogue.ts';
 import { obtain } from '../../tools/obtain.ts';
-import { systemTools } from '../home/manifest/systems.ts';
+import type { Systems } from '../home/manifest/systems.ts';
 import { limitsOfSystem, projectVersion, rulesOf } from '../home/project.ts';
+import type { LoadedScenario } from '../home/scenario/load.ts';
 import { errorRecord } from '../model/error.ts';
 import { interruptedBy } from '../model/interruption.ts';
-import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import { ProcessRegistry, type RegisteredProcess } from '../programs/process/registry.ts';
+import { RUN_FILES } from '../model/record.ts';
+import type { Verdict } from '../model/verdict.ts';
+import type { RegisteredProcess } from '../programs/process/registry.ts';
+import { ProcessRegistry } from '../programs/process/registry.ts';
 import { LivePage } from '../report/live_page.ts';
-import { lockDirectory, type RunDirectory } from './directory.ts';
-import { faultTools } from './faults/run_faults.ts';
+import type { Backend, RunContext, Source, StoredRun } from './backend.ts';
+import type { RunDirectory } from './directory.ts';
+import { lockDirectory } from './directory.ts';
 import { Journal, newRecord } from './journal.ts';
-import { observe } from './live_run.ts';
-import type { ConductOptions, SeriesSource, StageInput, Tools } from './options.ts';
+import type { RunOptions, StageInput, Tools } from './options.ts';
 import { liveStage } from './stages.ts';
 import { pageStretched } from './stretched_pages.ts';
 
-export interface RunResult {
-  readonly record: RunRecord;
-  readonly directory: RunDirectory;
+/** A scenario that a backend is ready to run. */
+export interface PlannedRun {
+  readonly loaded: LoadedScenario;
+  readonly backend: Backend;
+  readonly source: Source;
+  /** See `RunRecord.arguments`. */
+  readonly arguments: readonly string[];
 }
 
-const REAL_NODES: SeriesSource = {
-  isLive: true,
-  tools: ({ loaded, routes }) => [
-    'k6',
-    'prometheus',
-    ...faultTools(loaded),
-    ...systemTools(loaded.manifest),
-    ...(routes ? ['alertmanager' as const] : []),
-  ],
-  gather: observe,
-};
+export interface ConductOptions extends RunOptions, PlannedRun {
+  readonly systems: Systems;
+  /** Never delete this run. */
+  readonly keep: boolean;
+  readonly judge: (input: StageInput) => Promise<Verdict>;
+  readonly report: (input: StageInput) => Promise<void>;
+}
 
-const sourceOf = ({ source = REAL_NODES }: ConductOptions) => source;
+interface ConductedRun extends RunContext {
+  readonly options: ConductOptions;
+}
 
-/** What is left of the seven seconds that an interrupted run has, once the children are gone. */
+/** The part of an interrupted run's seven seconds that is left for the report. */
 const PARTIAL_REPORT_MS = 2500;
 
-/** Never rejects for what goes wrong inside the run: the record then has the error or the interruption. */
-export async function conduct(options: ConductOptions): Promise<RunResult> {
+/** Does not reject for a failure inside the run: the record then has the error or the interruption. */
+export async function conduct(options: ConductOptions): Promise<StoredRun> {
   const startedAt = new Date();
-  const { directories, loaded, seed, orphan, root, signal } = options;
-  const directory = orphan
-    ? { id: orphan.record.id, path: orphan.path }
+  const { directories, loaded, backend, killedRun, root, signal } = options;
+  const directory = killedRun
+    ? { id: killedRun.record.id, path: killedRun.path }
     : directories.create(loaded.scenario.id, startedAt, options.keep);
   const unlock = lockDirectory(directory.path);
   let page: LivePage | undefined;
   try {
-    const gamedayVersion = projectVersion(root);
-    const { manifestFile } = options.systems;
-    const record = orphan?.record ?? newRecord({ directory, loaded, manifestFile, seed, gamedayVersion, startedAt });
+    const record =
+      killedRun?.record ??
+      newRecord({
+        directory,
+        loaded,
+        startedAt,
+        manifestFile: options.systems.manifestFile,
+        backend: backend.name,
+        arguments: options.arguments,
+        seed: options.seed,
+        gamedayVersion: projectVersion(root),
+      });
     const journal = new Journal(directory, record);
     options.emit({ type: 'created', record: journal.record, directory: directory.path });
-    if (sourceOf(options).isLive) {
+    if (backend.features.includes('live')) {
       page = new LivePage((version) => liveStage({ root, directory, record: journal.record }, version));
       options.emit({ type: 'live', url: await page.start() });
     }
-    await perform(options, journal, runRegistry(directory, orphan?.processes));
+    await perform({ options, journal, registry: runRegistry(directory, killedRun?.processes), tools: new Map() });
     return { record: journal.record, directory };
   } finally {
     const report = () => readFile(join(directory.path, RUN_FILES.reportHtml), 'utf8').catch(() => undefined);
@@ -72,70 +87,65 @@ export async function conduct(options: ConductOptions): Promise<RunResult> {
   }
 }
 
-async function perform(options: ConductOptions, journal: Journal, registry: ProcessRegistry): Promise<void> {
-  let tools: Tools = new Map();
+async function perform(withoutTools: ConductedRun): Promise<void> {
+  const { options, journal } = withoutTools;
+  let run = withoutTools;
   try {
-    const source = sourceOf(options);
-    if (source.isLive) await sayLimits(options, journal);
-    await options.orphan?.lastSeen();
-    tools = await obtain(source.tools(options), {
-      signal: options.signal,
-      onProgress: (progress) => options.emit({ type: 'tool', progress }),
-    });
-    journal.update({ tools: Object.fromEntries([...tools.values()].map(({ name, version }) => [name, version])) });
-    await source.gather(options, journal, registry, tools);
-    await judgeRun(options, journal, registry, tools);
-    await pageStretched(options, journal, registry, tools);
+    if (options.backend.features.includes('realNodes')) await sayLimits(run);
+    await options.killedRun?.lastSeen();
+    run = { ...run, tools: await obtainRunTools(run) };
+    await options.source.gather(run);
+    await judgeRun(run);
+    await pageStretched(options, journal, run.registry, run.tools);
   } catch (error) {
     // Nothing was taken over yet, so the run can still be resumed.
-    if (options.orphan !== undefined && tools.size === 0) throw error;
-    noteFailure(journal, options.signal, error);
+    if (options.killedRun !== undefined && run === withoutTools) throw error;
+    const signal = interruptedBy(options.signal);
+    journal.update(signal === undefined ? { error: errorRecord(error) } : { interrupted: { signal, at: Date.now() } });
   }
-  await writeReport(options, journal, registry, tools);
+  await writeReport(run);
   journal.enter('done');
 }
 
-/** First of all, so that nobody waits for a result that cannot come. */
-export async function sayLimits({ root, loaded, emit }: ConductOptions, journal: Journal): Promise<void> {
+/** Says what the manifest leaves unjudged. This comes first, so that nobody waits for a result that cannot come. */
+async function sayLimits({ options, journal }: RunContext): Promise<void> {
+  const { root, loaded, emit } = options;
   const limits = limitsOfSystem(loaded.manifest, await rulesOf(root, loaded.home, loaded.manifest));
   if (limits.length > 0) journal.update({ limits });
   for (const text of limits) emit({ type: 'limit', text });
 }
 
-async function judgeRun(
-  options: ConductOptions,
-  journal: Journal,
-  registry: ProcessRegistry,
-  tools: Tools,
-): Promise<void> {
-  // The phases of other runs lie in the past.
-  if (sourceOf(options).isLive) journal.enter('judging');
-  options.emit({ type: 'phase', phase: 'judging', expectedMs: 0 });
-  journal.update({ verdict: await options.judge(stageInput(options, journal, registry, tools, options.signal)) });
+async function obtainRunTools({ options, journal }: ConductedRun): Promise<Tools> {
+  const names = new Set<ToolName>([...options.source.tools, 'prometheus']);
+  if (options.routes !== undefined) names.add('alertmanager');
+  const tools = await obtain([...names], {
+    signal: options.signal,
+    onProgress: (progress) => options.emit({ type: 'tool', progress }),
+  });
+  journal.update({ tools: Object.fromEntries([...tools.values()].map(({ name, version }) => [name, version])) });
+  return tools;
 }
 
-async function writeReport(
-  options: ConductOptions,
-  journal: Journal,
-  registry: ProcessRegistry,
-  tools: Tools,
-): Promise<void> {
-  // A run that was interrupted has little time left, and its own signal is spent.
+async function judgeRun(run: ConductedRun): Promise<void> {
+  const { options, journal } = run;
+  // The phases of other runs lie in the past.
+  if (options.backend.features.includes('live')) journal.enter('judging');
+  options.emit({ type: 'phase', phase: 'judging', expectedMs: 0 });
+  journal.update({ verdict: await options.judge(stageInput(run, options.signal)) });
+}
+
+async function writeReport(run: ConductedRun): Promise<void> {
+  const { options } = run;
+  // An interrupted run has little time left, and its own signal is already aborted.
   const signal = options.signal.aborted ? AbortSignal.timeout(PARTIAL_REPORT_MS) : options.signal;
   try {
-    await options.report(stageInput(options, journal, registry, tools, signal));
+    await options.report(stageInput(run, signal));
   } catch (error) {
     options.emit({ type: 'warning', message: `could not write the report: ${errorRecord(error).message}` });
   }
 }
 
-function stageInput(
-  options: ConductOptions,
-  journal: Journal,
-  registry: ProcessRegistry,
-  tools: Tools,
-  signal: AbortSignal,
-): StageInput {
+function stageInput({ options, journal, registry, tools }: RunContext, signal: AbortSignal): StageInput {
   const onProgress = (what: string) => options.emit({ type: 'judging', what });
   return {
     root: options.root,
@@ -148,12 +158,7 @@ function stageInput(
   };
 }
 
-/** Which processes work on this run directory; one for each command that does. */
+/** The registry of the processes that work on a run directory. */
 export function runRegistry({ id, path }: RunDirectory, inherited?: readonly RegisteredProcess[]): ProcessRegistry {
   return new ProcessRegistry({ file: join(path, RUN_FILES.processes), runId: id, runDirectory: path, inherited });
-}
-
-function noteFailure(journal: Journal, signal: AbortSignal, error: unknown): void {
-  const by = interruptedBy(signal);
-  journal.update(by === undefined ? { error: errorRecord(error) } : { interrupted: { signal: by, at: Date.now() } });
 }

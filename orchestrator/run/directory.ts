@@ -128,7 +128,7 @@ function newestFirst(bases: readonly string[]): RunDirectory[] {
   return runs.sort((a, b) => (a.id < b.id ? 1 : -1));
 }
 
-function runsIn(base: string): RunDirectory[] {
+export function runsIn(base: string): RunDirectory[] {
   const folder = join(base, 'runs');
   if (!existsSync(folder)) return [];
   const ids = readdirSync(folder).filter((name) => /^\d{8}T\d{6}Z-/.test(name));

@@ -10,8 +10,8 @@ export type RunEvent =
   | { readonly type: 'tool'; readonly progress: ToolProgress }
   | { readonly type: 'phase'; readonly phase: PhaseName; readonly expectedMs: number }
   | { readonly type: 'nodes'; readonly ready: number; readonly total: number }
-  /** `isPassing`: the next event replaces it. */
-  | { readonly type: 'kubernetes'; readonly text: string; readonly isPassing?: boolean }
+  /** A line of the backend's own. With `isPassing`, the next event replaces it. */
+  | { readonly type: 'backend'; readonly label: string; readonly text: string; readonly isPassing?: boolean }
   | { readonly type: 'prometheus'; readonly url: string }
   | { readonly type: 'live'; readonly url: string }
   | { readonly type: 'alertmanager'; readonly url: string }
@@ -39,7 +39,6 @@ export type RunEvent =
   | { readonly type: 'nodeEnded'; readonly name: string; readonly how: string }
   | { readonly type: 'checking'; readonly what: string }
   | { readonly type: 'checked'; readonly checkers: NonNullable<RunRecord['checkers']> }
-  | { readonly type: 'observed'; readonly text: string }
   | { readonly type: 'judging'; readonly what: string }
   | { readonly type: 'warning'; readonly message: string };
 

@@ -39,7 +39,7 @@ export class Journal {
   }
 }
 
-export interface NewRecordOptions {
+export interface NewRecordOptions extends Required<Pick<RunRecord, 'backend' | 'arguments'>> {
   readonly directory: RunDirectory;
   readonly loaded: LoadedScenario;
   readonly manifestFile: string | undefined;
@@ -52,6 +52,8 @@ export function newRecord({
   directory,
   loaded,
   manifestFile,
+  backend,
+  arguments: words,
   seed,
   gamedayVersion,
   startedAt,
@@ -66,6 +68,8 @@ export function newRecord({
     home: loaded.home,
     files: loaded.manifest.files,
     manifestFile,
+    backend,
+    arguments: words,
     ...(loaded.manifest.metrics && { scrapeIntervalMs: scrapeTimes(loaded.manifest.metrics).intervalMs }),
     seed,
     gamedayVersion,

@@ -1,15 +1,10 @@
 /**
- * The part of a run that is observed: nodes and Prometheus come up, k6 loads, faults strike, the last scrapes settle, everything
- * stops. What is left is the run directory.
+ * A run in real time: nodes and Prometheus start, k6 makes the load, faults are injected, the last scrapes settle, and
+ * everything stops. It leaves the run directory.
  */
+
 import { join, relative } from 'node:path';
 import { messageOf } from '../../kit/errors.ts';
-import type { SystemManifest } from '../../kit/system.ts';
-import { startCluster } from '../backends/places.ts';
-import { manifestOf, obtainPreviousVersion } from '../backends/processes/previous_version.ts';
-import type { Orphan } from '../backends/processes/resume/orphan.ts';
-import { WARM_UP_MS, withPause } from '../backends/processes/resume/pause.ts';
-import { removeResumeState, writeResumeState } from '../backends/processes/resume/state.ts';
 import { ruleFiles, toolPaths } from '../home/manifest/systems.ts';
 import { seriesRules } from '../home/rules/series_rules.ts';
 import { processesOf } from '../model/hosting.ts';
@@ -25,6 +20,7 @@ import { receiveSpans, type SpanReceiver } from '../programs/otlp/receiver.ts';
 import type { ProcessRegistry } from '../programs/process/registry.ts';
 import { type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
 import { trustForGo } from '../programs/trust.ts';
+import type { ClusterDriver, Feature, RunContext, Source } from './backend.ts';
 import { expectedCheckers, runCheckers } from './checkers/stage.ts';
 import { assertInForeground, readyTimeoutMs } from './cluster/readiness.ts';
 import { releaseOf } from './cluster/releases.ts';
@@ -40,7 +36,7 @@ import { MachineWatch } from './machine/machine_watch.ts';
 import { watchProcessors } from './machine/processors.ts';
 import { createRunMetrics, type RunMetrics } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';
-import type { ObserveOptions, Tools } from './options.ts';
+import type { RunOptions, Tools } from './options.ts';
 import { changesOfRun } from './prometheus/changes.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus/files.ts';
 import { missingSamples, RemoteCopy } from './prometheus/remote_copy.ts';
@@ -48,6 +44,9 @@ import { delayRules, nodeTarget, slowPages, untilScraped } from './prometheus/sc
 import { removeScrapeCredentials, scrapeWithCredentials } from './prometheus/scrape_credentials.ts';
 import { unboundedSeries } from './prometheus/series_growth.ts';
 import { renamedMetrics } from './prometheus/taken_names.ts';
+import type { KilledRun } from './resume/killed_run.ts';
+import { WARM_UP_MS, withPause } from './resume/pause.ts';
+import { removeResumeState, writeResumeState } from './resume/state.ts';
 
 /** How long a run waits at its end for the copy that goes elsewhere: in peace, and when it was interrupted. */
 const COPY_MS = { normal: 30_000, interrupted: 1000 };
@@ -56,28 +55,32 @@ const LONG_HISTORY = 100_000;
 /** How long children may take to end by themselves: in peace, and when an interrupted run has seven seconds in all. */
 const GRACE_MS = { normal: 8000, interrupted: 1500 };
 
-export async function observe(
-  options: ObserveOptions,
-  journal: Journal,
-  registry: ProcessRegistry,
-  tools: Tools,
-): Promise<void> {
-  const observation = new Observation(options, journal, registry, tools);
+/** The features of a backend whose source is a `liveSource`. */
+export const LIVE_FEATURES: readonly Feature[] = ['load', 'realNodes', 'live', 'traces', 'remoteWrite', 'paging'];
+
+export function liveSource(driver: ClusterDriver): Source {
+  return { tools: ['k6', ...(driver.tools ?? [])], gather: (run) => runLive(run, driver) };
+}
+
+export async function runLive(context: RunContext, driver: ClusterDriver): Promise<void> {
+  const { killedRun, signal } = context.options;
+  const run = new LiveRun(context, driver);
   try {
-    await (options.orphan === undefined ? observation.start() : observation.takeOver(options.orphan));
-    await observation.load();
-    await observation.settle();
+    await (killedRun === undefined ? run.start() : run.takeOver(killedRun));
+    await run.load();
+    await run.settle();
   } finally {
     try {
-      observation.enter('stopping', 0);
+      run.enter('stopping', 0);
     } finally {
-      await observation.stop(options.signal.aborted ? GRACE_MS.interrupted : GRACE_MS.normal);
+      await run.stop(signal.aborted ? GRACE_MS.interrupted : GRACE_MS.normal);
     }
   }
 }
 
-class Observation {
-  readonly #options: ObserveOptions;
+class LiveRun {
+  readonly #startCluster: () => Promise<Cluster>;
+  readonly #options: RunOptions;
   readonly #journal: Journal;
   readonly #tools: Tools;
   readonly #metrics: RunMetrics;
@@ -96,8 +99,10 @@ class Observation {
   /** Faults count from here. A pause moves it. */
   #loadStartedAt = 0;
 
-  constructor(options: ObserveOptions, journal: Journal, registry: ProcessRegistry, tools: Tools) {
+  constructor(context: RunContext, driver: ClusterDriver) {
+    const { options, journal, registry, tools } = context;
     const { scenario } = options.loaded;
+    this.#startCluster = async () => driver.start(this.#clusterOptions(), context);
     this.#options = options;
     this.#journal = journal;
     this.#tools = tools;
@@ -137,7 +142,7 @@ class Observation {
       registry,
       tools,
       runDirectory: journal.directory.path,
-      site: options.site,
+      overrides: driver.faults,
       silencers: { orchestrator: () => this.#server!.silence(), load: () => this.#load!.k6!.pause() },
       onChange: (outcome) => this.#faultChanged(outcome),
     });
@@ -151,7 +156,8 @@ class Observation {
 
   /** Nodes and Prometheus at once; then waits until Prometheus has seen every node. */
   async start(): Promise<void> {
-    const { options, path } = { options: this.#options, path: this.#journal.directory.path };
+    const options = this.#options;
+    const { path } = this.#journal.directory;
     options.emit({ type: 'phase', phase: 'starting', expectedMs: 0 });
     await this.#startWatching();
     if (this.#rehearsal) options.emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
@@ -163,10 +169,7 @@ class Observation {
       this.#copy?.configure(document);
       this.#rehearsal?.configure(document);
     });
-    const [cluster, prometheus] = await Promise.allSettled([
-      this.#clusterOptions().then(options.site?.startCluster ?? startCluster),
-      this.#startPrometheus(configFile),
-    ]);
+    const [cluster, prometheus] = await Promise.allSettled([this.#startCluster(), this.#startPrometheus(configFile)]);
     if (cluster.status === 'fulfilled') this.#cluster = cluster.value;
     if (prometheus.status === 'fulfilled') this.#prometheus = prometheus.value;
     if (cluster.status === 'rejected') throw cluster.reason;
@@ -182,16 +185,16 @@ class Observation {
   }
 
   /** Takes over the processes of a killed orchestrator. */
-  async takeOver(orphan: Orphan): Promise<void> {
-    const { links, otlpEndpoint } = orphan.state.plan!;
-    this.#prometheus = orphan.prometheus();
-    this.#faults.adopt(orphan.toxiproxy(), links);
-    this.#clock.seen.push(...orphan.state.clockSteps);
-    const paused = withPause(this.#journal.record, await orphan.lastSeen(), Date.now() + WARM_UP_MS);
+  async takeOver(killedRun: KilledRun): Promise<void> {
+    const { links, otlpEndpoint } = killedRun.state.plan!;
+    this.#prometheus = killedRun.prometheus();
+    this.#faults.adopt(killedRun.toxiproxy(), links);
+    this.#clock.seen.push(...killedRun.state.clockSteps);
+    const paused = withPause(this.#journal.record, await killedRun.lastSeen(), Date.now() + WARM_UP_MS);
     // The faults stay in the record until they are undone, in case this process is killed too.
     this.#journal.update({ pauses: paused.pauses });
     await this.#startWatching(otlpEndpoint);
-    this.#cluster = await orphan.cluster(await this.#clusterOptions());
+    this.#cluster = await killedRun.cluster(this.#clusterOptions());
     this.#journal.update(paused);
     for (const fault of this.#journal.record.faults) this.#metrics.fault(fault);
     writeTargets(this.#journal.directory.path, this.#targets(this.#cluster.nodes));
@@ -213,11 +216,11 @@ class Observation {
   }
 
   async load(): Promise<void> {
-    const { orphan, emit } = this.#options;
+    const { killedRun, emit } = this.#options;
     this.#warnOfOptions();
     const chain = this.#newChain();
     this.#load = chain;
-    const leftMs = await (orphan === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, orphan));
+    const leftMs = await (killedRun === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, killedRun));
     this.#startFaults();
     this.#clock.start();
     const warnWhenBusy = watchProcessors();
@@ -247,8 +250,8 @@ class Observation {
   }
 
   /** The same after a pause, by which the rest of the load and its faults come later. */
-  async #resumeLoad(chain: LoadChain, orphan: Orphan): Promise<() => number> {
-    const endsAt = await chain.resume(orphan);
+  async #resumeLoad(chain: LoadChain, killedRun: KilledRun): Promise<() => number> {
+    const endsAt = await chain.resume(killedRun);
     const leftMs = () => Math.floor((endsAt - Date.now()) / 1000) * 1000;
     this.#loadStartedAt = endsAt - this.#options.loaded.scenario.load.durationMs;
     this.#metrics.phase('loading');
@@ -373,7 +376,7 @@ class Observation {
         ),
       () => this.#faults.stop(graceMs),
       () => this.#server?.stop(),
-      () => this.#options.orphan?.clearAway(this.#registry.processes, graceMs),
+      () => this.#options.killedRun?.clearAway(this.#registry.processes, graceMs),
       () => removeResumeState(this.#journal.directory.path),
       () => this.#spans?.stop(),
       () => this.#machine.stop(),
@@ -403,16 +406,7 @@ class Observation {
     }
   }
 
-  /** The manifest of the release that the nodes start from, when the scenario upgrades them. */
-  async #earlier(): Promise<{ readonly earlier?: SystemManifest }> {
-    const { loaded, root, directories } = this.#options;
-    if (loaded.scenario.startFrom === undefined) return {};
-    const previous = await obtainPreviousVersion(root, directories.base);
-    this.#journal.update({ startedFrom: { version: previous.version, ref: previous.ref } });
-    return { earlier: await manifestOf(previous, loaded.scenario.system) };
-  }
-
-  async #clusterOptions(): Promise<ClusterOptions> {
+  #clusterOptions(): ClusterOptions {
     const { loaded, signal, emit } = this.#options;
     const { manifest, home } = loaded;
     const { path } = this.#journal.directory;
@@ -422,7 +416,6 @@ class Observation {
       home,
       onReady,
       tools: toolPaths(manifest, this.#tools),
-      ...(await this.#earlier()),
       count: processesOf(loaded.scenario),
       hostNodes: loaded.scenario.hostNodes,
       backing: loaded.scenario.backing,

@@ -1,22 +1,18 @@
-/** What a run is given, and what it hands to its stages. */
+/** The input of a run, and of its last two stages. */
+
 import type { ObtainedTool, ToolName } from '../../tools/obtain.ts';
-import type { Orphan } from '../backends/processes/resume/orphan.ts';
-import type { Systems } from '../home/manifest/systems.ts';
 import type { LoadedScenario } from '../home/scenario/load.ts';
 import type { RunRecord } from '../model/record.ts';
-import type { Verdict } from '../model/verdict.ts';
 import type { Routes } from '../programs/alertmanager/routes.ts';
 import type { ProcessRegistry } from '../programs/process/registry.ts';
 import type { Endpoint } from '../programs/prometheus/endpoint.ts';
-import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
 import type { RunDirectories, RunDirectory } from './directory.ts';
 import type { RunEvent } from './events.ts';
-import type { Faults } from './faults/types.ts';
-import type { Journal } from './journal.ts';
+import type { KilledRun } from './resume/killed_run.ts';
 
 export type Tools = ReadonlyMap<ToolName, ObtainedTool>;
 
-/** What the last two stages are given; they read the run directory. */
+/** The input of the judge and the report, which read the run directory. */
 export interface StageInput {
   readonly root: string;
   readonly record: RunRecord;
@@ -29,47 +25,21 @@ export interface StageInput {
   readonly program?: string;
 }
 
-/** Where the series of a run come from. */
-export interface SeriesSource {
-  /** Whether the run happens now, by the real clock. */
-  readonly isLive: boolean;
-  tools(options: ConductOptions): ToolName[];
-  /** Leaves rules, series, and `run.json` up to the verdict. */
-  gather(options: ConductOptions, journal: Journal, registry: ProcessRegistry, tools: Tools): Promise<void>;
-}
-
-/** Nodes that are not of this machine, and the faults that are injected differently there. */
-export interface Site {
-  startCluster(options: ClusterOptions): Promise<Cluster>;
-  faults(nodes: readonly ClusterNode[]): Partial<Faults>;
-}
-
-export interface ConductOptions {
+export interface RunOptions {
+  /** The root of Gameday's own files. */
   readonly root: string;
   readonly directories: RunDirectories;
-  readonly systems: Systems;
   readonly loaded: LoadedScenario;
   readonly seed: number;
-  /** Never delete this run. */
-  readonly keep: boolean;
-  /** Real nodes under load, unless given. */
-  readonly source?: SeriesSource;
-  /** Where the manifest says, unless given. */
-  readonly site?: Site;
-  /** Where a copy of every sample is sent as well. */
+  /** The endpoint that gets a copy of every sample. */
   readonly remoteWrite?: Endpoint;
   /** Send the alerts through an Alertmanager with these routes. */
   readonly routes?: Routes;
-  /** Share of the operations that are traced; none when absent. */
+  /** The share of the operations that are traced; none when absent. */
   readonly traceShare?: number;
-  /** Go on with this run, instead of starting one. */
-  readonly orphan?: Orphan;
+  /** Continue this run instead of starting one. */
+  readonly killedRun?: KilledRun;
   /** Aborts the run. `interruptedBy` says whether a signal did it. */
   readonly signal: AbortSignal;
   readonly emit: (event: RunEvent) => void;
-  readonly judge: (input: StageInput) => Promise<Verdict>;
-  readonly report: (input: StageInput) => Promise<void>;
 }
-
-/** What starting, loading and watching need of them. */
-export type ObserveOptions = Omit<ConductOptions, 'systems' | 'keep' | 'source' | 'judge' | 'report'>;

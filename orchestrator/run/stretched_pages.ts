@@ -5,12 +5,12 @@ import { expandTemplate } from '../home/rules/text.ts';
 import { Rehearsal } from '../programs/alertmanager/rehearsal.ts';
 import type { ProcessRegistry } from '../programs/process/registry.ts';
 import type { Journal } from './journal.ts';
-import type { ConductOptions, Tools } from './options.ts';
+import type { RunOptions, Tools } from './options.ts';
 
 const GRACE_MS = 1500;
 
 export async function pageStretched(
-  { routes, root, loaded, signal, emit }: ConductOptions,
+  { routes, root, loaded, signal, emit }: RunOptions,
   journal: Journal,
   registry: ProcessRegistry,
   tools: Tools,

@@ -14,6 +14,7 @@ export const COMPOSE_FILE = 'docker-compose.scale-test.yml';
 
 /** A run removes its containers and their data, so it keeps them apart from those of `docker compose up`. */
 const PROJECT = 'gameday-run';
+export const REMOVE_BY_HAND = `docker compose -p ${PROJECT} down --volumes`;
 
 /** The exit code of a container that SIGKILL has ended. */
 const KILLED = '137';
@@ -39,12 +40,7 @@ interface ComposeService {
  * @throws COMPOSE
  */
 export async function inContainers(manifest: SystemManifest, home: string): Promise<SystemManifest> {
-  const compose: Compose = (words, signal) =>
-    docker(
-      ['compose', '--file', join(home, COMPOSE_FILE), '--project-name', PROJECT, '--profile', manifest.name, ...words],
-      home,
-      signal,
-    );
+  const compose = composeOf(manifest.name, home);
   const { services = {}, networks = {} } = JSON.parse(await compose(['config', '--format', 'json'])) as ComposeConfig;
   const labelled = (label: string) =>
     Object.entries(services)
@@ -103,6 +99,12 @@ export async function inContainers(manifest: SystemManifest, home: string): Prom
 
 type Compose = (words: readonly string[], signal?: AbortSignal) => Promise<string>;
 
+/** `docker compose` for the containers of one system. */
+export function composeOf(system: string, home: string): Compose {
+  const project = ['compose', '--file', join(home, COMPOSE_FILE), '--project-name', PROJECT, '--profile', system];
+  return (words, signal) => docker([...project, ...words], home, signal);
+}
+
 function lifeOf(services: readonly string[], compose: Compose): Pick<Elsewhere, 'up' | 'down'> {
   let isOwn = false;
   return {
@@ -110,7 +112,7 @@ function lifeOf(services: readonly string[], compose: Compose): Pick<Elsewhere, 
       if ((await compose(['ps', '--all', '--quiet'], signal)).trim() !== '')
         throw new GamedayError(
           'COMPOSE',
-          `the containers of another run exist already: wait for it, or remove them with \`docker compose -p ${PROJECT} down --volumes\``,
+          `the containers of another run exist already: wait for it, or remove them with \`${REMOVE_BY_HAND}\``,
         );
       isOwn = true;
       try {

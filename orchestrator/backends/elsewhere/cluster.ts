@@ -1,7 +1,8 @@
 /** Nodes that Gameday did not start. It sends them load and scrapes them; only the manifest's hooks can stop, pause and start them. */
+
 import type { ElsewhereTarget, NodeFaultSet, NodePlace, SystemManifest } from '../../../kit/system.ts';
 import { within } from '../../../kit/within.ts';
-import type { Hook } from '../../home/scenario/fault_kinds.ts';
+import type { Hook } from '../../model/fault_kinds.ts';
 import { baseUrl, urlOf } from '../../model/node_address.ts';
 import { stopTimeoutMs } from '../../model/stop_timeout.ts';
 import type { Ending } from '../../programs/process/process_tree.ts';

@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { Elsewhere, SystemManifest } from '../../../kit/system.ts';
-import { NodeFaultDesk } from '../../run/faults/node_faults.ts';
+import { NodeFaultState } from '../../run/faults/node_faults.ts';
 import { processFaults } from '../../run/faults/process.ts';
 import type { Finding } from '../../run/faults/types.ts';
 import { connectElsewhere } from './cluster.ts';
@@ -40,7 +40,7 @@ async function inject(
     logDirectory: '',
   });
   let struck = 0;
-  const faults = processFaults(new NodeFaultDesk(), 30_000);
+  const faults = processFaults(new NodeFaultState(), 30_000);
   const found: Finding = {};
   const note = (finding: Finding) => Object.assign(found, finding);
   const strike = { name: 'f', nodes, parameters: {}, seed: 1, signal, struck: () => (struck += 1), note };

@@ -3,6 +3,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../kit/errors.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
+import type { KubernetesRecord } from '../../model/record.ts';
 import { shellWord } from '../../model/shell_word.ts';
 import type { Kubectl } from './kubectl.ts';
 import { CHAOS_MESH } from './network_chaos.ts';
@@ -119,36 +120,15 @@ export class Claim {
     }
   }
 
-  /**
-   * Removes what bears the run's mark, and waits until it is gone or the signal ends the waiting. Never rejects.
-   * @returns what is left, in words; undefined when nothing is
-   */
-  async release(signal: AbortSignal): Promise<string | undefined> {
-    const { mark, isNew } = this.#options;
-    const kubectl = this.#kubectl;
-    const own = isNew ? ['namespaces', `--selector=${RUN_LABEL}=${mark}`] : this.#own();
-    const stays = (why: string) =>
-      `the run is still in the namespace ${kubectl.namespace} (${why}). Remove it: ${this.cleanUp}`;
-    const goes = (what: string) => `Kubernetes is still removing ${what}. If that does not end, run: ${this.cleanUp}`;
-    let left = stays('the cluster did not answer in time');
-    let isDeleted = false;
-    while (!signal.aborted) {
-      try {
-        if (!isDeleted) {
-          await kubectl.run(['delete', ...own, '--wait=false', '--ignore-not-found'], { signal });
-          left = goes(`the run from the namespace ${kubectl.namespace}`);
-        }
-        const found = await kubectl.list(own, { signal });
-        if (found.length === 0) return undefined;
-        // A StatefulSet may have made one more while it was deleted.
-        isDeleted = found.every(({ metadata }) => metadata.deletionTimestamp !== undefined);
-        left = goes(some(found.map(({ kind, metadata }) => `${kind.toLowerCase()}/${metadata.name}`)));
-      } catch (error) {
-        if (!signal.aborted && !isDeleted) left = stays(messageOf(error));
-      }
-      await delay(POLL_MS, undefined, { signal }).catch(() => undefined);
-    }
-    return left;
+  /** The objects that the run makes: those of these resources that bear its mark. */
+  get owned(): Owned {
+    const { isNew, mark } = this.#options;
+    return { mark, resources: isNew ? 'namespaces' : this.#own()[0]! };
+  }
+
+  /** See `removeOwned`. */
+  release(signal: AbortSignal): Promise<string | undefined> {
+    return removeOwned(this.#kubectl, this.owned, this.cleanUp, signal);
   }
 
   /** For `kubectl get` and `kubectl delete`. */
@@ -161,6 +141,44 @@ export class Claim {
     ]);
     return [[...resources].join(','), `--selector=${RUN_LABEL}=${mark}`];
   }
+}
+
+type Owned = NonNullable<KubernetesRecord['owned']>;
+
+/**
+ * Removes the objects of a run, and waits until they are gone or the signal ends the wait. Never rejects.
+ * @param cleanUp the command that does the same by hand
+ * @returns a sentence on what is left; undefined if nothing is
+ */
+export async function removeOwned(
+  kubectl: Kubectl,
+  { mark, resources }: Owned,
+  cleanUp: string,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const own = [resources, `--selector=${RUN_LABEL}=${mark}`];
+  const stays = (why: string) =>
+    `the run is still in the namespace ${kubectl.namespace} (${why}). Remove it: ${cleanUp}`;
+  const goes = (what: string) => `Kubernetes is still removing ${what}. If that does not end, run: ${cleanUp}`;
+  let left = stays('the cluster did not answer in time');
+  let isDeleted = false;
+  while (!signal.aborted) {
+    try {
+      if (!isDeleted) {
+        await kubectl.run(['delete', ...own, '--wait=false', '--ignore-not-found'], { signal });
+        left = goes(`the run from the namespace ${kubectl.namespace}`);
+      }
+      const found = await kubectl.list(own, { signal });
+      if (found.length === 0) return undefined;
+      // A StatefulSet may have made one more while it was deleted.
+      isDeleted = found.every(({ metadata }) => metadata.deletionTimestamp !== undefined);
+      left = goes(some(found.map(({ kind, metadata }) => `${kind.toLowerCase()}/${metadata.name}`)));
+    } catch (error) {
+      if (!signal.aborted && !isDeleted) left = stays(messageOf(error));
+    }
+    await delay(POLL_MS, undefined, { signal }).catch(() => undefined);
+  }
+  return left;
 }
 
 export function command({ context = '' }: Kubectl, words: string): string {

@@ -1,25 +1,14 @@
-/** What a scenario cannot do on Kubernetes. */
-import type { FaultKind } from '../../../kit/system.ts';
+/** The limits that Chaos Mesh puts on a scenario's faults. */
+
 import { plannedWindows } from '../../home/scenario/planned_faults.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
 import type { FaultPlan, Scenario } from '../../model/scenario.ts';
 import { isNetworkChaos } from './network_chaos.ts';
 
-const NOT_IN_PODS: Readonly<Partial<Record<FaultKind, string>>> = {
-  upgrade: 'all pods run one image',
-  reset: 'Chaos Mesh cannot reset connections',
-  stall: 'use `packet_loss`, which it stands in for',
-  torn_write: 'Kubernetes starts the node again at once',
-  flipped_bit: 'a damaged node cannot be replaced there',
-};
-
-/** In words; undefined when it can run. */
-export function whyNotInPods({ faults }: Scenario): string | undefined {
-  const fault = faults.find(({ kind }) => NOT_IN_PODS[kind] !== undefined);
-  if (fault !== undefined) return `the fault "${fault.name}" is of the kind ${fault.kind}: ${NOT_IN_PODS[fault.kind]}`;
+/** The reason why two of the scenario's faults cannot overlap on Kubernetes, if they do. */
+export function conflictOfFaults({ faults }: Scenario): string | undefined {
   for (const network of faults.filter(({ kind }) => isNetworkChaos(kind))) {
-    const deletion = faults.find(
-      (other) => (other.kind === 'kill' || other.kind === 'restart') && endsDuring(other, network),
-    );
+    const deletion = faults.find((other) => FAULTS[other.kind].restartsNode && endsDuring(other, network));
     if (deletion !== undefined)
       return `after "${deletion.name}" a new pod starts during "${network.name}", which Chaos Mesh would not apply to it: move them apart`;
   }

@@ -39,7 +39,7 @@ export async function untilReady(
     const progress = `${pods.filter(isReady).length} of ${total} pods are ready`;
     if (pods.filter(isReady).length >= total) return;
     const now = performance.now();
-    emit({ type: 'kubernetes', text: progress, isPassing: now - lineAt < LINE_MS });
+    emit({ type: 'backend', label: 'kubernetes', text: progress, isPassing: now - lineAt < LINE_MS });
     if (now - lineAt >= LINE_MS) lineAt = now;
     since = new Map(obstacles.map(({ text }) => [text, since.get(text) ?? now]));
     const lasting = obstacles.filter(({ text }) => now - since.get(text)! >= PATIENCE_MS);

@@ -7,13 +7,15 @@ import { messageOf } from '../../../kit/errors.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { GamedayError, recordedError } from '../../model/error.ts';
+import type { KubernetesRecord } from '../../model/record.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import { kubernetesFacts } from '../../model/repetition.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
-import { sayLimits } from '../../run/conductor.ts';
+import type { Source } from '../../run/backend.ts';
 import type { RunEvent } from '../../run/events.ts';
-import { needsObedience, newFaultToken } from '../../run/faults/run_faults.ts';
+import { needsFaultEndpoints, newFaultToken } from '../../run/faults/run_faults.ts';
 import type { Journal } from '../../run/journal.ts';
-import type { ConductOptions, SeriesSource } from '../../run/options.ts';
+import type { RunOptions } from '../../run/options.ts';
 import { requireChaosMesh, requireRights } from './access.ts';
 import { Claim, command, isNewNamespace, otherRuns } from './claim.ts';
 import { Kubectl } from './kubectl.ts';
@@ -49,10 +51,10 @@ export interface Overlay {
 const REMOVAL_MS = { normal: 300_000, interrupted: 3500 };
 const LOGS_MS = 60_000;
 
-/** For one run. @throws USAGE, before the run begins */
-export function inKubernetes(loaded: LoadedScenario, destination: Destination, overlay: Overlay): SeriesSource {
+/** The source of one run. Throws USAGE if the overlay does not fit the scenario. */
+export function kubernetesSource(loaded: LoadedScenario, destination: Destination, overlay: Overlay): Source {
   const run = new KubernetesRun(loaded, destination, overlay);
-  return { isLive: false, tools: () => ['prometheus'], gather: (options, journal) => run.gather(options, journal) };
+  return { tools: [], gather: ({ options, journal }) => run.gather(options, journal) };
 }
 
 class KubernetesRun {
@@ -70,7 +72,7 @@ class KubernetesRun {
     this.#destination = destination;
     this.#overlay = overlay.folder;
     this.#kubectl = new Kubectl(binary, context, namespace);
-    this.#faultToken = needsObedience(scenario) ? newFaultToken() : undefined;
+    this.#faultToken = needsFaultEndpoints(scenario) ? newFaultToken() : undefined;
     this.#objects = runObjects(overlay.objects, {
       manifest,
       namespace,
@@ -86,16 +88,17 @@ class KubernetesRun {
     });
   }
 
-  async gather(options: ConductOptions, journal: Journal): Promise<void> {
+  async gather(options: RunOptions, journal: Journal): Promise<void> {
     const { signal, emit } = options;
-    await sayLimits(options, journal);
+    journal.update({ scenario: { ...journal.record.scenario, inPods: true } });
     const claim = await this.#check(options, journal.record.id);
     const { context, version } = this.#destination;
     const { namespace } = this.#kubectl;
     const { image } = templateOf(find(this.#objects, 'Pod', RUNNER)!)!.spec.containers[0]!;
     const kubernetes = { context, namespace, image, overlay: this.#overlay, version };
-    journal.update({ kubernetes: { ...kubernetes, cleanUp: claim.cleanUp } });
-    emit({ type: 'kubernetes', text: `${podCount(this.#objects)} pods in the namespace ${namespace} of ${context}` });
+    const note = (now: KubernetesRecord) => journal.update({ kubernetes: now, backendFacts: kubernetesFacts(now) });
+    note({ ...kubernetes, cleanUp: claim.cleanUp, owned: claim.owned });
+    emit({ type: 'backend', label: 'kubernetes', text: `${podCount(this.#objects)} pods in the namespace ${namespace} of ${context}` });
     try {
       signal.throwIfAborted();
       await claim.take();
@@ -104,21 +107,21 @@ class KubernetesRun {
     } finally {
       const left =
         this.#holdsResults && !signal.aborted ? this.#resultsAdvice(claim) : await this.#remove(claim, options);
-      if (left === undefined) journal.update({ kubernetes });
+      if (left === undefined) note(kubernetes);
       emit(
         left === undefined
-          ? { type: 'kubernetes', text: 'removed all that the run made' }
+          ? { type: 'backend', label: 'kubernetes', text: 'removed all that the run made' }
           : { type: 'warning', message: left },
       );
     }
   }
 
   /** Makes nothing. */
-  async #check({ loaded, signal, emit }: ConductOptions, runId: string): Promise<Claim> {
+  async #check({ loaded, signal, emit }: RunOptions, runId: string): Promise<Claim> {
     const kubectl = this.#kubectl;
     const objects = this.#objects;
     const withChaosMesh = needsChaosMesh(loaded.scenario);
-    emit({ type: 'kubernetes', text: 'checking the cluster', isPassing: true });
+    emit({ type: 'backend', label: 'kubernetes', text: 'checking the cluster', isPassing: true });
     if (withChaosMesh) await requireChaosMesh(kubectl, signal);
     const isNew = this.#destination.namespace === undefined || (await isNewNamespace(kubectl, signal));
     await requireRights(kubectl, objects, isNew, signal);
@@ -128,7 +131,7 @@ class KubernetesRun {
     return claim;
   }
 
-  async #deploy({ signal, emit }: ConductOptions, journal: Journal): Promise<void> {
+  async #deploy({ signal, emit }: RunOptions, journal: Journal): Promise<void> {
     const shown = this.#objects.filter(({ kind }) => kind !== 'Secret');
     writeFileSync(join(journal.directory.path, RUN_FILES.kubernetes), yamlOf(shown));
     await this.#kubectl.create(this.#objects, { signal }).catch((error: unknown) => {
@@ -147,7 +150,7 @@ class KubernetesRun {
     }
   }
 
-  async #conduct({ root, loaded, remoteWrite, signal, emit }: ConductOptions, journal: Journal): Promise<void> {
+  async #conduct({ root, loaded, remoteWrite, signal, emit }: RunOptions, journal: Journal): Promise<void> {
     const kubectl = this.#kubectl;
     await sendOrder(
       kubectl,
@@ -166,7 +169,7 @@ class KubernetesRun {
     const ending = await followRunner(kubectl, note, signal);
     this.#holdsResults = ending === undefined;
     if (ending !== undefined) throw new GamedayError('KUBERNETES', `the runner's pod ${ending}`);
-    emit({ type: 'kubernetes', text: 'fetching series, histories and logs', isPassing: true });
+    emit({ type: 'backend', label: 'kubernetes', text: 'fetching series, histories and logs', isPassing: true });
     const { error, tools, ...record } = await fetchResults(kubectl, journal.directory.path, signal);
     this.#holdsResults = false;
     journal.update({ ...record, tools: { ...journal.record.tools, ...tools } });
@@ -174,8 +177,8 @@ class KubernetesRun {
   }
 
   /** An interruption cuts the waiting short, but what is to be deleted is deleted. */
-  async #remove(claim: Claim, { signal, emit }: ConductOptions): Promise<string | undefined> {
-    emit({ type: 'kubernetes', text: `removing the run: ${claim.cleanUp}`, isPassing: !signal.aborted });
+  async #remove(claim: Claim, { signal, emit }: RunOptions): Promise<string | undefined> {
+    emit({ type: 'backend', label: 'kubernetes', text: `removing the run: ${claim.cleanUp}`, isPassing: !signal.aborted });
     const late = AbortSignal.timeout(REMOVAL_MS.normal);
     const left = await claim.release(AbortSignal.any([signal, late]));
     return signal.aborted && !late.aborted ? claim.release(AbortSignal.timeout(REMOVAL_MS.interrupted)) : left;

@@ -1,13 +1,14 @@
 /** Every fault that this machine can do, on a real cluster under a little load: in force, healed, recovered from. */
+
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import type { FaultKind } from '../../../kit/system.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { Systems } from '../../home/manifest/systems.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { FaultRecord } from '../../model/record.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';

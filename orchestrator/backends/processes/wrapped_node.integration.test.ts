@@ -10,7 +10,7 @@ import { endLeftovers, findLeftovers } from '../../programs/process/leftovers.ts
 import { reservePorts } from '../../programs/process/ports.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
 import { assertInForeground } from '../../run/cluster/readiness.ts';
-import { NodeFaultDesk } from '../../run/faults/node_faults.ts';
+import { NodeFaultState } from '../../run/faults/node_faults.ts';
 import { processFaults } from '../../run/faults/process.ts';
 import type { Finding } from '../../run/faults/types.ts';
 import { ProcessCluster } from './cluster.ts';
@@ -65,7 +65,7 @@ async function start(manifest: SystemManifest): Promise<ProcessNode> {
 
 async function inject(kind: 'kill' | 'pause' | 'restart', node: ProcessNode, stopTimeoutMs = 60_000) {
   const found: Finding = {};
-  const heal = await processFaults(new NodeFaultDesk(), stopTimeoutMs)[kind].inject({
+  const heal = await processFaults(new NodeFaultState(), stopTimeoutMs)[kind].inject({
     name: kind,
     nodes: [node],
     parameters: {},

@@ -20,6 +20,7 @@ import { judgeStage } from '../../run/stages.ts';
 import { Playground } from '../../testing/cli.ts';
 import { parseMatch } from '../../verdict/foreign.ts';
 import { store } from '../../verdict/materialise.ts';
+import { prometheus as prometheusBackend } from './backend.ts';
 import type { ExistingSystem } from './existing.ts';
 import { existingSystem } from './existing.ts';
 
@@ -169,6 +170,8 @@ async function judged(
     signal: new AbortController().signal,
     emit: () => undefined,
     report: async () => undefined,
+    backend: prometheusBackend,
+    arguments: [],
     source: existingSystem({
       window,
       match: parseMatch('cluster="prod"'),

@@ -13,12 +13,10 @@ import { withOthers } from '../../model/other_alerts.ts';
 import type { ObservedRecord } from '../../model/record.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Span } from '../../model/verdict.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
 import { PromApi } from '../../programs/prometheus/api.ts';
 import { authorization, type Endpoint } from '../../programs/prometheus/endpoint.ts';
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
-import type { Journal } from '../../run/journal.ts';
-import type { ConductOptions, SeriesSource, Tools } from '../../run/options.ts';
+import type { RunContext, Source } from '../../run/backend.ts';
 import { backfill, writeRules } from '../../run/prometheus/backfill.ts';
 import { changesOfFiles } from '../../run/prometheus/changes.ts';
 import { type Copy, copySeries } from './copy.ts';
@@ -40,21 +38,14 @@ const LOOKBACK_MS = 300_000;
 /** Where no series tells how often there is a sample, there is nothing to evaluate either. */
 const INTERVAL_MS = 15_000;
 
-export function existingSystem(existing: ExistingSystem): SeriesSource {
-  return {
-    isLive: false,
-    tools: () => ['prometheus'],
-    gather: (options, ...rest) => copyExisting(options, existing, ...rest),
-  };
+export function existingSystem(existing: ExistingSystem): Source {
+  return { tools: [], gather: (run) => copyExisting(run, existing) };
 }
 
 /** Leaves the run directory as a run does: rules, series, and `run.json` up to the verdict. Throws GamedayError. */
 async function copyExisting(
-  options: ConductOptions,
+  { options, journal, registry, tools }: RunContext,
   existing: ExistingSystem,
-  journal: Journal,
-  registry: ProcessRegistry,
-  tools: Tools,
 ): Promise<void> {
   const { root, loaded, emit } = options;
   const { window, prometheus, match } = existing;
@@ -89,7 +80,7 @@ async function copyExisting(
     ],
     observed,
   });
-  for (const text of observedText(observed, window)) emit({ type: 'observed', text });
+  for (const text of observedText(observed, window)) emit({ type: 'backend', label: 'observed', text });
 }
 
 /** Nobody breaks what is only looked at: what is asked about a fault is not judged, and the rest as if there were none. */

@@ -1,21 +1,18 @@
 /** The simulator as a place where nodes run. */
-import type { FaultKind, NodeFaultSet, NodePlace, SystemCheckers, SystemManifest } from '../../../kit/system.ts';
+
+import type { NodeFaultSet, NodePlace, SystemCheckers, SystemManifest } from '../../../kit/system.ts';
 import type { Machines } from '../../../simulator/cluster/machines.ts';
 import { START_SPREAD_US } from '../../../simulator/cluster/steady.ts';
 import type { ModelProcess } from '../../../simulator/cluster/types.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { Link } from '../../model/links.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
 import type { Ending } from '../../programs/process/process_tree.ts';
 import type { Cluster, ClusterNode, NodeState } from '../../run/cluster/types.ts';
-import { createFaults } from '../../run/faults/kinds.ts';
+import { createFaults } from '../../run/faults/injectors.ts';
 import { struckLinks } from '../../run/faults/struck_links.ts';
 import type { Fault, Faults } from '../../run/faults/types.ts';
 import type { Page } from './scraper.ts';
-
-export const SIMULATED_FAULTS: readonly FaultKind[] = [
-  ...(['kill', 'pause', 'restart', 'partition', 'latency'] as const),
-  ...(['message_loss', 'message_duplication', 'message_reordering', 'misbehave'] as const),
-];
 
 const NOT_SIMULATED = 'the simulator cannot do this';
 
@@ -31,7 +28,7 @@ export class SimulatedCluster implements Cluster {
     const delayUs = () => startUs + random.integer(0, START_SPREAD_US);
     this.nodes = this.all = processes.map((model, index) => new SimulatedNode(index, machines, model, delayUs));
     this.faults = {
-      ...createFaults({ manifest, nodesObey: true, remedy: { links: NOT_SIMULATED, nodes: NOT_SIMULATED } }),
+      ...createFaults({ manifest, hasFaultEndpoints: true, remedy: { links: NOT_SIMULATED, nodes: NOT_SIMULATED } }),
       partition: this.#linkFault('partition', ({ from, to }) => machines.links.disturb(from, to, { cuts: 1 })),
       latency: this.#linkFault('latency', ({ from, to }, { delayMs = 0, jitterMs = 0 }) =>
         machines.links.disturb(from, to, {

@@ -13,7 +13,6 @@ import { processesOf } from '../../model/hosting.ts';
 import { processesIn } from '../../model/process_share.ts';
 import type { FaultPlan, Scenario } from '../../model/scenario.ts';
 import { formatValue } from '../../report/format.ts';
-import { SIMULATED_FAULTS } from './cluster.ts';
 import { sizeOf } from './load.ts';
 import { networkOf } from './network.ts';
 
@@ -35,7 +34,6 @@ export function whyNotSimulated(loaded: LoadedScenario): string | undefined {
   if (load.closed !== undefined) return 'it needs a load with `rate` and `duration`';
   for (const fault of faults) {
     const { name, kind, parameters } = fault;
-    if (!SIMULATED_FAULTS.includes(kind)) return `fault "${name}" is ${kind}, and it has ${listText(SIMULATED_FAULTS)}`;
     if (kind === 'message_duplication' && mode === 'scaled') return `fault "${name}" needs --mode exact`;
     if (kind !== 'misbehave') continue;
     if (!model.misbehaviours.includes(parameters.as!))

@@ -1,4 +1,5 @@
 /** A run in virtual time. It leaves the run directory as a real run does, so the judge and the report work on it unchanged. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Prng } from '../../../kit/prng.ts';
@@ -14,12 +15,13 @@ import type { Scenario } from '../../model/scenario.ts';
 import { loadFiles, segmentFiles } from '../../model/segment.ts';
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import { formatSeconds } from '../../report/format.ts';
+import type { Source } from '../../run/backend.ts';
 import { expectedCheckers, runCheckers } from '../../run/checkers/stage.ts';
 import { faultStep } from '../../run/events.ts';
 import { FaultScheduler } from '../../run/faults/scheduler.ts';
 import type { Journal } from '../../run/journal.ts';
 import { createRunMetrics, type MetricPhase, type RunMetrics } from '../../run/metrics.ts';
-import type { ConductOptions, SeriesSource } from '../../run/options.ts';
+import type { RunOptions } from '../../run/options.ts';
 import { backfill, writeRules } from '../../run/prometheus/backfill.ts';
 import { VirtualClock } from './clock.ts';
 import { SimulatedCluster } from './cluster.ts';
@@ -41,10 +43,9 @@ const PROGRESS_MS = 2000;
 type Write = (series: readonly WrittenSeries[]) => Promise<void>;
 
 /** For scenarios that `whyNotSimulated` accepts. */
-export const simulation: SeriesSource = {
-  isLive: false,
-  tools: () => ['prometheus'],
-  async gather(options, journal, registry, tools) {
+export const simulation: Source = {
+  tools: [],
+  async gather({ options, journal, registry, tools }) {
     const { path } = journal.directory;
     writeRules(options, path, SCRAPE_MS);
     await backfill(path, { signal: options.signal, registry, tools }, (write) =>
@@ -54,7 +55,7 @@ export const simulation: SeriesSource = {
 };
 
 class SimulatedRun {
-  readonly #options: ConductOptions;
+  readonly #options: RunOptions;
   readonly #journal: Journal;
   readonly #write: Write;
   readonly #model: ClusterModel;
@@ -70,7 +71,7 @@ class SimulatedRun {
   #scrapes = 0;
   #shownMs = performance.now();
 
-  constructor(options: ConductOptions, journal: Journal, write: Write) {
+  constructor(options: RunOptions, journal: Journal, write: Write) {
     const { scenario, manifest } = options.loaded;
     const { system, load, settleMs, hostNodes = 1 } = scenario;
     const runId = journal.directory.id;

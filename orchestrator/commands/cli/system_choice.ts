@@ -17,10 +17,6 @@ import { type Context, commandFor, MANIFEST, standingClusters } from './context.
 export interface SystemFlags {
   /** A name, or the path of a manifest. */
   readonly system?: string;
-  /** Base URLs of nodes that run elsewhere. */
-  readonly targets?: readonly string[];
-  /** Where the nodes run; as processes unless given. */
-  readonly backend?: 'processes' | 'compose' | 'kubernetes' | 'simulator';
 }
 
 /** What else a command line names, and what may belong to Gameday's own systems. */
@@ -63,20 +59,9 @@ function on(context: Context, systems: Systems): Context {
   return { ...chosen, catalogue: new ScenarioCatalogue(home, commandFor(chosen, 'list', '')) };
 }
 
-/**
- * The context of the chosen systems.
- * @throws MANIFEST_INVALID, SYSTEM_UNKNOWN
- */
-export async function contextOf(
-  context: Context,
-  { system, targets, backend = 'processes' }: SystemFlags,
-  named: Named = {},
-): Promise<Context> {
-  const chosen = system === undefined ? await contextHere(context, named) : (await oneSystem(context, system)).context;
-  if (backend !== 'processes' && targets !== undefined)
-    throw new GamedayError('USAGE', `give either --backend ${backend} or --targets`);
-  if (backend === 'compose') return on(chosen, await chosen.systems.inContainers());
-  return targets === undefined ? chosen : on(chosen, await chosen.systems.at(targets));
+/** The context of the chosen systems. Throws MANIFEST_INVALID and SYSTEM_UNKNOWN. */
+export async function contextOf(context: Context, { system }: SystemFlags, named: Named = {}): Promise<Context> {
+  return system === undefined ? contextHere(context, named) : (await oneSystem(context, system)).context;
 }
 
 async function contextHere(context: Context, { scenarios = [], alerts = [] }: Named): Promise<Context> {

@@ -1,5 +1,6 @@
 /** `up`, `down` and `status`: clusters that stay, without load or verdict. */
 
+import { counted } from '../../../kit/counted.ts';
 import { messageOf } from '../../../kit/errors.ts';
 import type { SystemManifest } from '../../../kit/system.ts';
 import { manifestOfServers } from '../../backends/processes/node.ts';
@@ -7,7 +8,6 @@ import { systemTools, toolPaths } from '../../home/manifest/systems.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { hostingMistake, processesOf } from '../../model/hosting.ts';
-import { placeOf } from '../../model/place.ts';
 import { endLeftovers, type Leftover, removeJudgeCopies } from '../../programs/process/leftovers.ts';
 import { NodeClient } from '../../run/cluster/node_client.ts';
 import { readyTimeoutMs, waitUntilReady } from '../../run/cluster/readiness.ts';
@@ -19,6 +19,7 @@ import { clusterNamed, manifestHere, oneSystem, systemsSeen } from '../cli/syste
 import { columns } from '../cli/terminal.ts';
 import { readyText } from '../run/progress.ts';
 import { prepareForFaults } from './fault_preparation.ts';
+import { cleanUpKilledRuns } from './killed_runs.ts';
 import { OBSERVER_TOOLS } from './monitoring/programs.ts';
 import { answers, describeObserver, startObservers } from './monitoring/start.ts';
 
@@ -39,7 +40,7 @@ export interface UpFlags {
 export async function upCommand(command: Context, word: string | undefined, flags: UpFlags): Promise<ExitCode> {
   const { context, name: system } = await oneSystem(command, oneOf(command, word, flags.system));
   const manifest = await context.systems.manifest(system);
-  if (!placeOf(manifest).ownsProcesses)
+  if (manifest.start === undefined)
     throw new GamedayError(
       'USAGE',
       `the manifest of ${system} has no \`start\`: its nodes can only be started elsewhere`,
@@ -151,11 +152,16 @@ export async function downCommand(context: Context, word: string | undefined, fl
     const copies = basesSeen(context).reduce((sum, base) => sum + removeJudgeCopies(base, isLocked), 0);
     if (copies > 0) note(context, `deleted ${copies} temporary ${copies === 1 ? 'copy' : 'copies'} of stored metrics`);
   }
-  if (left.length > 0) throw new Error(wouldNotEnd(left));
+  const { done, failed } = flags.all ? await cleanUpKilledRuns(context) : { done: [], failed: [] };
+  for (const line of done) print(context, line);
+  for (const line of failed) note(context, line);
+  if (left.length > 0) throw new GamedayError('NODE_STUCK', wouldNotEnd(left));
   if (flags.deleteData)
     for (const { name, clusters } of cluster ? [cluster] : allClusters(context)) clusters.deleteData(name);
-  print(context, wanted.length === 0 && cluster ? notRunning(context, cluster.name) : describe(wanted));
-  return EXIT.pass;
+  if (wanted.length > 0) print(context, `stopped ${counted(wanted.length, 'process', 'processes')}`);
+  else if (cluster !== undefined) print(context, notRunning(context, cluster.name));
+  else if (done.length + failed.length === 0) print(context, 'nothing was running');
+  return failed.length === 0 ? EXIT.pass : EXIT.couldNotRun;
 }
 
 /** SIGKILL has been sent: what is left is stuck in the kernel, or belongs to somebody else. */
@@ -172,12 +178,6 @@ function notRunning(context: Context, name: string): string {
   );
   const hint = others.map((other) => `${other.name} is: stop it with \`${programName(context)} down ${other.name}\``);
   return [`${name} was not running`, ...hint].join('; ');
-}
-
-function describe(ended: readonly Leftover[]): string {
-  return ended.length === 0
-    ? 'nothing was running'
-    : `stopped ${ended.length} process${ended.length === 1 ? '' : 'es'}`;
 }
 
 export async function statusCommand(

@@ -1,6 +1,7 @@
 /** `drill`: proves alerts red under their faults and green on a healthy run. */
 
 import { join, resolve } from 'node:path';
+import type { BackendChoice, BackendFlagValues } from '../../backends/choice.ts';
 import { ruleFiles } from '../../home/manifest/systems.ts';
 import { scenarioLoader } from '../../home/project.ts';
 import { readRules } from '../../home/rules/catalogue.ts';
@@ -12,9 +13,11 @@ import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { type Routes, readRoutes } from '../../programs/alertmanager/routes.ts';
+import type { PlannedRun } from '../../run/conductor.ts';
+import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
-import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
+import type { SystemFlags } from '../cli/system_choice.ts';
 import { columns } from '../cli/terminal.ts';
 import { runOne } from '../run/command.ts';
 import { DrillLedger } from './ledger.ts';
@@ -23,7 +26,7 @@ import { withPaging } from './paged.ts';
 import { type Drill, expectedMs, healthyBeside, planDrills } from './plan.ts';
 import { drillTable } from './table.ts';
 
-export interface DrillFlags extends SystemFlags {
+export interface DrillFlags extends SystemFlags, BackendFlagValues {
   readonly all: boolean;
   readonly list: boolean;
   readonly json: boolean;
@@ -45,8 +48,8 @@ export async function drillCommand(command: Context, names: readonly string[], f
   if (names.length === 0 && !flags.all && !flags.list)
     throw new GamedayError('USAGE', `name alerts, or give --all: \`${programName(command)} drill --list\` shows them`);
   if (names.length > 0 && flags.all) throw new GamedayError('USAGE', 'give either names of alerts or --all');
-  const context = await contextOf(command, flags, { alerts: names });
-  const loaded = await loadDrills(context, planDrills(await drilledRules(context, names), names));
+  const { context, choice } = await chooseBackend(command, flags, { alerts: names });
+  const loaded = await loadDrills(context, choice, planDrills(await drilledRules(context, names), names));
   // A manifest's file brings a home of its own; a name chooses among the systems of one home.
   const isChosen = ({ scenario }: LoadedScenario) =>
     names.length > 0 ||
@@ -58,10 +61,11 @@ export async function drillCommand(command: Context, names: readonly string[], f
     note(context, 'no alert has a drill here, so nothing is proven: name one in the annotation `drill` of its rule');
     return EXIT.inconclusive;
   }
-  const healthy = flags.healthy ? await loadHealthy(context, drills) : [];
+  const healthy = flags.healthy ? await loadHealthy(context, choice, drills) : [];
   const routes = flags.page ? routesOf(context, flags) : undefined;
+  const plans = await planAll(context, choice, [...healthy, ...drills.map(({ loaded }) => loaded)], flags);
   showPlan(context, drills, healthy);
-  const runs = await runAll(context, [...healthy, ...drills.map(({ loaded }) => loaded)], flags, routes);
+  const runs = await runAll(context, plans, flags, routes);
   const outcomes = drills.flatMap(({ scenario, alerts }) => {
     const run = runs.get(scenario);
     if (run === undefined) return [];
@@ -98,23 +102,44 @@ async function drilledRules(context: Context, names: readonly string[]): Promise
   return new Map([...rules].filter(([, named]) => named.some(({ annotations }) => here.has(annotations.drill ?? ''))));
 }
 
-async function loadDrills(context: Context, drills: readonly Drill[]): Promise<LoadedDrill[]> {
+async function loadDrills(context: Context, choice: BackendChoice, drills: readonly Drill[]): Promise<LoadedDrill[]> {
   // One after the other: mistakes are reported in the order of the rules.
   const found: LoadedDrill[] = [];
-  for (const drill of drills) found.push({ ...drill, loaded: await loadScenario(context, drill.scenario) });
+  for (const drill of drills) found.push({ ...drill, loaded: await loadScenario(context, choice, drill.scenario) });
   return found;
 }
 
-async function loadHealthy(context: Context, drills: readonly Drill[]): Promise<LoadedScenario[]> {
+async function loadHealthy(
+  context: Context,
+  choice: BackendChoice,
+  drills: readonly Drill[],
+): Promise<LoadedScenario[]> {
   const names = [...new Set(drills.map(({ scenario }) => healthyBeside(scenario)))];
-  return Promise.all(names.map((name) => loadScenario(context, name)));
+  return Promise.all(names.map((name) => loadScenario(context, choice, name)));
 }
 
-async function loadScenario(context: Context, name: string): Promise<LoadedScenario> {
+function loadScenario(context: Context, choice: BackendChoice, name: string): Promise<LoadedScenario> {
   const [entry] = context.catalogue.find([name], context.systems.home);
-  const loaded = await scenarioLoader(context.root, context.systems).load(entry!.file, { ci: true, timeScale: 1 });
-  if (loaded.scenario.simulator === undefined) return loaded;
-  throw new GamedayError('USAGE', `${name} runs in the simulator, and a drill needs real nodes`);
+  return scenarioLoader(context.root, context.systems).load(
+    entry!.file,
+    choice.scenarioOptions({ ci: true, timeScale: 1 }),
+  );
+}
+
+async function planAll(
+  context: Context,
+  choice: BackendChoice,
+  scenarios: readonly LoadedScenario[],
+  { page }: DrillFlags,
+): Promise<PlannedRun[]> {
+  const needs = { realNodes: 'drills, which need real nodes', paging: page ? '--page' : undefined };
+  for (const loaded of scenarios) {
+    const refusal = await choice.refusal(loaded, context.systems, needs);
+    if (refusal !== undefined) throw new GamedayError('USAGE', refusal);
+  }
+  const plans: PlannedRun[] = [];
+  for (const loaded of scenarios) plans.push(await choice.plan(loaded, ['--ci']));
+  return plans;
 }
 
 function faultsText({ loaded }: LoadedDrill): string {
@@ -168,18 +193,18 @@ function nameOf({ file }: LoadedScenario): string {
 /** Records by the scenario's name; those that an interruption left out are missing. */
 async function runAll(
   context: Context,
-  scenarios: readonly LoadedScenario[],
+  plans: readonly PlannedRun[],
   flags: DrillFlags,
   routes: Routes | undefined,
 ): Promise<Map<string, RunRecord>> {
   const records = new Map<string, RunRecord>();
   const { seed, keep } = flags;
-  for (const loaded of scenarios) {
+  for (const plan of plans) {
     if (context.signals.signal.aborted) break;
-    const { record } = await runOne(context, loaded, { keep, seed }, { routes });
+    const { record } = await runOne(context, plan, { keep, seed, routes });
     // All other runs would end the same way.
     if (record.error?.code === 'ROUTES_INVALID') throw new GamedayError('USAGE', record.error.message);
-    records.set(nameOf(loaded), record);
+    records.set(nameOf(plan.loaded), record);
   }
   return records;
 }

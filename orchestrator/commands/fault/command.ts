@@ -7,24 +7,20 @@ import { Prng } from '../../../kit/prng.ts';
 import type { SystemManifest } from '../../../kit/system.ts';
 import type { ProcessNode } from '../../backends/processes/node.ts';
 import type { AttachedCluster } from '../../backends/processes/standing.ts';
-import {
-  FAULT_KINDS,
-  FAULT_SHAPES,
-  lackFor,
-  PARAMETER_NAMES,
-  type ParameterName,
-} from '../../home/scenario/fault_kinds.ts';
+import { missingFor } from '../../home/scenario/fault_support.ts';
 import { parseLoneFault } from '../../home/scenario/lone_fault.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import type { ParameterName } from '../../model/fault_kinds.ts';
+import { FAULT_KINDS, FAULTS, PARAMETER_NAMES } from '../../model/fault_kinds.ts';
 import { suggestion } from '../../model/problems.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { describeParameters } from '../../model/scenario.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { readProcessTable } from '../../programs/process/process_table.ts';
 import { ToxiproxyApi } from '../../programs/toxiproxy.ts';
-import { createFaults } from '../../run/faults/kinds.ts';
-import { NodeFaultDesk } from '../../run/faults/node_faults.ts';
+import { createFaults } from '../../run/faults/injectors.ts';
+import { NodeFaultState } from '../../run/faults/node_faults.ts';
 import { chooseTargets } from '../../run/faults/target.ts';
 import type { Faults, Finding, Heal } from '../../run/faults/types.ts';
 import { type Context, commandFor, note, print, printJson, programName, standingClusters } from '../cli/context.ts';
@@ -37,10 +33,6 @@ export interface FaultFlags {
 
 export type InjectFlags = FaultFlags & { readonly for?: string } & Readonly<Partial<Record<ParameterName, string>>>;
 
-/** These last only as long as the command that injects them. */
-const NEEDS_A_TIME: readonly string[] = ['stall'];
-/** Only a run cleans up after these (another id, a queueing discipline), has an observer to silence, or starts an earlier version. */
-const ONLY_IN_RUNS: readonly string[] = ['flipped_bit', 'packet_loss', 'silence', 'upgrade'];
 const READY_MS_MAX = 15_000;
 const POLL_MS = 100;
 
@@ -50,7 +42,7 @@ export async function faultListCommand(
 ): Promise<ExitCode> {
   const attached = await attach(context, flags);
   const rows = FAULT_KINDS.map((kind) => {
-    const { needs, takes } = FAULT_SHAPES[kind];
+    const { needs = [], takes = [] } = FAULTS[kind];
     const parameters = [...needs.map((name) => `--${name}`), ...takes.map((name) => `[--${name}]`)].join(' ');
     return { kind, available: availability(attached, kind), parameters };
   });
@@ -86,7 +78,7 @@ export async function faultInjectCommand(
   const available = availability(attached, known);
   if (available !== true) throw new GamedayError('FAULT_UNAVAILABLE', `${kind} is not available: ${available}`);
   const plan = planOf(context, attached, kind, target, flags);
-  if (flags.for === undefined && NEEDS_A_TIME.includes(kind))
+  if (flags.for === undefined && FAULTS[known].byHand === 'with --for')
     throw new GamedayError('USAGE', `${kind} needs a duration, such as --for 10s`);
   const heal = await inject(context, attached, plan, flags.for === undefined);
   if (flags.for === undefined) {
@@ -162,18 +154,18 @@ async function faultsOn(
   { cluster, standing, faultToken }: AttachedCluster,
   manifest: SystemManifest,
 ): Promise<Faults> {
-  const desk = new NodeFaultDesk();
+  const nodeState = new NodeFaultState();
   for (const node of cluster.nodes) {
     if (faultToken === undefined || node.state !== 'running') continue;
     const before = await manifest.nodeFaults?.read(node.url, faultToken).catch(() => undefined);
-    if (before !== undefined) desk.assume(node, before);
+    if (before !== undefined) nodeState.assume(node, before);
   }
   const restart = (flag: string) =>
     `the cluster was started without ${flag}: run \`${commandFor(context, 'down', manifest.name)}\`, then \`${commandFor(context, 'up', manifest.name, flag)}\``;
   return createFaults({
     manifest,
-    desk,
-    nodesObey: faultToken !== undefined,
+    nodeState,
+    hasFaultEndpoints: faultToken !== undefined,
     links: standing.links
       ? {
           api: new ToxiproxyApi(standing.links.api),
@@ -187,9 +179,9 @@ async function faultsOn(
 }
 
 function availability({ manifest, faults }: Attached, kind: FaultPlan['kind']): true | string {
-  const lack = lackFor(kind, manifest);
+  const lack = missingFor(kind, manifest);
   if (lack !== undefined) return `${manifest.name} does not support it: its manifest has no ${lack}`;
-  return ONLY_IN_RUNS.includes(kind) ? 'only in scenarios' : faults[kind].available();
+  return FAULTS[kind].byHand === undefined ? 'only in scenarios' : faults[kind].available();
 }
 
 function planOf(

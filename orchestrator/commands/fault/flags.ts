@@ -1,8 +1,8 @@
 /** The parameters of a fault as flags of `fault inject`. They keep their text, which is checked as in a scenario. */
 
 import { InvalidArgumentError, Option } from 'commander';
-import type { ParameterName } from '../../home/scenario/fault_kinds.ts';
 import { parseDuration } from '../../model/duration.ts';
+import type { ParameterName } from '../../model/fault_kinds.ts';
 import { parseDataRate, parseOffset, parsePercent } from '../../model/units.ts';
 
 /** A value that the parser takes, as it was written. */

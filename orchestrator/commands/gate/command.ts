@@ -5,7 +5,7 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
-import { type PrometheusFlags, prometheusOptions } from '../../backends/prometheus/flags.ts';
+import type { PrometheusFlags } from '../../backends/prometheus/backend.ts';
 import { makeFolder } from '../../files/data_directory.ts';
 import { systemTools } from '../../home/manifest/systems.ts';
 import { scenarioLoader } from '../../home/project.ts';
@@ -13,7 +13,6 @@ import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { GATE_FILE, type GateRecord, type SystemResult } from '../../model/gate.ts';
-import { placeOf } from '../../model/place.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { runRegistry } from '../../run/conductor.ts';
 import { type RunDirectory, runId } from '../../run/directory.ts';
@@ -39,7 +38,8 @@ import { sendSeries } from './send.ts';
 import { GATES } from './stored.ts';
 import type { Workplace } from './workplace.ts';
 
-export interface GateFlags extends SystemFlags, Wish, Pick<PrometheusFlags, 'remoteWrite'> {
+export interface GateFlags extends SystemFlags, Wish {
+  readonly remoteWrite?: string;
   readonly scenario?: string;
   readonly build?: string;
   readonly pairs?: number;
@@ -49,7 +49,7 @@ export interface GateFlags extends SystemFlags, Wish, Pick<PrometheusFlags, 'rem
 }
 
 export async function gateCommand(command: Context, flags: GateFlags): Promise<ExitCode> {
-  const { remoteWrite } = prometheusOptions({ remoteWrite: flags.remoteWrite }, process.env, Date.now());
+  const remoteWrite = remoteWriteOf(flags);
   const context = await contextOf(command, flags);
   const files = await scenarioFiles(context, flags);
   const plan = await planGate([...files.keys()], flags, context);
@@ -132,7 +132,7 @@ async function loadScenario({ root, systems }: Context, file: string): Promise<L
   const loaded = await scenarioLoader(root, systems).load(file, { ci: true, timeScale: 1 });
   if (loaded.scenario.simulator !== undefined)
     throw new GamedayError('USAGE', `${loaded.scenario.id} runs in the simulator, and the gate measures real nodes`);
-  if (placeOf(loaded.manifest).ownsProcesses) return loaded;
+  if (loaded.manifest.start !== undefined) return loaded;
   throw new GamedayError(
     'USAGE',
     `the gate starts both versions itself, so the manifest of ${loaded.manifest.name} needs \`start\``,

@@ -1,6 +1,7 @@
 /** Compares two versions of one system. */
 
 import { rmSync } from 'node:fs';
+import { processes, processSource } from '../../backends/processes/backend.ts';
 import { writeHomeLibrary } from '../../files/home_library.ts';
 import type { Systems } from '../../home/manifest/systems.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
@@ -106,12 +107,16 @@ async function repeatRun(
 ): Promise<Trial> {
   const control = await controlFigures();
   writeHomeLibrary(head.home);
+  const onHead = { ...loaded, scenario, home: head.home, manifest: await head.manifest(scenario.system) };
   const { record, directory } = await conduct({
     root: place.root,
     directories: place.directories,
     systems: head,
     signal: place.signal,
-    loaded: { ...loaded, scenario, home: head.home, manifest: await head.manifest(scenario.system) },
+    loaded: onHead,
+    backend: processes,
+    source: processSource(onHead),
+    arguments: scenario.overlay === 'ci' ? ['--ci'] : [],
     seed,
     keep: false,
     traceShare: traceShare(scenario.load),

@@ -2,6 +2,8 @@
 
 import { randomInt } from 'node:crypto';
 import { listText } from '../../../kit/list_text.ts';
+import { BackendChoice } from '../../backends/choice.ts';
+import { kubernetes } from '../../backends/kubernetes/backend.ts';
 import { testRun } from '../../backends/kubernetes/experiment/test_run.ts';
 import { workflow } from '../../backends/kubernetes/experiment/workflow.ts';
 import { yamlOf } from '../../backends/kubernetes/yaml_of.ts';
@@ -10,6 +12,7 @@ import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
+import { hostOf } from '../cli/backend_choice.ts';
 import { type Context, note, print, programName } from '../cli/context.ts';
 
 export interface KubernetesExportFlags {
@@ -38,13 +41,9 @@ export async function kubernetesExportCommand(
       'USAGE',
       '--prometheus: leave the password out, since everybody who may read the TestRun would see it',
     );
-  const loaded = await scenarioLoader(context.root, context.systems).load(entries[0]!.file, {
-    ci,
-    timeScale: 1,
-    nodes,
-    hostNodes,
-    inPods: true,
-  });
+  const choice = new BackendChoice({ backend: kubernetes.name }, hostOf(context));
+  const loader = scenarioLoader(context.root, choice.systems(context.systems));
+  const loaded = await loader.load(entries[0]!.file, choice.scenarioOptions({ ci, timeScale: 1, nodes, hostNodes }));
   const { id, faults, load } = loaded.scenario;
   if (load.segmentMs !== undefined)
     throw new GamedayError(

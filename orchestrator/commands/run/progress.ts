@@ -54,10 +54,10 @@ export class RunProgress {
       case 'nodes':
         this.#nodes(event.ready, event.total);
         break;
-      case 'kubernetes':
+      case 'backend':
         this.#endTools();
-        if (event.isPassing) this.#temporary('kubernetes', event.text);
-        else this.#line('kubernetes', event.text);
+        if (event.isPassing) this.#temporary(event.label, event.text);
+        else this.#line(event.label, event.text);
         break;
       case 'prometheus':
         this.#line('prometheus', `ready ${this.#since()}`);
@@ -92,9 +92,6 @@ export class RunProgress {
       case 'checked':
         for (const { text, good } of describeCheckers(withShortValues(event.checkers, this.#runId)))
           this.#check(text, good);
-        break;
-      case 'observed':
-        this.#line('observed', event.text);
         break;
       case 'judging':
         this.#temporary('judge', event.what);

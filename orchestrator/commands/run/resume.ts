@@ -1,41 +1,66 @@
-/** `resume`: goes on with a run whose orchestrator was killed. */
+/** `resume`: continues a run whose orchestrator was killed. */
 
-import { Orphan } from '../../backends/processes/resume/orphan.ts';
+import { RUN } from '../cli/flags.ts';
+import type { Command } from 'commander';
+import { backendOfRun } from '../../backends/choice.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
+import { backendOf } from '../../model/repetition.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
 import { isLocked, readRecord } from '../../run/directory.ts';
-import { type Context, programName } from '../cli/context.ts';
+import { hostOf } from '../cli/backend_choice.ts';
+import type { Context } from '../cli/context.ts';
+import { programName } from '../cli/context.ts';
+import type { Done } from '../cli/flags.ts';
+import { inconclusiveOption, JSON_ONLY } from '../cli/flags.ts';
+import { EXIT_CODES } from '../cli/help.ts';
 import { oneSystem } from '../cli/system_choice.ts';
 import { conclude, type RunFlags, runOne, showResult } from './command.ts';
 
-export type ResumeFlags = Pick<RunFlags, 'json' | 'inconclusive'>;
+type ResumeFlags = Pick<RunFlags, 'json' | 'inconclusive'>;
 
-export async function resumeCommand(command: Context, word: string | undefined, flags: ResumeFlags): Promise<ExitCode> {
+export function addResumeCommand(program: Command, context: Context, done: Done): void {
+  program
+    .command('resume')
+    .description('Continue a run after Gameday was killed')
+    .argument('[run]', RUN)
+    .option('--json', JSON_ONLY, false)
+    .addOption(inconclusiveOption())
+    .addHelpText('after', EXIT_CODES)
+    .action(async (run: string | undefined, flags: ResumeFlags) => done(await resumeCommand(context, run, flags)));
+}
+
+async function resumeCommand(command: Context, word: string | undefined, flags: ResumeFlags): Promise<ExitCode> {
   const directory = command.directories.find(word, command.workingDirectory);
   const record = readRecord(directory);
   const program = programName(command);
   if (isLocked(directory.path))
     throw new GamedayError('USAGE', `${record.id} is still running: \`${program} watch\` shows it`);
-  const orphan = Orphan.find(directory.path, record);
-  if (typeof orphan === 'string') {
+  const backend = backendOfRun(record);
+  const killedRun =
+    backend?.findKilledRun?.({ directory, record }) ?? `runs on the backend ${backendOf(record)} cannot be resumed`;
+  if (typeof killedRun === 'string') {
     const isLeft = findLeftovers(command.directories.base).leftovers.some(({ runId }) => runId === record.id);
     const first = isLeft ? `\`${program} down --all\` stops its processes, and ` : '';
     throw new GamedayError(
       'USAGE',
-      `cannot resume ${record.id}: ${orphan}. ${first}\`${program} recheck ${record.id}\` judges what it has stored`,
+      `cannot resume ${record.id}: ${killedRun}. ${first}\`${program} recheck ${record.id}\` judges what it has stored`,
     );
   }
   const { context, name } = await oneSystem(command, record.manifestFile ?? record.system);
-  const { scenario, scenarioPath: file, seed } = record;
   const loaded = {
-    scenario,
-    file,
+    scenario: record.scenario,
+    file: record.scenarioPath,
     manifest: await context.systems.manifest(name),
     home: context.systems.home,
     warnings: [],
   };
-  const result = await runOne(context, loaded, { seed, keep: false }, { orphan, traceShare: orphan.state.traceShare });
+  const source = await backend!.prepare(loaded, {}, hostOf(context));
+  const result = await runOne(
+    context,
+    { loaded, backend: backend!, source, arguments: record.arguments ?? [] },
+    { seed: record.seed, keep: false, killedRun, traceShare: killedRun.state.traceShare },
+  );
   if (!flags.json) showResult(context, result);
   return conclude(context, [result], flags);
 }

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { formatValue } from '../../report/format.ts';
-import type { RunResult } from '../../run/conductor.ts';
+import type { StoredRun } from '../../run/backend.ts';
 
 /** Several runs side by side, one line each. */
-export function suiteTable(results: readonly RunResult[]): string {
+export function suiteTable(results: readonly StoredRun[]): string {
   const width = Math.max(...results.map(({ record }) => record.scenario.id.length));
   const lines = results.map((result) => {
     const { verdict, scenario } = result.record;
@@ -15,7 +15,7 @@ export function suiteTable(results: readonly RunResult[]): string {
 }
 
 /** Empty without a summary of the whole load: quantiles of several k6 processes cannot be added up. */
-function latencies({ record: { load }, directory }: RunResult): string {
+function latencies({ record: { load }, directory }: StoredRun): string {
   if (load === null || load.earlierSummaryPaths?.length) return '';
   try {
     const summary = parseLoadSummary(readFileSync(join(directory.path, load.summaryPath), 'utf8'));

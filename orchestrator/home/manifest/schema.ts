@@ -16,7 +16,7 @@ import {
 import { catalogue } from '../../../tools/catalogue.ts';
 import { suggestion } from '../../model/problems.ts';
 import { parseExpression, selectorsOf } from '../rules/expression.ts';
-import { missingHooks } from '../scenario/fault_kinds.ts';
+import { missingHooks } from '../scenario/fault_support.ts';
 import { callable, list, mistakesOf, object, oneOf, record, text, whole } from './schema_messages.ts';
 import { BASE_URL_FORM, isBaseUrl, portOf, sameTwice, withoutPassword } from './targets.ts';
 

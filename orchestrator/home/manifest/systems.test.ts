@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../kit/system.ts';
-import { faultsOf, lackFor } from '../scenario/fault_kinds.ts';
+import { missingFor, supportedFaults } from '../scenario/fault_support.ts';
 import { loadScripts, ruleFiles, SHARED_RULES, Systems } from './systems.ts';
 
 const manifest = { name: 'kv', files: { loadtests: 'loadtests/kv' } } as unknown as SystemManifest;
@@ -41,31 +41,6 @@ describe('nodes elsewhere', () => {
   const own = (change: Partial<SystemManifest>) =>
     new Systems({ x: async () => ({ default: { name: 'x', ports, start, ...change } as SystemManifest }) }, '/home');
 
-  test('take the place of `start`, and keep the hooks that there are', async () => {
-    const pause = async () => {};
-    const moved = await (await own({ elsewhere: { targets: ['http://old:1'], pause } }).at(['http://a:1'])).manifest(
-      'x',
-    );
-    expect(moved.start).toBeUndefined();
-    expect(moved.elsewhere).toEqual({ targets: ['http://a:1'], pause });
-  });
-
-  test('an address that is none is refused, and one whose metrics nobody can find', async () => {
-    await expect(own({}).at(['a:1', 'http://b:1/?key'])).rejects.toThrow(
-      '--targets: "a:1", "http://b:1/?…": expected base URLs such as http://10.0.0.1:2379, without `?` or `#`, and with a user and a password percent-encoded, separated by commas',
-    );
-    // What is refused because of a password does not show it; addresses are kept in run.json and in reports.
-    await expect(own({}).at(['http://me:s3cret%@a:1'])).rejects.toThrow(
-      '--targets: "http://…@a:1": expected base URLs',
-    );
-    await expect(own({}).at(['http://a:1', 'http://b:1', 'http://a:1/'])).rejects.toThrow(
-      '--targets: http://a:1 is there twice: give each node once',
-    );
-    await expect(own({ metrics: { path: '/m', port: 'metrics' } }).at(['http://a:1'])).rejects.toThrow(
-      '--targets: the metrics of http://a:1 are on its port "metrics", whose number is missing',
-    );
-  });
-
   test('take the faults for which they have hooks, and each of the others needs something', async () => {
     const hook = async () => {};
     const manifest = await own({
@@ -74,9 +49,9 @@ describe('nodes elsewhere', () => {
       links: { port: 'http' },
       elsewhere: { targets: ['http://a:1'], start: hook, stop: hook, resume: hook },
     } as unknown as SystemManifest).manifest('x');
-    expect(faultsOf(manifest)).toEqual(['restart', 'silence']);
+    expect(supportedFaults(manifest)).toEqual(['restart', 'silence']);
     const lacks = ['kill', 'pause', 'upgrade', 'partition', 'disk_full', 'operate'] as const;
-    expect(lacks.map((kind) => lackFor(kind, manifest))).toEqual([
+    expect(lacks.map((kind) => missingFor(kind, manifest))).toEqual([
       ...['`elsewhere.kill`', '`elsewhere.pause`', '`start`', '`start`'],
       ...['"disk_full" in `nodeFaults.kinds` and `start`', '`operations`'],
     ]);

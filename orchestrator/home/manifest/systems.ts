@@ -4,11 +4,9 @@ import { dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { SystemManifest } from '../../../kit/system.ts';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
-import { inContainers } from '../../backends/compose/containers.ts';
 import { GamedayError } from '../../model/error.ts';
 import { suggestion } from '../../model/problems.ts';
-import { loadManifestFile, manifestError } from './file.ts';
-import { BASE_URL_FORM, isBaseUrl, portOf, sameTwice, withoutPassword } from './targets.ts';
+import { loadManifestFile } from './file.ts';
 
 /** The registry of a home: names to modules whose default export is a manifest. */
 export type SystemRegistry = Readonly<Record<string, () => Promise<{ readonly default: SystemManifest }>>>;
@@ -68,40 +66,18 @@ export class Systems {
     return Promise.all(this.names().map((name) => this.manifest(name)));
   }
 
-  /** The same systems, whose nodes run in the containers of the home's Compose file. @throws COMPOSE */
-  async inContainers(): Promise<Systems> {
-    const moved = new Map<string, Promise<SystemManifest>>();
-    const move = (name: string) => this.manifest(name).then((manifest) => inContainers(manifest, this.home));
+  /** The same systems with changed manifests. Each is changed once, when it is first asked for. */
+  map(change: (manifest: SystemManifest) => SystemManifest | Promise<SystemManifest>): Systems {
     const registry = this.names().map((name) => {
-      const load = async () => ({ default: await (moved.get(name) ?? moved.set(name, move(name)).get(name)!) });
+      let changed: Promise<SystemManifest> | undefined;
+      const load = async () => {
+        changed ??= this.manifest(name).then(change);
+        return { default: await changed };
+      };
       return [name, load] as const;
     });
     return new Systems(Object.fromEntries(registry), this.home, this.manifestFile);
   }
-
-  /** The same systems, whose nodes run at these base URLs. @throws MANIFEST_INVALID when an address is none */
-  async at(targets: readonly string[]): Promise<Systems> {
-    const wrong = targets.filter((target) => !isBaseUrl(target));
-    if (wrong.length > 0)
-      throw manifestError('--targets', [
-        `${wrong.map((target) => `"${withoutPassword(target)}"`).join(', ')}: expected base URLs such as http://10.0.0.1:2379, ${BASE_URL_FORM}, separated by commas`,
-      ]);
-    const twice = [...sameTwice(targets)];
-    if (twice.length > 0) throw manifestError('--targets', twice);
-    const moved = (await this.manifests()).map((manifest) => elsewhere(manifest, targets));
-    for (const manifest of moved) {
-      const lacking = targets.flatMap((target) => [...portOf(target, manifest)]);
-      if (lacking.length > 0) throw manifestError('--targets', lacking);
-    }
-    const registry = moved.map((manifest) => [manifest.name, async () => ({ default: manifest })] as const);
-    return new Systems(Object.fromEntries(registry), this.home, this.manifestFile);
-  }
-}
-
-/** Nothing that needs a process of ours is left of it, except what its hooks can do. */
-function elsewhere(manifest: SystemManifest, targets: readonly string[]): SystemManifest {
-  const { start: _, ...rest } = manifest;
-  return { ...rest, elsewhere: { ...manifest.elsewhere, targets } };
 }
 
 /** Alerting and recording rule files, absolute: those that all share, and the system's own. */

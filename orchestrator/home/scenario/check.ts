@@ -6,6 +6,7 @@
 import type { SystemManifest } from '../../../kit/system.ts';
 import { PROFILES, plannedOperations } from '../../../loadtests/profiles.ts';
 import { parseDuration } from '../../model/duration.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
 import { describeNodes, hostingMistake, processesOf } from '../../model/hosting.ts';
 import { type Problem, suggestion } from '../../model/problems.ts';
 import { percent, type Scenario } from '../../model/scenario.ts';
@@ -35,6 +36,8 @@ export interface CheckContext {
   readonly alerts: ReadonlyMap<string, AlertShape>;
   readonly evaluationIntervalMs: number;
   readonly loadScripts: readonly string[];
+  /** See `ScenarioOptions.processesMax`. */
+  readonly processesMax?: number;
 }
 
 export type Check = (input: CheckInput) => Iterable<Problem>;
@@ -84,8 +87,8 @@ function* nodeCount({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-function* hosting({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
-  const mistake = hostingMistake(scenario, manifest);
+function* hosting({ scenario, manifest, processesMax, at }: CheckInput): Iterable<Problem> {
+  const mistake = hostingMistake(scenario, manifest, processesMax);
   if (mistake !== undefined) yield at.problem(['host_nodes'], mistake);
 }
 
@@ -136,7 +139,7 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
       path('rate'),
       `the load has a rate of ${ratePerSecond}/s: expected more than 0/s and at most ${RATE_MAX}/s`,
     );
-  const restarting = scenario.faults.find(({ kind }) => ['kill', 'restart', 'upgrade'].includes(kind));
+  const restarting = scenario.faults.find(({ kind }) => FAULTS[kind].restartsNode);
   if (scenario.load.hasOwnCore && restarting !== undefined)
     yield at.problem(
       ['load', 'own_core'],

@@ -1,7 +1,9 @@
 /** The checks of a scenario's faults: that the system takes them, that they strike somebody, and that they fit into the load. */
 
 import { listText } from '../../../kit/list_text.ts';
-import { FSYNC_LIES, OBSERVERS, type SystemManifest } from '../../../kit/system.ts';
+import { OBSERVERS, type SystemManifest } from '../../../kit/system.ts';
+import type { ParameterName } from '../../model/fault_kinds.ts';
+import { FAULTS, PARAMETER_NAMES } from '../../model/fault_kinds.ts';
 import { processesOf } from '../../model/hosting.ts';
 import { withOthers } from '../../model/other_alerts.ts';
 import { type Problem, suggestion } from '../../model/problems.ts';
@@ -11,17 +13,8 @@ import type { FaultGroup, FaultPlan, Scenario } from '../../model/scenario.ts';
 import { durationLiteral } from '../../model/units.ts';
 import type { Check, CheckInput } from './check.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
-import {
-  FAULT_SHAPES,
-  faultsOf,
-  injectionsOf,
-  isLinkFault,
-  isProcessFault,
-  lackFor,
-  PARAMETER_NAMES,
-  type ParameterName,
-} from './fault_kinds.ts';
-import { lastHealMs } from './planned_faults.ts';
+import { missingFor, supportedFaults } from './fault_support.ts';
+import { injectionsOf, lastHealMs } from './planned_faults.ts';
 
 const RECOVERY_OBJECTIVE = 'gameday_objective_recovery_seconds';
 
@@ -60,7 +53,7 @@ function injectionNames(plan: FaultPlan): string[] {
 }
 
 function* kinds({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
-  const taken = faultsOf(manifest);
+  const taken = supportedFaults(manifest);
   if (scenario.startFrom !== undefined && !scenario.faults.some(({ kind }) => kind === 'upgrade'))
     yield at.problem(
       ['start_from'],
@@ -76,7 +69,7 @@ function* kinds({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
     if (taken.includes(kind)) continue;
     yield at.problemOfName(
       ['faults', index, kind],
-      `${manifest.name} does not support the fault "${kind}", which needs ${lackFor(kind, manifest)} in its manifest. It supports ${taken.join(', ')}`,
+      `${manifest.name} does not support the fault "${kind}", which needs ${missingFor(kind, manifest)} in its manifest. It supports ${taken.join(', ')}`,
     );
   }
 }
@@ -107,7 +100,7 @@ function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
     if (node && Number(node[1]) >= processesOf(scenario)) {
       yield at.problem(path, noSuchNode(target, processesOf(scenario)));
     } else if (isServer(target, scenario, manifest)) {
-      if (!takenByServers(kind))
+      if (!FAULTS[kind].takesServers)
         yield at.problem(
           path,
           `${kind} works on nodes only: ${manifest.backing!.name} can be killed, paused, restarted or partitioned`,
@@ -115,11 +108,8 @@ function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
     } else if (!node && !isShare && !targetNames(manifest).includes(target)) {
       const all = [...targetNames(manifest), 'node:N'];
       yield at.problem(path, `unknown target "${target}": expected ${all.join(', ')}${suggestion(target, all)}`);
-    } else if (kind === 'flipped_bit' && (target === 'all' || target === 'followers' || isShare)) {
-      yield at.problem(
-        path,
-        `flipped_bit needs a single node as its target: the damaged node joins again, which needs a majority`,
-      );
+    } else if (FAULTS[kind].singleNodeBecause && (target === 'all' || target === 'followers' || isShare)) {
+      yield at.problem(path, `${kind} needs a single node as its target: ${FAULTS[kind].singleNodeBecause}`);
     }
   }
 }
@@ -150,10 +140,6 @@ function isServer(target: string, scenario: Scenario, { backing }: SystemManifes
 
 function backingCount({ backing }: Scenario, service: SystemManifest['backing']): number {
   return backing ?? service?.count.default ?? 0;
-}
-
-function takenByServers(kind: FaultPlan['kind']): boolean {
-  return isLinkFault(kind) || (isProcessFault(kind) && kind !== 'upgrade');
 }
 
 function noSuchNode(name: string, nodes: number): string {
@@ -217,7 +203,7 @@ function* parameterNames(
   index: number,
   { at, manifest }: Pick<CheckInput, 'at' | 'manifest'>,
 ): Iterable<Problem> {
-  const { needs, takes, needsOneOf } = FAULT_SHAPES[kind];
+  const { needs = [], takes = [], needsOneOf } = FAULTS[kind];
   const known: readonly ParameterName[] = [...needs, ...takes];
   for (const name of given) {
     if (known.includes(name)) continue;
@@ -225,7 +211,7 @@ function* parameterNames(
     yield at.problemOfName(['faults', index, name], `${kind} has no \`${name}\`: ${expected}`);
   }
   for (const name of needs) {
-    const expected = name === 'as' ? `: ${valuesOfAs(kind, manifest)?.join(', ')}` : '';
+    const expected = name === 'as' ? `: ${FAULTS[kind].valuesOfAs?.(manifest)?.join(', ')}` : '';
     if (!given.includes(name)) yield at.problem(['faults', index, kind], `${kind} needs \`${name}\`${expected}`);
   }
   if (needsOneOf && !needsOneOf.some((name) => given.includes(name)))
@@ -253,15 +239,9 @@ function* parameterValues(
   if (kind === 'clock_skew' && source.rate !== undefined && (rate === undefined || rate === 1))
     yield ['rate', `the rate of the clock is ${source.rate}: expected a factor other than 1, such as 1.5`];
   if (offsetMs === 0) yield ['offset', 'the offset is 0: expected another value, such as -5s'];
-  const known = valuesOfAs(kind, manifest);
+  const known = FAULTS[kind].valuesOfAs?.(manifest);
   if (as !== undefined && known?.includes(as) === false)
     yield ['as', `\`as\` is "${as}": expected ${known.join(', ')}${suggestion(as, known)}`];
-}
-
-function valuesOfAs(kind: FaultPlan['kind'], manifest: CheckInput['manifest']): readonly string[] | undefined {
-  if (kind === 'lying_fsync') return FSYNC_LIES;
-  if (kind === 'operate') return Object.keys(manifest.operations ?? {});
-  return kind === 'misbehave' ? (manifest.nodeFaults?.misbehaviours ?? []) : undefined;
 }
 
 function* repetition({ scenario, source, at }: CheckInput): Iterable<Problem> {

@@ -2,9 +2,10 @@
  * Scenario text → a document that satisfies `scenarios/scenario.schema.json`, with the position of everything in it. The schema
  * is the only statement of the file's shape; its `errorMessage` keywords (which editors read too) say what was expected.
  */
+
 import { Ajv2020, type DefinedError, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js';
 import { type Document, isMap, isNode, isPair, isScalar, type LineCounter, visit } from 'yaml';
-import type { FaultKind } from '../../../kit/system.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { Problem } from '../../model/problems.ts';
 import { nearest, suggestion } from '../../model/problems.ts';
 import { Mender } from './mend.ts';

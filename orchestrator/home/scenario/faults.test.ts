@@ -1,8 +1,9 @@
 /** The language of faults: what may be said, what it means, and what is wrong with the rest. */
+
 import { describe, expect, test } from '@jest/globals';
 import { NODE_FAULTS, type SystemManifest } from '../../../kit/system.ts';
+import { FAULT_KINDS } from '../../model/fault_kinds.ts';
 import { describeParameters } from '../../model/scenario.ts';
-import { FAULT_KINDS, FAULT_SHAPES } from './fault_kinds.ts';
 import type { ScenarioSurroundings } from './load.ts';
 import { parseLoneFault } from './lone_fault.ts';
 import type { ScenarioOptions } from './resolve.ts';
@@ -55,7 +56,7 @@ describe('faults in a scenario', () => {
   test('every kind is in the schema, and the schema has no other', () => {
     const listed = schema.$defs.fault.oneOf.map(({ required }: { required: string[] }) => required[0]);
     expect(listed.sort()).toEqual([...FAULT_KINDS].sort());
-    expect(Object.keys(FAULT_SHAPES).sort()).toEqual([...FAULT_KINDS].sort());
+    expect(Object.keys(FAULTS).sort()).toEqual([...FAULT_KINDS].sort());
     for (const kind of FAULT_KINDS) {
       expect(schema.$defs.fault.properties).toHaveProperty(kind);
       expect(schema.$defs.fault.errorMessage).toContain(kind);

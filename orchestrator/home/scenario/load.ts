@@ -5,7 +5,6 @@ import { isAbsolute, join } from 'node:path';
 import type { SystemManifest } from '../../../kit/system.ts';
 import { hasCode, problemsError } from '../../model/error.ts';
 import { withOthers } from '../../model/other_alerts.ts';
-import { inPods } from '../../model/place.ts';
 import { formatProblem, nearest, type Problem, suggestion } from '../../model/problems.ts';
 import type { LoadPlan, Scenario } from '../../model/scenario.ts';
 import { type AlertShape, checkScenario } from './check.ts';
@@ -98,8 +97,7 @@ export class ScenarioLoader {
   }
 
   async #checked(source: ScenarioSource, at: Locator, options: ScenarioOptions): Promise<Checked> {
-    const written = await this.#surroundings.manifest(source.system);
-    const manifest = options.inPods ? inPods(written) : written;
+    const manifest = await this.#surroundings.manifest(source.system);
     const alerts = new Map((await this.#surroundings.alerts(manifest)).map((alert) => [alert.name, alert]));
     const hostNodes = manifest.hosting?.default;
     const addresses = manifest.elsewhere?.targets.length;
@@ -115,6 +113,7 @@ export class ScenarioLoader {
       alerts,
       evaluationIntervalMs: this.#surroundings.evaluationIntervalMs,
       loadScripts: this.#surroundings.loadScripts(manifest),
+      processesMax: options.processesMax,
     });
     if (!options.withoutLoad)
       problems.push(...((await this.#surroundings.scriptProblems?.(scenario.load.script)) ?? []));

@@ -1,5 +1,4 @@
 import type { FaultPlan } from '../../model/scenario.ts';
-import { injectionsOf } from './fault_kinds.ts';
 
 /** Each injection of a fault, as planned. */
 export function plannedWindows(fault: FaultPlan): { readonly atMs: number; readonly healAfterMs: number }[] {
@@ -12,4 +11,9 @@ export function plannedWindows(fault: FaultPlan): { readonly atMs: number; reado
 
 export function lastHealMs(fault: FaultPlan): number {
   return fault.atMs + (injectionsOf(fault) - 1) * (fault.repeat?.everyMs ?? 0) + fault.healAfterMs;
+}
+
+/** The number of times that a fault is injected. */
+export function injectionsOf(plan: { readonly repeat?: { readonly count: number } }): number {
+  return plan.repeat?.count ?? 1;
 }

@@ -1,13 +1,13 @@
 /** A scenario's source → the typed scenario, with the `ci` overlay, the time scale and the command line's node count applied. */
 
-import type { FaultKind } from '../../../kit/system.ts';
 import { parseDuration } from '../../model/duration.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
+import { FAULT_KINDS } from '../../model/fault_kinds.ts';
 import { processesOf } from '../../model/hosting.ts';
 import type { FaultGroup, FaultParameters, FaultPlan, Objective, Scenario } from '../../model/scenario.ts';
 import { parseDataRate, parseObjective, parseOffset, parsePercent } from '../../model/units.ts';
 import { criteriaOf } from './criteria.ts';
 import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
-import { FAULT_KINDS } from './fault_kinds.ts';
 import { loadPlan } from './load_plan.ts';
 import { inVirtualTime, type SimulatorOptions } from './virtual_time.ts';
 
@@ -22,10 +22,10 @@ export interface ScenarioOptions {
   readonly nodes?: number;
   /** Overrides how many of them a process hosts. */
   readonly hostNodes?: number;
-  /** Run it in virtual time; these override the scenario's. */
-  readonly simulator?: SimulatorOptions;
-  /** Run it on Kubernetes, also if it is written for the simulator. */
-  readonly inPods?: boolean;
+  /** Run it in virtual time, with these settings in place of the scenario's. False ignores its `simulator` section. */
+  readonly simulator?: SimulatorOptions | false;
+  /** The most processes that the backend can start, if that is not as many as one machine can. */
+  readonly processesMax?: number;
 }
 
 /** `defaults` are the system's, for a scenario that names no count. The source has passed the schema. */
@@ -56,7 +56,7 @@ export function resolveScenario(
     overlay: options.ci && source.ci !== undefined ? 'ci' : 'none',
     timeScale: options.timeScale,
   };
-  if (options.inPods) return { ...scenario, inPods: true };
+  if (options.simulator === false) return scenario;
   if (source.simulator === undefined && options.simulator === undefined) return scenario;
   const { sample, ...own } = source.simulator ?? {};
   const share = sample === undefined || scenario.overlay === 'ci' ? undefined : parsed(sample, parsePercent);

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { NodeFaultKind, NodeFaultSet } from '../../../kit/system.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import { mergeParts, NodeFaultDesk, nodeFaults, partOf } from './node_faults.ts';
+import { mergeParts, NodeFaultState, nodeFaults, partOf } from './node_faults.ts';
 import { processFaults } from './process.ts';
 
 /** A node that obeys as long as it runs, forgets everything when it ends, and dies of a torn write. */
@@ -60,8 +60,8 @@ class ObedientNode {
 
 function setUp() {
   const node = new ObedientNode();
-  const desk = new NodeFaultDesk();
-  const faults = { ...nodeFaults({ desk, available: () => true }), ...processFaults(desk, 30_000) };
+  const nodeState = new NodeFaultState();
+  const faults = { ...nodeFaults({ nodeState, available: () => true }), ...processFaults(nodeState, 30_000) };
   const inject = (kind: keyof typeof faults, name: string = kind, parameters: FaultParameters = {}) =>
     faults[kind].inject({
       name,

@@ -80,7 +80,7 @@ function mergeSetting(into: Record<string, unknown>, part: object): Record<strin
 }
 
 /** Keeps what is in force on each node, and sees to it that the node knows. */
-export class NodeFaultDesk {
+export class NodeFaultState {
   /** By node and by the name of the strike. */
   readonly #parts = new Map<number, Map<string, NodeFaultSet>>();
   /** What a node is being told now. */
@@ -186,19 +186,19 @@ function isIdle(setting: unknown): boolean {
 }
 
 export interface NodeFaultsOptions {
-  readonly desk: NodeFaultDesk;
+  readonly nodeState: NodeFaultState;
   /** True, or why these nodes cannot be told to misbehave. */
   readonly available: (kind: NodeFaultKind) => true | string;
 }
 
-export function nodeFaults({ desk, available }: NodeFaultsOptions): Readonly<Record<NodeFaultKind, Fault>> {
+export function nodeFaults({ nodeState, available }: NodeFaultsOptions): Readonly<Record<NodeFaultKind, Fault>> {
   const lasting = (kind: NodeFaultKind): Fault => ({
     kind,
     available: () => available(kind),
     inject: (strike) =>
       injectWithEffect(strike, 'each target reported it as in force', async (node) => {
-        await desk.add(node, strike.name, partOf(kind, strike.parameters));
-        return () => desk.remove(node, strike.name);
+        await nodeState.add(node, strike.name, partOf(kind, strike.parameters));
+        return () => nodeState.remove(node, strike.name);
       }),
   });
   return {
@@ -214,28 +214,28 @@ export function nodeFaults({ desk, available }: NodeFaultsOptions): Readonly<Rec
       kind: 'torn_write',
       available: () => available('torn_write'),
       inject: (strike) =>
-        injectWithEffect(strike, 'each target died of its torn write', (node) => tearWrite(desk, strike, node)),
+        injectWithEffect(strike, 'each target died of its torn write', (node) => tearWrite(nodeState, strike, node)),
     },
     flipped_bit: {
       kind: 'flipped_bit',
       available: () => available('flipped_bit'),
       inject: (strike) =>
         injectWithEffect(strike, 'each target refused to start on its damaged data', (node) =>
-          flipBit(desk, strike, node),
+          flipBit(nodeState, strike, node),
         ),
     },
   };
 }
 
 /** In force when the process has died of it. */
-async function tearWrite(desk: NodeFaultDesk, strike: Strike, node: ClusterNode) {
+async function tearWrite(nodeState: NodeFaultState, strike: Strike, node: ClusterNode) {
   const ended = node.endsWithin(TORN_MS_MAX, strike.signal);
   // It may die before it has answered.
-  const told = desk.add(node, strike.name, partOf('torn_write', {})).catch((error: unknown) => error);
+  const told = nodeState.add(node, strike.name, partOf('torn_write', {})).catch((error: unknown) => error);
   const how = await ended;
   const error = await told;
   if (how === undefined) {
-    await desk.remove(node, strike.name).catch(() => undefined);
+    await nodeState.remove(node, strike.name).catch(() => undefined);
     throw (
       error ??
       new GamedayError(
@@ -244,22 +244,22 @@ async function tearWrite(desk: NodeFaultDesk, strike: Strike, node: ClusterNode)
       )
     );
   }
-  desk.forget(node, strike.name);
+  nodeState.forget(node, strike.name);
   return async () => {
     await node.start();
-    await desk.restarted(node);
+    await nodeState.restarted(node);
   };
 }
 
 /** In force when the node, started on the damaged data, has refused to go on with them. */
-async function flipBit(desk: NodeFaultDesk, strike: Strike, node: ClusterNode) {
-  await desk.add(node, strike.name, partOf('flipped_bit', {}));
-  desk.forget(node, strike.name);
+async function flipBit(nodeState: NodeFaultState, strike: Strike, node: ClusterNode) {
+  await nodeState.add(node, strike.name, partOf('flipped_bit', {}));
+  nodeState.forget(node, strike.name);
   await node.kill();
   strike.struck();
   await node.start();
   if ((await node.endsWithin(REFUSED_MS_MAX, strike.signal)) === undefined) {
-    await desk.restarted(node).catch(() => undefined);
+    await nodeState.restarted(node).catch(() => undefined);
     throw new GamedayError(
       'FAULT_NOT_IN_FORCE',
       `node ${node.index} started with a flipped bit in its data and did not notice within ${REFUSED_MS_MAX / 1000} s`,
@@ -267,6 +267,6 @@ async function flipBit(desk: NodeFaultDesk, strike: Strike, node: ClusterNode) {
   }
   return async () => {
     await node.rejoin();
-    await desk.restarted(node);
+    await nodeState.restarted(node);
   };
 }

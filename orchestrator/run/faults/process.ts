@@ -2,23 +2,26 @@
 import { listText } from '../../../kit/list_text.ts';
 import type { ProcessFaultKind } from '../../../kit/system.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import type { NodeFaultDesk } from './node_faults.ts';
+import type { NodeFaultState } from './node_faults.ts';
 import type { Fault, Heal, Strike } from './types.ts';
 
 /**
- * What is wrong with a node survives its process: the desk tells a node that was started or woken again.
+ * What is wrong with a node survives its process: the nodeState tells a node that was started or woken again.
  * @param stopTimeoutMs a node that has not ended so long after SIGTERM is killed: a restart must end
  */
-export function processFaults(desk: NodeFaultDesk, stopTimeoutMs: number): Readonly<Record<ProcessFaultKind, Fault>> {
+export function processFaults(
+  nodeState: NodeFaultState,
+  stopTimeoutMs: number,
+): Readonly<Record<ProcessFaultKind, Fault>> {
   const start = async (node: ClusterNode) => {
     await node.start();
-    await desk.restarted(node);
+    await nodeState.restarted(node);
   };
   const resume = async (node: ClusterNode) => {
     try {
       await node.resume();
     } finally {
-      if (node.state === 'running') await desk.restarted(node);
+      if (node.state === 'running') await nodeState.restarted(node);
     }
   };
   const kill = async (strike: Strike) => {

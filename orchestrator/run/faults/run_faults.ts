@@ -4,12 +4,10 @@ import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { Prng } from '../../../kit/prng.ts';
 import type { LinkPlan } from '../../../kit/system.ts';
-import type { ToolName } from '../../../tools/obtain.ts';
-import { isLinkFault, isNodeFault } from '../../home/scenario/fault_kinds.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
+import { hasFamily } from '../../model/fault_kinds.ts';
 import type { DialledLink } from '../../model/links.ts';
-import { placeOf } from '../../model/place.ts';
 import { type FaultRecord, RUN_FILES } from '../../model/record.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { NodeProcess } from '../../programs/process/adopted.ts';
@@ -18,10 +16,11 @@ import { reservePorts } from '../../programs/process/ports.ts';
 import { readProcessTable } from '../../programs/process/process_table.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
 import { startToxiproxy, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
+import type { ClusterDriver } from '../backend.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import type { Site, Tools } from '../options.ts';
+import type { Tools } from '../options.ts';
 import { systemClock } from './clock.ts';
-import { createFaults } from './kinds.ts';
+import { createFaults } from './injectors.ts';
 import type { Silencers } from './monitoring.ts';
 import { FaultScheduler, type Schedule } from './scheduler.ts';
 
@@ -34,21 +33,17 @@ export interface RunFaultsOptions {
   readonly seed: number;
   /** Undefined where nothing observes. */
   readonly silencers?: Silencers;
-  readonly site?: Site;
+  /** Replaces the injectors that work differently on the run's backend. */
+  readonly overrides?: ClusterDriver['faults'];
   readonly onChange: (outcome: FaultRecord) => void;
 }
 
 export function needsLinks({ faults }: Scenario): boolean {
-  return faults.some(({ kind }) => isLinkFault(kind));
+  return hasFamily(faults, 'link');
 }
 
-export function needsObedience({ faults }: Scenario): boolean {
-  return faults.some(({ kind }) => isNodeFault(kind));
-}
-
-/** The tools without which the scenario's faults cannot be injected. */
-export function faultTools({ scenario, manifest }: LoadedScenario): ToolName[] {
-  return needsLinks(scenario) && placeOf(manifest).ownsProcesses ? ['toxiproxy-server'] : [];
+export function needsFaultEndpoints({ faults }: Scenario): boolean {
+  return hasFamily(faults, 'node');
 }
 
 /** A secret of one cluster, in the environment of its nodes and nowhere else. */
@@ -81,7 +76,7 @@ export class RunFaults {
     const { scenario } = this.#options.loaded;
     return {
       openLinks: needsLinks(scenario) ? (dialled) => this.#openLinks(dialled) : undefined,
-      faultToken: needsObedience(scenario) ? newFaultToken() : undefined,
+      faultToken: needsFaultEndpoints(scenario) ? newFaultToken() : undefined,
     };
   }
 
@@ -101,7 +96,7 @@ export class RunFaults {
     signal: AbortSignal,
     earlier?: readonly FaultRecord[],
   ): void {
-    const { loaded, seed, root, runDirectory, silencers, site, onChange } = this.#options;
+    const { loaded, seed, root, runDirectory, silencers, overrides, onChange } = this.#options;
     const { manifest, scenario } = loaded;
     const spawn = {
       spawn: this.#spawn,
@@ -122,11 +117,10 @@ export class RunFaults {
           ...(peerPort === undefined || nodes.some(({ pid }) => pid === undefined)
             ? {}
             : { netem: { ...spawn, ports: nodes.map(({ place }) => place.ports[peerPort]!) } }),
-          canDisconnect: manifest.elsewhere?.disconnect !== undefined,
-          nodesObey: needsObedience(scenario),
+          hasFaultEndpoints: needsFaultEndpoints(scenario),
           remedy: { links: notPrepared, nodes: notPrepared },
         }),
-        ...site?.faults(nodes),
+        ...overrides?.(nodes),
       },
       clock: systemClock,
       probed: manifest.paths?.probe !== undefined,

@@ -5,7 +5,7 @@ import type { FaultRecord } from '../../model/record.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Clock } from './clock.ts';
-import { createFaults } from './kinds.ts';
+import { createFaults } from './injectors.ts';
 import { FaultScheduler } from './scheduler.ts';
 import type { Faults } from './types.ts';
 
@@ -153,7 +153,7 @@ function setUp(plans: readonly FaultPlan[], change: (faults: Faults, clock: Cloc
   const changes: FaultRecord[] = [];
   const faults = createFaults({
     manifest: { name: 'kv', faults: ['kill', 'pause', 'restart'] } as unknown as SystemManifest,
-    nodesObey: false,
+    hasFaultEndpoints: false,
     remedy: { links: 'no links', nodes: 'no token' },
   });
   const scheduler = new FaultScheduler({

@@ -1,4 +1,5 @@
-import type { FaultKind, Observer } from '../../../kit/system.ts';
+import type { Observer } from '../../../kit/system.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { FaultRecord } from '../../model/record.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
 import type { ClusterNode } from '../cluster/types.ts';

@@ -3,8 +3,6 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
-import type { Orphan } from '../../backends/processes/resume/orphan.ts';
-import { WARM_UP_MS } from '../../backends/processes/resume/pause.ts';
 import { toolPaths } from '../../home/manifest/systems.ts';
 import { loadTimeMaxMs } from '../../home/scenario/load_plan.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -16,7 +14,9 @@ import { foundWanting, K6, type LoadProgress } from '../../programs/k6/k6.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
 import type { Journal } from '../journal.ts';
-import type { ObserveOptions, Tools } from '../options.ts';
+import type { RunOptions, Tools } from '../options.ts';
+import type { KilledRun } from '../resume/killed_run.ts';
+import { WARM_UP_MS } from '../resume/pause.ts';
 import { connectedNodes } from './connected_nodes.ts';
 import { LoadFiles } from './files.ts';
 import { measurePeak } from './peak_search.ts';
@@ -24,7 +24,7 @@ import { spawnK6 } from './spawn.ts';
 import { SpeedMeter } from './speed_meter.ts';
 
 export interface LoadChainParts {
-  readonly options: ObserveOptions;
+  readonly options: RunOptions;
   readonly journal: Journal;
   readonly registry: ProcessRegistry;
   readonly tools: Tools;
@@ -123,15 +123,15 @@ export class LoadChain {
   }
 
   /** Goes on with the process of a killed orchestrator, or with the next one, and ends the pause. @returns when the load is over */
-  async resume(orphan: Orphan): Promise<number> {
+  async resume(killedRun: KilledRun): Promise<number> {
     const { journal } = this.#parts;
     const { record } = journal;
     const pause = record.pauses!.at(-1)!;
     const restMs = Math.max(0, record.scenario.load.durationMs - loadedMs(record, pause.from));
-    this.#k6 = orphan.k6();
-    this.#segment = orphan.state.segment;
+    this.#k6 = killedRun.k6();
+    this.#segment = killedRun.state.segment;
     await this.#k6.runningOrEnded(this.#parts.options.signal);
-    if (!orphan.isLoading) {
+    if (!killedRun.isLoading) {
       await this.follow();
       await this.next(WARM_UP_MS + restMs);
     }

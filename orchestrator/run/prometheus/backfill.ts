@@ -8,11 +8,11 @@ import type { PromApi } from '../../programs/prometheus/api.ts';
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import { judgeConfiguration, startPrometheus } from '../../programs/prometheus/server.ts';
 import { store } from '../../verdict/materialise.ts';
-import type { ConductOptions, StageInput } from '../options.ts';
+import type { RunOptions, StageInput } from '../options.ts';
 import { writePrometheusFiles } from './files.ts';
 
 /** The rules are evaluated as often as there is a sample, and look at the moment itself: whatever came late has come. */
-export function writeRules({ root, loaded }: ConductOptions, runDirectory: string, intervalMs: number): void {
+export function writeRules({ root, loaded }: RunOptions, runDirectory: string, intervalMs: number): void {
   const { home, manifest } = loaded;
   const files = ruleFiles(root, home, manifest.files.rules);
   writePrometheusFiles(root, runDirectory, files, seriesRules(manifest), (document) => {

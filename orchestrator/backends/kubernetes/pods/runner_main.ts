@@ -9,17 +9,17 @@ import { obtain } from '../../../../tools/obtain.ts';
 import { Systems } from '../../../home/manifest/systems.ts';
 import { PROJECT_ROOT, projectVersion } from '../../../home/project.ts';
 import { errorRecord, GamedayError } from '../../../model/error.ts';
-import { inPods } from '../../../model/place.ts';
 import { RUN_FILES } from '../../../model/record.ts';
 import { runRegistry } from '../../../run/conductor.ts';
 import { RunDirectories } from '../../../run/directory.ts';
 import type { RunEvent } from '../../../run/events.ts';
 import { Journal } from '../../../run/journal.ts';
-import { observe } from '../../../run/live_run.ts';
+import { runLive } from '../../../run/live_run.ts';
 import { Kubectl } from '../kubectl.ts';
+import { inPods } from '../manifest.ts';
 import { HEARTBEAT_MS, type Message, type Order, WORK } from '../order.ts';
 import { serviceDomain } from './domain.ts';
-import { podSite } from './site.ts';
+import { podDriver } from './driver.ts';
 
 const work = process.argv[2]!;
 let number = 0;
@@ -49,14 +49,14 @@ async function carryOut(order: Order): Promise<void> {
   };
   const journal = new Journal({ id: order.record.id, path }, { ...order.record, runtime });
   try {
-    await observeNodes(order, journal);
+    await runOnPods(order, journal);
   } catch (error) {
     journal.update({ error: errorRecord(error) });
   }
   journal.enter('done');
 }
 
-async function observeNodes({ record, mark, faultToken, remoteWrite }: Order, journal: Journal): Promise<void> {
+async function runOnPods({ record, mark, faultToken, remoteWrite }: Order, journal: Journal): Promise<void> {
   const { scenario, seed, manifestFile, gamedayVersion } = record;
   if (gamedayVersion !== projectVersion(PROJECT_ROOT))
     throw new GamedayError(
@@ -87,7 +87,7 @@ async function observeNodes({ record, mark, faultToken, remoteWrite }: Order, jo
     emit,
     directories: new RunDirectories(work),
     signal: new AbortController().signal,
-    site: podSite({ kubectl, mark, faultToken, emit, domain: serviceDomain() }),
   };
-  await observe(options, journal, runRegistry(journal.directory), tools);
+  const driver = podDriver({ kubectl, mark, faultToken, emit, domain: serviceDomain() });
+  await runLive({ options, journal, registry: runRegistry(journal.directory), tools }, driver);
 }

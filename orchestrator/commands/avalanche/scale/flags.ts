@@ -1,23 +1,10 @@
-/** The command `scale` and the simulator's flags of `run`, with their help. */
-import { type Command, Option } from 'commander';
-import { integerFrom, share } from '../../../backends/flag_values.ts';
+/** The command `scale`, with its flags and help. */
+import type { Command } from 'commander';
+import { integerFrom } from '../../../backends/flag_values.ts';
 import type { ExitCode } from '../../../model/exit_code.ts';
 import type { Context } from '../../cli/context.ts';
 import { EXIT_CODES, examples } from '../../cli/help.ts';
 import type { ScaleFlags } from './command.ts';
-
-export function withSimulator(command: Command): Command {
-  return command
-    .optionsGroup('In virtual time:')
-    .option('--network <profile>', 'zone, region, multi-region, or a CSV file of round trips (default: region)')
-    .addOption(
-      new Option('--mode <mode>', 'Step every node, or whole processes (default: by size)').choices([
-        'exact',
-        'scaled',
-      ]),
-    )
-    .option('--sample <share>', 'Simulate all faults, and this share of the other time, such as 2%', share);
-}
 
 export function addScaleCommand(program: Command, context: Context, done: (code: ExitCode) => void): void {
   program

@@ -2,30 +2,29 @@
 
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterPlan } from '../../../../kit/system.ts';
-import { type FaultRecord, RUN_FILES, type RunRecord } from '../../../model/record.ts';
-import { loadFiles } from '../../../model/segment.ts';
-import { stopTimeoutMs } from '../../../model/stop_timeout.ts';
-import { K6 } from '../../../programs/k6/k6.ts';
-import { AdoptedProcess, type NodeProcess } from '../../../programs/process/adopted.ts';
-import type { ExitStatus } from '../../../programs/process/exit_status.ts';
-import { endLeftovers } from '../../../programs/process/leftovers.ts';
-import { isAlive } from '../../../programs/process/process_tree.ts';
-import { type RegisteredProcess, readRegistry } from '../../../programs/process/registry.ts';
-import { PromApi } from '../../../programs/prometheus/api.ts';
-import type { Prometheus } from '../../../programs/prometheus/server.ts';
-import { ToxiproxyApi } from '../../../programs/toxiproxy.ts';
-import { waitUntilReady } from '../../../run/cluster/readiness.ts';
-import type { ClusterNode, ClusterOptions } from '../../../run/cluster/types.ts';
-import { EXIT_CODE_CALLED_FAILED } from '../../../verdict/facts.ts';
-import { ProcessCluster } from '../cluster.ts';
-import { whyNotResumable } from './pause.ts';
-import { type ResumeState, readResumeState } from './state.ts';
+import type { ClusterPlan } from '../../../kit/system.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
+import { type FaultRecord, RUN_FILES, type RunRecord } from '../../model/record.ts';
+import { loadFiles } from '../../model/segment.ts';
+import { stopTimeoutMs } from '../../model/stop_timeout.ts';
+import { K6 } from '../../programs/k6/k6.ts';
+import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted.ts';
+import type { ExitStatus } from '../../programs/process/exit_status.ts';
+import { endLeftovers } from '../../programs/process/leftovers.ts';
+import { isAlive } from '../../programs/process/process_tree.ts';
+import { type RegisteredProcess, readRegistry } from '../../programs/process/registry.ts';
+import { PromApi } from '../../programs/prometheus/api.ts';
+import type { Prometheus } from '../../programs/prometheus/server.ts';
+import { ToxiproxyApi } from '../../programs/toxiproxy.ts';
+import { waitUntilReady } from '../../run/cluster/readiness.ts';
+import type { ClusterNode, ClusterOptions } from '../../run/cluster/types.ts';
+import type { KilledRun } from '../../run/resume/killed_run.ts';
+import { whyNotResumable } from '../../run/resume/pause.ts';
+import { type ResumeState, readResumeState } from '../../run/resume/state.ts';
+import { EXIT_CODE_CALLED_FAILED } from '../../verdict/facts.ts';
+import { ProcessCluster } from './cluster.ts';
 
-/** Faults during which a node does not run. */
-const ENDING_FAULTS = ['kill', 'restart', 'torn_write'];
-
-export class Orphan {
+export class Orphan implements KilledRun {
   readonly path: string;
   /** As the killed orchestrator left it. */
   readonly record: RunRecord;
@@ -45,7 +44,6 @@ export class Orphan {
   static find(path: string, record: RunRecord): Orphan | string {
     if (record.interrupted !== undefined)
       return `it was stopped by ${record.interrupted.signal}, and its nodes with it`;
-    if (record.simulated !== undefined) return 'it was simulated, and its seed repeats it';
     if (record.load === null) return 'its load never started';
     if (record.phases.some(({ name }) => name === 'stopping')) return 'it is over';
     const state = readResumeState(path);
@@ -129,7 +127,7 @@ export class Orphan {
         : [service, `${service}:${place.index}`].includes(target);
     return this.record.faults.some(
       (fault) =>
-        ENDING_FAULTS.includes(fault.kind) &&
+        FAULTS[fault.kind].restartsNode &&
         fault.healthBefore !== undefined &&
         fault.healedAt === undefined &&
         isTarget(fault),

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { loadedMs, type RunRecord } from '../../../model/record.ts';
+import { loadedMs, type RunRecord } from '../../model/record.ts';
 import { whyNotResumable, withPause } from './pause.ts';
 
 function run(times: object[], more = {}): RunRecord {

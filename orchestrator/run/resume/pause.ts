@@ -1,20 +1,19 @@
 /** What becomes of the record of a run that is resumed. Pure. */
-import { type FaultRecord, plannedInjections, type RunRecord } from '../../../model/record.ts';
-import type { Scenario } from '../../../model/scenario.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
+import { type FaultRecord, plannedInjections, type RunRecord } from '../../model/record.ts';
+import type { Scenario } from '../../model/scenario.ts';
 
 /** After the load is back, rules look at so much of it before they are judged again. */
 export const WARM_UP_MS = 20_000;
 
 /** Their rate does not depend on where the load goes on. */
 const PROFILES = ['steady', 'smoke', 'soak'];
-/** Only the orchestrator that injected them knows what they have changed. */
-const LASTING_FAULTS = ['upgrade', 'flipped_bit', 'packet_loss'];
 
 /** Undefined when runs of the scenario can be resumed. */
 export function whyNotResumable({ load, faults, startFrom }: Scenario): string | undefined {
   if (!PROFILES.includes(load.profile))
     return `its load has the profile ${load.profile}, not one of ${PROFILES.join(', ')}`;
-  const lasting = faults.find(({ kind }) => LASTING_FAULTS.includes(kind));
+  const lasting = faults.find(({ kind }) => !FAULTS[kind].isResumable);
   if (lasting !== undefined) return `it has the fault ${lasting.kind}`;
   return startFrom === undefined ? undefined : 'its nodes start from the previous release';
 }

@@ -1,8 +1,8 @@
 /** `resume.json`: what another orchestrator needs, apart from `run.json`, to take over the processes of a run. It exists while they do. */
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterPlan } from '../../../../kit/system.ts';
-import type { Segment } from '../../../model/segment.ts';
+import type { ClusterPlan } from '../../../kit/system.ts';
+import type { Segment } from '../../model/segment.ts';
 
 const FILE = 'resume.json';
 

@@ -1,8 +1,8 @@
 /** A partition without proxies: single nodes are taken off the network, clients included. */
 import { GamedayError } from '../../model/error.ts';
-import type { ClusterNode } from '../cluster/types.ts';
-import { injectWithEffect } from './process.ts';
-import type { Fault, Strike } from './types.ts';
+import type { ClusterNode } from '../../run/cluster/types.ts';
+import { injectWithEffect } from '../../run/faults/process.ts';
+import type { Fault, Strike } from '../../run/faults/types.ts';
 
 const EFFECT = 'the hook `disconnect` reported success; the traffic of nodes elsewhere cannot be seen';
 

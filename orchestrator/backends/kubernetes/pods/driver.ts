@@ -1,11 +1,12 @@
 /** The pods of a run as the cluster that the runner loads and breaks. They exist before it begins. */
+
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../../kit/errors.ts';
+import type { ClusterDriver } from '../../../run/backend.ts';
 import { waitUntilReady } from '../../../run/cluster/readiness.ts';
 import type { Cluster, ClusterOptions } from '../../../run/cluster/types.ts';
 import type { RunEvent } from '../../../run/events.ts';
-import type { Site } from '../../../run/options.ts';
 import { manifestOfServers } from '../../processes/node.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { podsOf } from '../layout.ts';
@@ -13,7 +14,7 @@ import { type KubernetesObject, type Pod, ROLE_LABEL, RUN_LABEL } from '../types
 import { networkFaults } from './network_faults.ts';
 import { PodNode } from './pod_node.ts';
 
-export interface SiteOptions {
+export interface PodOptions {
   readonly kubectl: Kubectl;
   readonly mark: string;
   readonly domain: string;
@@ -25,15 +26,15 @@ export interface SiteOptions {
 const WATCH_MS = 5000;
 const LOGS_AT_ONCE = 8;
 
-export function podSite(site: SiteOptions): Site {
+export function podDriver(pods: PodOptions): ClusterDriver {
   return {
-    startCluster: (options) => connect(site, options),
-    faults: (nodes) => networkFaults(site.kubectl, site.mark, nodes as readonly PodNode[]),
+    start: (options) => connect(pods, options),
+    faults: (nodes) => networkFaults(pods.kubectl, pods.mark, nodes as readonly PodNode[]),
   };
 }
 
 async function connect(
-  { kubectl, mark, domain, faultToken, emit }: SiteOptions,
+  { kubectl, mark, domain, faultToken, emit }: PodOptions,
   options: ClusterOptions,
 ): Promise<Cluster> {
   const { manifest, count, logDirectory } = options;

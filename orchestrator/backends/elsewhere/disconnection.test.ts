@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import type { ClusterNode } from '../cluster/types.ts';
+import type { ClusterNode } from '../../run/cluster/types.ts';
+import type { Strike } from '../../run/faults/types.ts';
 import { disconnection } from './disconnection.ts';
-import type { Strike } from './types.ts';
 
 const done: string[] = [];
 const nodes = [0, 1, 2].map((index) => ({

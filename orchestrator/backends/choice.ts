@@ -1,0 +1,126 @@
+/** Chooses the backend from the command line, and refuses what that backend cannot do. */
+
+import type { Option } from 'commander';
+import { listText } from '../../kit/list_text.ts';
+import type { Systems } from '../home/manifest/systems.ts';
+import type { LoadedScenario } from '../home/scenario/load.ts';
+import type { ScenarioOptions } from '../home/scenario/resolve.ts';
+import { GamedayError } from '../model/error.ts';
+import type { RunRecord } from '../model/record.ts';
+import { backendOf, flagWords } from '../model/repetition.ts';
+import type { Scenario } from '../model/scenario.ts';
+import type { Backend, Feature, Host } from '../run/backend.ts';
+import type { PlannedRun } from '../run/conductor.ts';
+import { BACKENDS } from './index.ts';
+
+/** `--backend`, and the flags of all backends by their names in commander. */
+export interface BackendFlagValues {
+  readonly backend?: string;
+}
+
+/** The features that a command needs, each with the flag or the command that asks for it. */
+export type Needs = Readonly<Partial<Record<Feature, string>>>;
+
+export class BackendChoice {
+  readonly #flags: BackendFlagValues;
+  readonly #host: Host;
+  /** The backends that `--backend` allows. */
+  readonly #allowed: readonly Backend[];
+  /** Undefined if the choice is left to each scenario. */
+  readonly #chosen: Backend | undefined;
+
+  /** Throws USAGE for a flag that would be ignored: the run might not be where it was meant to be. */
+  constructor(flags: BackendFlagValues, host: Host, backends = BACKENDS) {
+    const named = flags.backend;
+    this.#flags = flags;
+    this.#host = host;
+    this.#allowed = backends.filter(
+      ({ name, alsoChosenBy }) => named === undefined || named === name || named === alsoChosenBy,
+    );
+    const byFlag = this.#allowed.find((backend) => this.#choosingFlag(backend) !== undefined);
+    this.#chosen = byFlag ?? (this.#allowed.length === 1 ? this.#allowed[0] : undefined);
+    const chosenBy = (byFlag && this.#choosingFlag(byFlag)) ?? (named && `--backend ${named}`);
+    for (const other of backends) {
+      const [stray] = other === this.#chosen ? [] : this.#given(other);
+      if (stray === undefined) continue;
+      const needed = other.flags?.choosing?.[0] ?? `--backend ${other.name}`;
+      throw new GamedayError(
+        'USAGE',
+        chosenBy ? `${stray.long} cannot be used with ${chosenBy}` : `${stray.long} needs ${needed}`,
+      );
+    }
+  }
+
+  /** The systems with their manifests as they hold on the chosen backend. */
+  systems(systems: Systems): Systems {
+    const backend = this.#chosen;
+    if (backend?.manifest === undefined) return systems;
+    return systems.map((manifest) => backend.manifest!(manifest, this.#flags, systems.home));
+  }
+
+  /** The options for reading a scenario, with those that the backend sets. */
+  scenarioOptions(options: ScenarioOptions): ScenarioOptions {
+    const withoutLoad = this.#chosen?.features.includes('load') === false;
+    return { ...options, withoutLoad, ...this.#chosen?.scenarioOptions?.(this.#flags, this.#host) };
+  }
+
+  backendFor(loaded: LoadedScenario): Backend {
+    return this.#chosen ?? this.#allowed.find((backend) => backend.isDefaultFor?.(loaded)) ?? this.#allowed[0]!;
+  }
+
+  /** The reason why the scenario cannot run on its backend, as a sentence. Contacts nothing. */
+  async refusal(loaded: LoadedScenario, systems: Systems, needs: Needs = {}): Promise<string | undefined> {
+    const backend = this.backendFor(loaded);
+    const reason = missingAbility(backend, loaded.scenario, needs) ?? (await backend.refusal?.(loaded, systems));
+    return reason && `the backend ${backend.name} cannot run ${loaded.scenario.id}: ${reason}`;
+  }
+
+  /** Lets the backend prepare a scenario that it has not refused. */
+  async plan(loaded: LoadedScenario, moreArguments: readonly string[]): Promise<PlannedRun> {
+    const backend = this.backendFor(loaded);
+    const source = await backend.prepare(loaded, this.#flags, this.#host);
+    return { loaded, backend, source, arguments: [...this.#arguments(), ...moreArguments] };
+  }
+
+  #arguments(): string[] {
+    const own = this.#chosen?.flags;
+    const values: Record<string, unknown> = { ...this.#flags, ...own?.recorded?.(this.#flags, this.#host) };
+    const words = (own?.options() ?? []).flatMap((option) => {
+      const value = values[option.attributeName()];
+      if (value === undefined) return [];
+      return option.isBoolean() ? [option.long!] : [option.long!, String(value)];
+    });
+    return [...flagWords({ backend: this.#flags.backend }), ...words];
+  }
+
+  #given({ flags }: Backend): Option[] {
+    const values: Record<string, unknown> = { ...this.#flags };
+    return (flags?.options() ?? []).filter((option) => values[option.attributeName()] !== undefined);
+  }
+
+  #choosingFlag(backend: Backend): string | undefined {
+    return this.#given(backend).find(({ long }) => backend.flags!.choosing?.includes(long!))?.long;
+  }
+}
+
+function missingAbility(
+  { features, faults, faultAdvice }: Backend,
+  scenario: Scenario,
+  needs: Needs,
+): string | undefined {
+  if (scenario.simulator !== undefined && !features.includes('virtualTime'))
+    return 'the scenario is written for the simulator';
+  for (const [feature, askedBy] of Object.entries(needs) as [Feature, string | undefined][])
+    if (askedBy !== undefined && !features.includes(feature)) return `it does not support ${askedBy}`;
+  const fault = features.includes('load') ? scenario.faults.find(({ kind }) => !faults.includes(kind)) : undefined;
+  if (fault === undefined) return undefined;
+  const advice =
+    faultAdvice?.[fault.kind] ?? (faults.length === 0 ? 'it injects no faults' : `it injects only ${listText(faults)}`);
+  return `the fault "${fault.name}" is of the kind ${fault.kind}: ${advice}`;
+}
+
+/** The backend of a stored run. Undefined if another version of Gameday ran it on one that this version lacks. */
+export function backendOfRun(record: RunRecord): Backend | undefined {
+  const name = backendOf(record);
+  return BACKENDS.find((backend) => backend.name === name);
+}

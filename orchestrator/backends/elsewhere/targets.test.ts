@@ -1,0 +1,31 @@
+import { expect, test } from '@jest/globals';
+import type { SystemManifest } from '../../../kit/system.ts';
+import { atTargets } from './targets.ts';
+
+const ports = [
+  { name: 'http', first: 1 },
+  { name: 'metrics', first: 2 },
+];
+const at = async (change: Partial<SystemManifest>, targets: string[]) =>
+  atTargets({ name: 'x', ports, start: () => ({ command: 'x' }), ...change } as SystemManifest, targets);
+
+test('targets take the place of `start`, and the hooks stay', async () => {
+  const pause = async () => {};
+  const moved = await at({ elsewhere: { targets: ['http://old:1'], pause } }, ['http://a:1']);
+  expect(moved.start).toBeUndefined();
+  expect(moved.elsewhere).toEqual({ targets: ['http://a:1'], pause });
+});
+
+test('an address that is none is refused, and one whose metrics nobody can find', async () => {
+  await expect(at({}, ['a:1', 'http://b:1/?key'])).rejects.toThrow(
+    '--targets: "a:1", "http://b:1/?…": expected base URLs such as http://10.0.0.1:2379, without `?` or `#`, and with a user and a password percent-encoded, separated by commas',
+  );
+  // What is refused because of a password does not show it; addresses are kept in run.json and in reports.
+  await expect(at({}, ['http://me:s3cret%@a:1'])).rejects.toThrow('--targets: "http://…@a:1": expected base URLs');
+  await expect(at({}, ['http://a:1', 'http://b:1', 'http://a:1/'])).rejects.toThrow(
+    '--targets: http://a:1 is there twice: give each node once',
+  );
+  await expect(at({ metrics: { path: '/m', port: 'metrics' } }, ['http://a:1'])).rejects.toThrow(
+    '--targets: the metrics of http://a:1 are on its port "metrics", whose number is missing',
+  );
+});

@@ -1,0 +1,39 @@
+/** Nodes as processes of this machine, started as the manifest's `start` says. */
+
+import type { SystemManifest } from '../../../kit/system.ts';
+import { systemTools } from '../../home/manifest/systems.ts';
+import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { FAULT_KINDS } from '../../model/fault_kinds.ts';
+import type { Backend, RunContext, Source } from '../../run/backend.ts';
+import { needsLinks } from '../../run/faults/run_faults.ts';
+import { LIVE_FEATURES, liveSource } from '../../run/live_run.ts';
+import { ProcessCluster } from './cluster.ts';
+import { Orphan } from './orphan.ts';
+import { manifestOf, obtainPreviousVersion } from './previous_version.ts';
+
+export const processes: Backend = {
+  name: 'processes',
+  description: "Starts the nodes as processes of this machine, with the manifest's `start`.",
+  features: LIVE_FEATURES,
+  // The injectors of `run/faults/` are written for local processes.
+  faults: FAULT_KINDS,
+  isDefaultFor: ({ manifest, scenario }) => manifest.start !== undefined && scenario.simulator === undefined,
+  prepare: processSource,
+  findKilledRun: ({ directory, record }) => Orphan.find(directory.path, record),
+};
+
+export function processSource({ manifest, scenario }: LoadedScenario): Source {
+  return liveSource({
+    tools: [...(needsLinks(scenario) ? ['toxiproxy-server' as const] : []), ...systemTools(manifest)],
+    start: async (options, run) => ProcessCluster.start({ ...options, earlier: await earlierManifest(run) }),
+  });
+}
+
+/** The manifest of the release that the nodes start from, if the scenario upgrades them. */
+async function earlierManifest({ options, journal }: RunContext): Promise<SystemManifest | undefined> {
+  const { loaded, root, directories } = options;
+  if (loaded.scenario.startFrom === undefined) return undefined;
+  const previous = await obtainPreviousVersion(root, directories.base);
+  journal.update({ startedFrom: { version: previous.version, ref: previous.ref } });
+  return manifestOf(previous, loaded.scenario.system);
+}

@@ -1,0 +1,58 @@
+/** Nodes in virtual time. The simulator brings the cores of the systems with it, so it is loaded only when it is used. */
+
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { Option } from 'commander';
+import type { SimulatorOptions } from '../../home/scenario/virtual_time.ts';
+import type { Backend, Host } from '../../run/backend.ts';
+import { share } from '../flag_values.ts';
+
+type SimulatorFlags = Pick<SimulatorOptions, 'network' | 'mode' | 'sample'>;
+
+export const simulator: Backend<SimulatorFlags> = {
+  name: 'simulator',
+  description: 'Runs up to 10,000 nodes of QR-Avalanche in virtual time.',
+  features: ['load', 'virtualTime'],
+  faults: [
+    'kill',
+    'pause',
+    'restart',
+    'partition',
+    'latency',
+    'message_loss',
+    'message_duplication',
+    'message_reordering',
+    'misbehave',
+  ],
+  flags: {
+    heading: 'In virtual time:',
+    options: () => [
+      new Option('--network <profile>', 'zone, region, multi-region, or a CSV file of round trips (default: region)'),
+      new Option('--mode <mode>', 'Step every node, or whole processes (default: by size)').choices([
+        'exact',
+        'scaled',
+      ]),
+      new Option('--sample <share>', 'Simulate all faults, and this share of the other time, such as 2%').argParser(
+        share,
+      ),
+    ],
+    choosing: ['--network', '--mode', '--sample'],
+    recorded: ({ network }, host) => ({ network: networkName(network, host) }),
+  },
+  isDefaultFor: ({ scenario }) => scenario.simulator !== undefined,
+  scenarioOptions: ({ network, mode, sample }, host) => ({
+    simulator: { network: networkName(network, host), mode, sample },
+  }),
+  async refusal(loaded, systems) {
+    if (systems.manifestFile !== undefined) return "it runs Gameday's own systems only";
+    return (await import('./limits.ts')).whyNotSimulated(loaded);
+  },
+  prepare: async () => (await import('./run.ts')).simulation,
+};
+
+/** The absolute path if `--network` names a file, otherwise the name of the profile. */
+function networkName(network: string | undefined, { workingDirectory }: Host): string | undefined {
+  if (network === undefined) return undefined;
+  const file = resolve(workingDirectory, network);
+  return statSync(file, { throwIfNoEntry: false })?.isFile() ? file : network;
+}

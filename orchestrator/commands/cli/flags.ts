@@ -1,0 +1,29 @@
+/** Flags and help texts that several commands share. */
+
+import { type Command, Option } from 'commander';
+import type { ExitCode } from '../../model/exit_code.ts';
+
+/** Receives the exit code of the command that ran. */
+export type Done = (code: ExitCode) => void;
+
+export const HOST_NODES = 'Number of nodes in each process, for systems that can host several';
+export const SEED = 'Repeat the random choices of an earlier run';
+export const JSON_ONLY = 'Print one JSON document on stdout, and progress on stderr';
+export const RUN = 'Id of a run, the start of one, or a directory (default: the last run)';
+export const AS_JSON = 'Print JSON';
+
+export function withSystem(command: Command): Command {
+  return command.option('--system <name or path>', 'System to use: its name, or the path of its manifest');
+}
+
+export function inconclusiveOption(): Option {
+  return new Option('--inconclusive <how>', 'With "warn", an inconclusive run exits with 0')
+    .choices(['fail', 'warn'])
+    .default('fail');
+}
+
+/** The endpoint of `--remote-write`, with its credentials from the environment. */
+export function remoteWriteOf({ remoteWrite }: { readonly remoteWrite?: string }): Endpoint | undefined {
+  if (remoteWrite === undefined) return undefined;
+  return parseEndpoint(remoteWrite, '--remote-write', 'GAMEDAY_REMOTE_WRITE', process.env);
+}

@@ -1,0 +1,42 @@
+/** For `down --all`: lets each backend remove what its killed runs have left, such as containers and pods. */
+
+import { backendOfRun } from '../../backends/choice.ts';
+import { errorRecord, errorText } from '../../model/error.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { RunDirectory } from '../../run/directory.ts';
+import { isLocked, readRecord, runsIn } from '../../run/directory.ts';
+import { hostOf } from '../cli/backend_choice.ts';
+import { basesSeen } from '../cli/clusters_seen.ts';
+import type { Context } from '../cli/context.ts';
+
+export interface CleanUp {
+  /** A sentence for each run of which something was removed. */
+  readonly done: readonly string[];
+  /** A message for each run of which something may be left. */
+  readonly failed: readonly string[];
+}
+
+export async function cleanUpKilledRuns(context: Context): Promise<CleanUp> {
+  const done: string[] = [];
+  const failed: string[] = [];
+  for (const directory of basesSeen(context).flatMap(runsIn)) {
+    const record = isLocked(directory.path) ? undefined : recordIfReadable(directory);
+    if (record === undefined) continue;
+    try {
+      const sentence = await backendOfRun(record)?.cleanUp?.({ directory, record }, hostOf(context));
+      if (sentence !== undefined) done.push(`${record.id}: ${sentence}`);
+    } catch (error) {
+      context.signals.signal.throwIfAborted();
+      failed.push(`could not clean up after ${record.id}: ${errorText(errorRecord(error))}`);
+    }
+  }
+  return { done, failed };
+}
+
+function recordIfReadable(directory: RunDirectory): RunRecord | undefined {
+  try {
+    return readRecord(directory);
+  } catch {
+    return undefined;
+  }
+}

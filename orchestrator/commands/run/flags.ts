@@ -1,0 +1,76 @@
+/** The commands `start` and `run`, with their flags and help. */
+
+import { HOST_NODES } from '../cli/flags.ts';
+import { startCommand } from './command.ts';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { integerFrom, share } from '../../backends/flag_values.ts';
+import { withBackends } from '../cli/backend_choice.ts';
+import type { Context } from '../cli/context.ts';
+import type { Done } from '../cli/flags.ts';
+import { inconclusiveOption, JSON_ONLY, SEED, withSystem } from '../cli/flags.ts';
+import { EXIT_CODES, examples, section } from '../cli/help.ts';
+import type { RunFlags } from './command.ts';
+import { runCommand } from './command.ts';
+
+const CREDENTIALS = section('Environment variables', [
+  ['GAMEDAY_PROMETHEUS_TOKEN', 'Token for --prometheus; or _USER and _PASSWORD'],
+  ['GAMEDAY_REMOTE_WRITE_TOKEN', 'The same for --remote-write'],
+]);
+
+export function addStartCommand(program: Command, context: Context, done: Done): void {
+  withBackends(withRunFlags(program.command('start').argument('[system]', 'System to run, or "all"')), 'load')
+    .description('Run a first scenario: start a cluster, break it, get a verdict')
+    .addHelpText('after', `${EXIT_CODES}\n${examples('gameday start', 'gameday start counter', 'gameday start all')}`)
+    .action(async (system: string | undefined, flags: RunFlags) => done(await startCommand(context, system, flags)));
+}
+
+export function addRunCommand(program: Command, context: Context, done: Done): void {
+  const run = program
+    .command('run')
+    .argument('[scenario...]', 'Name, id or file of a scenario, a folder such as kv, or "all"');
+  withBackends(withRunFlags(run))
+    .description('Run scenarios, judge them and write reports')
+    .addHelpText(
+      'after',
+      [
+        CREDENTIALS,
+        EXIT_CODES,
+        examples(
+          'gameday run kv/leader-kill',
+          'gameday run kv --ci --json > result.json',
+          'gameday run scenarios/kv/smoke.yaml --nodes 5',
+          'gameday run kv/leader-kill --backend kubernetes --context my-cluster',
+          'gameday run --system ./my-system/system.ts storm',
+        ),
+      ].join('\n'),
+    )
+    .action(async (words: string[], flags: RunFlags) => done(await runCommand(context, words, flags)));
+}
+
+function withRunFlags(command: Command): Command {
+  return withSystem(command)
+    .option('--ci', "Use the scenario's smaller and shorter version for CI", false)
+    .option('--nodes <count>', 'Number of nodes (default: as in the scenario)', integerFrom(1))
+    .option('--host-nodes <count>', HOST_NODES, integerFrom(1))
+    .option('--seed <number>', SEED, integerFrom(0))
+    .addOption(
+      new Option('--time-scale <factor>', 'Shorten the schedule, but not the objectives: 0.5 takes half the time')
+        .argParser(factor)
+        .default(1),
+    )
+    .option(
+      '--traces <share>',
+      'Share of the operations to trace, such as 1%; 0 for none (default: five a second)',
+      share,
+    )
+    .option('--remote-write <url>', 'Send a copy of all samples to this URL, with the label run_id')
+    .option('--json', JSON_ONLY, false)
+    .option('--keep', 'Never delete this run; without it, only the last 30 runs are kept', false)
+    .addOption(inconclusiveOption());
+}
+
+function factor(text: string): number {
+  const value = Number(text);
+  if (!(value > 0 && value <= 1)) throw new InvalidArgumentError('Expected a number above 0 and at most 1.');
+  return value;
+}

@@ -1,0 +1,212 @@
+/**
+ * The table of fault kinds. Scenarios, the schema, `gameday fault`, `resume` and the manual all read it. Each
+ * permission is opt-in, so a new kind is allowed nowhere until its row says so.
+ */
+import { type Elsewhere, FSYNC_LIES, type FaultKind as PublishedKind, type SystemManifest } from '../../kit/system.ts';
+
+/** The parameters of faults, as a scenario names them. */
+export const PARAMETER_NAMES = [
+  'direction',
+  'delay',
+  'jitter',
+  'rate',
+  'probability',
+  'offset',
+  'as',
+  'share',
+] as const;
+export type ParameterName = (typeof PARAMETER_NAMES)[number];
+
+/** A manifest's hook that acts on one remote node. */
+export type Hook = Exclude<keyof Elsewhere, 'targets' | 'backing' | 'up' | 'down'>;
+
+/**
+ * The means by which a fault is injected, which decides what the manifest must have.
+ * - `process`: signals; the manifest lists the kind in `faults`.
+ * - `link`: proxies between the nodes; the manifest has `links`.
+ * - `network`: the kernel, on the port that `links` names.
+ * - `node`: the node itself; the manifest lists the kind in `nodeFaults.kinds`.
+ * - `operator`: a function in the manifest's `operations`.
+ * - `gameday`: Gameday alone; every system supports it.
+ */
+export type FaultFamily = 'process' | 'link' | 'network' | 'node' | 'operator' | 'gameday';
+
+export interface FaultSpec {
+  readonly family: FaultFamily;
+  /** For the schema and the manual. */
+  readonly description: string;
+  /** Required parameters. */
+  readonly needs?: readonly ParameterName[];
+  /** Optional parameters. */
+  readonly takes?: readonly ParameterName[];
+  /** At least one of these parameters is required. */
+  readonly needsOneOf?: readonly ParameterName[];
+  /** The values that the parameter `as` may have. */
+  readonly valuesOfAs?: (manifest: SystemManifest) => readonly string[];
+  /** A field that the manifest needs besides those of the family. */
+  readonly alsoNeeds?: keyof SystemManifest;
+  /** The hooks that inject and heal it on nodes that Gameday does not start. */
+  readonly hooks?: readonly Hook[];
+  /** The target may be groups of nodes. */
+  readonly takesGroups?: true;
+  /** The target may be a server of the backing service. */
+  readonly takesServers?: true;
+  /** The reason why the target must be a single node. */
+  readonly singleNodeBecause?: string;
+  /** The node is down while the fault lasts, and a new process starts when it is healed. */
+  readonly restartsNode?: true;
+  /** `gameday resume` can undo it without the orchestrator that injected it. */
+  readonly isResumable?: true;
+  /** `gameday fault inject` can inject it: until it is healed, or only while that command runs. */
+  readonly byHand?: 'until healed' | 'with --for';
+}
+
+/** The permissions of a fault that leaves no state in the orchestrator. */
+const STATELESS = { isResumable: true, byHand: 'until healed' } as const;
+const OF_PROCESSES = { ...STATELESS, family: 'process', takesServers: true } as const;
+const OF_LINKS = { ...STATELESS, family: 'link', takesServers: true } as const;
+const OF_NODES = { ...STATELESS, family: 'node' } as const;
+
+const TABLE = {
+  kill: {
+    ...OF_PROCESSES,
+    description: 'SIGKILL. Healing starts the node on the same data.',
+    hooks: ['kill', 'start'],
+    restartsNode: true,
+  },
+  pause: {
+    ...OF_PROCESSES,
+    description: 'SIGSTOP. Healing sends SIGCONT.',
+    hooks: ['pause', 'resume'],
+  },
+  restart: {
+    ...OF_PROCESSES,
+    description:
+      "SIGTERM, and SIGKILL after the manifest's `stopWithinSeconds`. Healing starts the node on the same data.",
+    hooks: ['stop', 'start'],
+    restartsNode: true,
+  },
+  upgrade: {
+    family: 'process',
+    description: 'SIGTERM. Healing starts the current version on the same data. Needs `start_from: previous`.',
+    restartsNode: true,
+  },
+  partition: {
+    ...OF_LINKS,
+    description: 'Drops every byte between the target and the others, or between groups. Connections stay open.',
+    takes: ['direction'],
+    takesGroups: true,
+    hooks: ['disconnect', 'connect'],
+  },
+  latency: {
+    ...OF_LINKS,
+    description:
+      'Delays every byte by `delay`, give or take `jitter`, in each direction: a round trip takes twice that.',
+    needs: ['delay'],
+    takes: ['jitter', 'direction'],
+    takesGroups: true,
+  },
+  bandwidth: {
+    ...OF_LINKS,
+    description: "Limits the target's links to `rate` in each direction.",
+    needs: ['rate'],
+    takes: ['direction'],
+  },
+  reset: {
+    ...OF_LINKS,
+    description: "Closes the target's connections, and resets new ones at their first byte.",
+  },
+  stall: {
+    ...OF_LINKS,
+    description: 'In each 200 ms (`delay`) a link holds its data back with `probability`, as after a lost packet.',
+    needs: ['probability'],
+    takes: ['delay', 'direction'],
+    byHand: 'with --for',
+  },
+  packet_loss: {
+    family: 'network',
+    description: "Drops packets to the target's peer port. Needs root, `tc`, and `sch_netem` in the kernel.",
+    needs: ['probability'],
+  },
+  message_loss: {
+    ...OF_NODES,
+    description: 'The target loses messages to its peers.',
+    needs: ['probability'],
+  },
+  message_duplication: {
+    ...OF_NODES,
+    description: 'The target sends messages to its peers twice.',
+    needs: ['probability'],
+  },
+  message_reordering: {
+    ...OF_NODES,
+    description: 'The target sends messages to its peers out of order.',
+    needs: ['probability'],
+  },
+  disk_full: {
+    ...OF_NODES,
+    description: 'Every write of the target fails for lack of space.',
+  },
+  slow_fsync: {
+    ...OF_NODES,
+    description: 'Each fsync of the target, or a share of them (`probability`), takes `delay` longer.',
+    needs: ['delay'],
+    takes: ['probability'],
+  },
+  lying_fsync: {
+    ...OF_NODES,
+    description: 'An fsync of the target returns and syncs nothing. `as` is `skip`, `skip-some` or `skip-and-claim`.',
+    takes: ['as'],
+    valuesOfAs: () => FSYNC_LIES,
+  },
+  torn_write: {
+    ...OF_NODES,
+    description:
+      'Cuts a write in the middle and kills the process. Healing starts the node on the same data. Needs load.',
+    restartsNode: true,
+  },
+  flipped_bit: {
+    family: 'node',
+    description:
+      'Flips a bit of the log and starts the node again, which must refuse the data. Healing moves the data aside, and an empty node joins under a new id.',
+    alsoNeeds: 'rejoin',
+    singleNodeBecause: 'the damaged node joins again, which needs a majority',
+    restartsNode: true,
+  },
+  clock_skew: {
+    ...OF_NODES,
+    description: "The target's clock jumps by `offset`, or runs at `rate` times the true speed.",
+    takes: ['offset', 'rate'],
+    needsOneOf: ['offset', 'rate'],
+  },
+  misbehave: {
+    ...OF_NODES,
+    description:
+      'The target breaks the rule of its protocol that `as` names. With `share`, only that share of the nodes in a process does.',
+    needs: ['as'],
+    takes: ['share'],
+    valuesOfAs: ({ nodeFaults }) => nodeFaults?.misbehaviours ?? [],
+  },
+  operate: {
+    ...STATELESS,
+    family: 'operator',
+    description: "Runs the manifest's operation that `as` names, such as `resync`, on a serving node.",
+    needs: ['as'],
+    valuesOfAs: ({ operations = {} }) => Object.keys(operations),
+  },
+  silence: {
+    family: 'gameday',
+    description: 'Stops the metrics of the target: `orchestrator` (its /metrics answers 500) or `load` (k6 is paused).',
+    isResumable: true,
+  },
+} as const satisfies Record<PublishedKind, FaultSpec> & Record<string, FaultSpec>;
+
+export type FaultKind = keyof typeof TABLE;
+
+export const FAULTS: Readonly<Record<FaultKind, FaultSpec>> = TABLE;
+export const FAULT_KINDS = Object.keys(TABLE) as readonly FaultKind[];
+
+/** Whether any of the faults belongs to the family. */
+export function hasFamily(faults: readonly { readonly kind: FaultKind }[], family: FaultFamily): boolean {
+  return faults.some(({ kind }) => FAULTS[kind].family === family);
+}

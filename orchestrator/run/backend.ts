@@ -1,0 +1,116 @@
+/** A backend decides where the nodes of a run are, and how its series are gathered. `backends/index.ts` lists them. */
+
+import type { Option } from 'commander';
+import type { SystemManifest } from '../../kit/system.ts';
+import type { ToolName } from '../../tools/catalogue.ts';
+import type { Systems } from '../home/manifest/systems.ts';
+import type { LoadedScenario } from '../home/scenario/load.ts';
+import type { ScenarioOptions } from '../home/scenario/resolve.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { ProcessRegistry } from '../programs/process/registry.ts';
+import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
+import type { RunDirectory } from './directory.ts';
+import type { Faults } from './faults/types.ts';
+import type { Journal } from './journal.ts';
+import type { RunOptions, Tools } from './options.ts';
+import type { KilledRun } from './resume/killed_run.ts';
+
+/** The abilities that a backend may have, each with its row in the manual. */
+export const FEATURES = {
+  load: 'Makes the load and injects faults',
+  realNodes: 'Runs real nodes, as `gameday drill` needs',
+  virtualTime: 'Runs scenarios that have a `simulator` section in virtual time',
+  live: 'Live page and `gameday watch`',
+  traces: '`--traces`',
+  remoteWrite: '`--remote-write`',
+  paging: '`gameday drill --page`',
+} as const;
+export type Feature = keyof typeof FEATURES;
+
+/** `Flags` are the values of the backend's own flags. */
+export interface Backend<Flags = object> {
+  /** The value of `--backend`, and of `backend` in `run.json`. */
+  readonly name: string;
+  /** One line for the manual. */
+  readonly description: string;
+  readonly features: readonly Feature[];
+  /** The kinds of faults that it injects. With the feature `load`, a scenario with any other kind is refused. */
+  readonly faults: readonly FaultKind[];
+  /** For some of the other kinds: the reason, or the kind to use instead. */
+  readonly faultAdvice?: Readonly<Partial<Record<FaultKind, string>>>;
+  readonly flags?: BackendFlags<Flags>;
+  /** Another value of `--backend` under which this one may still be chosen, by its flags or by the manifest. */
+  readonly alsoChosenBy?: string;
+
+  /** Whether it runs the scenario when the command line chooses no backend. */
+  isDefaultFor?(loaded: LoadedScenario): boolean;
+  /** The manifest as it holds on this backend. Scenarios are checked against the result. */
+  manifest?(manifest: SystemManifest, flags: Flags, home: string): SystemManifest | Promise<SystemManifest>;
+  /** Changes how scenarios are read. */
+  scenarioOptions?(flags: Flags, host: Host): Partial<ScenarioOptions>;
+  /** Any further reason why it cannot run the scenario. `gameday check` asks too, so this must contact nothing. */
+  refusal?(loaded: LoadedScenario, systems: Systems): string | undefined | Promise<string | undefined>;
+  /** Called for every scenario before the first one runs. It may check the surroundings, but must create nothing. */
+  prepare(loaded: LoadedScenario, flags: Flags, host: Host): Source | Promise<Source>;
+  /** Finds the remains of a killed run for `gameday resume`, or says why it cannot be resumed. */
+  findKilledRun?(run: StoredRun): KilledRun | string;
+  /**
+   * For `gameday down --all`: removes what a run that is no longer in progress has left, other than processes of this
+   * machine.
+   * @returns a sentence on what was removed; undefined if nothing was left
+   */
+  cleanUp?(run: StoredRun, host: Host): Promise<string | undefined>;
+}
+
+export interface BackendFlags<Flags> {
+  /** Their heading in the help. */
+  readonly heading: string;
+  options(): Option[];
+  /** The flags that choose the backend without `--backend`, such as `--targets`. */
+  readonly choosing?: readonly string[];
+  /** The values as `run.json` records them, where `String(value)` would not do: absolute paths, no secrets. */
+  recorded?(flags: Flags, host: Host): Partial<Record<keyof Flags, string | undefined>>;
+}
+
+/** The surroundings of the command that uses a backend. */
+export interface Host {
+  /** The root of Gameday's own files. */
+  readonly root: string;
+  readonly workingDirectory: string;
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  readonly signal: AbortSignal;
+  /** Obtains tools, and shows the progress. */
+  obtain(names: readonly ToolName[]): Promise<Tools>;
+}
+
+export interface StoredRun {
+  readonly directory: RunDirectory;
+  readonly record: RunRecord;
+}
+
+/** Gathers the data of one run. */
+export interface Source {
+  /** The tools that are obtained before `gather`. Prometheus always is, for the judge. */
+  readonly tools: readonly ToolName[];
+  /** Leaves rules, series and `run.json` in the run directory, and removes all else that it has made. */
+  gather(run: RunContext): Promise<void>;
+}
+
+/** One run, as its source sees it. */
+export interface RunContext {
+  readonly options: RunOptions;
+  readonly journal: Journal;
+  readonly registry: ProcessRegistry;
+  readonly tools: Tools;
+}
+
+/** The part of a live run that differs between backends. `liveSource` makes a source of it. */
+export interface ClusterDriver {
+  /** The tools that its nodes and faults need. */
+  readonly tools?: readonly ToolName[];
+  /** Resolves when every node is ready. If it rejects, nothing is left running. */
+  start(options: ClusterOptions, run: RunContext): Promise<Cluster>;
+  /** The injectors that replace the usual ones. */
+  faults?(nodes: readonly ClusterNode[]): Partial<Faults>;
+}

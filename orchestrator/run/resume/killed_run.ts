@@ -1,0 +1,32 @@
+/** The parts of a killed run that another orchestrator takes over. */
+
+import type { RunRecord } from '../../model/record.ts';
+import type { K6 } from '../../programs/k6/k6.ts';
+import type { NodeProcess } from '../../programs/process/adopted.ts';
+import type { RegisteredProcess } from '../../programs/process/registry.ts';
+import type { Prometheus } from '../../programs/prometheus/server.ts';
+import type { ToxiproxyApi } from '../../programs/toxiproxy.ts';
+import type { Cluster, ClusterOptions } from '../cluster/types.ts';
+import type { ResumeState } from './state.ts';
+
+export interface KilledRun {
+  /** The run directory. */
+  readonly path: string;
+  /** The record as the killed orchestrator left it. */
+  readonly record: RunRecord;
+  readonly state: ResumeState;
+  /** The processes that still run. */
+  readonly processes: readonly RegisteredProcess[];
+  /** Whether its k6 still runs. */
+  readonly isLoading: boolean;
+  /** The time at which Prometheus last scraped the killed orchestrator. */
+  lastSeen(): Promise<number>;
+  prometheus(): Prometheus;
+  toxiproxy(): { readonly child: NodeProcess; readonly api: ToxiproxyApi } | undefined;
+  /** Its last k6 process, which may have ended meanwhile. */
+  k6(): K6;
+  /** Adopts the nodes, and undoes the faults that were in force. */
+  cluster(options: ClusterOptions): Promise<Cluster>;
+  /** Ends the processes that were not taken over, and deletes the run's credentials. */
+  clearAway(processes: readonly RegisteredProcess[], graceMs: number): Promise<void>;
+}
