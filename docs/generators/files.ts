@@ -1,9 +1,12 @@
 /** The list of generated files. A new one needs a line here and a link in docs/README.md. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { backendsPage, faultsPage } from './backends.ts';
 import { commandsPage } from './commands.ts';
 import { environmentPage } from './environment.ts';
 import { jsonSchemaFile } from './json_schema.ts';
+import { SCENARIO_SCHEMA, scenarioSchema } from './scenario_schema.ts';
 
 export interface GeneratedFile {
   /** Relative to the project's root. */
@@ -16,6 +19,9 @@ export const GENERATED: readonly GeneratedFile[] = [
   { path: 'docs/reference/commands.md', render: commandsPage },
   { path: 'docs/reference/environment.md', render: environmentPage },
   { path: 'docs/reference/generated/gameday.schema.json', render: jsonSchemaFile },
+  { path: 'docs/reference/backends.md', render: backendsPage },
+  { path: 'docs/reference/faults.md', render: faultsPage },
+  { path: SCENARIO_SCHEMA, render: scenarioSchema },
 ];
 
 /** The files that are missing or differ from what the code gives, each with the text that it should have. */

@@ -1,10 +1,10 @@
 /** The commands, their flags and their help. */
 
-import { HOST_NODES, RUN } from './cli/flags.ts';
 import { join } from 'node:path';
 import { Command, Option } from 'commander';
 import { targetsOption } from '../backends/elsewhere/backend.ts';
 import { commaSeparated, integerFrom } from '../backends/flag_values.ts';
+import { variablesHelp } from '../model/environment.ts';
 import type { ExitCode } from '../model/exit_code.ts';
 import { addPlanCommand } from './avalanche/plan/flags.ts';
 import { addScaleCommand } from './avalanche/scale/flags.ts';
@@ -12,7 +12,7 @@ import { type BenchFlags, benchCommand, HAS_BENCHMARKS } from './bench.ts';
 import { addCheckCommand } from './check.ts';
 import { type Context, pathWord } from './cli/context.ts';
 import type { Done } from './cli/flags.ts';
-import { AS_JSON, inconclusiveOption, JSON_ONLY, withSystem } from './cli/flags.ts';
+import { AS_JSON, HOST_NODES, inconclusiveOption, JSON_ONLY, RUN, withSystem } from './cli/flags.ts';
 import { EXIT_CODES, examples, HELP_COMMAND, pointToOwnHelp, section, withHelp } from './cli/help.ts';
 import type { SystemFlags } from './cli/system_choice.ts';
 import { type DownFlags, downCommand, statusCommand, type UpFlags, upCommand } from './cluster/command.ts';
@@ -44,14 +44,7 @@ import { type ScriptFlags, scriptCommand } from './script.ts';
 import { addSimulationCommand } from './simulate/flags.ts';
 import { watchCommand } from './watch/command.ts';
 
-const ENVIRONMENT = section('Environment variables', [
-  ['GAMEDAY_DIRECTORY', 'Where runs and clusters are stored, instead of .gameday'],
-  ['GAMEDAY_MIRROR', 'Mirror of https://github.com to download tools from'],
-  ['GAMEDAY_K6', 'k6 binary to use; also GAMEDAY_PROMETHEUS and others,'],
-  ['', 'see "gameday doctor"'],
-  ['HTTPS_PROXY', 'Proxy for downloads'],
-  ['NO_COLOR', 'Print without colours'],
-]);
+const ENVIRONMENT = section('Environment variables', variablesHelp('gameday'));
 
 /** Headings of `gameday --help`, in its order. */
 const GROUP = {

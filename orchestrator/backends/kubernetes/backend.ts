@@ -1,6 +1,5 @@
 /** Nodes as pods of a Kubernetes cluster. A runner pod makes the load and the faults, and the run is judged here. */
 
-import { writeRecord } from '../../run/directory.ts';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
@@ -8,6 +7,7 @@ import { GamedayError } from '../../model/error.ts';
 import { kubernetesFacts } from '../../model/repetition.ts';
 import { durationLiteral } from '../../model/units.ts';
 import type { Backend, Host } from '../../run/backend.ts';
+import { writeRecord } from '../../run/directory.ts';
 import { duration } from '../flag_values.ts';
 import { requireContext, serverVersion } from './access.ts';
 import { removeOwned } from './claim.ts';
@@ -137,7 +137,7 @@ function overlayName({ overlay }: KubernetesFlags, { workingDirectory }: Host): 
 }
 
 export function imageOption(): Option {
-  return new Option('--image <image>', 'Image of the nodes and the runner (default: $GAMEDAY_IMAGE)');
+  return new Option('--image <image>', 'Image of deploy/Dockerfile (default: $GAMEDAY_IMAGE)');
 }
 
 export function namespaceOption(description: string): Option {

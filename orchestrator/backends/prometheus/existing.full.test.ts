@@ -346,7 +346,8 @@ describe('what cannot be asked ends it without a verdict, says why and what to d
     const url = `http://127.0.0.1:${(silence.address() as AddressInfo).port}`;
     expect(await refusal({ url, timeoutMs: 50 })).toEqual({
       code: 'QUERY_TIMEOUT',
-      message: expect.stringMatching(/did not answer query in 50 ms: try a shorter time/),
+      message: expect.stringMatching(/did not answer query in 50 ms/),
+      hint: expect.stringMatching(/^try a shorter time/),
     });
   });
 
@@ -370,7 +371,8 @@ describe('what cannot be asked ends it without a verdict, says why and what to d
     const url = await answering(() => [200, { status: 'success', data, warnings: ['store gateway b is gone'] }]);
     expect(await refusal({ url })).toEqual({
       code: 'QUERY_PARTIAL',
-      message: `Prometheus at ${url} answers with a warning, so series may be missing from what it says: store gateway b is gone: try again when all of its stores answer`,
+      message: `Prometheus at ${url} answers with a warning, so series may be missing from what it says: store gateway b is gone`,
+      hint: 'try again when all of its stores answer',
     });
   });
 

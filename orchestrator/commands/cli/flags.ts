@@ -2,6 +2,8 @@
 
 import { type Command, Option } from 'commander';
 import type { ExitCode } from '../../model/exit_code.ts';
+import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
+import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 
 /** Receives the exit code of the command that ran. */
 export type Done = (code: ExitCode) => void;

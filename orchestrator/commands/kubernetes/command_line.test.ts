@@ -7,12 +7,18 @@ import { commandLine, root } from '../testing/command_line.ts';
 
 test.each([
   ['run kv/smoke --context prod', '--context needs --backend kubernetes'],
-  ['run kv/smoke --backend kubernetes --traces 1%', 'a run on Kubernetes has no --traces'],
-  ['run kv/smoke --backend kubernetes --targets http://127.0.0.1:1', 'give either --backend kubernetes or --targets'],
+  [
+    'run kv/smoke --backend kubernetes --traces 1%',
+    'the backend kubernetes cannot run kv-smoke: it does not support --traces',
+  ],
+  [
+    'run kv/smoke --backend kubernetes --targets http://127.0.0.1:1',
+    '--targets cannot be used with --backend kubernetes',
+  ],
   ['run kv/smoke --backend kubernetes --namespace My_Test', 'lower-case letters, digits and dashes'],
   [
     'run kv/stall --backend kubernetes',
-    /cannot run on Kubernetes: the fault .* is of the kind stall: use `packet_loss`/,
+    /kubernetes cannot run .*: the fault .* is of the kind stall: use `packet_loss`/,
   ],
   ['run counter/region-lost --backend kubernetes', 'after "server-dies" a new pod starts during "distance"'],
   ['run kv/smoke --backend kubernetes --nodes 9', 'kv can have 1 to 7'],

@@ -1,21 +1,17 @@
 /** The commands `start` and `run`, with their flags and help. */
 
-import { HOST_NODES } from '../cli/flags.ts';
-import { startCommand } from './command.ts';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { integerFrom, share } from '../../backends/flag_values.ts';
+import { variablesHelp } from '../../model/environment.ts';
 import { withBackends } from '../cli/backend_choice.ts';
 import type { Context } from '../cli/context.ts';
 import type { Done } from '../cli/flags.ts';
-import { inconclusiveOption, JSON_ONLY, SEED, withSystem } from '../cli/flags.ts';
+import { HOST_NODES, inconclusiveOption, JSON_ONLY, SEED, withSystem } from '../cli/flags.ts';
 import { EXIT_CODES, examples, section } from '../cli/help.ts';
 import type { RunFlags } from './command.ts';
-import { runCommand } from './command.ts';
+import { runCommand, startCommand } from './command.ts';
 
-const CREDENTIALS = section('Environment variables', [
-  ['GAMEDAY_PROMETHEUS_TOKEN', 'Token for --prometheus; or _USER and _PASSWORD'],
-  ['GAMEDAY_REMOTE_WRITE_TOKEN', 'The same for --remote-write'],
-]);
+const CREDENTIALS = section('Environment variables', variablesHelp('run'));
 
 export function addStartCommand(program: Command, context: Context, done: Done): void {
   withBackends(withRunFlags(program.command('start').argument('[system]', 'System to run, or "all"')), 'load')

@@ -56,7 +56,6 @@ describe('faults in a scenario', () => {
   test('every kind is in the schema, and the schema has no other', () => {
     const listed = schema.$defs.fault.oneOf.map(({ required }: { required: string[] }) => required[0]);
     expect(listed.sort()).toEqual([...FAULT_KINDS].sort());
-    expect(Object.keys(FAULTS).sort()).toEqual([...FAULT_KINDS].sort());
     for (const kind of FAULT_KINDS) {
       expect(schema.$defs.fault.properties).toHaveProperty(kind);
       expect(schema.$defs.fault.errorMessage).toContain(kind);

@@ -115,3 +115,9 @@ describe('a mistake in a load', () => {
     ],
   ])('%s', (load, problem) => expect(problems(load)).toEqual([problem]));
 });
+
+test('a soak takes a segment, and a profile whose rate keeps changing does not', () => {
+  const load = (profile: string) => `{ script: a.ts, profile: ${profile}, rate: 5/s, duration: 4h, segment: 1h }`;
+  expect(plan(load('soak')).segmentMs).toBe(3_600_000);
+  expect(problems(load('spike'))).toEqual([expect.stringContaining('only steady, smoke and soak take it')]);
+});

@@ -369,6 +369,8 @@ describe('the schedule of faults', () => {
   test('a fault that is not available here is a broken promise that says why', async () => {
     const { clock, scheduler, run } = setUp([plan({ kind: 'slow_fsync', target: 'node:0' })]);
     await clock.drive(run());
-    expect(errorsOf(scheduler)).toEqual(['not available: kv does not support it']);
+    expect(errorsOf(scheduler)).toEqual([
+      expect.stringMatching(/^not available: kv does not support it: its manifest has no "\w+" in `nodeFaults.kinds`/),
+    ]);
   });
 });
