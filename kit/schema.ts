@@ -23,7 +23,7 @@ export function describeViolation(error: ErrorObject, root: string): string {
     case 'minLength':
       return `${shown}: requires at least ${counted(Number(parameters.limit), 'character')}`;
     case 'maxLength':
-      return `${shown}: requires at most ${counted(Number(parameters.limit), 'character')}, has ${String(error.data).length}`;
+      return `${shown}: requires at most ${parameters.limit} characters, has ${String(error.data).length}`;
     case 'minimum':
     case 'maximum':
     case 'exclusiveMinimum':

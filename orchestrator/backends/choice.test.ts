@@ -21,7 +21,7 @@ async function chosen(flags: object, file = SMOKE, backends?: readonly Backend[]
   return { choice, loaded, name: choice.backendFor(loaded).name, refusal: await choice.refusal(loaded, systems) };
 }
 
-const targets = ['http://me:s3cret@a:1', 'http://b:1', 'http://c:1'];
+const targets = ['http://me:my s3cret@a:1', 'http://b:1', 'http://c:1'];
 
 test.each([
   [{}, SMOKE, 'processes'],
@@ -39,7 +39,7 @@ test.each([
   [{ prometheus: 'http://h', targets }, '--prometheus cannot be used with --targets'],
   [{ since: 1 }, '--since needs --prometheus'],
   [{ context: 'prod' }, '--context needs --backend kubernetes'],
-])('%j is refused', (flags, message) => {
+])('%j is refused', (flags: object, message) => {
   expect(() => new BackendChoice(flags, host)).toThrow(expect.objectContaining({ code: 'USAGE', message }));
 });
 

@@ -94,7 +94,7 @@ export interface KubernetesRecord {
   readonly version: string;
   /** The command that removes what the run made; absent once all of it is gone. */
   readonly cleanUp?: string;
-  /** The value of the run's label, and the resources that bear it. Present while `cleanUp` is. */
+  /** The value of the run's label, and the resources that bear it. Present while `down --all` may remove them. */
   readonly owned?: { readonly mark: string; readonly resources: string };
 }
 

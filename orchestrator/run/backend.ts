@@ -58,7 +58,7 @@ export interface Backend<Flags = object> {
   /**
    * For `gameday down --all`: removes what a run that is no longer in progress has left, other than processes of this
    * machine.
-   * @returns a sentence on what was removed; undefined if nothing was left
+   * @returns a sentence on what was removed, or left on purpose; undefined if nothing was left
    */
   cleanUp?(run: StoredRun, host: Host): Promise<string | undefined>;
 }

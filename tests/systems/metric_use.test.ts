@@ -1,9 +1,11 @@
 /** Each metric that the code emits is on a panel or in a rule, and each that a panel or a rule reads is emitted. */
+
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { globSync } from 'tinyglobby';
 import { createMetrics } from '../../kit/metrics.ts';
+import { CHECKERS } from '../../orchestrator/home/checkers/list.ts';
 import { parseExpression, selectorsOf } from '../../orchestrator/home/rules/expression.ts';
 import { readRuleFile } from '../../orchestrator/home/rules/file.ts';
 import { interpolate } from '../../orchestrator/report/interpolate.ts';
@@ -32,6 +34,7 @@ const sources = texts('{kit,services,orchestrator}/**/*.ts').filter((text) =>
 );
 const K6_ENDINGS = { Counter: '_total', Gauge: '', Trend: '_seconds' };
 const emitted = [
+  ...CHECKERS.flatMap(({ metrics }) => Object.keys(metrics)),
   ...sources.flatMap((text) => found(text, /[' ]((?:raft|kv|counter|graph|avalanche|gameday|http)_\w+)(?:'|: \[)/g)),
   ...texts('loadtests/*/*.ts').flatMap((text) =>
     Object.entries(K6_ENDINGS).flatMap(([kind, ending]) =>

@@ -3,7 +3,6 @@
 import { Option } from 'commander';
 import type { SystemManifest } from '../../../kit/system.ts';
 import { systemTools } from '../../home/manifest/systems.ts';
-import { withoutPassword } from '../../home/manifest/targets.ts';
 import { GamedayError } from '../../model/error.ts';
 import { FAULT_KINDS, FAULTS } from '../../model/fault_kinds.ts';
 import type { Backend, ClusterDriver } from '../../run/backend.ts';
@@ -27,7 +26,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
     heading: 'On nodes that are already running:',
     options: () => [targetsOption()],
     choosing: ['--targets'],
-    recorded: ({ targets }) => ({ targets: targets?.map(withoutPassword).join(',') }),
+    recorded: ({ targets }) => ({ targets: targets?.map(withoutCredentials).join(',') }),
   },
   alsoChosenBy: 'processes',
   isDefaultFor: ({ manifest, scenario }) => manifest.start === undefined && scenario.simulator === undefined,
@@ -43,6 +42,12 @@ export const elsewhere: Backend<ElsewhereFlags> = {
     return liveSource(hookDriver(manifest));
   },
 };
+
+function withoutCredentials(target: string): string {
+  const url = new URL(target);
+  if (url.username === '' && url.password === '') return target;
+  return `${url.protocol}//…@${url.host}${url.pathname.replace(/\/$/, '')}`;
+}
 
 export function targetsOption(): Option {
   return new Option(

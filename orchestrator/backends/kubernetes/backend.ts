@@ -102,9 +102,7 @@ export const kubernetes: Backend<KubernetesFlags> = {
     if (record.kubernetes?.cleanUp === undefined) return undefined;
     const { cleanUp, owned, ...removed } = record.kubernetes;
     if (owned === undefined)
-      throw new GamedayError('KUBERNETES', 'an earlier version of Gameday started it', {
-        hint: `remove it with \`${cleanUp}\``,
-      });
+      return `not removed, since its runner may hold its results. If it is still there, \`${cleanUp}\` removes it`;
     const kubectl = await connect(removed.context, removed.namespace, host);
     const left = await removeOwned(
       kubectl,

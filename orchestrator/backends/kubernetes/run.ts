@@ -98,7 +98,11 @@ class KubernetesRun {
     const kubernetes = { context, namespace, image, overlay: this.#overlay, version };
     const note = (now: KubernetesRecord) => journal.update({ kubernetes: now, backendFacts: kubernetesFacts(now) });
     note({ ...kubernetes, cleanUp: claim.cleanUp, owned: claim.owned });
-    emit({ type: 'backend', label: 'kubernetes', text: `${podCount(this.#objects)} pods in the namespace ${namespace} of ${context}` });
+    emit({
+      type: 'backend',
+      label: 'kubernetes',
+      text: `${podCount(this.#objects)} pods in the namespace ${namespace} of ${context}`,
+    });
     try {
       signal.throwIfAborted();
       await claim.take();
@@ -108,6 +112,8 @@ class KubernetesRun {
       const left =
         this.#holdsResults && !signal.aborted ? this.#resultsAdvice(claim) : await this.#remove(claim, options);
       if (left === undefined) note(kubernetes);
+      // The runner has the only copy of the results, so `down --all` must leave it alone.
+      else if (this.#holdsResults && !signal.aborted) note({ ...kubernetes, cleanUp: claim.cleanUp });
       emit(
         left === undefined
           ? { type: 'backend', label: 'kubernetes', text: 'removed all that the run made' }
@@ -178,7 +184,12 @@ class KubernetesRun {
 
   /** An interruption cuts the waiting short, but what is to be deleted is deleted. */
   async #remove(claim: Claim, { signal, emit }: RunOptions): Promise<string | undefined> {
-    emit({ type: 'backend', label: 'kubernetes', text: `removing the run: ${claim.cleanUp}`, isPassing: !signal.aborted });
+    emit({
+      type: 'backend',
+      label: 'kubernetes',
+      text: `removing the run: ${claim.cleanUp}`,
+      isPassing: !signal.aborted,
+    });
     const late = AbortSignal.timeout(REMOVAL_MS.normal);
     const left = await claim.release(AbortSignal.any([signal, late]));
     return signal.aborted && !late.aborted ? claim.release(AbortSignal.timeout(REMOVAL_MS.interrupted)) : left;

@@ -1,10 +1,10 @@
 /** Judges a running system by the series in its own Prometheus. Nothing is started, loaded or broken. */
 
-import type { Span } from '../../model/verdict.ts';
 import { InvalidArgumentError, Option } from 'commander';
 import type { LabelMatcher } from '../../home/rules/expression.ts';
 import { GamedayError } from '../../model/error.ts';
 import { durationLiteral } from '../../model/units.ts';
+import type { Span } from '../../model/verdict.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
 import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 import type { Backend, Host } from '../../run/backend.ts';

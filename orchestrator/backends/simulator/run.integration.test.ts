@@ -46,7 +46,7 @@ test.each(['exact', 'scaled'])(
 
     const failed = await simulate(scenario('', 'recovery: 30s, refusal_p95: 500ms'), '--mode', mode).ended;
     expect(failed.code).toBe(1);
-    expect(failed.stdout).toContain('--backend simulator --seed 1');
+    expect(failed.stdout).toContain(`--seed 1 --backend simulator --mode ${mode}`);
     expect(playground.record().verdict!.reasons).toEqual([
       expect.stringContaining('AvalancheFinalityStalled'),
       // The model does not time refusals.

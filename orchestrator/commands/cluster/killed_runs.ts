@@ -10,9 +10,9 @@ import { basesSeen } from '../cli/clusters_seen.ts';
 import type { Context } from '../cli/context.ts';
 
 export interface CleanUp {
-  /** A sentence for each run of which something was removed. */
+  /** A sentence for each run that had left something. */
   readonly done: readonly string[];
-  /** A message for each run of which something may be left. */
+  /** Messages on the runs of which something may be left. */
   readonly failed: readonly string[];
 }
 
@@ -28,6 +28,7 @@ export async function cleanUpKilledRuns(context: Context): Promise<CleanUp> {
     } catch (error) {
       context.signals.signal.throwIfAborted();
       failed.push(`could not clean up after ${record.id}: ${errorText(errorRecord(error))}`);
+      failed.push(`if nothing of it is left, delete ${directory.path}`);
     }
   }
   return { done, failed };

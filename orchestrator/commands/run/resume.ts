@@ -1,6 +1,5 @@
 /** `resume`: continues a run whose orchestrator was killed. */
 
-import { RUN } from '../cli/flags.ts';
 import type { Command } from 'commander';
 import { backendOfRun } from '../../backends/choice.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -12,7 +11,7 @@ import { hostOf } from '../cli/backend_choice.ts';
 import type { Context } from '../cli/context.ts';
 import { programName } from '../cli/context.ts';
 import type { Done } from '../cli/flags.ts';
-import { inconclusiveOption, JSON_ONLY } from '../cli/flags.ts';
+import { inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
 import { EXIT_CODES } from '../cli/help.ts';
 import { oneSystem } from '../cli/system_choice.ts';
 import { conclude, type RunFlags, runOne, showResult } from './command.ts';

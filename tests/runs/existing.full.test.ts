@@ -6,23 +6,23 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { obtain } from '../../../tools/obtain.ts';
-import { exitCodeOfRun } from '../../commands/cli/exit_code.ts';
-import { Systems } from '../../home/manifest/systems.ts';
-import { PROJECT_ROOT, scenarioLoader } from '../../home/project.ts';
-import type { RunRecord } from '../../model/record.ts';
-import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
-import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
-import { judgeConfiguration, type Prometheus, startPrometheus } from '../../programs/prometheus/server.ts';
-import { conduct } from '../../run/conductor.ts';
-import { RunDirectories } from '../../run/directory.ts';
-import { judgeStage } from '../../run/stages.ts';
-import { Playground } from '../../testing/cli.ts';
-import { parseMatch } from '../../verdict/foreign.ts';
-import { store } from '../../verdict/materialise.ts';
-import { prometheus as prometheusBackend } from './backend.ts';
-import type { ExistingSystem } from './existing.ts';
-import { existingSystem } from './existing.ts';
+import { prometheus as prometheusBackend } from '../../orchestrator/backends/prometheus/backend.ts';
+import type { ExistingSystem } from '../../orchestrator/backends/prometheus/existing.ts';
+import { existingSystem } from '../../orchestrator/backends/prometheus/existing.ts';
+import { exitCodeOfRun } from '../../orchestrator/commands/cli/exit_code.ts';
+import { Systems } from '../../orchestrator/home/manifest/systems.ts';
+import { PROJECT_ROOT, scenarioLoader } from '../../orchestrator/home/project.ts';
+import type { RunRecord } from '../../orchestrator/model/record.ts';
+import { parseEndpoint } from '../../orchestrator/programs/prometheus/endpoint.ts';
+import type { WrittenSeries } from '../../orchestrator/programs/prometheus/remote_write.ts';
+import { judgeConfiguration, type Prometheus, startPrometheus } from '../../orchestrator/programs/prometheus/server.ts';
+import { conduct } from '../../orchestrator/run/conductor.ts';
+import { RunDirectories } from '../../orchestrator/run/directory.ts';
+import { judgeStage } from '../../orchestrator/run/stages.ts';
+import { Playground } from '../../orchestrator/testing/cli.ts';
+import { parseMatch } from '../../orchestrator/verdict/foreign.ts';
+import { store } from '../../orchestrator/verdict/materialise.ts';
+import { obtain } from '../../tools/obtain.ts';
 
 const STEP_MS = 15_000;
 const now = Math.floor(Date.now() / STEP_MS) * STEP_MS;
@@ -335,7 +335,8 @@ describe('what cannot be asked ends it without a verdict, says why and what to d
   test('nobody there', async () => {
     expect(await refusal({ url: 'http://127.0.0.1:1' })).toEqual({
       code: 'PROMETHEUS_UNREACHABLE',
-      message: expect.stringMatching(/ECONNREFUSED.*check the address/),
+      message: expect.stringContaining('ECONNREFUSED'),
+      hint: expect.stringContaining('check the address'),
     });
   });
 
@@ -358,7 +359,8 @@ describe('what cannot be asked ends it without a verdict, says why and what to d
     );
     expect(await refusal({ url })).toEqual({
       code: 'PROMETHEUS_REFUSED',
-      message: expect.stringContaining('GAMEDAY_PROMETHEUS_TOKEN'),
+      message: expect.stringContaining('401'),
+      hint: expect.stringContaining('GAMEDAY_PROMETHEUS_TOKEN'),
     });
     const found = results(
       await judged([silent('ShopDown')], { url, environment: { GAMEDAY_PROMETHEUS_TOKEN: 's3cret' } }),
