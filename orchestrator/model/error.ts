@@ -158,5 +158,3 @@ export function recordedError({ code, message, hint }: ErrorRecord): Error {
 export function errorText({ message, hint }: ErrorRecord): string {
   return hint === undefined ? message : `${message}\nhint: ${hint}`;
 }
-
-export const ERROR_CODES = Object.keys(KINDS) as readonly ErrorCode[];

@@ -5,6 +5,7 @@ import type { SystemManifest } from '../../../kit/system.ts';
 import { systemTools } from '../../home/manifest/systems.ts';
 import { GamedayError } from '../../model/error.ts';
 import { FAULT_KINDS, FAULTS } from '../../model/fault_kinds.ts';
+import { baseUrl } from '../../model/node_address.ts';
 import type { Backend, ClusterDriver } from '../../run/backend.ts';
 import { LIVE_FEATURES, liveSource } from '../../run/live_run.ts';
 import { commaSeparated } from '../flag_values.ts';
@@ -44,9 +45,8 @@ export const elsewhere: Backend<ElsewhereFlags> = {
 };
 
 function withoutCredentials(target: string): string {
-  const url = new URL(target);
-  if (url.username === '' && url.password === '') return target;
-  return `${url.protocol}//…@${url.host}${url.pathname.replace(/\/$/, '')}`;
+  const { username, password } = new URL(target);
+  return username === '' && password === '' ? target : baseUrl(target).replace('//', '//…@');
 }
 
 export function targetsOption(): Option {

@@ -21,7 +21,7 @@ export interface FaultsOptions {
   readonly silencers?: Silencers;
   /** Whether the nodes were started with a token for their fault endpoints. */
   readonly hasFaultEndpoints: boolean;
-  /** A nodeState that knows what earlier commands told the nodes. */
+  /** The faults that earlier commands left in force on the nodes. */
   readonly nodeState?: NodeFaultState;
   /** What to do when links or nodes were not prepared for faults. */
   readonly remedy: { readonly links: string; readonly nodes: string };

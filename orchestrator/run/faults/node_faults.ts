@@ -1,5 +1,5 @@
 /**
- * Faults that a node commits itself, because it was told to: its disk, its clock, its messages, its obedience. Each fault asks for a
+ * Faults that a node commits itself, because it was told to: its disk, its clock, its messages, its protocol. Each fault asks for a
  * part; a node is told the sum of the parts that are in force on it, so that faults may overlap and be healed in any order.
  */
 

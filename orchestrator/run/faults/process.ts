@@ -6,7 +6,7 @@ import type { NodeFaultState } from './node_faults.ts';
 import type { Fault, Heal, Strike } from './types.ts';
 
 /**
- * What is wrong with a node survives its process: the nodeState tells a node that was started or woken again.
+ * A node's own faults outlive its process: `nodeState` applies them again after a start or a resume.
  * @param stopTimeoutMs a node that has not ended so long after SIGTERM is killed: a restart must end
  */
 export function processFaults(
