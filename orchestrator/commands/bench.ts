@@ -4,12 +4,16 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { extname, join, resolve } from 'node:path';
+import type { Command } from 'commander';
 import type { Bench, BenchContext, BenchResult, BenchSettings, Metric } from '../../benchmarks/bench.ts';
 import { benches } from '../../benchmarks/index.ts';
+import { integerFrom } from '../backends/flag_values.ts';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { suggestion } from '../model/problems.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
+import { type Done, JSON_ONLY } from './cli/flags.ts';
+import { examples } from './cli/help.ts';
 import { columns } from './cli/terminal.ts';
 
 /** The package leaves out what a benchmark compares with. */
@@ -23,6 +27,21 @@ export interface BenchFlags {
   readonly seconds?: number;
   readonly seeds?: number;
   readonly profile?: string;
+}
+
+export function addBenchCommand(program: Command, context: Context, done: Done): void {
+  program
+    .command('bench', { hidden: !HAS_BENCHMARKS })
+    .description('Run benchmarks')
+    .argument('[name]', 'Name of the benchmark (default: list them)')
+    .option('--only <metrics>', 'Measure only these metrics (comma-separated)')
+    .option('--pairs <number>', 'Number of pairs of measurements; the result is their median', integerFrom(1))
+    .option('--seconds <number>', 'Length of each measurement', integerFrom(1))
+    .option('--seeds <number>', 'Number of simulated seeds', integerFrom(1))
+    .option('--profile <directory>', 'Write CPU profiles of the nodes to this directory instead of measuring')
+    .option('--json', JSON_ONLY, false)
+    .addHelpText('after', examples('gameday bench kv --json', 'gameday bench kv --only writes_per_second --pairs 3'))
+    .action(async (name: string | undefined, flags: BenchFlags) => done(await benchCommand(context, name, flags)));
 }
 
 export async function benchCommand(context: Context, name: string | undefined, flags: BenchFlags): Promise<ExitCode> {

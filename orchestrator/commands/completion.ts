@@ -6,6 +6,7 @@ import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { FAULT_KINDS } from '../model/fault_kinds.ts';
 import { type Context, print } from './cli/context.ts';
+import type { Done } from './cli/flags.ts';
 import { allRules } from './drill/command.ts';
 
 export const SHELLS = ['bash', 'zsh', 'fish'] as const;
@@ -18,6 +19,14 @@ interface Words {
   readonly flags: readonly string[];
   /** What its arguments may be. */
   readonly names: readonly string[];
+}
+
+export function addCompletionCommand(program: Command, context: Context, done: Done): void {
+  program
+    .command('completion')
+    .description('Print a completion script for your shell')
+    .argument('<shell>', SHELLS.join(', '))
+    .action(async (shell: string) => done(await completionCommand(context, shell, program)));
 }
 
 export async function completionCommand(context: Context, shell: string, program: Command): Promise<ExitCode> {
