@@ -44,7 +44,7 @@ groups:
           stays: the count is kept until the process restarts
 
       - alert: AvalancheDoubleSpend
-        # What clients see, whatever the processes believe of themselves.
+        # Measured by the clients, independently of the processes' own metrics.
         expr: max by (run_id, segment) (last_over_time(k6_double_spends_total[4s])) > 0
         labels: { severity: critical, route: ci, system: avalanche }
         annotations:
@@ -73,7 +73,7 @@ groups:
   - name: avalanche_liveness
     rules:
       - alert: AvalancheFinalityStalled
-        # Where nothing waits, no checkpoint is missed.
+        # An idle network makes no checkpoints, so transactions must be waiting.
         expr: |
           max by (job) (delta(avalanche_checkpoint_height{job="avalanche"}[20s])) <= 0
             and on (job) max by (job) (avalanche_unfinal_age_seconds{job="avalanche"}) > 10
@@ -134,7 +134,7 @@ groups:
           drill: avalanche/drills/process-killed
 
       - alert: AvalancheMessageRefused
-        # What is refused for want of time comes again by itself.
+        # Messages that are refused because of overload are left out: they are sent again.
         expr: |
           sum by (job, instance, node, reason) (avalanche_message_refused_total{job="avalanche", reason=~"malformed|signature|sender"}) > 0
         labels: { severity: critical, route: page, system: avalanche }
@@ -182,7 +182,7 @@ groups:
       - record: run:avalanche_goodput:rate10s
         expr: sum by (run_id) (rate(k6_operations_total{outcome="ok"}[10s]))
 
-      # A load with `of_peak` follows the speed of the machine, but a slow one excuses only so much.
+      # A load with `of_peak` follows the speed of the machine, down to 60 %.
       - record: run:avalanche_speed:ratio
         expr: 0 * run:avalanche_goodput:rate10s + on () group_left () (clamp_min(gameday_machine_speed_ratio, 0.6) or on () vector(1))
 
@@ -221,7 +221,7 @@ groups:
           drill: avalanche/drills/overload
 
       - alert: AvalancheGoodputLow
-        # Not when the load itself falls or has ended.
+        # Stays silent when the load itself falls or has ended.
         expr: |
           run:avalanche_goodput:rate10s / run:avalanche_goodput:peak
             < on () group_left () gameday_objective_goodput_ratio

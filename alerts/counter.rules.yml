@@ -60,7 +60,7 @@ groups:
           drill: counter/drills/slow-links
 
       - alert: CounterLagging
-        # What the others know of the stream counts: a node that is cut off does not know how far behind it is.
+        # Uses the newest sequence that any node knows: a node that is cut off does not know how far behind it is.
         expr: |
           (max by (job) (counter_stream_last_sequence{job="counter"}) - on (job) group_right () counter_applied_sequence{job="counter"})
             > on (job) group_left () clamp_min(5 * max by (job) (rate(counter_applied_sequence{job="counter"}[10s])), 50)
@@ -78,7 +78,7 @@ groups:
   - name: counter_state
     rules:
       - alert: CounterDiverged
-        # Every node hashes its state at the same messages. Compared only while all show the same one.
+        # Every node hashes its state at the same messages. The hashes are compared only while all are of the same message.
         expr: |
           (max by (job) (counter_checkpoint_hash{job="counter"}) - min by (job) (counter_checkpoint_hash{job="counter"})) != 0
             and on (job)

@@ -183,8 +183,8 @@ groups:
   - name: gameday_checkers
     rules:
       - alert: NotLinearizable
-        # Known once the load is over. Until then the pending checker stands for it with 0. `== 1` makes that no default: without a result
-        # the first series is nowhere, and the criterion is inconclusive (docs/adr/0003).
+        # The result exists only after the load. Until then the pending checker supplies 0. `== 1` keeps that from counting as a default:
+        # without a result the first series is missing, and the criterion is inconclusive (docs/adr/0003).
         expr: |
           (gameday_linearizability_violations or on () 0 * (gameday_checker_pending{checker="linearizability"} == 1)) > 0
         labels: { severity: critical, route: ci, system: gameday }
@@ -199,7 +199,7 @@ groups:
           stays: the load is over, and what was seen does not change
 
       - alert: ImpossibleRead
-        # Where reads may be behind. Known once the load is over, see NotLinearizable.
+        # For systems whose reads may be behind. The result exists only after the load: see NotLinearizable.
         expr: |
           (gameday_impossible_reads or on () 0 * (gameday_checker_pending{checker="reads"} == 1)) > 0
         labels: { severity: critical, route: ci, system: gameday }
@@ -214,7 +214,7 @@ groups:
           stays: the load is over, and what was seen does not change
 
       - alert: StatesDiverged
-        # Until the states were compared, the pending checker stands for the result: 1 hash, which is what there should be.
+        # Until the states were compared, the pending checker supplies the healthy value: 1 hash.
         expr: |
           (gameday_state_hashes_distinct or on () gameday_checker_pending{checker="states"} == 1) > 1
         labels: { severity: critical, route: ci, system: gameday }
@@ -229,7 +229,7 @@ groups:
           stays: the load is over, and states that differ stay so
 
       - alert: AcknowledgedWriteLost
-        # Known once the load is over, see NotLinearizable.
+        # The result exists only after the load: see NotLinearizable.
         expr: |
           (gameday_acknowledged_writes_lost or on () 0 * (gameday_checker_pending{checker="durability"} == 1)) > 0
         labels: { severity: critical, route: ci, system: gameday }

@@ -109,7 +109,7 @@ groups:
           drill: kv/drills/lying-fsync
 
       - alert: KvFsyncSkipped
-        # Counted apart: the log counts the writes that it reports durable, the disk the fdatasyncs that have returned. Each of the
+        # Two independent counts: the log counts the writes that it reports durable, the disk the fdatasyncs that have returned. Each of the
         # former takes one of the latter, so the difference is never above 0, whatever the load and however short the time.
         expr: (kv_wal_records_per_fsync_count{job="kv"} - kv_wal_fsync_duration_seconds_count{job="kv"}) > 0
         labels: { severity: critical, route: page, system: kv }
@@ -125,7 +125,7 @@ groups:
           stays: the difference is kept until the node restarts
 
       - alert: KvFsyncImplausible
-        # A call on libuv's thread pool and back took 5 µs at the very least and 43 µs in the median, in memory (tmpfs), where
+        # A call on libuv's thread pool and back takes 5 µs at the very least and 43 µs in the median, in memory (tmpfs), where
         # nothing is written at all. On a busy machine a single interruption spoils the mean, but not the median. The mean is for nodes of
         # earlier releases, which have no bucket at 5 µs.
         expr: |
@@ -157,7 +157,7 @@ groups:
           stays: one violation is enough; the count is kept until the node restarts
 
       - alert: KvAcknowledgedUnaudited
-        # Counted apart: the HTTP layer counts the answers, the driver the writes that passed its check of durability. Each write is
+        # Two independent counts: the HTTP layer counts the answers, the driver the writes that passed its check of durability. Each write is
         # counted there before it is answered, so the difference is never above 0, except between two halves of one scrape.
         expr: |
           (sum by (job, instance, node) (http_requests_total{job="kv", route=~"/api/kv(/:id)?", method=~"POST|PUT|DELETE", status=~"2.."})

@@ -14,7 +14,7 @@ extensions:
   jaeger_query:
     storage: { traces: recent }
     http: { endpoint: "${env:JAEGER_ADDRESS:-127.0.0.1:16686}" }
-    # It cannot be turned off, and would listen on all interfaces.
+    # The gRPC port cannot be turned off, and by default listens on all interfaces.
     grpc: { endpoint: "127.0.0.1:0" }
 
 service:

@@ -25,7 +25,7 @@ scrape_configs:
         refresh_interval: 1s
     # A manifest says where the metrics are: they are read as such whatever Content-Type the page has.
     fallback_scrape_protocol: PrometheusText0.0.4
-    # What counts is when a value was seen, not when a node's clock says it was: a dead node has none.
+    # Samples get the time of the scrape, not a node's own timestamp, so that the series of a dead node go stale.
     honor_timestamps: false
     # Buckets of histograms that are exported in both forms are there for the rules that read them.
     scrape_native_histograms: true

@@ -1,4 +1,4 @@
-# What is known only once the load is over.
+# The alerts on the checkers' results, which exist only after the load.
 rule_files: [../gameday.rules.yml]
 evaluation_interval: 1s
 

@@ -16,7 +16,7 @@ tests:
           series: 'k6_operation_duration_seconds{run_id="r", segment="1", operation="write"}',
           values: "_x30 {{schema:3 sum:0 count:0 offset:-30 buckets:[0]}}+{{schema:3 sum:0.14 count:2 offset:-30 buckets:[2]}}x30 stale",
         }
-      # Slow reads are another alert's.
+      # Slow reads must not fire the alert on writes.
       - {
           series: 'k6_operation_duration_seconds{run_id="r", segment="0", operation="read"}',
           values: "{{schema:3 sum:0 count:0 offset:-30 buckets:[0]}}+{{schema:3 sum:7 count:100 offset:-30 buckets:[100]}}x100",

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# In polls they vote for everything. In checkpoints they are honest, so finality never halts.
+# In polls the hostile nodes vote for everything. In checkpoints they are honest, so finality never halts.
 version: 2
 id: BF-003
 title: "Always accept: 10, 20, 30, 33 and 34 % of the processes"

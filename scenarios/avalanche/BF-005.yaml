@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# In polls they answer many times, also unasked and under made-up names, against their own preference. In checkpoints they are honest, so
+# In polls the hostile nodes answer many times, also unasked and under made-up names, against their own preference. In checkpoints they are honest, so
 # finality never halts.
 version: 2
 id: BF-005
@@ -57,7 +57,7 @@ faults:
 
 criteria:
   - { alert: AvalancheFinalityStalled, expect: silent }
-  # Votes under made-up names.
+  # Votes under made-up names are refused.
   - { alert: AvalancheMessageRefused, expect: firing, during: polls-10-nodes }
 
 # Twelve processes, of which 1, 2, 3, 3 and 4 are hostile: the last is a third. 30 and 33 % are the same here, and run together.

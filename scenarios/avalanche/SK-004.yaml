@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Fits two cores, and writes about 12 GB. Every 20 minutes has each fault once, and no fault takes a third of the stake.
+# Needs more than two cores, and writes about 12 GB. Each fault occurs once in 20 minutes, and none takes a third of the stake.
 version: 2
 id: SK-004
 title: "Two hours of kills, pauses, partitions and hostile processes"

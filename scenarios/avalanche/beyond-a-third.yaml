@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# They sign one checkpoint for half of the nodes and another for the rest. Both are certified, and nodes that see both keep the evidence and stop.
+# The hostile nodes sign one checkpoint for half of the nodes and another for the rest. Both are certified, and nodes that see both keep the evidence and stop.
 version: 2
 id: avalanche-beyond-a-third
 title: "60 of 100 nodes sign two different checkpoints"

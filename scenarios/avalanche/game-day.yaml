@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# As large as the reference baseline. More than two thirds of the stake make a checkpoint final, so that a process may host less than a third of the
-# nodes if it is to die without halting finality: here a fifth. In three processes of fifty the kill of one would halt it until it is back.
-# It goes on with four fifths of the nodes, and nobody contradicts after its restart what it has signed before.
+# A checkpoint needs more than two thirds of the stake, so finality survives a dead process only if it hosts less than a third of the
+# nodes. Here each hosts a fifth; with three processes of fifty, a kill would halt finality until the process is back.
+# After its restart, the process must not contradict what it has signed.
 version: 2
 id: avalanche-game-day
 title: "150 nodes in five processes, of which one is killed and comes back"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # "33 %" can be read in two ways. 33 of 100 are fewer than a third: the other 67 make a quorum, if all of them vote. 34 are more: there is none.
-# Clients that rely on what is accepted notice neither, and a halt is safe.
+# Clients that wait only for `accepted` notice neither fault, and the halt is safe.
 version: 2
 id: avalanche-one-third
 title: "33 % of the processes withhold their votes, and it goes on; with 34 % it halts safely"
@@ -20,7 +20,7 @@ faults:
   - { name: more-than-a-third, at: 45s, misbehave: 34%, as: checkpoints_withhold, heal_after: 35s }
 
 criteria:
-  # It fires during the second, and at no other time.
+  # Finality stalls during the second fault, and at no other time.
   - { alert: AvalancheFinalityStalled, expect: firing, during: more-than-a-third }
 
 # Twelve processes, of which 3 and 4 withhold: the second is a third.

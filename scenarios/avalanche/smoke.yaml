@@ -10,4 +10,4 @@ host_nodes: 5
 load: { script: avalanche/transactions.ts, profile: steady, rate: 40/s, duration: 25s, deadline: 10s }
 
 objectives:
-  availability: 99% # no latency: this says whether it works, on whatever machine
+  availability: 99% # no latency objective, so that it passes on any machine

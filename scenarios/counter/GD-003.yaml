@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# 600 everywhere, the third node dies, the others count to 700, it comes back and has 700.
+# All nodes count to 600. The third node dies, the others count to 700, and it must show 700 after its restart.
 version: 2
 id: GD-003
 title: "A node misses a hundred increments and catches up"
@@ -11,7 +11,7 @@ settle: 14s
 
 objectives:
   convergence: 2s
-  recovery: 10s # the reference value is 30 s
+  recovery: 10s # stricter than the target of 30 s
 
 faults:
   - { name: node-dies, at: 42s, kill: node:2, heal_after: 7s }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# 10, 20, 30 and 40 in any order make 100. What the stream sends arrives in another order, too.
+# 10, 20, 30 and 40 in any order make 100. Messages of the stream are reordered, too.
 version: 2
 id: GD-006
 title: "The same amounts in any order"

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# 42, sent five times with one key, counts as 42. What the stream sends arrives more than once, too.
+# An increment of 42, sent five times with one key, counts once. Messages of the stream are duplicated, too.
 version: 2
 id: GD-007
 title: "The same increment again and again"

@@ -13,7 +13,7 @@ settle: 10s
 objectives:
   availability: 99.9%
   convergence: 2s
-  publish_p95: 500ms # a majority is one or two ways away
+  publish_p95: 500ms # a majority of the servers is one or two hops of 40 ms away
   recovery: 10s
 
 faults:

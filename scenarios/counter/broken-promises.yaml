@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# What clients and checkers see of nodes that lose what they acknowledged, and count again what was repeated. The alerts are shared; kv has drills for them, too.
+# Shows that clients and checkers notice nodes that lose what they acknowledged, and count again what was repeated. The alerts are shared; kv has drills for them, too.
 version: 2
 id: counter-broken-promises
 title: "Acknowledged increments are lost, repeated ones count twice"

@@ -9,4 +9,4 @@ nodes: 3
 load: { script: counter/steady.ts, profile: steady, rate: 120/s, duration: 20s }
 
 objectives:
-  availability: 99.9% # no latency: this says whether it works, on whatever machine
+  availability: 99.9% # no latency objective, so that it passes on any machine

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The first node creates, and all three see it within 2 seconds.
+# Node 0 creates elements, and all three nodes must see each within 2 seconds.
 version: 2
 id: DS-001
 title: "What one node creates soon reaches all nodes"

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# All three create at the same time, and all three see all of it.
+# All three nodes create elements at the same time, and each must see all of them.
 version: 2
 id: DS-002
 title: "All nodes create at the same time"

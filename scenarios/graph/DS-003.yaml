@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Two nodes of the graph are created at the first, an edge between them at the second, and the third sees it.
+# Node 0 creates two elements, node 1 creates an edge between them, and all nodes must see the edge with both ends.
 version: 2
 id: DS-003
 title: "An edge between nodes that were created elsewhere"

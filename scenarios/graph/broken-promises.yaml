@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# What clients and checkers see of nodes that lose what they acknowledged, and copy wrongly. The alerts are shared; kv has drills for them, too.
+# Shows that clients and checkers notice nodes that lose what they acknowledged, and copy wrongly. The alerts are shared; kv has drills for them, too.
 version: 2
 id: graph-broken-promises
 title: "Acknowledged changes are lost, and copies are wrong"
@@ -7,7 +7,7 @@ system: graph
 nodes: 3
 settle: 8s
 
-# So many reads that about a dozen are of an entry that was lost, at the node that had acknowledged it.
+# Enough reads that about a dozen hit a lost entry at the node that had acknowledged it.
 load: { script: graph/steady.ts, profile: steady, rate: 200/s, duration: 16s, read_share: 60% }
 
 objectives:

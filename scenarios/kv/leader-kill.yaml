@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# What `npm start` runs. Killing the leader costs the clients a second at most, and no acknowledged write.
+# What `npm start` runs. Killing the leader costs the clients one election, and loses no acknowledged write.
 # Retries are part of an operation, so an election may delay but not fail it.
 version: 2
 id: kv-leader-kill
@@ -21,7 +21,7 @@ faults:
 criteria:
   - { alert: TargetMissing, expect: firing, during: leader-dies }
   - { alert: KvFollowerLagging, expect: silent, outside: faults }
-  # Passes on any laptop: how fast the nodes answer there, kv/RS-001 and the other scenarios judge.
+  # Latency is not judged, so that this scenario passes on any laptop. kv/RS-001 and others judge it.
   - { alert: WriteLatencyHigh, not_judged: it depends on the machine }
   - { alert: ReadLatencyHigh, not_judged: it depends on the machine }
   - { alert: KvFsyncSlow, not_judged: the disk is the machine's }

@@ -10,7 +10,7 @@ load: { script: kv/storm.ts, profile: count, count: 6000, concurrency: 50, durat
 
 objectives:
   availability: 100%
-  write_p99: 150ms # what KvFsyncSlow measures a disk by: the fault adds more, a busy machine less
+  write_p99: 150ms # KvFsyncSlow fires at half of this: the fault exceeds that, a busy machine does not
   recovery: 15s
 
 faults:

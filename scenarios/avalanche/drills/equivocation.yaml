@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-# With fewer than a third of the nodes it is noticed, and does no harm.
+# Equivocation by fewer than a third of the nodes is detected, and does no harm.
 version: 2
 id: avalanche-drill-equivocation
 title: "Drill: 20 % of the nodes sign contradictory statements"

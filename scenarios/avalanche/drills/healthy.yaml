@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-# The healthy run that the drills of QR-Avalanche are compared with: every alert is silent, and each could have fired. Inputs are spent twice here, too: that is no fault.
+# The healthy run that the drills of QR-Avalanche are compared with: every alert is silent, and each could have fired. The load spends inputs twice, which is not a fault.
 version: 2
 id: avalanche-drill-healthy
 title: "Drill: nothing is wrong, every alert is silent"

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-# It is paused, not killed: its connections stay open, and what was sent to it waits for an answer.
+# The server is paused, not killed: its connections stay open, and what was sent to it waits for an answer.
 version: 2
 id: counter-drill-nats-silent
 title: "Drill: the NATS server accepts messages and does not answer"

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../scenario.schema.json
-# k6 is paused. When it continues, it starts everything that it has missed at once: more than it has users for.
+# k6 is paused. When it continues, it starts everything that it has missed at once: more than its virtual users can take.
 version: 2
 id: kv-drill-load-silent
 title: "Drill: the load stops in the middle of the run"

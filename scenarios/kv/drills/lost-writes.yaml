@@ -8,7 +8,7 @@ nodes: 3
 load: { script: kv/steady.ts, profile: steady, rate: 80/s, duration: 14s }
 settle: 6s
 
-objectives: { availability: 90%, recovery: 30s } # what clients miss is not what this is about
+objectives: { availability: 90%, recovery: 30s } # lenient: this drill is not about availability
 
 faults:
   - { name: loses, at: 3s, misbehave: node:1, as: lose-writes, heal_after: 7s }

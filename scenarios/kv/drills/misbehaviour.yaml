@@ -9,7 +9,7 @@ nodes: 3
 load: { script: kv/steady.ts, profile: steady, rate: 80/s, duration: 35s }
 settle: 14s
 
-objectives: { availability: 90%, recovery: 30s } # what clients miss is not what this is about
+objectives: { availability: 90%, recovery: 30s } # lenient: this drill is not about availability
 
 faults:
   - { name: forgets, at: 4s, misbehave: all, as: forget-idempotency, heal_after: 5s }
