@@ -145,7 +145,24 @@ export interface SystemCheckers {
    * The hash of the whole state of this node, and the index of the last entry of the log in it; both of one moment. Absent: whether
    * the nodes' states diverge is not judged.
    */
-  state?(nodeUrl: string, signal: AbortSignal): Promise<{ readonly appliedIndex: number; readonly hash: string }>;
+  state?(nodeUrl: string, signal: AbortSignal): Promise<ReportedState>;
+}
+
+/** The answer of `SystemCheckers.state`. Only `gameday verify` reads the optional fields. */
+export interface ReportedState {
+  readonly appliedIndex: number;
+  readonly hash: string;
+  /**
+   * The hash at the newest index at which every node takes one; `index` is 0 before the first. Under constant writes the nodes are
+   * rarely at the same applied index, and are compared here.
+   */
+  readonly checkpoint?: { readonly index: number; readonly hash: string };
+  /** The node's position in the cluster when absent. */
+  readonly nodeId?: number;
+  /** Such as `candidate`. When absent, `SystemManifest.roles.leader` tells leader from follower. */
+  readonly role?: string;
+  /** The number of stored entries. */
+  readonly entries?: number;
 }
 
 export interface PortPlan {

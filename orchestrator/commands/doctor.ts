@@ -1,6 +1,8 @@
 /** `doctor`: what this machine has, and what is missing. */
+
 import { readFileSync } from 'node:fs';
 import { availableParallelism, freemem, release, totalmem, type } from 'node:os';
+import type { Command } from 'commander';
 import { freeBytes } from '../../kit/free_bytes.ts';
 import { portOwner } from '../../kit/port_owner.ts';
 import { survey } from '../../tools/survey.ts';
@@ -8,6 +10,7 @@ import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { isPortFree } from '../programs/process/ports.ts';
 import { netemAvailable } from '../run/faults/netem.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
+import { AS_JSON, type Done } from './cli/flags.ts';
 import { columns } from './cli/terminal.ts';
 
 interface Finding {
@@ -19,7 +22,15 @@ interface Finding {
 /** Enough for tools built from source (3 GB with Go's caches) and some runs. */
 const DISK_BYTES_MIN = 5e9;
 
-export async function doctorCommand(context: Context, flags: { readonly json: boolean }): Promise<ExitCode> {
+export function addDoctorCommand(program: Command, context: Context, done: Done): void {
+  program
+    .command('doctor')
+    .description('Check tools, ports, disk space, and which faults work here')
+    .option('--json', AS_JSON, false)
+    .action(async (flags: { json: boolean }) => done(await doctorCommand(context, flags)));
+}
+
+async function doctorCommand(context: Context, flags: { readonly json: boolean }): Promise<ExitCode> {
   const findings = [
     ...(await tools()),
     runtime(),

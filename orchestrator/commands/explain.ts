@@ -2,6 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Command } from 'commander';
 import { RUNBOOKS } from '../home/project.ts';
 import { readRules } from '../home/rules/catalogue.ts';
 import type { AlertingRule } from '../home/rules/rule_set.ts';
@@ -11,6 +12,8 @@ import { runbookFor } from '../model/runbook_text.ts';
 import { COMMAND_RULES } from '../run/prometheus/command_rules.ts';
 import { currentState } from '../run/prometheus/current_state.ts';
 import { type Context, commandFor, pathWord, print, printJson } from './cli/context.ts';
+import { AS_JSON, type Done, withSystem } from './cli/flags.ts';
+import { examples } from './cli/help.ts';
 import { contextOf, type SystemFlags } from './cli/system_choice.ts';
 import { allRules } from './drill/command.ts';
 import { DrillLedger } from './drill/ledger.ts';
@@ -18,7 +21,18 @@ import type { DrillOutcome } from './drill/outcome.ts';
 import { rulesNamed } from './drill/plan.ts';
 import { resolved, withStretch } from './drill/table.ts';
 
-export async function explainCommand(
+export function addExplainCommand(program: Command, context: Context, done: Done): void {
+  withSystem(program.command('explain'))
+    .description("Show an alert's rule, runbook, last drill and current state")
+    .argument('<alert>', 'Name of the alert')
+    .option('--json', AS_JSON, false)
+    .addHelpText('after', examples('gameday explain KvNoLeader'))
+    .action(async (alert: string, flags: SystemFlags & { json: boolean }) =>
+      done(await explainCommand(context, alert, flags)),
+    );
+}
+
+async function explainCommand(
   command: Context,
   alert: string,
   flags: SystemFlags & { readonly json: boolean },

@@ -2,20 +2,46 @@
 
 import { existsSync, lstatSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { type Command, Option } from 'commander';
+import { commaSeparated } from '../backends/flag_values.ts';
 import { writeHomeLibrary } from '../files/home_library.ts';
 import { homeFiles, inTheWay, nearestName, writeHome } from '../home/init/home.ts';
 import { BASE_URL_FORM, isBaseUrl, sameTwice, withoutPassword } from '../home/manifest/targets.ts';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { type Context, commandOn, MANIFEST, pathWord, print } from './cli/context.ts';
+import type { Done } from './cli/flags.ts';
+import { examples } from './cli/help.ts';
 
-export interface InitFlags {
+interface InitFlags {
   readonly name?: string;
   readonly command?: string;
   readonly targets?: readonly string[];
 }
 
-export function initCommand(context: Context, word: string, flags: InitFlags): ExitCode {
+export function addInitCommand(program: Command, context: Context, done: Done): void {
+  program
+    .command('init')
+    .description('Create the files to test your own system; overwrites nothing')
+    .argument('[directory]', 'Where to create them (default: here)')
+    .option('--name <name>', 'Name of the system (default: that of the directory)')
+    .option('--command <command>', "Command that starts a node, e.g. 'node server.mjs'")
+    .addOption(
+      new Option('--targets <urls>', 'Base URLs of nodes that are already running (comma-separated)')
+        .argParser(commaSeparated)
+        .conflicts('command'),
+    )
+    .addHelpText(
+      'after',
+      examples(
+        "gameday init my-system --command 'node server.mjs'",
+        'gameday init my-system --targets http://10.0.0.1:8080,http://10.0.0.2:8080',
+      ),
+    )
+    .action((directory: string | undefined, flags: InitFlags) => done(initCommand(context, directory ?? '.', flags)));
+}
+
+function initCommand(context: Context, word: string, flags: InitFlags): ExitCode {
   const directory = resolve(context.workingDirectory, word);
   checkDirectory(word, directory);
   const name = checkedName(flags.name ?? basename(directory), flags.name === undefined, context.systems.names());

@@ -4,23 +4,46 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import type { Command } from 'commander';
 import { NODES_VARIABLE } from '../../kit/script.ts';
+import { targetsOption } from '../backends/elsewhere/backend.ts';
 import { userProgram } from '../home/manifest/user_module.ts';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
-import { type Context, commandFor, note, pathWord, standingClusters } from './cli/context.ts';
-import { standingSystem } from './cli/system_choice.ts';
+import { type Context, note, pathWord } from './cli/context.ts';
+import { type Done, withSystem } from './cli/flags.ts';
+import { examples } from './cli/help.ts';
+import { runningCluster } from './cluster/running.ts';
 
 /** For a script that is interrupted. */
 const GRACE_MS = 3000;
 
-export interface ScriptFlags {
+interface ScriptFlags {
   readonly system?: string;
   readonly targets?: readonly string[];
 }
 
+export function addScriptCommand(program: Command, context: Context, done: Done): void {
+  withSystem(program.command('script'))
+    .addOption(targetsOption())
+    .description('Run your own TypeScript test against a running cluster')
+    .argument('<file>', 'TypeScript file')
+    .argument('[arguments...]', 'Arguments of the script; write -- before one that starts with a dash')
+    .addHelpText(
+      'after',
+      examples(
+        'gameday up graph',
+        'gameday script my-test.ts',
+        'gameday script my-test.ts --targets http://10.0.0.1:3001',
+      ),
+    )
+    .action(async (file: string, words: string[], flags: ScriptFlags) =>
+      done(await scriptCommand(context, file, words, flags)),
+    );
+}
+
 /** @param words what the script gets as its own arguments */
-export async function scriptCommand(
+async function scriptCommand(
   context: Context,
   file: string,
   words: readonly string[],
@@ -31,7 +54,7 @@ export async function scriptCommand(
     throw new GamedayError('USAGE', `${pathWord(context, path)} does not exist`);
   // Scripts add paths to an address.
   const given = flags.targets?.map((url) => url.replace(/\/+$/, ''));
-  const urls = given ?? (await standingUrls(context, flags.system));
+  const urls = given ?? (await runningCluster(context, flags.system)).urls;
   const { signal } = context.signals;
   const { flags: nodeFlags, environment } = userProgram(path);
   const child = spawn(process.execPath, ['--no-warnings', ...nodeFlags, path, ...words], {
@@ -48,12 +71,4 @@ export async function scriptCommand(
   if (code === 0) return EXIT.pass;
   note(context, `${pathWord(context, path)} failed: ${code === null ? `ended by ${endedBy}` : `exit code ${code}`}`);
   return EXIT.fail;
-}
-
-async function standingUrls(context: Context, word: string | undefined): Promise<readonly string[]> {
-  const { context: chosen, name } = await standingSystem(context, word);
-  const clusters = standingClusters(chosen);
-  if (clusters.running(name).length === 0)
-    throw new GamedayError('USAGE', `${name} is not running: start it with \`${commandFor(chosen, 'up', name)}\``);
-  return clusters.read(name)!.nodes.map(({ url }) => url);
 }

@@ -26,6 +26,7 @@ import type { Faults, Finding, Heal } from '../../run/faults/types.ts';
 import { type Context, commandFor, note, print, printJson, programName, standingClusters } from '../cli/context.ts';
 import { standingSystem } from '../cli/system_choice.ts';
 import { columns } from '../cli/terminal.ts';
+import { notRunningError } from '../cluster/running.ts';
 
 export interface FaultFlags {
   readonly system?: string;
@@ -141,11 +142,7 @@ async function attach(command: Context, { system }: FaultFlags): Promise<Attache
   const { context, name } = await standingSystem(command, system);
   const manifest = await context.systems.manifest(name);
   const attached = standingClusters(context).attach(manifest, context.systems.home);
-  if (attached === undefined)
-    throw new GamedayError(
-      'USAGE',
-      `${name} is not running: start it with \`${commandFor(context, 'up', name, '--links --faults')}\``,
-    );
+  if (attached === undefined) throw notRunningError(context, name, '--links --faults');
   return { ...attached, context, manifest, faults: await faultsOn(context, attached, manifest) };
 }
 

@@ -1,11 +1,55 @@
-/** The parameters of a fault as flags of `fault inject`. They keep their text, which is checked as in a scenario. */
+/** The command `fault`, with its flags and help. A fault's parameters stay text, and are checked as in a scenario. */
 
-import { InvalidArgumentError, Option } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { parseDuration } from '../../model/duration.ts';
 import type { ParameterName } from '../../model/fault_kinds.ts';
 import { parseDataRate, parseOffset, parsePercent } from '../../model/units.ts';
+import type { Context } from '../cli/context.ts';
+import { AS_JSON, type Done } from '../cli/flags.ts';
+import { examples } from '../cli/help.ts';
+import {
+  type FaultFlags,
+  faultHealCommand,
+  faultInjectCommand,
+  faultListCommand,
+  type InjectFlags,
+} from './command.ts';
 
-/** A value that the parser takes, as it was written. */
+export function addFaultCommand(program: Command, context: Context, done: Done): void {
+  const system = ['--system <name or path>', 'System to use (default: the one that is running)'] as const;
+  const fault = program.command('fault').description('Inject faults into a running cluster');
+  fault
+    .command('list')
+    .description('List faults, and which of them the running cluster supports')
+    .option(...system)
+    .option('--json', AS_JSON, false)
+    .action(async (flags: FaultFlags & { json: boolean }) => done(await faultListCommand(context, flags)));
+  const inject = fault
+    .command('inject')
+    .description('Inject a fault, for some time or until "gameday fault heal"')
+    .argument('<kind>', 'Kind of fault, see "gameday fault list"')
+    .argument('<target>', 'leader, follower, followers, any, all or node:N');
+  for (const option of faultOptions()) inject.addOption(option);
+  inject
+    .option(...system)
+    .addHelpText(
+      'after',
+      examples(
+        'gameday fault inject kill leader --for 5s',
+        'gameday fault inject latency follower --delay 50ms --for 10s',
+      ),
+    )
+    .action(async (kind: string, target: string, flags: InjectFlags) =>
+      done(await faultInjectCommand(context, kind, target, flags)),
+    );
+  fault
+    .command('heal')
+    .description('Undo all faults: start and resume nodes, restore links')
+    .option(...system)
+    .action(async (flags: FaultFlags) => done(await faultHealCommand(context, flags)));
+}
+
+/** Makes a flag parser that checks a value with `parse` and keeps it as it was written. */
 function text(parse: (text: string) => unknown, expected: string): (text: string) => string {
   return (written) => {
     if (parse(written) === undefined) throw new InvalidArgumentError(`Expected ${expected}.`);
@@ -42,7 +86,7 @@ const PARAMETERS: Readonly<Record<ParameterName, Option>> = {
   ),
 };
 
-export function faultOptions(): readonly Option[] {
+function faultOptions(): readonly Option[] {
   const time = new Option('--for <duration>', 'Heal the fault after this time, e.g. 10s or 1m30s').argParser(DURATION);
   return [time, ...Object.values(PARAMETERS)];
 }

@@ -3,12 +3,12 @@
 import type { Command } from 'commander';
 import { integerFrom } from '../../backends/flag_values.ts';
 import { imageOption, namespaceOption } from '../../backends/kubernetes/backend.ts';
-import type { ExitCode } from '../../model/exit_code.ts';
 import type { Context } from '../cli/context.ts';
+import type { Done } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 import type { KubernetesExportFlags } from './export.ts';
 
-export function addKubernetesCommand(program: Command, context: Context, done: (code: ExitCode) => void): void {
+export function addKubernetesCommand(program: Command, context: Context, done: Done): void {
   program
     .command('kubernetes')
     .description('Export a scenario for k6-operator and Chaos Mesh')

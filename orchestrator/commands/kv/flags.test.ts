@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
-import { millisecondsFrom, nodeAddress, nodeUrl, nodeUrls, secondsFrom } from './flags.ts';
+import { millisecondsFrom, secondsFrom } from '../cli/duration_flags.ts';
+import { nodeAddress, nodeUrl, nodeUrls } from './flags.ts';
 
 describe("a node's URL", () => {
   test.each([

@@ -18,11 +18,12 @@ import type { Objective } from '../../model/scenario.ts';
 import { objectiveMetricName } from '../../model/scenario.ts';
 import { parseObjective } from '../../model/units.ts';
 import { type Context, note, print } from '../cli/context.ts';
+import type { Done } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
 import { exportRemarks } from './remarks.ts';
 
-export interface ExportFlags extends SystemFlags {
+interface ExportFlags extends SystemFlags {
   readonly format: 'prometheus' | 'prometheusrule';
   readonly scenario?: string;
   /** `name=value`, as written. */
@@ -39,7 +40,7 @@ export interface ExportFlags extends SystemFlags {
 const RESOURCE_NAME = /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/;
 const RESOURCE_NAME_LENGTH_MAX = 253;
 
-export function addRulesCommand(program: Command, run: (flags: ExportFlags) => Promise<void>): void {
+export function addRulesCommand(program: Command, context: Context, done: Done): void {
   const several = (text: string, before: readonly string[]) => [...before, text];
   program
     .command('rules')
@@ -66,10 +67,10 @@ export function addRulesCommand(program: Command, run: (flags: ExportFlags) => P
         'gameday rules export --format prometheusrule --objective write_p99=50ms',
       ),
     )
-    .action(run);
+    .action(async (flags: ExportFlags) => done(await exportCommand(context, flags)));
 }
 
-export async function exportCommand(command: Context, flags: ExportFlags): Promise<ExitCode> {
+async function exportCommand(command: Context, flags: ExportFlags): Promise<ExitCode> {
   const context = await contextOf(command, flags, { scenarios: flags.scenario === undefined ? [] : [flags.scenario] });
   const scenario = flags.scenario === undefined ? undefined : await loadScenario(context, flags.scenario);
   const word = flags.system !== undefined && context.systems.names().includes(flags.system) ? flags.system : undefined;

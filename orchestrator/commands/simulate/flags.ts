@@ -1,14 +1,15 @@
 /** The command `simulate`, its flags and its help. */
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { parseIndices } from '../../../simulator/indices.ts';
 import { CALMS, type Calm } from '../../../simulator/reduction.ts';
 import { duration, integerFrom } from '../../backends/flag_values.ts';
-import type { ExitCode } from '../../model/exit_code.ts';
 import type { Context } from '../cli/context.ts';
+import { type Done, JSON_ONLY } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 import type { SimulateFlags } from './command.ts';
 
-export function addSimulationCommand(program: Command, context: Context, done: (code: ExitCode) => void): void {
+export function addSimulateCommand(program: Command, context: Context, done: Done): void {
   program
     .command('simulate')
     .description('Run a system in simulated time under random faults')
@@ -20,7 +21,7 @@ export function addSimulationCommand(program: Command, context: Context, done: (
     .option('--keep-going', 'Go on after a seed has failed', false)
     .option('--no-shrink', 'Show a failing run as it is, without reducing it')
     .option('--bug <name>', 'Plant a known bug, which must be found; a wrong name lists them')
-    .option('--json', 'Print one JSON document on stdout, and progress on stderr', false)
+    .option('--json', JSON_ONLY, false)
     .optionsGroup('Run one seed:')
     .addOption(
       new Option('--seed <seed>', 'Run only this seed')

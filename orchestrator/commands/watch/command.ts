@@ -1,6 +1,7 @@
 /** `watch`: a run that is under way, or a cluster that `up` left running. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import type { Command } from 'commander';
 import { messageOf } from '../../../kit/errors.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -9,25 +10,42 @@ import { startPrometheus } from '../../programs/prometheus/server.ts';
 import { runRegistry } from '../../run/conductor.ts';
 import { isLocked, type RunDirectory, readRecord } from '../../run/directory.ts';
 import { livePrometheus } from '../../run/prometheus/current_state.ts';
-import { type Context, commandFor, print, programName, standingClusters } from '../cli/context.ts';
+import { type Context, print, programName, standingClusters } from '../cli/context.ts';
+import { type Done, withSystem } from '../cli/flags.ts';
 import { obtainTools } from '../cli/obtain_tools.ts';
-import { oneSystem } from '../cli/system_choice.ts';
+import { oneSystem, type SystemFlags } from '../cli/system_choice.ts';
 import { type WatchedCluster, writeStandingFiles } from '../cluster/monitoring/prometheus_files.ts';
 import { answers } from '../cluster/monitoring/start.ts';
-import { standing } from '../cluster/verify.ts';
-import { askStatus } from '../kv/verify.ts';
-import { watchCommand as watchRaft } from '../kv/watch/watch.ts';
+import { type RunningCluster, runningCluster } from '../cluster/running.ts';
+import { intervalOption } from './interval_option.ts';
 import { keepWatching } from './loop.ts';
 import { takeSnapshot, type Watched } from './snapshot.ts';
 import { type Seen, snapshotLine, snapshotScreen } from './snapshot_screen.ts';
 
 const ANSWER_MS = 5000;
 
-/** A cluster that is named comes before a run of its system; without a name the newest run comes first. */
-export async function watchCommand(
+/** A screen that one of Gameday's own systems shows for its standing cluster, instead of the general one. */
+export type SystemScreen = (cluster: RunningCluster, title: string, intervalSeconds: number) => Promise<ExitCode>;
+
+/** The screens by the names of their systems. */
+type SystemScreens = ReadonlyMap<string, SystemScreen>;
+
+export function addWatchCommand(program: Command, context: Context, done: Done, screens: SystemScreens): void {
+  withSystem(program.command('watch'))
+    .description('Show a run or a running cluster live, until q or Ctrl-C')
+    .argument('[system]', 'Name of the system, or id of a run (default: what is running)')
+    .addOption(intervalOption())
+    .action(async (system: string | undefined, flags: SystemFlags & { interval: number }) =>
+      done(await watchCommand(context, system ?? flags.system, flags.interval, screens)),
+    );
+}
+
+/** With a system's name, its standing cluster takes precedence over its runs. Without a name, the newest run does. */
+async function watchCommand(
   context: Context,
   word: string | undefined,
-  { interval }: { readonly interval: number },
+  interval: number,
+  screens: SystemScreens,
 ): Promise<ExitCode> {
   const runs = context.directories.ofProject().filter(isUnderWay);
   const named = runs.find(({ id }) => id.startsWith(word ?? ''));
@@ -38,7 +56,7 @@ export async function watchCommand(
     if (run !== undefined && standingClusters(chosen).running(name).length === 0)
       return watchRun(context, run, interval);
   }
-  return watchCluster(context, word, interval);
+  return watchCluster(await runningCluster(context, word), interval, screens);
 }
 
 function isUnderWay(run: RunDirectory): boolean {
@@ -67,25 +85,19 @@ function ending({ id, phases, verdict }: RunRecord, program: string): string {
   return `the run is over (${verdict?.result ?? 'no verdict'}): \`${program} open ${id}\` shows its report`;
 }
 
-async function watchCluster(context: Context, word: string | undefined, interval: number): Promise<ExitCode> {
-  const { name, urls, manifest, chosen } = await standing(context, word);
-  const { nodes, observers = [] } = standingClusters(chosen).read(name)!;
+async function watchCluster(cluster: RunningCluster, interval: number, screens: SystemScreens): Promise<ExitCode> {
+  const { context, name, manifest } = cluster;
+  const { nodes, observers = [] } = cluster.standing;
+  const { home, manifestFile } = context.systems;
   const title = `gameday watch ${name}`;
-  const on = (url: string) =>
+  const showFrom = (url: string) =>
     show(context, interval, async () => ({ title, snapshot: await look(url, { manifest, nodes }) }));
   const prometheus = observers.find((observer) => observer.name === 'prometheus');
-  if (prometheus !== undefined && (await answers(prometheus))) return on(prometheus.url);
-  // Nodes with Raft's status have a screen of their own, with terms and log positions.
-  if ((await Promise.all(urls.map(askStatus))).some((status) => status !== undefined)) {
-    const resync = `bombarder cluster resync --leader ${urls[0]} --target ADDR`;
-    return watchRaft(context, {
-      title,
-      urls,
-      intervalSeconds: interval,
-      next: { verify: commandFor(chosen, 'verify', name), resync },
-    });
-  }
-  return withPrometheus(chosen, { root: chosen.root, home: chosen.systems.home, manifest, nodes }, on);
+  if (prometheus !== undefined && (await answers(prometheus))) return showFrom(prometheus.url);
+  // A user's system may have the same name as one of Gameday's own.
+  const ownScreen = manifestFile === undefined ? screens.get(name) : undefined;
+  if (ownScreen !== undefined) return ownScreen(cluster, title, interval);
+  return withPrometheus(context, { root: context.root, home, manifest, nodes }, showFrom);
 }
 
 /** Starts a Prometheus for as long as the work takes. */

@@ -7,11 +7,13 @@ import { GamedayError } from '../../../model/error.ts';
 import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
 import { note, print, printJson } from '../../cli/context.ts';
 import { obtainTools } from '../../cli/obtain_tools.ts';
+import { verdictLine } from '../../verify/output.ts';
+import type { Verification } from '../../verify/verification.ts';
 import { clusterOptions } from '../cluster_commands.ts';
 import type { BombarderContext } from '../context.ts';
 import { LocalCluster } from '../local_cluster.ts';
 import { NodeClient } from '../node_client.ts';
-import { type Verification, verdictOf, verify } from '../verify.ts';
+import { verify } from '../verify.ts';
 import { Chaos, type ChaosEvent, paceForKills } from './chaos.ts';
 import { type K6RunResult, runK6 } from './k6_run.ts';
 import { describeLoad, type LoadName, type LoadRequest } from './load.ts';
@@ -165,7 +167,7 @@ function showOutcome(
   const left = request.targets.filter((url) => !verification.nodes.some((node) => node.url === url));
   const silent =
     left.length === 0 ? '' : outColors.yellow(` (${left.map((url) => new URL(url).host).join(', ')} did not answer)`);
-  print(context, row('consistency', verdictOf(context, verification) + silent));
+  print(context, row('consistency', verdictLine(context, verification) + silent));
   if (!isClean(run.result)) note(context, `\nk6's log and the history of operations: ${run.directory}`);
 }
 

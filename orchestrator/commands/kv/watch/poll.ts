@@ -1,8 +1,9 @@
 /** One look at all nodes of a cluster, and what follows from it and the looks before. */
 import type { FollowerSync, NodeStatus, RaftHealth } from '../../../../services/kv/api.ts';
-import { StateAgreement } from '../agreement.ts';
+import { StateAgreement } from '../../verify/agreement.ts';
+import { recordState } from '../../verify/verification.ts';
 import { NodeClient } from '../node_client.ts';
-import { note } from '../verify.ts';
+import { stateOf } from '../verify.ts';
 
 /** A node as it was seen; what it does not tell is null. */
 export interface NodeView {
@@ -65,7 +66,7 @@ export class ClusterObserver {
       if (status === undefined) this.#agreement.forget(node);
       else {
         this.#ids[node] = status.node_id;
-        note(this.#agreement, node, status);
+        recordState(this.#agreement, node, stateOf(status));
       }
     }
     const leader = leaderOf(looks);

@@ -1,11 +1,21 @@
-/** `watch` of a Raft cluster. */
+/** `bombarder watch`: a live screen for the key-value store, with terms and log positions. `gameday watch kv` shows it, too. */
 
+import type { Command } from 'commander';
 import type { ExitCode } from '../../../model/exit_code.ts';
-import { type Context, withProgramNames } from '../../cli/context.ts';
+import { type Context, commandFor, withProgramNames } from '../../cli/context.ts';
+import type { Done } from '../../cli/flags.ts';
+import type { SystemScreen } from '../../watch/command.ts';
+import { intervalOption } from '../../watch/interval_option.ts';
 import { type Keyboard, keepWatching, type Sight } from '../../watch/loop.ts';
+import { nodesOf } from '../cluster_commands.ts';
+import type { BombarderContext } from '../context.ts';
+import { nodeUrl } from '../flags.ts';
 import { EventLog } from './events.ts';
 import { ClusterObserver } from './poll.ts';
 import { type NextCommands, renderLine, renderScreen } from './screen.ts';
+
+/** The commands that the screen suggests for the cluster of `bombarder cluster start`. */
+const NEXT = { verify: 'bombarder verify', resync: 'bombarder cluster resync --target ADDR' };
 
 export interface WatchOptions {
   readonly title: string;
@@ -13,6 +23,29 @@ export interface WatchOptions {
   readonly intervalSeconds: number;
   readonly next: NextCommands;
 }
+
+export function addWatchCommand(program: Command, context: BombarderContext, done: Done): void {
+  program
+    .command('watch')
+    .description('Show the health of all nodes live, until q or Ctrl-C')
+    .option('--leader <url>', 'URL of any node; the others are found through it (default: this cluster)', nodeUrl)
+    .addOption(intervalOption())
+    .action(async (flags: { leader?: string; interval: number }) => {
+      const urls = await nodesOf(context, flags.leader === undefined ? undefined : [flags.leader]);
+      done(
+        await watchCommand(context, { title: 'bombarder watch', urls, intervalSeconds: flags.interval, next: NEXT }),
+      );
+    });
+}
+
+/** The screen for the cluster of `gameday up kv`. */
+export const kvScreen: SystemScreen = ({ context, name, urls }, title, intervalSeconds) => {
+  const next = {
+    verify: commandFor(context, 'verify', name),
+    resync: `bombarder cluster resync --leader ${urls[0]} --target ADDR`,
+  };
+  return watchCommand(context, { title, urls, intervalSeconds, next });
+};
 
 export function watchCommand(context: Context, options: WatchOptions, keyboard?: Keyboard): Promise<ExitCode> {
   const { title, urls, intervalSeconds, next: commands } = options;

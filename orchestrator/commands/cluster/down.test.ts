@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { wouldNotEnd } from './command.ts';
+import { stuckProcessesMessage } from './down.ts';
 
 test('a process that could not be stopped is named, with the command for it', () => {
   const left = [
     { name: 'node 1', pid: 4711, started: '1', runId: 'r' },
     { name: 'k6', pid: 4712, started: '2', runId: 'r' },
   ];
-  expect(wouldNotEnd(left)).toContain('node 1 (process 4711), k6 (process 4712)');
-  expect(wouldNotEnd(left)).toContain('`kill -9 4711 4712`');
+  expect(stuckProcessesMessage(left)).toContain('node 1 (process 4711), k6 (process 4712)');
+  expect(stuckProcessesMessage(left)).toContain('`kill -9 4711 4712`');
 });

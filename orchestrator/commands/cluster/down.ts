@@ -1,0 +1,83 @@
+/** `down`: stops standing clusters, and with `--all` removes what killed runs have left. */
+
+import type { Command } from 'commander';
+import { counted } from '../../../kit/counted.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { endLeftovers, type Leftover, removeJudgeCopies } from '../../programs/process/leftovers.ts';
+import { isLocked } from '../../run/directory.ts';
+import { allClusters, basesSeen, clustersSeen, leftoversOf, leftoversSeen } from '../cli/clusters_seen.ts';
+import { type Context, note, print, programName } from '../cli/context.ts';
+import { type Done, withSystem } from '../cli/flags.ts';
+import { clusterNamed, manifestHere } from '../cli/system_choice.ts';
+import { cleanUpKilledRuns } from './killed_runs.ts';
+
+/** The time between SIGTERM and SIGKILL. */
+const GRACE_MS = 5000;
+
+interface DownFlags {
+  readonly system?: string;
+  readonly all: boolean;
+  readonly deleteData: boolean;
+}
+
+export function addDownCommand(program: Command, context: Context, done: Done): void {
+  withSystem(program.command('down'))
+    .description('Stop a cluster')
+    .argument('[system]', 'Name of the system')
+    .option('--all', 'Stop all clusters, and remove the processes, containers and pods of killed runs', false)
+    .option('--delete-data', 'Also delete the data of the nodes', false)
+    .action(async (system: string | undefined, flags: DownFlags) => done(await downCommand(context, system, flags)));
+}
+
+async function downCommand(context: Context, word: string | undefined, flags: DownFlags): Promise<ExitCode> {
+  const named = word ?? flags.system ?? (flags.all ? undefined : manifestHere(context));
+  if ((named === undefined) === !flags.all) {
+    throw new GamedayError(
+      'USAGE',
+      `name one system, such as \`${programName(context)} down kv\`, or stop everything with \`${programName(context)} down --all\``,
+    );
+  }
+  const search = leftoversSeen(context);
+  const cluster = named === undefined ? undefined : await clusterNamed(context, named);
+  const wanted = cluster === undefined ? search.leftovers : leftoversOf(cluster);
+  for (const { name, pid, runId } of wanted)
+    note(context, `stopping ${name} (process ${pid}) of ${runId.replace(/^up-/, '')}`);
+  const left = await endLeftovers(wanted, GRACE_MS);
+  if (flags.all) {
+    for (const { runId, orchestrator } of search.alive) {
+      note(
+        context,
+        `${runId} is still in progress and was not stopped: press Ctrl-C there, or run \`kill ${orchestrator.pid}\``,
+      );
+    }
+    const copies = basesSeen(context).reduce((sum, base) => sum + removeJudgeCopies(base, isLocked), 0);
+    if (copies > 0) note(context, `deleted ${copies} temporary ${copies === 1 ? 'copy' : 'copies'} of stored metrics`);
+  }
+  const { done, failed } = flags.all ? await cleanUpKilledRuns(context) : { done: [], failed: [] };
+  for (const line of done) print(context, line);
+  for (const line of failed) note(context, line);
+  if (left.length > 0) throw new GamedayError('NODE_STUCK', stuckProcessesMessage(left));
+  if (flags.deleteData)
+    for (const { name, clusters } of cluster ? [cluster] : allClusters(context)) clusters.deleteData(name);
+  if (wanted.length > 0) print(context, `stopped ${counted(wanted.length, 'process', 'processes')}`);
+  else if (cluster !== undefined) print(context, notRunning(context, cluster.name));
+  else if (done.length + failed.length === 0) print(context, 'nothing was running');
+  return failed.length === 0 ? EXIT.pass : EXIT.couldNotRun;
+}
+
+/** SIGKILL has been sent: what is left is stuck in the kernel, or belongs to somebody else. */
+export function stuckProcessesMessage(left: readonly Leftover[]): string {
+  const names = left.map(({ name, pid }) => `${name} (process ${pid})`).join(', ');
+  const pids = left.map(({ pid }) => pid).join(' ');
+  return `could not stop ${names}: as their owner or as root, run \`kill -9 ${pids}\``;
+}
+
+/** Somebody wants something stopped: it may have another name. */
+function notRunning(context: Context, name: string): string {
+  const others = clustersSeen(context).filter(
+    (other) => other.name !== name && other.clusters.running(other.name).length > 0,
+  );
+  const hint = others.map((other) => `${other.name} is: stop it with \`${programName(context)} down ${other.name}\``);
+  return [`${name} was not running`, ...hint].join('; ');
+}

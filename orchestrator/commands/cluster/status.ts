@@ -1,0 +1,142 @@
+/** `status`: lists the standing clusters and their nodes. */
+
+import type { Command } from 'commander';
+import { messageOf } from '../../../kit/errors.ts';
+import type { SystemManifest } from '../../../kit/system.ts';
+import { manifestOfServers } from '../../backends/processes/node.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { NodeClient } from '../../run/cluster/node_client.ts';
+import { type Context, commandFor, note, print, printJson, standingClusters } from '../cli/context.ts';
+import { AS_JSON, type Done, withSystem } from '../cli/flags.ts';
+import { oneSystem, type SystemFlags, systemsSeen } from '../cli/system_choice.ts';
+import { columns } from '../cli/terminal.ts';
+import { answers } from './monitoring/start.ts';
+import { replacementHint } from './running.ts';
+
+export function addStatusCommand(program: Command, context: Context, done: Done): void {
+  withSystem(program.command('status'))
+    .description('List clusters and their nodes')
+    .argument('[system]', 'Name of the system (default: all)')
+    .option('--json', AS_JSON, false)
+    .action(async (system: string | undefined, flags: SystemFlags & { json: boolean }) =>
+      done(await statusCommand(context, system ?? flags.system, flags)),
+    );
+}
+
+async function statusCommand(
+  context: Context,
+  system: string | undefined,
+  flags: { readonly json: boolean },
+): Promise<ExitCode> {
+  const seen = system === undefined ? await statesOf(context, systemsSeen(context)) : [await statusOf(context, system)];
+  if (flags.json) printJson(context, { systems: seen.map(({ status }) => status) });
+  else for (const each of seen) print(context, table(each));
+  return EXIT.pass;
+}
+
+interface SystemStatus {
+  readonly system: string;
+  readonly nodes: readonly NodeStatus[];
+  /** Servers that the nodes need; absent when there are none. */
+  readonly backing?: readonly ServerStatus[];
+  /** What `up --observe` started. */
+  readonly observers?: readonly ServerStatus[];
+}
+
+interface ServerStatus {
+  readonly name: string;
+  readonly url: string;
+  readonly pid: number | null;
+  readonly ready: boolean;
+}
+
+interface NodeStatus {
+  readonly node: number;
+  readonly url: string;
+  readonly pid: number | null;
+  readonly ready: boolean;
+  readonly roles: readonly string[];
+  /** Why it does not run, from its log. */
+  readonly cause?: string;
+}
+
+interface SeenSystem {
+  /** In which the system is known. */
+  readonly context: Context;
+  readonly manifest: SystemManifest;
+  readonly status: SystemStatus;
+}
+
+/** Of those whose manifests can be read: one that is gone must not hide the others. */
+async function statesOf(context: Context, names: readonly string[]): Promise<SeenSystem[]> {
+  const states = await Promise.allSettled(names.map((name) => statusOf(context, name)));
+  return states.flatMap((state, index) => {
+    if (state.status === 'fulfilled') return [state.value];
+    note(context, `${names[index]}: ${messageOf(state.reason)}`);
+    return [];
+  });
+}
+
+async function statusOf(command: Context, word: string): Promise<SeenSystem> {
+  const { context, name: system } = await oneSystem(command, word);
+  const manifest = await context.systems.manifest(system);
+  const clusters = standingClusters(context);
+  const running = clusters.running(system);
+  const nodes = (clusters.read(system)?.nodes ?? []).map(async ({ index, url }): Promise<NodeStatus> => {
+    const pid = running.find(({ name }) => name === `node ${index}`)?.pid ?? null;
+    if (pid === null) {
+      const cause = running.length === 0 ? undefined : clusters.causeOf(system, index);
+      return { node: index, url, pid, ready: false, roles: [], cause };
+    }
+    const client = new NodeClient(manifest, url);
+    const ready = await client.isReady();
+    const roles = await Promise.all(
+      Object.keys(manifest.roles ?? {}).map(async (role) => ((await client.hasRole(role)) ? [role] : [])),
+    );
+    return { node: index, url, pid, ready, roles: roles.flat() };
+  });
+  const backing = (clusters.read(system)?.backing ?? []).map(async ({ index, url }): Promise<ServerStatus> => {
+    const name = `${manifest.backing!.name} ${index}`;
+    const pid = running.find((process) => process.name === name)?.pid ?? null;
+    const client = new NodeClient(manifestOfServers(manifest, manifest.backing!), url);
+    return { name, url, pid, ready: pid !== null && (await client.isReady()) };
+  });
+  const observers = clusters.read(system)?.observers?.map(async (observer): Promise<ServerStatus> => {
+    const pid = running.find(({ name }) => name === observer.name)?.pid ?? null;
+    return { name: observer.name, url: observer.url, pid, ready: pid !== null && (await answers(observer)) };
+  });
+  const status = {
+    system,
+    nodes: await Promise.all(nodes),
+    observers: observers && (await Promise.all(observers)),
+    backing: backing.length === 0 ? undefined : await Promise.all(backing),
+  };
+  return { context, manifest, status };
+}
+
+function table({ context, manifest, status }: SeenSystem): string {
+  const { system, nodes, backing = [], observers = [] } = status;
+  if (nodes.every(({ pid }) => pid === null))
+    return `${system} is not running: start it with \`${commandFor(context, 'up', system)}\``;
+  const { outColors } = context.terminal;
+  const all = [
+    ...nodes.map((node) => ({ ...node, name: `node ${node.node}` })),
+    ...[...backing, ...observers].map((it) => ({ ...it, roles: [] })),
+  ];
+  const rows = all.map(({ name, url, pid, ready, roles }) => [
+    name,
+    url,
+    pid === null ? '–' : String(pid),
+    pid === null ? 'gone' : ready ? 'ready' : 'not ready',
+    roles.join(', '),
+  ]);
+  const causes = nodes.flatMap(({ node, cause }) =>
+    cause === undefined ? [] : [`node ${node}: ${cause}`, ...replacementHint(context, manifest, node)],
+  );
+  const states = columns([[system, 'url', 'process', 'state', 'role'], ...rows], (cell, column, row) => {
+    if (row === 0) return outColors.dim(cell);
+    if (column !== 3) return cell;
+    return cell.trim() === 'ready' ? outColors.green(cell) : outColors.yellow(cell);
+  });
+  return [states, ...causes].join('\n');
+}

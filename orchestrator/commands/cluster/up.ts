@@ -1,0 +1,123 @@
+import type { Command } from 'commander';
+import type { SystemManifest } from '../../../kit/system.ts';
+import { integerFrom } from '../../backends/flag_values.ts';
+import { systemTools, toolPaths } from '../../home/manifest/systems.ts';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { hostingMistake, processesOf } from '../../model/hosting.ts';
+import { readyTimeoutMs, waitUntilReady } from '../../run/cluster/readiness.ts';
+import { type Context, commandFor, note, print, programName, standingClusters } from '../cli/context.ts';
+import { type Done, HOST_NODES, withSystem } from '../cli/flags.ts';
+import { examples } from '../cli/help.ts';
+import { obtainTools } from '../cli/obtain_tools.ts';
+import { manifestHere, oneSystem } from '../cli/system_choice.ts';
+import { readyText } from '../run/progress.ts';
+import { prepareForFaults } from './fault_preparation.ts';
+import { OBSERVER_TOOLS } from './monitoring/programs.ts';
+import { describeObserver, startObservers } from './monitoring/start.ts';
+import { notRunningError, replacementHint } from './running.ts';
+
+interface UpFlags {
+  readonly nodes?: number;
+  readonly hostNodes?: number;
+  readonly port?: number;
+  readonly links: boolean;
+  readonly faults: boolean;
+  readonly observe?: boolean;
+  /** Number of a node. */
+  readonly replace?: number;
+  readonly system?: string;
+}
+
+export function addUpCommand(program: Command, context: Context, done: Done): void {
+  withSystem(program.command('up'))
+    .description('Start a cluster and leave it running')
+    .argument('[system]', 'Name of the system')
+    .option('--nodes <count>', 'Number of nodes (default: depends on the system)', integerFrom(1))
+    .option('--host-nodes <count>', HOST_NODES, integerFrom(1))
+    .option('--port <port>', 'First port of node 0; all other ports move with it', integerFrom(1))
+    .option('--links', 'Put a proxy between the nodes, to allow network faults', false)
+    .option('--faults', 'Enable the fault endpoints of the nodes, to allow disk, clock and message faults', false)
+    .option('--observe', 'Also start Prometheus, Alertmanager, the OpenTelemetry collector and Jaeger', false)
+    .option('--replace <node>', 'In a running cluster, put an empty node in place of this damaged one', integerFrom(0))
+    .addHelpText('after', examples('gameday up kv', 'gameday up kv --port 18080', 'curl http://127.0.0.1:18080/status'))
+    .action(async (system: string | undefined, flags: UpFlags) => done(await upCommand(context, system, flags)));
+}
+
+async function upCommand(command: Context, word: string | undefined, flags: UpFlags): Promise<ExitCode> {
+  const { context, name: system } = await oneSystem(command, oneOf(command, word, flags.system));
+  const manifest = await context.systems.manifest(system);
+  if (manifest.start === undefined)
+    throw new GamedayError(
+      'USAGE',
+      `the manifest of ${system} has no \`start\`: its nodes can only be started elsewhere`,
+    );
+  if (flags.replace !== undefined) return replaceNode(context, manifest, flags.replace);
+  const nodes = flags.nodes ?? manifest.nodes.default;
+  const { min, max } = manifest.nodes;
+  if (nodes < min || nodes > max)
+    throw new GamedayError('USAGE', `--nodes ${nodes}: ${system} can have ${min} to ${max} nodes`);
+  const hostNodes = flags.hostNodes ?? manifest.hosting?.default;
+  const size = { nodes, hostNodes };
+  const mistake = hostingMistake(size, manifest);
+  if (mistake !== undefined) throw new GamedayError('USAGE', `--host-nodes ${hostNodes}: ${mistake}`);
+  const prepared = await prepareForFaults(context, manifest, flags);
+  const { home, manifestFile } = context.systems;
+  context.directories.data.make();
+  const tools = await obtainTools(context, [...systemTools(manifest), ...(flags.observe ? OBSERVER_TOOLS : [])]);
+  const watching = { root: context.root, home, manifest, tools, signal: context.signals.signal };
+  const missing: string[] = [];
+  const standing = await standingClusters(context).up({
+    home,
+    manifest,
+    signal: context.signals.signal,
+    count: processesOf(size),
+    hostNodes,
+    manifestFile,
+    tools: toolPaths(manifest, tools),
+    observe: flags.observe
+      ? (nodes, directory, spawn) => startObservers({ ...watching, nodes, directory, spawn })
+      : undefined,
+    firstPort: flags.port,
+    ...prepared,
+    onReady: (ready, total) => note(context, readyText(ready, total)),
+    onMissing: (node, reason) => missing.push(reason, ...replacementHint(context, manifest, node)),
+    commandFor: (name, rest) => commandFor(context, name, system, rest),
+  });
+  for (const { index, url } of standing.nodes) print(context, `node ${index}  ${url}`);
+  for (const { index, url } of standing.backing ?? []) print(context, `${manifest.backing!.name} ${index}  ${url}`);
+  for (const observer of standing.observers ?? [])
+    print(context, `${observer.name.padEnd(12)}  ${await describeObserver(observer)}`);
+  note(context, `stop the cluster with \`${commandFor(context, 'down', system)}\``);
+  if (missing.length === 0) return EXIT.pass;
+  for (const line of missing) note(context, line);
+  return EXIT.couldNotRun;
+}
+
+/** The cluster must be running: its members take the new node in. */
+async function replaceNode(context: Context, manifest: SystemManifest, index: number): Promise<ExitCode> {
+  const { name } = manifest;
+  const attached = standingClusters(context).attach(manifest, context.systems.home);
+  if (attached === undefined) throw notRunningError(context, name);
+  const node = attached.cluster.nodes[index];
+  if (node === undefined) throw new GamedayError('USAGE', `--replace ${index}: ${name} has no node ${index}`);
+  if (node.state !== 'stopped') throw new GamedayError('USAGE', `--replace ${index}: node ${index} is running`);
+  await node.rejoin();
+  // It stays, whatever becomes of this command.
+  node.release();
+  const { signal } = context.signals;
+  await waitUntilReady([node], { signal, readyTimeoutMs: readyTimeoutMs(manifest), onReady: () => undefined });
+  print(context, `node ${index} is replaced; the damaged data are beside ${node.place.dataDirectory}`);
+  return EXIT.pass;
+}
+
+/** A system is an argument or a flag, which means the same. */
+function oneOf(context: Context, argument: string | undefined, flag: string | undefined): string {
+  const word = argument ?? flag ?? manifestHere(context);
+  if (word === undefined || (argument !== undefined && flag !== undefined))
+    throw new GamedayError(
+      'USAGE',
+      `name one system, such as \`${programName(context)} up kv\` or \`${programName(context)} up --system ./my-system/system.ts\``,
+    );
+  return word;
+}

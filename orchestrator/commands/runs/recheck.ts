@@ -1,0 +1,76 @@
+import { type Command, Option } from 'commander';
+import type { ExitCode } from '../../model/exit_code.ts';
+import type { RunRecord } from '../../model/record.ts';
+import { recheckHistory, withStoredHistory } from '../../run/checkers/stored_history.ts';
+import { writeRecord } from '../../run/directory.ts';
+import type { StageInput } from '../../run/options.ts';
+import { judgeByCurrentRules } from '../../run/prometheus/current_rules.ts';
+import { judgeStage, reportStage } from '../../run/stages.ts';
+import { type Context, note, print, printJson } from '../cli/context.ts';
+import { exitCodeOfVerdict } from '../cli/exit_code.ts';
+import { type Done, inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
+import { EXIT_CODES } from '../cli/help.ts';
+import { widthOf } from '../cli/terminal.ts';
+import { verdictTable } from '../run/verdict_table.ts';
+import { printReportPath, withRun } from './stored_run.ts';
+
+interface RecheckFlags {
+  /** `run`: those that the run had; `current`: those of the working tree. */
+  readonly rules: 'run' | 'current';
+  readonly json: boolean;
+  readonly inconclusive: 'fail' | 'warn';
+}
+
+export function addRecheckCommand(program: Command, context: Context, done: Done): void {
+  program
+    .command('recheck')
+    .description('Judge a run again from its stored data')
+    .argument('[run]', RUN)
+    .addOption(
+      new Option(
+        '--rules <which>',
+        'Alert rules to judge by: those that the run used, or the current ones, which changes nothing in the stored run',
+      )
+        .choices(['run', 'current'])
+        .default('run'),
+    )
+    .option('--json', JSON_ONLY, false)
+    .addOption(inconclusiveOption())
+    .addHelpText('after', EXIT_CODES)
+    .action(async (run: string | undefined, flags: RecheckFlags) => done(await recheckCommand(context, run, flags)));
+}
+
+/**
+ * Judges again from what is stored; verdict and report are replaced. By the rules of the working tree the result is shown only: what the
+ * directory holds stays of one piece with the rules in it.
+ */
+async function recheckCommand(context: Context, word: string | undefined, flags: RecheckFlags): Promise<ExitCode> {
+  return withRun(context, word, async (input) => {
+    const isCurrent = flags.rules === 'current';
+    const judged = isCurrent
+      ? await byCurrentRules(context, input)
+      : { ...input.record, verdict: await judgeStage(input) };
+    const history = await recheckHistory(input.directory.path, input.record, input.signal);
+    const verdict = withStoredHistory(judged.verdict, history, input.record);
+    const record: RunRecord = { ...judged, verdict };
+    if (!isCurrent) {
+      writeRecord(input.directory.path, record);
+      await reportStage({ ...input, record });
+    }
+    for (const { text, same } of history) note(context, same ? text : context.terminal.errColors.yellow(text));
+    const exitCode = exitCodeOfVerdict(verdict, flags.inconclusive === 'warn');
+    if (flags.json) printJson(context, { exitCode, directory: input.directory.path, record });
+    else {
+      print(context, verdictTable(record, widthOf(context.terminal.stdout), context.terminal.outColors));
+      if (isCurrent) print(context, '\njudged by the current rules; the stored verdict and report have not changed');
+      else printReportPath(context, input.directory);
+    }
+    return exitCode;
+  });
+}
+
+/** The record with the verdict of the rules in the working tree. @throws RULES_INVALID */
+async function byCurrentRules({ systems }: Context, input: StageInput) {
+  const { files = (await systems.manifest(input.record.system)).files } = input.record;
+  return { ...input.record, ...(await judgeByCurrentRules(input, files)) };
+}

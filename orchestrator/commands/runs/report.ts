@@ -1,0 +1,63 @@
+/** `report`: writes a run's reports again, for example after a dashboard has changed, or compares two runs. */
+
+import { relative } from 'node:path';
+import type { Command } from 'commander';
+import { GamedayError } from '../../model/error.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import type { StageInput } from '../../run/options.ts';
+import { compareStage, reportStage } from '../../run/stages.ts';
+import { type Context, print, printJson } from '../cli/context.ts';
+import { type Done, RUN } from '../cli/flags.ts';
+import { examples } from '../cli/help.ts';
+import { widthOf } from '../cli/terminal.ts';
+import { comparisonTable } from './comparison_table.ts';
+import { printReportPath, withRun } from './stored_run.ts';
+
+interface ReportFlags {
+  /** Another run, named as the first one may be. */
+  readonly against?: string;
+  readonly json: boolean;
+}
+
+export function addReportCommand(program: Command, context: Context, done: Done): void {
+  program
+    .command('report')
+    .description("Write a run's reports again, or compare it with another run")
+    .argument('[run]', RUN)
+    .option('--against <run>', 'Show both runs side by side: criteria, figures, and what differs')
+    .option('--json', 'With --against: print JSON', false)
+    .addHelpText('after', examples('gameday report', 'gameday report 20260304T03 --against 20260303T03'))
+    .action(async (run: string | undefined, flags: ReportFlags) => done(await reportCommand(context, run, flags)));
+}
+
+async function reportCommand(
+  context: Context,
+  word: string | undefined,
+  { against, json }: ReportFlags,
+): Promise<ExitCode> {
+  return withRun(context, word, async (input) => {
+    if (against !== undefined) return compare(context, input, against, json);
+    if (json) throw new GamedayError('USAGE', '--json needs --against: the report of one run as JSON is its run.json');
+    await reportStage(input);
+    printReportPath(context, input.directory);
+    return EXIT.pass;
+  });
+}
+
+async function compare(context: Context, a: StageInput, against: string, json: boolean): Promise<ExitCode> {
+  if (context.directories.find(against, context.workingDirectory).path === a.directory.path)
+    throw new GamedayError(
+      'USAGE',
+      `both are the run ${a.directory.id}: name another one, see \`gameday list --runs\``,
+    );
+  return withRun(context, against, async (b) => {
+    const { page, ...comparison } = await compareStage(a, b);
+    const { setup, criteria, figures } = comparison;
+    if (json) printJson(context, { a: a.directory.id, b: b.directory.id, setup, criteria, figures, page });
+    else {
+      print(context, comparisonTable(comparison, widthOf(context.terminal.stdout), context.terminal.outColors));
+      print(context, `\nreport  ${relative(context.workingDirectory, page)}`);
+    }
+    return EXIT.pass;
+  });
+}

@@ -1,0 +1,49 @@
+/** Opens a run that is over, for `recheck`, `report` and `open`. */
+
+import { join, relative } from 'node:path';
+import { GamedayError } from '../../model/error.ts';
+import type { ExitCode } from '../../model/exit_code.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { findLeftovers } from '../../programs/process/leftovers.ts';
+import { runRegistry } from '../../run/conductor.ts';
+import { lockDirectory, type RunDirectory, readRecord } from '../../run/directory.ts';
+import type { StageInput } from '../../run/options.ts';
+import { type Context, note, print, programName } from '../cli/context.ts';
+import { obtainTools } from '../cli/obtain_tools.ts';
+
+/** Finds the run, takes its directory for this process, and obtains what its stored series are read with. */
+export async function withRun(
+  context: Context,
+  word: string | undefined,
+  work: (input: StageInput) => Promise<ExitCode>,
+): Promise<ExitCode> {
+  const directory = context.directories.find(word, context.workingDirectory);
+  const record = readRecord(directory);
+  refuseLeftovers(context, directory);
+  const unlock = lockDirectory(directory.path);
+  try {
+    context.signals.watch(directory.path);
+    const { signal } = context.signals;
+    const tools = await obtainTools(context, ['prometheus']);
+    const onProgress = (what: string) => note(context, what);
+    const registry = runRegistry(directory);
+    const program = programName(context);
+    return await work({ root: context.root, record, directory, tools, registry, signal, onProgress, program });
+  } finally {
+    unlock();
+  }
+}
+
+/** The registry of a killed run is about to be replaced: its processes must not be forgotten. */
+function refuseLeftovers(context: Context, directory: RunDirectory): void {
+  const left = findLeftovers(context.directories.base).leftovers.filter(({ runId }) => runId === directory.id);
+  if (left.length === 0) return;
+  throw new GamedayError(
+    'RUN_IN_USE',
+    `${left.length} processes of ${directory.id} are still running: stop them with \`${programName(context)} down --all\`, or continue the run with \`${programName(context)} resume ${directory.id}\``,
+  );
+}
+
+export function printReportPath(context: Context, directory: RunDirectory): void {
+  print(context, `report  ${relative(context.workingDirectory, join(directory.path, RUN_FILES.reportHtml))}`);
+}

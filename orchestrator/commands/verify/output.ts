@@ -1,0 +1,50 @@
+/** Prints the result of `gameday verify` and `bombarder verify`. */
+
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { type Context, print, printJson } from '../cli/context.ts';
+import { columns } from '../cli/terminal.ts';
+import type { Verification } from './verification.ts';
+
+/** @returns the exit code for the result */
+export function printVerification(
+  context: Context,
+  verification: Verification,
+  flags: { readonly json: boolean },
+): ExitCode {
+  if (flags.json) printJson(context, verification);
+  else {
+    print(context, verificationTable(context, verification));
+    print(context, `\n${verdictLine(context, verification)}`);
+  }
+  return { equal: EXIT.pass, different: EXIT.fail, inconclusive: EXIT.inconclusive }[verification.result];
+}
+
+function verificationTable(context: Context, { nodes, index }: Verification): string {
+  const { outColors } = context.terminal;
+  const at = index === null ? 'state hash' : `state hash at ${index}`;
+  const rows = nodes.map(({ node, url, reachable, role, applied_index, entries, state_hash }) => [
+    String(node ?? '–'),
+    new URL(url).host,
+    reachable ? role! : 'unreachable',
+    String(applied_index ?? '–'),
+    String(entries ?? '–'),
+    state_hash ?? '–',
+  ]);
+  return columns([['node', 'address', 'role', 'applied', 'entries', at], ...rows], (cell, column, row) => {
+    if (row === 0) return outColors.dim(cell);
+    return column === 2 && !nodes[row - 1]!.reachable ? outColors.yellow(cell) : cell;
+  });
+}
+
+/** One line, coloured by the result. */
+export function verdictLine(context: Context, { result, sentence }: Verification): string {
+  const { outColors } = context.terminal;
+  switch (result) {
+    case 'equal':
+      return outColors.green(`✔ ${sentence}`);
+    case 'different':
+      return outColors.red(`✘ INCONSISTENT: ${sentence}`);
+    case 'inconclusive':
+      return outColors.yellow(`? INCONCLUSIVE: ${sentence}`);
+  }
+}
