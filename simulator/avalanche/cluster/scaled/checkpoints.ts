@@ -4,7 +4,7 @@ import { Outbox, Requests } from '../../../../services/avalanche/core/outbox.ts'
 import { Round, type RoundParts } from '../../../../services/avalanche/core/round.ts';
 import { consensusRules } from '../../../../services/avalanche/core/rules.ts';
 import { heightOf, idOf, withSignature } from '../../../../services/avalanche/core/statements.ts';
-import type { Id, Input, NodeIndex, Output } from '../../../../services/avalanche/core/types.ts';
+import type { Ballot, Id, Input, NodeIndex, Output } from '../../../../services/avalanche/core/types.ts';
 import { Pacer } from '../../../../services/avalanche/host/pacer.ts';
 import type { RepeatableStatement } from '../../../../services/avalanche/host/repeat_filter.ts';
 import { LOST } from '../../../cluster/links.ts';
@@ -13,17 +13,9 @@ import { simulatedDigest } from '../../digest.ts';
 import { SIGNATURE } from '../../node.ts';
 import { BYTES } from '../costs.ts';
 import { CHECKED, PROGRESS, STATEMENT } from './events.ts';
+import type { Host } from './host.ts';
 import type { Shown } from './ledger.ts';
-import type { ScaledProcess } from './process.ts';
-
-/** A signed statement, once for all processes. */
-export interface Said {
-  readonly input: Input & { readonly type: 'statement' };
-  readonly height: number;
-  readonly bytes: number;
-  /** By process: whether its core has had it. */
-  readonly taken: Uint8Array;
-}
+import type { Said } from './messages.ts';
 
 const ASK_AGAIN_US = 100_000;
 const TICK: Input = { type: 'tick' };
@@ -39,7 +31,7 @@ const GRAPH: RoundParts['graph'] = {
 
 /** The core's `Round` of one process, with what the host does around it. */
 export class Checkpoints {
-  readonly #process: ScaledProcess;
+  readonly #process: Host;
   readonly #parts: RoundParts;
   readonly #requests: Requests;
   readonly #validators: readonly NodeIndex[];
@@ -53,7 +45,7 @@ export class Checkpoints {
   #shown: Shown | undefined;
   #askedUs: Micros = -ASK_AGAIN_US;
 
-  constructor(host: ScaledProcess) {
+  constructor(host: Host) {
     const { shared, electorate } = host.network;
     const { perProcess, stakes } = electorate;
     const conflicts = {
@@ -150,11 +142,13 @@ export class Checkpoints {
       machines.transmit(index, peer, BYTES.progress, PROGRESS, index, null);
     else if (other.view < this.view) {
       const ballots = this.#round.admission(other.view);
-      machines.send(index, peer, BYTES.ballots(ballots.length), () => {
-        for (const ballot of ballots)
-          other.checkpoints.#step({ type: 'statement', statement: { type: 'ballot', ballot } });
-      });
+      machines.send(index, peer, BYTES.ballots(ballots.length), () => other.checkpoints.admit(ballots));
     }
+  }
+
+  /** Takes the ballots by which a process in a later view lets this one follow. */
+  admit(ballots: readonly Ballot[]): void {
+    for (const ballot of ballots) this.#step({ type: 'statement', statement: { type: 'ballot', ballot } });
   }
 
   #hold(): void {
@@ -268,7 +262,7 @@ export class Checkpoints {
     );
   }
 
-  #catchUp(other: ScaledProcess): void {
+  #catchUp(other: Host): void {
     const { machines, index, network, costs, height: known } = this.#process;
     if (machines.now < this.#askedUs + ASK_AGAIN_US) return;
     this.#askedUs = machines.resources.freeAt(index) + machines.links.roundTripUs(index, other.index);

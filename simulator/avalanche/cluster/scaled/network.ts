@@ -1,10 +1,7 @@
 import type { Prng } from '../../../../kit/prng.ts';
-import { Electorate } from '../../../../services/avalanche/core/agreement.ts';
-import { consensusRules } from '../../../../services/avalanche/core/rules.ts';
-import type { Height, NodeIndex } from '../../../../services/avalanche/core/types.ts';
 import type { Receiver } from '../../../cluster/machines.ts';
 import type { Network } from '../network.ts';
-import type { Said } from './checkpoints.ts';
+import { ProcessElectorate } from './electorate.ts';
 import {
   BROUGHT,
   CHECKED,
@@ -18,37 +15,19 @@ import {
   VERTEX,
   VOTES,
 } from './events.ts';
+import type { Peers } from './host.ts';
 import { Ledger, type SharedVertex } from './ledger.ts';
-import type { Poll } from './polls.ts';
+import type { Brought, Poll, Said, Visit } from './messages.ts';
 import { ScaledProcess } from './process.ts';
-import type { Brought, Visit } from './relays.ts';
 
 /** `acceptedShare` is of a vertex of this age. */
 const PROBE_US = 10_000_000;
-
-/** Who signs checkpoints: each node, or each process with the stake of all its nodes. */
-export class ProcessElectorate extends Electorate {
-  readonly perProcess: number;
-  /** All processes ask for the same ones. */
-  readonly #leaders: NodeIndex[][] = [];
-
-  constructor({ machines, hostNodes }: Network, perProcess: number) {
-    super(Array<number>(machines.count * perProcess).fill(hostNodes / perProcess), consensusRules);
-    this.perProcess = perProcess;
-  }
-
-  override leaderOf(height: Height, view: number): NodeIndex {
-    this.#leaders[height] ??= [];
-    this.#leaders[height][view] ??= super.leaderOf(height, view);
-    return this.#leaders[height][view];
-  }
-}
 
 /**
  * The scaled mode. Each process has the core's `Conflicts` and `Round`, but no graph: what the processes have of a vertex is an array of bytes.
  * Each message between processes is an event.
  */
-export class ScaledNetwork implements Receiver {
+export class ScaledNetwork implements Receiver, Peers {
   readonly shared: Network;
   readonly ledger: Ledger;
   readonly electorate: ProcessElectorate;

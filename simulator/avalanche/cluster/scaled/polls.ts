@@ -1,30 +1,11 @@
 import { lyingVotes } from '../../../../services/avalanche/core/byzantine/votes.ts';
-import type { Candidate } from '../../../../services/avalanche/core/conflicts.ts';
 import { isDecided, VERTICES_MAX } from '../../../../services/avalanche/core/polls.ts';
 import type { Micros } from '../../../types.ts';
 import { BYTES } from '../costs.ts';
 import { QUERY, VOTES } from './events.ts';
+import type { Host } from './host.ts';
 import { KNOWN, type SharedVertex } from './ledger.ts';
-import type { ScaledProcess } from './process.ts';
-
-interface Question {
-  readonly vertex: SharedVertex;
-  readonly bit: number;
-  readonly candidate: Candidate;
-  votes: number;
-}
-
-export interface Poll {
-  readonly process: number;
-  readonly vertices: number;
-  readonly questions: readonly Question[];
-  readonly isRepeat: boolean;
-  readonly endTick: number;
-  /** By process: whether its votes have come. */
-  readonly heard: Uint8Array;
-  unitsLeft: number;
-  isOpen: boolean;
-}
+import type { Poll, Question } from './messages.ts';
 
 interface Watched {
   readonly vertex: SharedVertex;
@@ -33,14 +14,14 @@ interface Watched {
 
 /** The polls of one process, as `core/polls.ts` makes them. An answer is read from the asked process when it arrives. */
 export class Polls {
-  readonly #process: ScaledProcess;
+  readonly #process: Host;
   /** In the order in which they began. */
   #open: Poll[] = [];
   /** Vertices that clients wait for, those first that were asked about longest ago. */
   #watched: Watched[] = [];
   #nextTick = 0;
 
-  constructor(host: ScaledProcess) {
+  constructor(host: Host) {
     this.#process = host;
   }
 
@@ -110,7 +91,7 @@ export class Polls {
     if (isOver) this.#end(poll, roundTripsUs);
   }
 
-  #votes({ vertex, bit, candidate }: Question, { index, conflicts, nodes, liars, attacks }: ScaledProcess): number {
+  #votes({ vertex, bit, candidate }: Question, { index, conflicts, nodes, liars, attacks }: Host): number {
     const { shared, random } = this.#process.network;
     const isPreferred = shared.hasRivals
       ? conflicts.get(candidate.transaction.id)?.isPreferred === true

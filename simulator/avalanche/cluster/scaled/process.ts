@@ -10,15 +10,15 @@ import type { Client, Process } from '../network.ts';
 import { Requests } from '../requests.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { TICK } from './events.ts';
+import type { Host, Peers } from './host.ts';
 import type { Decision } from './ledger.ts';
-import type { ScaledNetwork } from './network.ts';
 import { Polls } from './polls.ts';
 import { Relays } from './relays.ts';
 import { Vertices } from './vertices.ts';
 
 /** A process of the scaled mode. A crash costs it the work under way; what it had stored or signed stays. */
-export class ScaledProcess implements Process {
-  readonly network: ScaledNetwork;
+export class ScaledProcess implements Process, Host {
+  readonly network: Peers;
   readonly machines: Machines;
   readonly index: number;
   readonly nodes: readonly NodeIndex[];
@@ -38,7 +38,7 @@ export class ScaledProcess implements Process {
   height: Height = 0;
   last: Id = '';
 
-  constructor(network: ScaledNetwork, index: number) {
+  constructor(network: Peers, index: number) {
     const { machines, hostNodes, parameters } = network.shared;
     this.network = network;
     this.machines = machines;

@@ -3,25 +3,9 @@ import { TICK_MS } from '../../../../services/avalanche/host/parameters.ts';
 import { Groups, patienceTicks, type Route } from '../../../../services/avalanche/relay/groups.ts';
 import { BYTES } from '../costs.ts';
 import { BROUGHT, GATHERED, VERTEX } from './events.ts';
+import type { Host } from './host.ts';
 import type { SharedVertex } from './ledger.ts';
-import type { Poll } from './polls.ts';
-import type { ScaledProcess } from './process.ts';
-
-/** A vertex with its first query, on one way: to the processes that get it directly, or through one relay. */
-export interface Visit {
-  readonly vertex: SharedVertex;
-  readonly poll: Poll;
-  /** -1: there is none. */
-  readonly relay: number;
-  /** At the relay: members that have not voted, and those whose votes it has not sent yet. */
-  silent: number;
-  gathered: number[];
-}
-
-export interface Brought {
-  readonly visit: Visit;
-  readonly voters: readonly number[];
-}
+import type { Brought, Poll, Visit } from './messages.ts';
 
 interface Spread {
   readonly direct: Visit;
@@ -31,14 +15,14 @@ interface Spread {
 
 /** One process as issuer, relay and member of a group, as `services/avalanche/relay/` has them. */
 export class Relays {
-  readonly #process: ScaledProcess;
+  readonly #process: Host;
   readonly #isConnected: (other: number) => boolean;
   #groups: Groups;
   readonly #unchecked = new Queue<Spread>();
   /** With votes that go on at the next tick. */
   #gathering: Visit[] = [];
 
-  constructor(host: ScaledProcess) {
+  constructor(host: Host) {
     const { machines, index } = host;
     this.#process = host;
     this.#groups = new Groups(index, machines.count);

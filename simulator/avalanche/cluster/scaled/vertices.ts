@@ -2,16 +2,16 @@ import type { Height, Transaction } from '../../../../services/avalanche/core/ty
 import type { Micros } from '../../../types.ts';
 import { BYTES } from '../costs.ts';
 import { STORED, VERIFIED } from './events.ts';
+import type { Host } from './host.ts';
 import { KNOWN, MISSED, ON_ITS_WAY, SharedVertex, STORING } from './ledger.ts';
-import type { ScaledProcess } from './process.ts';
-import type { Visit } from './relays.ts';
+import type { Visit } from './messages.ts';
 
 /** As `REMIND_MS` of the real host. */
 const ASK_AGAIN_US = 250_000;
 
 /** Issues the vertices of one process, and takes in those of the others. */
 export class Vertices {
-  readonly #process: ScaledProcess;
+  readonly #process: Host;
   /** By the process that issued them: vertices that did not arrive. They are asked for when that process is heard of. */
   readonly #missed = new Map<number, { readonly vertices: SharedVertex[]; askedUs: Micros }>();
   /** Until then new vertices wait for a parent that was asked for. */
@@ -26,7 +26,7 @@ export class Vertices {
   /** In those. */
   transactions = 0;
 
-  constructor(host: ScaledProcess) {
+  constructor(host: Host) {
     this.#process = host;
   }
 
