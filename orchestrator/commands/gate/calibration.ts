@@ -2,7 +2,7 @@
 import type { GateLoad, ScenarioLoad } from '../../model/gate.ts';
 import { mean } from '../../model/statistics.ts';
 import { CLIENTS, clientsOf, pauses, secondsOf, throughputsOf } from './figures.ts';
-import type { LoadResult } from './loader.ts';
+import type { LoadResult } from './load_result.ts';
 import type { ScenarioSamples } from './samples.ts';
 
 /** For which each side works in each measured load. */

@@ -4,7 +4,7 @@ import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { fittingLoad, isComparable } from './calibration.ts';
 import { Evidence, fewerAnswers, unusable, wrongAnswers } from './evidence.ts';
 import { latenciesOf, throughputOf } from './figures.ts';
-import type { LoadResult } from './loader.ts';
+import type { LoadResult } from './load_result.ts';
 import { Samples } from './samples.ts';
 import { Summary } from './summary.ts';
 

@@ -1,6 +1,6 @@
 /** Whether the loads of a gate show that the whole script ran against the nodes, and found its answers right. */
 import type { Side } from '../../model/gate.ts';
-import type { LoadResult } from './loader.ts';
+import type { LoadResult } from './load_result.ts';
 import { percent } from './regression/outcome.ts';
 import type { ScenarioSamples, Tally } from './samples.ts';
 

@@ -1,7 +1,7 @@
 /** From what a load did to the figures of a trial. */
 import type { GateLoad, Trial } from '../../model/gate.ts';
 import { mean } from '../../model/statistics.ts';
-import type { LoadResult } from './loader.ts';
+import type { LoadResult } from './load_result.ts';
 import type { ScenarioSamples } from './samples.ts';
 
 export const CLIENTS = 24;

@@ -15,6 +15,7 @@ import { foundWanting, K6 } from '../../programs/k6/k6.ts';
 import { Child } from '../../programs/process/child.ts';
 import type { ExitStatus } from '../../programs/process/exit_status.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
+import type { LoadResult } from './load_result.ts';
 import { Samples } from './samples.ts';
 import { executorOf, type Shape } from './shapes.ts';
 import { Summary } from './summary.ts';
@@ -26,16 +27,6 @@ const MARKED_AS_FAILED = 110;
 const SETUP = 'gate_setup ';
 /** Beyond the load itself, for a k6 that hangs. It limits setup() and teardown() on its own. */
 const PATIENCE_MS = 600_000;
-
-export interface LoadResult {
-  readonly summary: Summary;
-  /** Absent unless they were asked for. */
-  readonly samples?: Samples;
-  /** Exceptions of iterations, also those of callbacks. */
-  readonly errors: readonly { readonly scenario: string; readonly message: string }[];
-  /** Iterations were cut off, or never began. */
-  readonly isCutShort: boolean;
-}
 
 export interface LoadOrder {
   readonly side: Side;
