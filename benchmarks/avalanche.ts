@@ -1,15 +1,12 @@
 /** `gameday bench avalanche`: the consensus beside avalanchego's own, the speed of real nodes, and seeds of the exact mode. */
+
+import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
 import { AGREEMENT_METRICS, measureAgreement } from './avalanche/agreement.ts';
 import { measureSeeds, SEED_METRICS } from './avalanche/seeds.ts';
 import { measureSpeed, SPEED_METRICS } from './avalanche/speed.ts';
 import { TARGETS } from './avalanche/targets.ts';
-import type { Bench, BenchContext, Metric } from './bench.ts';
+import type { Findings } from './bench.ts';
 import { verdictsOf } from './targets.ts';
-
-export interface Findings {
-  readonly metrics: readonly Metric[];
-  readonly notes: readonly string[];
-}
 
 const PARTS: readonly (readonly [readonly string[], (context: BenchContext) => Promise<Findings>])[] = [
   [AGREEMENT_METRICS, measureAgreement],

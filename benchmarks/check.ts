@@ -1,6 +1,8 @@
 /** `gameday bench check`: how fast correctness is checked, and how fast the store recovers from what is done to it. */
+
+import type { Bench } from '../orchestrator/model/benchmark.ts';
 import { measureRaft } from '../simulator/kv/measure.ts';
-import { alone, type Bench } from './bench.ts';
+import { alone } from './bench.ts';
 import { measureLeaderRecovery } from './leader_recovery.ts';
 import { compareWithPorcupine } from './linearizability.ts';
 

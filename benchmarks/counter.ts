@@ -1,34 +1,19 @@
 /** `gameday bench counter`: compares with the crdts crate, JetStream's own counters and reference values. */
+
 import { join } from 'node:path';
+import type { Bench } from '../orchestrator/model/benchmark.ts';
 import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
 import { systems } from '../services/index.ts';
 import { obtain } from '../tools/obtain.ts';
-import type { Bench, BenchContext, Metric } from './bench.ts';
+import type { Findings } from './bench.ts';
 import { HTTP_METRICS, measureHttp } from './counter/http.ts';
 import { MEMORY_METRICS, measureMemory } from './counter/memory.ts';
 import { MESSAGE_METRICS, measureMessages } from './counter/messages.ts';
+import type { CounterPlan } from './counter/plan.ts';
 import { measureRecovery, RECOVERY_METRICS } from './counter/recovery.ts';
 import { TARGETS } from './counter/targets.ts';
 import { Programs } from './kv/programs.ts';
 import { verdictsOf } from './targets.ts';
-
-export interface Findings {
-  readonly metrics: readonly Metric[];
-  readonly notes: readonly string[];
-}
-
-export interface CounterPlan {
-  readonly context: BenchContext;
-  readonly registry: ProcessRegistry;
-  readonly programs: Programs;
-  readonly manifest: Awaited<ReturnType<(typeof systems)[string]>>['default'];
-  /** For `ClusterPlan.tools`. */
-  readonly tools: Readonly<Record<string, string>>;
-  readonly pairs: number;
-  /** Of one measurement. */
-  readonly seconds: number;
-  wants(metric: string): boolean;
-}
 
 const PAIRS = 3;
 const SECONDS = 4;

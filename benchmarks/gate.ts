@@ -4,8 +4,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { judgedIn } from '../orchestrator/commands/gate/regression/outcome.ts';
+import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
 import type { GateRecord, Trials } from '../orchestrator/model/gate.ts';
-import { alone, type Bench, type BenchContext } from './bench.ts';
+import { alone } from './bench.ts';
 import { resample } from './gate/resample.ts';
 import { type Target, verdictsOf } from './targets.ts';
 

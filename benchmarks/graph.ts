@@ -1,27 +1,16 @@
 /** `gameday bench graph`: compare with plain GUN and Yjs; recovery from a partition. */
+
 import { join } from 'node:path';
+import type { Bench } from '../orchestrator/model/benchmark.ts';
 import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
 import { systems } from '../services/index.ts';
-import type { Bench, BenchContext, Metric } from './bench.ts';
+import type { Findings } from './bench.ts';
 import { MEMORY_METRICS, measureMemory } from './graph/memory.ts';
 import { measurePartition, PARTITION_METRICS } from './graph/partition.ts';
+import type { GraphPlan } from './graph/plan.ts';
 import { measureSync, SYNC_METRICS } from './graph/sync.ts';
 import { TARGETS } from './graph/targets.ts';
 import { verdictsOf } from './targets.ts';
-
-export interface Findings {
-  readonly metrics: readonly Metric[];
-  readonly notes: readonly string[];
-}
-
-export interface GraphPlan {
-  readonly context: BenchContext;
-  readonly registry: ProcessRegistry;
-  readonly manifest: Awaited<ReturnType<(typeof systems)[string]>>['default'];
-  readonly pairs: number;
-  /** Of one measurement. */
-  readonly seconds: number;
-}
 
 const PAIRS = 3;
 const SECONDS = 8;

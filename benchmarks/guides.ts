@@ -4,8 +4,8 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { BenchResult, Metric } from '../orchestrator/model/benchmark.ts';
 import { TARGETS as AVALANCHE_TARGETS } from './avalanche/targets.ts';
-import type { BenchResult, Metric } from './bench.ts';
 import { TARGETS as COUNTER_TARGETS } from './counter/targets.ts';
 import { TARGETS as GRAPH_TARGETS } from './graph/targets.ts';
 import { TARGETS as KV_TARGETS } from './kv/targets.ts';

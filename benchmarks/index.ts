@@ -1,7 +1,7 @@
-/** The benchmarks, by name. */
-import type { Bench } from './bench.ts';
+/** The benchmarks, by name. `gameday bench` loads this file by its path. */
+import type { BenchRegistry } from '../orchestrator/model/benchmark.ts';
 
-export const benches: Readonly<Record<string, () => Promise<Bench>>> = {
+export const benches: BenchRegistry = {
   avalanche: async () => (await import('./avalanche.ts')).avalanche,
   check: async () => (await import('./check.ts')).check,
   counter: async () => (await import('./counter.ts')).counter,

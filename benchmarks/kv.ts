@@ -1,11 +1,12 @@
 /** `gameday bench kv`: the key-value store beside etcd, on the machine that it runs on. */
-import type { Bench, BenchContext } from './bench.ts';
+import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
+import type { Findings } from './bench.ts';
 import { AT_PEAK_METRICS, measureAtPeak } from './kv/at_peak.ts';
 import { CLOSED_LOOP_METRICS, measureClosedLoop } from './kv/closed_loop.ts';
 import { DISK_METRICS, measureDisk } from './kv/disk.ts';
 import { IDLE_METRICS, measureIdle } from './kv/idle.ts';
 import { LIMIT_METRICS, measureLimits } from './kv/limits.ts';
-import { type Findings, type Plan, planOf } from './kv/plan.ts';
+import { type Plan, planOf } from './kv/plan.ts';
 import { profileNodes } from './kv/profile.ts';
 import { measureRecovery, RECOVERY_METRICS } from './kv/recovery.ts';
 import { TARGETS } from './kv/targets.ts';

@@ -1,5 +1,7 @@
 /** `gameday bench kv-memory`: whether the memory of the store's nodes is flat over ten million writes. About 20 minutes. */
-import { type Bench, beside, type Metric } from './bench.ts';
+
+import type { Bench, Metric } from '../orchestrator/model/benchmark.ts';
+import { beside } from './bench.ts';
 import { BulkClient } from './kv/bulk.ts';
 import { planOf } from './kv/plan.ts';
 import { usageIsKnown } from './kv/process_usage.ts';

@@ -8,10 +8,11 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Prng } from '../kit/prng.ts';
 import { until } from '../kit/until.ts';
 import type { ProcessCluster } from '../orchestrator/backends/processes/cluster.ts';
+import type { BenchContext } from '../orchestrator/model/benchmark.ts';
 import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
 import { chooseTargets } from '../orchestrator/run/faults/target.ts';
 import { systems } from '../services/index.ts';
-import { type BenchContext, median } from './bench.ts';
+import { median } from './bench.ts';
 import { startCluster } from './start_cluster.ts';
 
 export interface LeaderRecovery {

@@ -18,8 +18,9 @@ import {
   type Workload,
 } from '../orchestrator/home/checkers/algorithms/testing/simulated_register.ts';
 import { type History, historyOf } from '../orchestrator/home/checkers/history/history.ts';
+import type { BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
 import type { Operation } from '../orchestrator/model/checkers.ts';
-import { type BenchContext, beside, type Metric, median } from './bench.ts';
+import { beside, median } from './bench.ts';
 import { buildPorcupine, PORCUPINE_VERSION, Porcupine } from './porcupine.ts';
 
 export interface Equality {

@@ -1,7 +1,7 @@
 /** `gameday bench simulator`: how fast the scaled mode is, and how far it is from the exact one, from real nodes and from published figures. */
 import { setImmediate as turn } from 'node:timers/promises';
-import type { Findings } from './avalanche.ts';
-import type { Bench, BenchContext } from './bench.ts';
+import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
+import type { Findings } from './bench.ts';
 import { MODE_METRICS, measureModes } from './simulator/modes.ts';
 import { measurePrediction, PREDICTION_METRICS } from './simulator/prediction.ts';
 import { measurePublished, PUBLISHED_METRICS } from './simulator/published.ts';

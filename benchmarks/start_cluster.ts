@@ -1,8 +1,8 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProcessCluster } from '../orchestrator/backends/processes/cluster.ts';
+import type { BenchContext } from '../orchestrator/model/benchmark.ts';
 import type { ClusterOptions } from '../orchestrator/run/cluster/types.ts';
-import type { BenchContext } from './bench.ts';
 
 const READY_TIMEOUT_MS = 30_000;
 

@@ -1,5 +1,5 @@
 /** What a benchmark's figures are meant to reach. A benchmark measures: a target that is missed is said, and nothing fails of it. */
-import type { Metric } from './bench.ts';
+import type { Metric } from '../orchestrator/model/benchmark.ts';
 
 export interface Target {
   readonly metric: string;

@@ -30,7 +30,7 @@ const ALSO_IMPORTED: Readonly<Record<string, Pick<Layer, 'may' | 'mayTypes'>>> =
   'backends/simulator/': { may: ['simulator/cluster/', 'simulator/cluster_models.ts'] },
   'commands/kv/': { may: ['loadtests/kv/defaults.ts'], mayTypes: ['services/kv/api.ts'] },
   'commands/avalanche/': { may: ['services/avalanche/core/parameters.ts', 'simulator/cluster/hardware.ts'] },
-  'commands/': { may: ['simulator/', 'benchmarks/'] },
+  'commands/': { may: ['simulator/'] },
 };
 
 function roomLayer(folder: string, { may, mayTypes }: Pick<Layer, 'may' | 'mayTypes'> = { may: [] }): Layer {

@@ -95,6 +95,7 @@ describe('imports', () => {
     ['checks/run.ts', '../orchestrator/commands/main.ts', 'checks know the tree'],
     ['benchmarks/check.ts', '../services/kv/app.ts', 'a benchmark measures the program from outside'],
     ['orchestrator/run/conductor.ts', '../../benchmarks/check.ts', 'knows a system through its manifest only'],
+    ['orchestrator/commands/bench.ts', '../../benchmarks/index.ts', 'a room imports only'],
     ['simulator/run.ts', './kv/driver.ts', 'the engine of the simulator knows no system'],
     ['simulator/kv/driver.ts', '../../services/kv/storage/wal.ts', 'what is pure of its system'],
     ['services/kv/app.ts', 'prom-client', 'imports prom-client, which only kit/metrics.ts may'],

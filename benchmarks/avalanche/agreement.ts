@@ -1,8 +1,9 @@
 /** The core beside avalanchego's own consensus code: nodes that ask each other until all have decided between two rivals. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import type { Findings } from '../avalanche.ts';
-import { alone, type BenchContext, beside, type Metric, median } from '../bench.ts';
+import type { BenchContext, Metric } from '../../orchestrator/model/benchmark.ts';
+import type { Findings } from '../bench.ts';
+import { alone, beside, median } from '../bench.ts';
 import { buildGoModule } from '../go_module.ts';
 import { agreeRepeatedly, type Speed } from './in_process/agreement.ts';
 import { SIZES } from './targets.ts';

@@ -1,8 +1,9 @@
 /** Seeds of the exact mode: the real core under an adversary that sees everything and schedules the messages. */
 import { availableParallelism } from 'node:os';
+import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { runFleet } from '../../simulator/fleet.ts';
-import type { Findings } from '../avalanche.ts';
-import { alone, type BenchContext } from '../bench.ts';
+import type { Findings } from '../bench.ts';
+import { alone } from '../bench.ts';
 
 export const SEED_METRICS = ['violations', 'seeds_seconds'];
 

@@ -1,6 +1,8 @@
 /** Latency, throughput and memory of 150 and 500 real nodes. */
-import type { Findings } from '../avalanche.ts';
-import { alone, type BenchContext, type Metric } from '../bench.ts';
+
+import type { BenchContext, Metric } from '../../orchestrator/model/benchmark.ts';
+import type { Findings } from '../bench.ts';
+import { alone } from '../bench.ts';
 import type { Load } from './network.ts';
 import { onNetwork, sign } from './start.ts';
 

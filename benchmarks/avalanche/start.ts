@@ -2,10 +2,10 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
+import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 import { systems } from '../../services/index.ts';
 import { obtain } from '../../tools/obtain.ts';
-import type { BenchContext } from '../bench.ts';
 import { profiled } from '../kv/profile.ts';
 import { Programs } from '../kv/programs.ts';
 import { startCluster } from '../start_cluster.ts';

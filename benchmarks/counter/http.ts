@@ -1,9 +1,10 @@
 /** Increments by HTTP at one node, each acknowledged once it is durable. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Findings } from '../bench.ts';
 import { alone, beside, median } from '../bench.ts';
-import type { CounterPlan, Findings } from '../counter.ts';
 import { parseSummary } from '../kv/load.ts';
+import type { CounterPlan } from './plan.ts';
 import { Server } from './server.ts';
 
 export const HTTP_METRICS = ['http_increments_per_second', 'http_increment_p99_seconds'];

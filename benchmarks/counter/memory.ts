@@ -1,10 +1,12 @@
 /** What needs no server: the core beside the crate `crdts`. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { alone, beside, type Metric, median } from '../bench.ts';
+import type { Metric } from '../../orchestrator/model/benchmark.ts';
+import type { Findings } from '../bench.ts';
+import { alone, beside, median } from '../bench.ts';
 import { buildCargoProject } from '../cargo_project.ts';
-import type { CounterPlan, Findings } from '../counter.ts';
 import { incrementsPerSecond, mergesPerSecond, serialise, syncSeconds } from './in_process/core.ts';
+import type { CounterPlan } from './plan.ts';
 
 const ACTORS = [10, 1_000, 100_000];
 const SERIALISED = ACTORS.flatMap((actors) => [`serialise_${actors}_actors_seconds`, `state_${actors}_actors_bytes`]);

@@ -1,7 +1,10 @@
 /** Messages and durable increments, from one process to one NATS server. */
-import { alone, beside, type Metric, median } from '../bench.ts';
-import type { CounterPlan, Findings } from '../counter.ts';
+
+import type { Metric } from '../../orchestrator/model/benchmark.ts';
+import type { Findings } from '../bench.ts';
+import { alone, beside, median } from '../bench.ts';
 import { messageLatencies, Nodes, ownCountersPerSecond, type Quantiles } from './in_process/stream.ts';
+import type { CounterPlan } from './plan.ts';
 import { Server } from './server.ts';
 
 const WAYS = ['core_publish', 'core_publish_flush', 'jetstream_acknowledgement'] as const;

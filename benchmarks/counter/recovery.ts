@@ -1,8 +1,9 @@
 /** A node that was killed, and missed a million increments. */
 import { until } from '../../kit/until.ts';
+import type { Findings } from '../bench.ts';
 import { alone, median } from '../bench.ts';
-import type { CounterPlan, Findings } from '../counter.ts';
 import { publishDeltas } from './in_process/stream.ts';
+import type { CounterPlan } from './plan.ts';
 import { Server } from './server.ts';
 
 export const RECOVERY_METRICS = ['catch_up_seconds'];

@@ -1,8 +1,8 @@
 /** A NATS server of its own for a measurement, and counter nodes where they are wanted: fresh directories, no proxy between them. */
 import { join } from 'node:path';
 import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
-import type { CounterPlan } from '../counter.ts';
 import { startCluster } from '../start_cluster.ts';
+import type { CounterPlan } from './plan.ts';
 
 const STOP_MS = 10_000;
 let started = 0;

@@ -1,6 +1,8 @@
 /** Whether changes without end take memory without end, once the history is full. */
+
+import type { Findings } from '../bench.ts';
 import { alone } from '../bench.ts';
-import type { Findings, GraphPlan } from '../graph.ts';
+import type { GraphPlan } from './plan.ts';
 import { Side } from './side.ts';
 
 export const MEMORY_METRICS = ['heap_full_history_bytes', 'heap_growth_ratio'];

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
 import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
 import type { ClusterOptions } from '../../orchestrator/run/cluster/types.ts';
-import type { GraphPlan } from '../graph.ts';
 import { startCluster } from '../start_cluster.ts';
+import type { GraphPlan } from './plan.ts';
 import { Writers } from './writers.ts';
 
 const STOP_MS = 10_000;

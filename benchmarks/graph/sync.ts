@@ -1,9 +1,11 @@
 /** How soon the other nodes have what one has written: steadily, and after a burst. */
 import { messageOf } from '../../kit/errors.ts';
 import type { SystemManifest } from '../../kit/system.ts';
-import { alone, beside, type Metric, median } from '../bench.ts';
-import type { Findings, GraphPlan } from '../graph.ts';
+import type { Metric } from '../../orchestrator/model/benchmark.ts';
+import type { Findings } from '../bench.ts';
+import { alone, beside, median } from '../bench.ts';
 import { PEERS, type Peer, peerManifest } from './peers.ts';
+import type { GraphPlan } from './plan.ts';
 import { Side } from './side.ts';
 
 export const SYNC_METRICS = ['sync_p50_seconds', 'sync_p99_seconds', 'burst_seconds'];

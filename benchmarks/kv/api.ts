@@ -1,5 +1,9 @@
 /** How each side is written to over HTTP by the benchmark itself, where k6 is too slow. */
-import type { NodesName } from './sides.ts';
+
+export const SIDES = ['kv', 'etcd'] as const;
+export type SideName = (typeof SIDES)[number];
+/** `bare` is no store: it answers at once (limits.ts). */
+export type NodesName = SideName | 'bare';
 
 /** 256 bytes, those of `loadtests/bench.ts`. */
 export const VALUE = 'abcdefghijklmnopqrstuvwxyz012345'.repeat(8);

@@ -1,9 +1,11 @@
 /** Both sides at the rate that is the most etcd can do: an open model, whose clients do not wait for the system. */
+
+import type { Findings } from '../bench.ts';
 import { beside } from '../bench.ts';
 import { warmUp } from './closed_loop.ts';
 import { type Measured, measureLoad } from './load.ts';
 import { inPairs, medianOf } from './pairs.ts';
-import type { Findings, Plan } from './plan.ts';
+import type { Plan } from './plan.ts';
 
 export const AT_PEAK_METRICS: readonly string[] = ['write_p99_seconds'];
 

@@ -1,9 +1,10 @@
 /** Clients with one request under way each: what the sides can do at most, beside each other, and how fast they answer one alone. */
-import type { Metric } from '../bench.ts';
+import type { Metric } from '../../orchestrator/model/benchmark.ts';
+import type { Findings } from '../bench.ts';
 import { buildGrpcClient, measureGrpc } from './grpc.ts';
 import { type Load, type Measured, measureLoad } from './load.ts';
 import { inPairs, medianOf } from './pairs.ts';
-import type { Findings, Plan } from './plan.ts';
+import type { Plan } from './plan.ts';
 import type { Side } from './sides.ts';
 import { CLIENTS, compared, ENTRIES, WORKLOADS, type WorkloadName } from './workloads.ts';
 

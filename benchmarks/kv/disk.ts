@@ -1,8 +1,9 @@
 /** What the disk takes to make one record of a log durable. */
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Findings } from '../bench.ts';
 import { alone, median } from '../bench.ts';
-import type { Findings, Plan } from './plan.ts';
+import type { Plan } from './plan.ts';
 
 export const DISK_METRICS: readonly string[] = ['fsync_seconds'];
 

@@ -1,7 +1,9 @@
 /** What a node takes of a core when nobody asks anything. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { beside, type Metric } from '../bench.ts';
-import type { Findings, Plan } from './plan.ts';
+import type { Metric } from '../../orchestrator/model/benchmark.ts';
+import type { Findings } from '../bench.ts';
+import { beside } from '../bench.ts';
+import type { Plan } from './plan.ts';
 import { cpuSecondsOf, usageIsKnown } from './process_usage.ts';
 import type { Side } from './sides.ts';
 import { ENTRIES } from './workloads.ts';

@@ -6,10 +6,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import * as x509 from '@peculiar/x509';
-import type { SystemManifest } from '../../kit/system.ts';
+import type { Findings } from '../bench.ts';
 import { alone, median } from '../bench.ts';
 import { measureLoad } from './load.ts';
-import type { Findings, Plan } from './plan.ts';
+import type { Plan } from './plan.ts';
 import { CLIENTS } from './workloads.ts';
 
 export const LIMIT_METRICS: readonly string[] = [
@@ -19,33 +19,6 @@ export const LIMIT_METRICS: readonly string[] = [
 const ROUND_TRIPS = 5_000;
 const WARM_UP_ROUND_TRIPS = 1_000;
 const MESSAGE_BYTES = 400;
-
-/** Servers that answer at once, in place of the store's nodes. */
-export function bareManifest(directory: string): SystemManifest {
-  const key = join(directory, 'bare.key');
-  const certificate = join(directory, 'bare.pem');
-  return {
-    version: 1,
-    name: 'bare',
-    title: 'bare servers',
-    nodes: { default: 3, min: 1, max: 7 },
-    ports: [
-      { name: 'http', first: 8080 },
-      { name: 'tls', first: 8443 },
-    ],
-    start: ({ ports }) => ({
-      command: process.execPath,
-      arguments: [join(import.meta.dirname, 'bare_server.ts'), `${ports.http}`, `${ports.tls}`, key, certificate],
-      environment: {},
-    }),
-    paths: { health: '/', ready: '/', probe: '/' },
-    metrics: { path: '/metrics' },
-    roles: {},
-    faults: [],
-    defaultScenario: 'none',
-    files: { rules: [] },
-  };
-}
 
 export async function measureLimits(plan: Plan): Promise<Findings> {
   await writeCertificate(plan.context.directory);

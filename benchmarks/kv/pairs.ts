@@ -1,6 +1,6 @@
 /** Interleaved measurements: what slows the machine down for a while slows both sides down, and neither always goes first. */
 import { median } from '../bench.ts';
-import { SIDES, type SideName } from './sides.ts';
+import { SIDES, type SideName } from './api.ts';
 
 /** kv etcd, etcd kv, kv etcd … @param pair 0-based */
 export function orderOf(pair: number): readonly SideName[] {

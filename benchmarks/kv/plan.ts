@@ -1,22 +1,18 @@
-/** What every part of `gameday bench kv` is given, and what it gives back. */
+/** The input of every part of `gameday bench kv`. */
 import { join } from 'node:path';
+import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 import { systems } from '../../services/index.ts';
 import { obtain } from '../../tools/obtain.ts';
-import type { BenchContext, Metric } from '../bench.ts';
 import { etcdManifest } from '../etcd.ts';
-import { bareManifest } from './limits.ts';
+import type { NodesName } from './api.ts';
+import { bareManifest } from './bare_manifest.ts';
 import { Programs } from './programs.ts';
-import { type NodesName, Side, type SidesOptions } from './sides.ts';
+import { Side, type SidesOptions } from './sides.ts';
 
 /** As many as the lowest number of pairs whose median one bad one on either side cannot move. */
 const PAIRS = 5;
 const SECONDS = 6;
-
-export interface Findings {
-  readonly metrics: readonly Metric[];
-  readonly notes: readonly string[];
-}
 
 export interface Plan {
   readonly context: BenchContext;

@@ -2,10 +2,11 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
+import type { Findings } from '../bench.ts';
 import { alone } from '../bench.ts';
 import { warmUp } from './closed_loop.ts';
 import { measureLoad } from './load.ts';
-import type { Findings, Plan } from './plan.ts';
+import type { Plan } from './plan.ts';
 import { type CpuProfile, summaryOf, tableOf } from './profile_summary.ts';
 import { rolesOf } from './recovery.ts';
 import { Side } from './sides.ts';

@@ -3,9 +3,10 @@ import { Prng } from '../../kit/prng.ts';
 import { until } from '../../kit/until.ts';
 import type { ClusterNode } from '../../orchestrator/run/cluster/types.ts';
 import { chooseTargets } from '../../orchestrator/run/faults/target.ts';
+import type { Findings } from '../bench.ts';
 import { alone } from '../bench.ts';
 import { BulkClient } from './bulk.ts';
-import type { Findings, Plan } from './plan.ts';
+import type { Plan } from './plan.ts';
 import { residentBytes, usageIsKnown } from './process_usage.ts';
 import type { Side } from './sides.ts';
 

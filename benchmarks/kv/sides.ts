@@ -3,16 +3,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
 import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
+import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import type { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
-import type { BenchContext } from '../bench.ts';
 import { startCluster } from '../start_cluster.ts';
-import { type Api, apis } from './api.ts';
+import { type Api, apis, type NodesName } from './api.ts';
 import { BulkClient } from './bulk.ts';
-
-export const SIDES = ['kv', 'etcd'] as const;
-export type SideName = (typeof SIDES)[number];
-/** `bare` is no store: it answers at once (limits.ts). */
-export type NodesName = SideName | 'bare';
 
 export const NODES = 3;
 const STOP_MS = 10_000;

@@ -1,5 +1,7 @@
 /** What the sides are asked under load, and the figures that are taken of it. */
-import { beside, type Metric } from '../bench.ts';
+
+import type { Metric } from '../../orchestrator/model/benchmark.ts';
+import { beside } from '../bench.ts';
 import type { Load, Measured } from './load.ts';
 import { medianOf } from './pairs.ts';
 

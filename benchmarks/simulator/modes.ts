@@ -1,6 +1,8 @@
 /** The scaled mode beside the exact one, under the same load. */
-import type { Findings } from '../avalanche.ts';
-import { type BenchContext, beside } from '../bench.ts';
+
+import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
+import type { Findings } from '../bench.ts';
+import { beside } from '../bench.ts';
 import { simulate } from './run.ts';
 
 type Outcome = Awaited<ReturnType<typeof simulate>>;

@@ -1,7 +1,9 @@
 /** Fits the simulator to some real networks on this machine, and holds its predictions against others. */
+
+import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { onNetwork, sign } from '../avalanche/start.ts';
-import type { Findings } from '../avalanche.ts';
-import { type BenchContext, beside } from '../bench.ts';
+import type { Findings } from '../bench.ts';
+import { beside } from '../bench.ts';
 import { FIGURES, fitModel, predict, type Result, type Setting } from './fit.ts';
 
 const SECONDS = 20;

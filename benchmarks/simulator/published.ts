@@ -1,10 +1,11 @@
 /** Two figures that others have published. */
 import { setImmediate as turn } from 'node:timers/promises';
 import { Prng } from '../../kit/prng.ts';
+import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { overturn } from '../../simulator/avalanche/polling/attacks.ts';
 import { PROFILES } from '../../simulator/cluster/profiles.ts';
-import type { Findings } from '../avalanche.ts';
-import { alone, type BenchContext, beside, median } from '../bench.ts';
+import type { Findings } from '../bench.ts';
+import { alone, beside, median } from '../bench.ts';
 
 export const PUBLISHED_METRICS = ['avalanche_2000_p50_seconds', 'polls_until_broken_3000'];
 

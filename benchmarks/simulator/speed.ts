@@ -1,6 +1,8 @@
 /** The scaled mode at its largest. */
-import type { Findings } from '../avalanche.ts';
-import { alone, type BenchContext } from '../bench.ts';
+
+import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
+import type { Findings } from '../bench.ts';
+import { alone } from '../bench.ts';
 import { simulate } from './run.ts';
 
 export const SPEED_METRICS = ['messages_per_second', 'wall_per_simulated_10000', 'memory_bytes_10000'];

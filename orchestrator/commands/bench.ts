@@ -1,13 +1,13 @@
-/** `bench`: measures, and does not judge. */
+/** `bench`: runs a benchmark and prints its figures. It gives no verdict. */
 
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { extname, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { Command } from 'commander';
-import type { Bench, BenchContext, BenchResult, BenchSettings, Metric } from '../../benchmarks/bench.ts';
-import { benches } from '../../benchmarks/index.ts';
 import { integerFrom } from '../backends/flag_values.ts';
+import type { Bench, BenchContext, BenchRegistry, BenchResult, BenchSettings, Metric } from '../model/benchmark.ts';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { suggestion } from '../model/problems.ts';
@@ -16,8 +16,18 @@ import { type Done, JSON_ONLY } from './cli/flags.ts';
 import { examples } from './cli/help.ts';
 import { columns } from './cli/terminal.ts';
 
-/** The package leaves out what a benchmark compares with. */
-export const HAS_BENCHMARKS = extname(import.meta.filename) === '.ts';
+/** `.ts` in a clone, `.js` in the npm package. */
+const EXTENSION = extname(import.meta.filename);
+
+/** Benchmarks run only in a clone: the npm package lacks the sources of the systems that they compare with. */
+export const HAS_BENCHMARKS = EXTENSION === '.ts';
+
+/** Loads the benchmarks by path, like a manifest: they import the orchestrator, so it does not import them. */
+export async function loadBenchmarks(root: string): Promise<BenchRegistry> {
+  const url = pathToFileURL(join(root, 'benchmarks', `index${EXTENSION}`));
+  const { benches }: { benches: BenchRegistry } = await import(url.href);
+  return benches;
+}
 
 export interface BenchFlags {
   readonly json: boolean;
@@ -45,6 +55,7 @@ export function addBenchCommand(program: Command, context: Context, done: Done):
 }
 
 export async function benchCommand(context: Context, name: string | undefined, flags: BenchFlags): Promise<ExitCode> {
+  const benches = await loadBenchmarks(context.root);
   if (name === undefined) {
     const all = await Promise.all(Object.values(benches).map((load) => load()));
     const list = all.map(({ name: known, summary }) => ({ name: known, summary }));
@@ -106,7 +117,7 @@ async function measure(
   try {
     return await bench.run({ ...given, root: context.root, signal, onProgress: (what) => note(context, what) });
   } catch (error) {
-    // Whatever a child that was ended with this command says, it was ended.
+    // A signal also kills the child processes: report the signal, not their errors.
     signal.throwIfAborted();
     throw error;
   } finally {

@@ -1,23 +1,23 @@
 /** `completion`: a script for the shell that completes commands, flags and names. */
 
 import type { Command } from 'commander';
-import { benches } from '../../benchmarks/index.ts';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { FAULT_KINDS } from '../model/fault_kinds.ts';
+import { loadBenchmarks } from './bench.ts';
 import { type Context, print } from './cli/context.ts';
 import type { Done } from './cli/flags.ts';
 import { allRules } from './drill/command.ts';
 
 export const SHELLS = ['bash', 'zsh', 'fish'] as const;
 
-/** What can follow a command: commands of its own, or flags and names. */
+/** A command and the words that can follow it: subcommands, flags and names. */
 interface Words {
   readonly name: string;
   readonly description: string;
   readonly commands: readonly Words[];
   readonly flags: readonly string[];
-  /** What its arguments may be. */
+  /** The values that its arguments can take. */
   readonly names: readonly string[];
 }
 
@@ -34,12 +34,16 @@ export async function completionCommand(context: Context, shell: string, program
   if (script === undefined)
     throw new GamedayError('USAGE', `no completion for "${shell}": expected ${SHELLS.join(', ')}`);
   const alerts = [...(await allRules(context)).keys()];
-  print(context, script(wordsOf(program, { ...context, alerts })));
+  const benchmarks = Object.keys(await loadBenchmarks(context.root));
+  print(context, script(wordsOf(program, { ...context, alerts, benchmarks })));
   return EXIT.pass;
 }
 
-/** Where names are looked up. */
-type Known = Pick<Context, 'catalogue' | 'systems'> & { readonly alerts: readonly string[] };
+/** The sources of the names that arguments can take. */
+interface Known extends Pick<Context, 'catalogue' | 'systems'> {
+  readonly alerts: readonly string[];
+  readonly benchmarks: readonly string[];
+}
 
 function wordsOf(command: Command, known: Known): Words {
   return {
@@ -51,8 +55,8 @@ function wordsOf(command: Command, known: Known): Words {
   };
 }
 
-/** By the name that the argument has in `program.ts`. Runs are left out: the script would know those of its own day only. */
-function namesOf(argument: string, { catalogue, systems, alerts }: Known): readonly string[] {
+/** The values of an argument, by its declared name. Run ids are left out: they would soon be stale in a saved script. */
+function namesOf(argument: string, { catalogue, systems, alerts, benchmarks }: Known): readonly string[] {
   switch (argument) {
     case 'scenario': {
       const entries = catalogue.list();
@@ -68,7 +72,7 @@ function namesOf(argument: string, { catalogue, systems, alerts }: Known): reado
     case 'target':
       return ['leader', 'follower', 'followers', 'any', 'all'];
     case 'name':
-      return Object.keys(benches);
+      return benchmarks;
     case 'shell':
       return SHELLS;
     default:
@@ -78,7 +82,7 @@ function namesOf(argument: string, { catalogue, systems, alerts }: Known): reado
 
 function bash({ name: program, commands }: Words): string {
   const flags = commands.flatMap(bashCases).map((line) => `    ${line} ;;`);
-  return `${loading(program, 'bash')}
+  return `${loadingHint(program, 'bash')}
 _${program}() {
   local words="${commands.map((command) => command.name).join(' ')}"
   local second="\${COMP_WORDS[2]}"
@@ -91,7 +95,7 @@ ${flags.join('\n')}
 complete -o default -F _${program} ${program}`;
 }
 
-/** By the first word and, for a command that has commands, the second. */
+/** The `case` branches of a command. They match the first word and, for a subcommand, the second. */
 function bashCases({ name, commands, flags, names }: Words): string[] {
   const inner = commands.map(
     (command) => `"${name} ${command.name}") words="${[...command.flags, ...command.names].join(' ')}"`,
@@ -103,13 +107,13 @@ function bashCases({ name, commands, flags, names }: Words): string[] {
 }
 
 function zsh(words: Words): string {
-  return `${loading(words.name, 'zsh')}
+  return `${loadingHint(words.name, 'zsh')}
 autoload -U +X bashcompinit && bashcompinit
 ${bash(words).split('\n').slice(1).join('\n')}`;
 }
 
-/** Shells complete by a command's first word, and that is npx unless it has a name of its own. */
-function loading(program: string, shell: 'bash' | 'zsh'): string {
+/** A comment that says how to load the script. It needs an alias, since shells complete by the first word, which would be `npx`. */
+function loadingHint(program: string, shell: 'bash' | 'zsh'): string {
   return `# alias ${program}='npx ${program}'; eval "$(${program} completion ${shell})"`;
 }
 
