@@ -1,4 +1,4 @@
-/** `drill`: proves alerts red under their faults and green on a healthy run. */
+/** `drill`: shows that alerts fire under their faults, and stay silent in a healthy run. */
 
 import { join, resolve } from 'node:path';
 import type { BackendChoice, BackendFlagValues } from '../../backends/choice.ts';
@@ -30,7 +30,7 @@ export interface DrillFlags extends SystemFlags, BackendFlagValues {
   readonly all: boolean;
   readonly list: boolean;
   readonly json: boolean;
-  /** False with `--no-healthy`: red only. */
+  /** False with `--no-healthy`, which skips the run without a fault. */
   readonly healthy: boolean;
   readonly page: boolean;
   /** An Alertmanager configuration to use instead of Gameday's. */
@@ -73,7 +73,7 @@ export async function drillCommand(command: Context, names: readonly string[], f
     const criteria = run.verdict?.criteria ?? [];
     return alerts.map((alert) => withPaging(drillOutcome(alert, scenario, run, healthyRun), run.paging, criteria));
   });
-  new DrillLedger(context.directories.data.own).note(outcomes);
+  new DrillLedger(context.directories.data.own).record(outcomes);
   const exitCode = exitCodeOf(outcomes, [...runs.values()]);
   const directories = [...runs.values()].map(({ id }) => join(context.directories.base, 'runs', id));
   if (flags.json) printJson(context, { exitCode, drills: outcomes, directories });
@@ -94,7 +94,10 @@ export async function allRules({ root, systems }: Context): Promise<RuleSet['ale
   return (await readRules(root, ruleFiles(root, systems.home, own), series)).alerts;
 }
 
-/** Those that were named; without names those whose drills this home has: a shared alert may be drilled elsewhere. */
+/**
+ * The rules to choose from: all if alerts were named, otherwise those whose drills are in this home. A shared alert may
+ * be drilled elsewhere.
+ */
 async function drilledRules(context: Context, names: readonly string[]): Promise<RuleSet['alerts']> {
   const rules = await allRules(context);
   if (names.length > 0) return rules;
@@ -185,12 +188,12 @@ function showPlan(context: Context, drills: readonly LoadedDrill[], healthy: rea
   );
 }
 
-/** `kv/drills/healthy`, as annotations name a scenario. */
+/** A scenario's name as annotations write it, such as `kv/drills/healthy`. */
 function nameOf({ file }: LoadedScenario): string {
   return file.replace(/^scenarios[/\\]|\.ya?ml$/g, '').replaceAll('\\', '/');
 }
 
-/** Records by the scenario's name; those that an interruption left out are missing. */
+/** Runs the scenarios, and returns their records by name. After an interruption the remaining ones are missing. */
 async function runAll(
   context: Context,
   plans: readonly PlannedRun[],
@@ -211,7 +214,7 @@ async function runAll(
 
 const EXIT_OF = { pass: EXIT.pass, fail: EXIT.fail, inconclusive: EXIT.inconclusive } as const;
 
-/** What the chosen alerts did counts, not the other criteria of their scenarios; and runs that never came to a verdict. */
+/** The exit code depends on the chosen alerts and on runs that reached no verdict, not on the scenarios' other criteria. */
 function exitCodeOf(outcomes: readonly DrillOutcome[], runs: readonly RunRecord[]): ExitCode {
   const broken = runs.filter(({ error, interrupted }) => error !== undefined || interrupted !== undefined);
   return worstExitCode([

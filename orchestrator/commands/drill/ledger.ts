@@ -1,4 +1,4 @@
-/** The last drill of each alert, in `drills.json` of Gameday's directory: what `explain` shows. */
+/** Stores the last drill of each alert in `.gameday/drills.json`, for `explain`. */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { replaceFile } from '../../files/replace_file.ts';
@@ -17,13 +17,13 @@ export class DrillLedger {
     this.#file = join(base, 'drills.json');
   }
 
-  /** Undefined when the alert was never drilled here, or the file cannot be read: it can be written again at any time. */
+  /** Undefined if the alert was never drilled here. An unreadable file counts as empty, since drills can be run again. */
   last(alert: string): DrillOutcome | undefined {
     return this.#read().drills[alert];
   }
 
-  /** Each replaces the one before of the same alert. */
-  note(outcomes: readonly DrillOutcome[]): void {
+  /** Stores the outcomes, replacing earlier ones of the same alerts. */
+  record(outcomes: readonly DrillOutcome[]): void {
     const drills = { ...this.#read().drills, ...Object.fromEntries(outcomes.map((each) => [each.alert, each])) };
     mkdirSync(dirname(this.#file), { recursive: true });
     replaceFile(this.#file, `${JSON.stringify({ version: 1, drills } satisfies LedgerDocument, null, 2)}\n`);
@@ -34,7 +34,7 @@ export class DrillLedger {
       const document = JSON.parse(readFileSync(this.#file, 'utf8')) as LedgerDocument | null;
       if (document?.version === 1) return document;
     } catch {
-      // None yet, or a damaged one.
+      // The file is missing or damaged.
     }
     return { version: 1, drills: {} };
   }

@@ -139,8 +139,8 @@ describe('the ledger', () => {
     const outcome = drillOutcome('NoLeader', 'kv/drills/outage', await run([{}]));
     const ledger = new DrillLedger(directory);
     expect(ledger.last('NoLeader')).toBeUndefined();
-    ledger.note([outcome, { ...outcome, alert: 'Other' }]);
-    ledger.note([{ ...outcome, detectMs: 1 }]);
+    ledger.record([outcome, { ...outcome, alert: 'Other' }]);
+    ledger.record([{ ...outcome, detectMs: 1 }]);
     expect(ledger.last('NoLeader')).toEqual({ ...outcome, detectMs: 1 });
     expect(ledger.last('Other')?.detectMs).toBe(6000);
   });

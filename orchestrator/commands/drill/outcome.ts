@@ -1,4 +1,4 @@
-/** What a drill has shown of an alert: was it red under its fault, how fast, did it end, and was it green on a healthy run. */
+/** The outcome of an alert's drill: whether and how fast it fired, whether it resolved, and whether it was silent in a healthy run. */
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { describeParameters } from '../../model/scenario.ts';
@@ -19,12 +19,12 @@ export interface DrillOutcome {
   readonly resolveMs: number | null;
   /** Still firing at the end of the run. */
   readonly stays: boolean;
-  /** Why it does not end by itself, from the rule's annotation `stays`. */
+  /** Why the alert does not resolve by itself, from the rule's annotation `stays`. */
   readonly staysBecause?: string;
   readonly stretch?: number;
-  /** With `--page`: the receivers that were told, and the alerts or time intervals that held it back. */
+  /** With `--page`: the receivers that were notified, and the alerts or time intervals that suppressed the alert. */
   readonly paged?: { readonly notified: readonly string[]; readonly heldBackBy: readonly string[] };
-  /** What the healthy run said; null when there was none. */
+  /** The alert's result in the healthy run; null when there was no such run. */
   readonly healthy: Result | null;
   /** Epoch milliseconds at which the drill was begun. */
   readonly at: number;
@@ -43,7 +43,14 @@ export function drillOutcome(alert: string, scenario: string, run: RunRecord, he
     healthy: healthy === undefined ? null : healthResult(alert, healthy),
   };
   if (criterion === undefined)
-    return { ...common, result: 'inconclusive', reason: whyNot(run), detectMs: null, resolveMs: null, stays: false };
+    return {
+      ...common,
+      result: 'inconclusive',
+      reason: whyNoCriterion(run),
+      detectMs: null,
+      resolveMs: null,
+      stays: false,
+    };
   const times = timesOf(criterion, causeSpan(criterion.during, run));
   const { stays: because } = criterion.annotations;
   const verdict = judged(criterion, times.stays && because === undefined, common.healthy, alert, healthy);
@@ -56,13 +63,13 @@ export function drillOutcome(alert: string, scenario: string, run: RunRecord, he
   };
 }
 
-/** What makes the alert fire: the fault, or without one the load itself. */
+/** Describes the cause of the alert: the fault, or without a fault the load. */
 export function causeOf(during: string | undefined, { faults, load }: Pick<Scenario, 'faults' | 'load'>): string {
   const fault = faults.find(({ name }) => name === during);
   return fault === undefined ? `load ${load.script}` : describeFault(fault);
 }
 
-/** From the first injection to the last heal; without a fault, the load. */
+/** The time of the cause: from the first injection to the last heal, or without a fault the whole load. */
 function causeSpan(during: string | undefined, { faults, load }: RunRecord): Span {
   const injections = faults.filter(({ name }) => name === during);
   if (during === undefined && load !== null) return { from: load.from, to: load.to ?? Number.NEGATIVE_INFINITY };
@@ -124,10 +131,10 @@ function healthResult(alert: string, healthy: RunRecord): Result {
 function healthReason(alert: string, healthy: RunRecord | undefined): string {
   if (healthy === undefined) return 'not run';
   const { criteria = [], notJudged = [] } = healthy.verdict ?? {};
-  return [...criteria, ...notJudged].find((each) => each.alert === alert)?.reason ?? whyNot(healthy);
+  return [...criteria, ...notJudged].find((each) => each.alert === alert)?.reason ?? whyNoCriterion(healthy);
 }
 
-function whyNot({ error, interrupted, scenarioPath }: RunRecord): string {
+function whyNoCriterion({ error, interrupted, scenarioPath }: RunRecord): string {
   if (interrupted !== undefined) return `the run was interrupted by ${interrupted.signal}`;
   if (error !== undefined) return `the run failed: ${error.message.split('\n', 1)[0]}`;
   return `${scenarioPath} has no criterion for it`;

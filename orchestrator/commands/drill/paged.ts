@@ -1,4 +1,4 @@
-/** Did each alert of a drilled name reach anybody? */
+/** Checks that each drilled alert notified a receiver. */
 import { listText } from '../../../kit/list_text.ts';
 import type { PagingRecord, RoutedAlert } from '../../model/paging.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
@@ -11,7 +11,7 @@ type Finding = Pick<DrillOutcome, 'result' | 'reason'>;
 const NOT_SHOWN = new Set(['alertname', 'run_id', 'dashboard_base', 'runbook_base']);
 
 /**
- * The outcome with who was notified. It stays a pass only if each alert of its name, whatever its labels, reached a receiver with an
+ * Adds the notified receivers to an outcome. It stays a pass only if each alert of its name, whatever its labels, reached a receiver with an
  * integration, or was inhibited by an alert of which the same holds.
  */
 export function withPaging(
@@ -28,27 +28,27 @@ export function withPaging(
   };
   if (outcome.result !== 'pass') return { ...outcome, paged };
   if (paging.problem !== undefined) return { ...outcome, paged, result: 'inconclusive', reason: paging.problem };
-  const heard = heardOf(all);
+  const delivered = deliveredFingerprints(all);
   const fired = criteria.flatMap(({ alert, firing }) => (alert === outcome.alert ? firing : []));
   const findings = [
-    ...own.filter(({ fingerprint }) => !heard.has(fingerprint)).map((alert) => whyUnheard(alert, all)),
+    ...own.filter(({ fingerprint }) => !delivered.has(fingerprint)).map((alert) => whyNotDelivered(alert, all)),
     ...fired.filter(({ labels }) => !own.some((alert) => hasLabels(alert, labels))).map(({ labels }) => unsent(labels)),
     ...(own.length === 0 ? [unsent({})] : []),
   ];
-  const gravest = findings.find(({ result }) => result === 'fail') ?? findings[0];
-  return { ...outcome, paged, ...gravest };
+  const worst = findings.find(({ result }) => result === 'fail') ?? findings[0];
+  return { ...outcome, paged, ...worst };
 }
 
-/** Fingerprints of the alerts that notified somebody, and of those that one of these inhibited, directly or through others. */
-function heardOf(alerts: readonly RoutedAlert[]): Set<string> {
-  const heard = new Set(alerts.filter(({ notified }) => notified.length > 0).map(({ fingerprint }) => fingerprint));
+/** Fingerprints of the alerts that notified a receiver, and of the alerts that they inhibited, directly or transitively. */
+function deliveredFingerprints(alerts: readonly RoutedAlert[]): Set<string> {
+  const delivered = new Set(alerts.filter(({ notified }) => notified.length > 0).map(({ fingerprint }) => fingerprint));
   // The loop also visits what is added to the set.
-  for (const source of heard)
-    for (const { fingerprint, inhibitedBy } of alerts) if (inhibitedBy.includes(source)) heard.add(fingerprint);
-  return heard;
+  for (const source of delivered)
+    for (const { fingerprint, inhibitedBy } of alerts) if (inhibitedBy.includes(source)) delivered.add(fingerprint);
+  return delivered;
 }
 
-function whyUnheard(alert: RoutedAlert, all: readonly RoutedAlert[]): Finding {
+function whyNotDelivered(alert: RoutedAlert, all: readonly RoutedAlert[]): Finding {
   const start = `${firedText(alert.labels)}, but nobody was notified`;
   const sources = all.filter(({ fingerprint }) => alert.inhibitedBy.includes(fingerprint));
   const [source] = sources;

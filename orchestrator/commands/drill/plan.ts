@@ -1,4 +1,4 @@
-/** Which drill scenarios prove the chosen alerts: each is run once, however many alerts it drills. */
+/** Finds the drill scenarios of the chosen alerts. Each scenario runs once, however many alerts it drills. */
 
 import { posix } from 'node:path';
 import type { AlertingRule } from '../../home/rules/rule_set.ts';
@@ -9,7 +9,7 @@ import type { Scenario } from '../../model/scenario.ts';
 export interface Drill {
   /** As in the annotation: `kv/drills/no-majority`. */
   readonly scenario: string;
-  /** The chosen alerts that it must turn red. */
+  /** The chosen alerts that must fire in this scenario. */
   readonly alerts: readonly string[];
 }
 
@@ -33,7 +33,7 @@ export function planDrills(rules: ReadonlyMap<string, readonly AlertingRule[]>, 
   return [...byScenario].map(([scenario, alerts]) => ({ scenario, alerts }));
 }
 
-/** Throws USAGE for a name that is no alert, with the nearest one. */
+/** The rules of an alert. Throws USAGE for an unknown name, and suggests the nearest one. */
 export function rulesNamed(name: string, rules: ReadonlyMap<string, readonly AlertingRule[]>): readonly AlertingRule[] {
   const named = rules.get(name);
   if (named !== undefined) return named;
@@ -46,7 +46,7 @@ export function healthyBeside(drill: string): string {
   return `${posix.dirname(drill)}/healthy`;
 }
 
-/** What a run takes beside load and settling: nodes, Prometheus and k6 start, the judge and the report. Measured on two cores. */
+/** A run's time apart from load and settling: starting nodes, Prometheus and k6, judging and reporting. Measured on two cores. */
 const OVERHEAD_MS = 12_000;
 
 /** How long the run of a scenario takes, in milliseconds, roughly. */

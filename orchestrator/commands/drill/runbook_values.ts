@@ -20,12 +20,12 @@ import { DrillLedger } from './ledger.ts';
 const HEAD = '| Query | Before | While it fired |\n|---|---|---|';
 const VALUES_MAX = 3;
 
-/** The lines of its `promql` blocks. */
+/** The queries in a runbook's `promql` blocks, one for each line. */
 export function queriesOf(runbook: string): string[] {
   return [...runbook.matchAll(/```promql\n(.*?)```/gs)].flatMap(([, block]) => block!.trim().split(/\s*\n\s*/));
 }
 
-/** The queries in its table. */
+/** The queries in a runbook's table of values. */
 export function shownQueriesOf(runbook: string): string[] {
   return [...(runbook.split(HEAD)[1] ?? '').matchAll(/^\| `(.*)` \|/gm)].map(([, query]) =>
     query!.replaceAll('\\|', '|'),

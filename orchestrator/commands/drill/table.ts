@@ -1,4 +1,4 @@
-/** Drills for people: alert × fault × expected × time to detect × time to resolve. */
+/** The table of drills for the terminal: alert, fault, expectation, time to detect and time to resolve. */
 
 import { formatDuration } from '../../model/duration.ts';
 import type { Result } from '../../model/verdict.ts';

@@ -19,18 +19,18 @@ const LOCK = 'package-lock.json';
 
 export interface BuildOptions {
   readonly repository: Repository;
-  /** As they are in the worktree. */
+  /** The systems of the worktree. */
   readonly systems: Systems;
   /** A shell command, run in the root of the checkout. */
   readonly command?: string;
-  /** Paths from the root; absent with a stored base. */
+  /** The changed files, relative to the repository's root; absent with a stored base. */
   readonly changed?: readonly string[];
 }
 
 export interface Build {
   /** The systems that this version has. */
   readonly systems: Systems;
-  /** The files that it got from the worktree, because it has no manifest. */
+  /** The files that were copied from the worktree because this version has no manifest. */
   readonly borrowed: readonly string[];
 }
 
@@ -69,7 +69,7 @@ export async function build(side: Side, version: Version, options: BuildOptions,
   }
 }
 
-/** Undefined when the build has fetched it. @throws when the versions may differ in it */
+/** The warning about a missing submodule; undefined if the build fetched it. @throws if the submodule may differ between the versions */
 function missingText(
   { folder, reason }: MissingSubmodule,
   tree: string,
@@ -82,7 +82,7 @@ function missingText(
   return text;
 }
 
-/** The command that installs its packages, if one is needed. */
+/** The command that installs the checkout's packages, if one is needed. May link the worktree's `node_modules` instead. */
 function installation(tree: string, { repository, systems }: BuildOptions): string | undefined {
   if (!existsSync(join(tree, LOCK))) return undefined;
   // A user's node_modules may link to the worktree, so it is never shared.

@@ -1,24 +1,24 @@
-/** Finds the size of the loads from what a closed load did. */
+/** Sizes the gate's loads from the result of a closed load. */
 import type { GateLoad, ScenarioLoad } from '../../model/gate.ts';
 import { mean } from '../../model/statistics.ts';
 import { CLIENTS, clientsOf, pauses, secondsOf, throughputsOf } from './figures.ts';
 import type { LoadResult } from './load_result.ts';
 import type { ScenarioSamples } from './samples.ts';
 
-/** For which each side works in each measured load. */
+/** The time that each side works in each measured load. */
 export const SECONDS = 2;
 /** A turn holds several operations of each client. Its length is no divisor of a second, so that timers of nodes meet both sides. */
 export const TURN = { msMin: 230, msMax: 1900, operations: 6 };
 /** The fixed rate, as a share of the base's capacity. k6 makes a client for each operation of two seconds, so it has a limit. */
 const FIXED = { share: 0.25, perSecondMax: 150, pausingPerSecondMin: 5, pausingClientsMax: 200 };
-/** A scenario has think time when it waits for no node for more than this share of its time, and this long. k6's own work takes less. */
+/** A scenario has think time if it is idle for more than this share of its time, and for this long. k6's own overhead is smaller. */
 const IDLE = { share: 0.1, ms: 5 };
-/** The library does more of its own work, and its latencies are right with any think time. */
+/** Higher limits for Gameday's library: it has more overhead, and its latencies are right with any think time. */
 const IDLE_OF_LIBRARY = { share: 0.5, ms: 50 };
-/** Think time in iterations of this length is no matter of the machine's speed. */
+/** In iterations of at least this length, think time is real and not an effect of a slow machine. */
 const SURELY_PAUSING_SECONDS = 0.1;
 
-/** One operation for each client, of a script that is not known yet. */
+/** The first load of a script, about which nothing is known yet: one operation for each client. */
 export const FIRST_LOAD: GateLoad = { operations: CLIENTS, ratePerSecond: 0, turnMs: TURN.msMin };
 
 export function fittingLoad(result: LoadResult): GateLoad {
@@ -50,7 +50,7 @@ export function fittingLoad(result: LoadResult): GateLoad {
   };
 }
 
-/** Whether the figures of a stored load mean what those of the present script would. */
+/** Whether a stored load timed the same scenarios as the present script, and left out the same think time. */
 export function isComparable(stored: GateLoad, present: GateLoad): boolean {
   const namesOf = ({ scenarios }: GateLoad) => (scenarios === undefined ? ['default'] : Object.keys(scenarios).sort());
   const hasNewPause = (name: string) =>
@@ -67,7 +67,10 @@ function longestSeconds({ iterations }: ScenarioSamples): number {
   return iterations.reduce((longest, { wallMs }) => Math.max(longest, wallMs), 0) / 1000;
 }
 
-/** Clients that pause do not show the capacity. It is at least their throughput, and at least one operation after the other. */
+/**
+ * The fixed rate for a scenario with think time. Its capacity is unknown, but at least its throughput and at least that
+ * of one busy client.
+ */
 function pausingRate(scenario: ScenarioSamples, throughput: number, scenarios: number): number {
   const oneByOne = 1 / mean(secondsOf(scenario)) || 0;
   const rate = Math.max(FIXED.pausingPerSecondMin, FIXED.share * Math.max(throughput, oneByOne / scenarios));

@@ -5,12 +5,12 @@
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
-import { entriesOf, git, gitOrNothing, submodulesOf, withIndex } from './git.ts';
+import { entriesOf, git, submodulesOf, tryGit, withIndex } from './git.ts';
 import type { Version } from './repository.ts';
 
 const FETCH_MS_MAX = 600_000;
-/** Settings that describe the user's own folder, and not the checkout. */
-const WHOLE_AND_UNWATCHED = ['-c', 'core.sparseCheckout=false', '-c', 'core.fsmonitor=false'];
+/** Turns off settings that apply to the user's own folder, and not to the checkout. */
+const NO_SPARSE_NO_FSMONITOR = ['-c', 'core.sparseCheckout=false', '-c', 'core.fsmonitor=false'];
 
 /** A submodule that is neither on this machine nor could be fetched. Its folder is empty. */
 export interface MissingSubmodule {
@@ -20,7 +20,7 @@ export interface MissingSubmodule {
 
 interface Source {
   readonly gitDirectory: string;
-  /** Where the user has its files. A submodule may have none there. */
+  /** The user's working folder. That of a submodule may be empty or missing. */
   readonly folder: string;
 }
 
@@ -54,7 +54,7 @@ async function checkOutFrom(
   for (const [path, commit] of await submodulesOf(target, files.tree)) {
     const folder = join(target, path);
     // A repository that was added without `git submodule add` has no entry to register.
-    await gitOrNothing(target, ['submodule', 'init', '--', path]);
+    await tryGit(target, ['submodule', 'init', '--', path]);
     const local = await findSubmodule(source, { path, commit }, target);
     if (local === undefined) missing.push(...(await fetchSubmodule(target, path, signal)));
     else {
@@ -65,9 +65,9 @@ async function checkOutFrom(
   return missing;
 }
 
-/** Git's options for the source with another folder for its files: the folder of a removed submodule is gone. */
+/** Git options that use the source's repository with `target` as its work tree, since a removed submodule has no folder. */
 function at({ gitDirectory }: Source, target: string): string[] {
-  return [...WHOLE_AND_UNWATCHED, `--git-dir=${gitDirectory}`, `--work-tree=${target}`];
+  return [...NO_SPARSE_NO_FSMONITOR, `--git-dir=${gitDirectory}`, `--work-tree=${target}`];
 }
 
 async function makeRepository(source: Source, { commit, tree }: Files, target: string): Promise<void> {
@@ -95,30 +95,30 @@ async function makeRepository(source: Source, { commit, tree }: Files, target: s
   // Uncommitted changes are staged on top of the user's commit.
   const head = commit ?? (await ask('rev-parse', '--verify', 'HEAD').catch(() => undefined));
   if (head !== undefined) writeFileSync(join(own, 'HEAD'), `${head}\n`);
-  await git(target, [...WHOLE_AND_UNWATCHED, 'read-tree', tree]);
-  await git(target, [...WHOLE_AND_UNWATCHED, 'update-index', '-q', '--refresh']);
+  await git(target, [...NO_SPARSE_NO_FSMONITOR, 'read-tree', tree]);
+  await git(target, [...NO_SPARSE_NO_FSMONITOR, 'update-index', '-q', '--refresh']);
 }
 
-/** A repository of this machine that has the commit: in the submodule's folder, or where git keeps one that was moved or removed. */
+/** Finds a local repository that has the commit: in the submodule's folder, or in `.git/modules` if it was moved or removed. */
 async function findSubmodule(
   parent: Source,
   { path, commit }: { readonly path: string; readonly commit: string },
   target: string,
 ): Promise<Source | undefined> {
   const folder = join(parent.folder, path);
-  const inFolder = await gitOrNothing(target, ['rev-parse', '--resolve-git-dir', join(folder, '.git')]);
+  const inFolder = await tryGit(target, ['rev-parse', '--resolve-git-dir', join(folder, '.git')]);
   const common = resolve(target, await git(target, [...at(parent, target), 'rev-parse', '--git-common-dir']));
   const name = await nameOf(path, target);
   const kept = [parent.gitDirectory, common].map((directory) => join(directory, 'modules', name));
   for (const gitDirectory of inFolder === undefined ? kept : [inFolder, ...kept]) {
     const source = { gitDirectory, folder };
-    if ((await gitOrNothing(target, [...at(source, target), 'cat-file', '-e', commit])) !== undefined) return source;
+    if ((await tryGit(target, [...at(source, target), 'cat-file', '-e', commit])) !== undefined) return source;
   }
   return undefined;
 }
 
 async function nameOf(path: string, target: string): Promise<string> {
-  const paths = await gitOrNothing(target, ['config', '-z', '--file', '.gitmodules', '--get-regexp', '\\.path$']);
+  const paths = await tryGit(target, ['config', '-z', '--file', '.gitmodules', '--get-regexp', '\\.path$']);
   const entry = entriesOf(paths, '\0').find((each) => each.endsWith(`.path\n${path}`));
   return entry?.slice('submodule.'.length, entry.indexOf('.path\n')) ?? path;
 }
@@ -133,7 +133,7 @@ async function fetchSubmodule(target: string, path: string, signal: AbortSignal)
     signal.throwIfAborted();
     const folder = join(target, path);
     // A clone that lacks the commit stays on another one, whose files are not this version's.
-    await gitOrNothing(target, ['submodule', 'deinit', '--force', '--', path]);
+    await tryGit(target, ['submodule', 'deinit', '--force', '--', path]);
     return [
       {
         folder,

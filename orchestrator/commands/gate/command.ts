@@ -26,7 +26,7 @@ import { expectedMs } from '../drill/plan.ts';
 import { build } from './build.ts';
 import { compare, unmeasured, workloadOf } from './compare.ts';
 import { machineText } from './machine.ts';
-import { type GatePlan, planGate, type Wish } from './plan.ts';
+import { type GatePlan, type PlanFlags, planGate } from './plan.ts';
 import { addToHistory, readHistory } from './regression/history.ts';
 import { isUndisturbed } from './regression/outcome.ts';
 import { PAIRS_MAX, PAIRS_MIN } from './regression/sequence.ts';
@@ -38,7 +38,7 @@ import { sendSeries } from './send.ts';
 import { GATES } from './stored.ts';
 import type { Workplace } from './workplace.ts';
 
-export interface GateFlags extends SystemFlags, Wish {
+export interface GateFlags extends SystemFlags, PlanFlags {
   readonly remoteWrite?: string;
   readonly scenario?: string;
   readonly build?: string;
@@ -100,7 +100,7 @@ function say(context: Context, what: string, text: string): void {
   note(context, `${context.terminal.errColors.dim(what.padEnd(10))} ${text}`);
 }
 
-/** By system. */
+/** The file of the scenario to measure, by system. */
 async function scenarioFiles(
   { systems, catalogue, workingDirectory }: Context,
   flags: GateFlags,
@@ -193,7 +193,7 @@ async function measure(
   };
   signals.watch(directory.path);
   makeFolder(place.scratch);
-  // Also after a second Ctrl-C.
+  // An exit handler, so that the folders are also removed after a second Ctrl-C.
   process.once('exit', () => {
     for (const folder of [place.scratch, place.checkouts])
       rmSync(folder, { recursive: true, force: true, maxRetries: 3 });

@@ -60,14 +60,14 @@ export async function compare(comparison: Comparison, place: Workplace): Promise
 }
 
 interface Method extends Pick<SystemResult, 'load' | 'workload'>, Pick<SequenceOptions, 'measure'> {
-  /** The evidence that is missing after all that was measured so far. */
+  /** Lists the evidence that the measurements so far have not given. */
   readonly doubts: () => readonly string[];
 }
 
 async function methodOf(comparison: Comparison, place: Workplace): Promise<Method> {
   const { loaded, built, checkouts, stored } = comparison;
   if (stored?.run !== undefined) {
-    const doubts = await doubtsOfStart(comparison, place);
+    const doubts = await inspectHead(comparison, place);
     const measure = async () => [await repeatRun(stored.run, comparison, place)];
     return { workload: workloadOf(stored.run), measure, doubts: () => doubts };
   }
@@ -92,14 +92,14 @@ async function methodOf(comparison: Comparison, place: Workplace): Promise<Metho
   return { workload, load, measure: (sides) => rig.measure(sides, load), doubts: () => rig.doubts() };
 }
 
-/** Starts the head once to see what it runs: a repeated run starts its own nodes. */
-async function doubtsOfStart({ loaded, built, checkouts }: Comparison, place: Workplace): Promise<readonly string[]> {
+/** Starts the head once to check which program it runs. The repeated runs start their own nodes, which the gate cannot inspect. */
+async function inspectHead({ loaded, built, checkouts }: Comparison, place: Workplace): Promise<readonly string[]> {
   const rig = new Rig(loaded, built, checkouts, place);
   await rig.inspect('head');
   return rig.doubts();
 }
 
-/** A run has Prometheus and a history at work, so only another run is comparable. */
+/** Measures the head by repeating a stored run. Prometheus and the history cost time in a run, so only another run is comparable. */
 async function repeatRun(
   { scenario, seed }: RunRecord,
   { loaded, built: { head } }: Comparison,

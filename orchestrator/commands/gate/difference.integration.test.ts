@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { type Checkouts, sameness } from './difference.ts';
+import { type Checkouts, whySameProgram } from './difference.ts';
 import { programOf } from './program.ts';
 import { servingChain } from './serving.ts';
 
@@ -33,7 +33,7 @@ function doubtOf(line: string, changed = ['server.cjs'], more: Partial<Checkouts
   const start = { command: command!, arguments: words, environment: {} };
   const [base, head] = SIDES.map((side) => programOf(start, [], join(root, side), join(root, 'data')));
   const checkouts = { worktree: join(root, 'worktree'), folder: join(root, 'checkouts'), changed };
-  return sameness({ ...checkouts, borrowed: [], building: { from: 0, to: 0 }, ...more }, { base, head });
+  return whySameProgram({ ...checkouts, borrowed: [], building: { from: 0, to: 0 }, ...more }, { base, head });
 }
 
 test.each(['node server.cjs', 'node --require @/outside/lib/engine.cjs server.cjs', 'npm start', 'python3 -m lib'])(

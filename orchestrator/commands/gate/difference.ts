@@ -1,4 +1,4 @@
-/** Whether what differs between the two versions is what ran. */
+/** Checks that each side ran its own version, and not a program that both share. */
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import type { Side } from '../../model/gate.ts';
@@ -6,7 +6,7 @@ import type { Program } from './program.ts';
 
 const ADVICE = 'build inside the checkout, and name its files by relative paths';
 /** Places that other programs write to. */
-const OF_THE_MACHINE = /^\/(?:dev|proc|sys|run|var\/log)(?:\/|$)|^(?:\/private)?(?:\/var)?\/tmp$/;
+const SYSTEM_PATHS = /^\/(?:dev|proc|sys|run|var\/log)(?:\/|$)|^(?:\/private)?(?:\/var)?\/tmp$/;
 
 /** The two versions on disk. All paths are real. */
 export interface Checkouts {
@@ -14,7 +14,7 @@ export interface Checkouts {
   readonly worktree: string;
   /** Holds a folder for each side. */
   readonly folder: string;
-  /** Paths from the root; absent with a stored base. */
+  /** The changed files, relative to the repository's root; absent with a stored base. */
   readonly changed?: readonly string[];
   /** The manifest's path from the root. */
   readonly manifest?: string;
@@ -24,8 +24,8 @@ export interface Checkouts {
   readonly building: { readonly from: number; readonly to: number };
 }
 
-/** @param programs of the first node of each side that was started. @returns why both sides may have run the same, with the next step */
-export function sameness(checkouts: Checkouts, programs: Partial<Record<Side, Program>>): string | undefined {
+/** @param programs the program of each started side's first node. @returns why both sides may have run the same code, with advice */
+export function whySameProgram(checkouts: Checkouts, programs: Partial<Record<Side, Program>>): string | undefined {
   const { base, head } = programs;
   if (head === undefined) return undefined;
   const tree = join(checkouts.folder, 'head');
@@ -49,7 +49,7 @@ function contains(folder: string, path: string): boolean {
   return path === folder || path.startsWith(folder + sep);
 }
 
-/** Whether the path is a changed file of the worktree, or is in a changed submodule, or is a folder with one of those. */
+/** Whether the path is a changed file of the worktree, is in a changed submodule, or is a folder that contains either. */
 function holdsChange({ worktree, changed = [] }: Checkouts, path: string): boolean {
   if (!contains(worktree, path)) return false;
   return changed.some((each) => contains(path, join(worktree, each)) || contains(join(worktree, each), path));
@@ -61,7 +61,7 @@ function differsInSettings({ folder, changed = [], manifest }: Checkouts, { name
   return changed.some((path) => given.has(path)) && changed.every((path) => given.has(path) || path.endsWith('.md'));
 }
 
-/** Where the links of a checkout lead. In `node_modules` only the packages themselves are looked at. */
+/** The targets of a checkout's symbolic links. The search does not descend into the packages of `node_modules`. */
 function linksOf(folder: string, isAmongPackages = false): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
@@ -73,7 +73,7 @@ function linksOf(folder: string, isAmongPackages = false): string[] {
 
 /** Whether the file, or a file directly in the folder, was written while the builds ran. */
 function wasBuilt({ building, folder, worktree }: Checkouts, path: string): boolean {
-  if (contains(path, folder) || contains(path, worktree) || OF_THE_MACHINE.test(path)) return false;
+  if (contains(path, folder) || contains(path, worktree) || SYSTEM_PATHS.test(path)) return false;
   try {
     const files = statSync(path).isDirectory() ? readdirSync(path).map((name) => join(path, name)) : [path];
     return files.some((file) => {
@@ -81,7 +81,7 @@ function wasBuilt({ building, folder, worktree }: Checkouts, path: string): bool
       return stat?.isFile() === true && stat.ctimeMs >= building.from && stat.ctimeMs <= building.to;
     });
   } catch {
-    // What this user cannot read, no build of theirs wrote.
+    // A path that this user cannot read was not written by the build.
     return false;
   }
 }

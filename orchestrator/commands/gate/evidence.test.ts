@@ -2,7 +2,7 @@
 import { expect, test } from '@jest/globals';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { fittingLoad, isComparable } from './calibration.ts';
-import { Evidence, fewerAnswers, unusable, wrongAnswers } from './evidence.ts';
+import { Evidence, fewerAnswers, whyUnusable, wrongAnswers } from './evidence.ts';
 import { latenciesOf, throughputOf } from './figures.ts';
 import type { LoadResult } from './load_result.ts';
 import { Samples } from './samples.ts';
@@ -86,9 +86,9 @@ test.each<[string, Event[], string]>([
 });
 
 test('a script that never asks the nodes cannot be measured, unless it times its own protocol', () => {
-  expect(unusable(only(get(5, 5, '127.0.0.1:3000')))).toMatch('they went to 127.0.0.1:3000');
-  expect(unusable(only([]))).toMatch('no request by HTTP, gRPC or WebSocket');
-  expect(unusable(only([[9, 'operation_duration', 5]]))).toBeUndefined();
+  expect(whyUnusable(only(get(5, 5, '127.0.0.1:3000')))).toMatch('they went to 127.0.0.1:3000');
+  expect(whyUnusable(only([]))).toMatch('no request by HTTP, gRPC or WebSocket');
+  expect(whyUnusable(only([[9, 'operation_duration', 5]]))).toBeUndefined();
 });
 
 test.each<[Event[], string]>([

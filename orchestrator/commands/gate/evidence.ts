@@ -1,4 +1,4 @@
-/** Whether the loads of a gate show that the whole script ran against the nodes, and found its answers right. */
+/** Checks that the whole script ran against the nodes, and that it found their answers right. */
 import type { Side } from '../../model/gate.ts';
 import type { LoadResult } from './load_result.ts';
 import { percent } from './regression/outcome.ts';
@@ -6,12 +6,12 @@ import type { ScenarioSamples, Tally } from './samples.ts';
 
 const FAILED_SHARE_MAX = 0.01;
 const UNCLEAR_SHARE_MAX = 0.05;
-/** A count of the head is too low when it is below this share of the base's, by more than so many standard deviations. */
+/** A count of the head is too low if it is below this share of the base's count, and lower by this many standard deviations. */
 const FEWER = { share: 0.9, deviations: 4 };
-const TIME_IT = 'add the time of each operation to a Trend `operation_duration`';
+const TIMING_ADVICE = 'add the time of each operation to a Trend `operation_duration`';
 
-/** Why not even a warm-up may end so. */
-export function unusable({ summary, samples }: LoadResult): string | undefined {
+/** Why a load is unusable even as a warm-up; undefined if it is usable. */
+export function whyUnusable({ summary, samples }: LoadResult): string | undefined {
   if (summary.iterations === 0) return 'no operation was answered';
   if (samples === undefined) return undefined;
   const [failed] = samples.failedOutside;
@@ -21,7 +21,7 @@ export function unusable({ summary, samples }: LoadResult): string | undefined {
   if (scenarios.some(({ others }) => others.all > 0))
     return `no request reached the nodes; they went to ${addressesOf(scenarios)}: take the addresses from \`targets\` in GAMEDAY_LOAD`;
   if (scenarios.some(isTimed) || scenarios.some(({ exceptions }) => exceptions > 0)) return undefined;
-  return `the script sent the nodes no request by HTTP, gRPC or WebSocket; for another protocol, ${TIME_IT}`;
+  return `the script sent the nodes no request by HTTP, gRPC or WebSocket; for another protocol, ${TIMING_ADVICE}`;
 }
 
 /** Why the answers of a measured load were wrong. Errors may be quick, so they must not count as work. */
@@ -32,7 +32,10 @@ export function wrongAnswers(result: LoadResult): string | undefined {
   return crossed && `the script's threshold "${crossed.text}" was crossed`;
 }
 
-/** Shares, with what they are of. Each scenario and each check stands alone, so that many good answers do not hide a broken part. */
+/**
+ * The shares that failed, each with a description. Scenarios and checks count separately, so that many good answers do
+ * not hide a broken part.
+ */
 function failures({ summary, samples, errors }: LoadResult): [number, string?][] {
   const shareOf = ({ all, failed }: Tally) => failed / Math.max(1, all);
   const found: [number, string?][] = [];
@@ -50,7 +53,7 @@ function failures({ summary, samples, errors }: LoadResult): [number, string?][]
   return found;
 }
 
-/** Compares two loads with the same number of operations. @returns what the head gave too seldom */
+/** Compares two loads with the same number of operations. @returns a message if the head gave clearly fewer answers */
 export function fewerAnswers(base: LoadResult, head: LoadResult): string | undefined {
   if (base.isCutShort || head.isCutShort) return undefined;
   for (const { kind, text, isCrossed, count } of head.summary.thresholds) {
@@ -66,7 +69,10 @@ export function fewerAnswers(base: LoadResult, head: LoadResult): string | undef
   return base.samples && head.samples && skippedCheck(base.samples.checks, head.samples.checks);
 }
 
-/** A script may leave an iteration early after a bad answer. Names that hold values differ between the sides, and say nothing. */
+/**
+ * Finds a check that only the base reached: a script may leave an iteration after a bad answer. Skipped if the head has
+ * checks with other names, as when names contain values.
+ */
 function skippedCheck(base: ReadonlyMap<string, Tally>, head: ReadonlyMap<string, Tally>): string | undefined {
   if ([...head.keys()].some((name) => !base.has(name))) return undefined;
   const [name, tally] = [...base].find(([each, { all }]) => !head.has(each) && isFewer(0, all)) ?? [];
@@ -78,7 +84,7 @@ function isFewer(count: number, before: number): boolean {
   return count < FEWER.share * before && before - count > FEWER.deviations * Math.sqrt(before + count);
 }
 
-/** Gathers, over all loads of a gate, what keeps it from passing although nothing failed, and what it leaves out. */
+/** Collects, over all loads of a gate, the doubts that make a pass inconclusive, and warns about what is not measured. */
 export class Evidence {
   readonly #doubts = new Set<string>();
   readonly #warnings = new Set<string>();
@@ -86,7 +92,7 @@ export class Evidence {
   readonly #amounts = new Map<string, number>();
   readonly #warn: (text: string) => void;
 
-  /** @param warn is told each thing once */
+  /** @param warn is called once for each distinct warning */
   constructor(warn: (text: string) => void) {
     this.#warn = warn;
   }
@@ -125,10 +131,11 @@ export class Evidence {
         `${subject} mostly sends ${elsewhere}, not to the nodes: take the addresses from \`targets\` in GAMEDAY_LOAD`,
       );
     else if (others.all > 0) this.#warnOnce(`${subject} also sends ${elsewhere}, which are not timed`);
-    else if (!isTimed(scenario)) this.doubt(`${subject} sends the nodes nothing that the gate can time: ${TIME_IT}`);
+    else if (!isTimed(scenario))
+      this.doubt(`${subject} sends the nodes nothing that the gate can time: ${TIMING_ADVICE}`);
     if (iterations.filter(({ isUnclear }) => isUnclear).length > UNCLEAR_SHARE_MAX * iterations.length)
       this.doubt(
-        `${subject} does not get one answer to each WebSocket message, or sleeps while one is due: ${TIME_IT}`,
+        `${subject} does not get one answer to each WebSocket message, or sleeps while one is due: ${TIMING_ADVICE}`,
       );
     else if (answers.calls > 0 && answers.good === 0)
       this.doubt(`${subject} got no good answer by gRPC or WebSocket: check what it asks for`);

@@ -1,4 +1,4 @@
-/** From what a load did to the figures of a trial. */
+/** Computes the figures of a trial from the result of a load. */
 import type { GateLoad, Trial } from '../../model/gate.ts';
 import { mean } from '../../model/statistics.ts';
 import type { LoadResult } from './load_result.ts';
@@ -23,7 +23,7 @@ export function throughputsOf({ summary, samples }: LoadResult, turnMs = 0): Map
   return new Map(entries);
 }
 
-/** Of the scenarios without think time: with it, the throughput would be that of the script. */
+/** The throughput of the scenarios without think time. With think time it would measure the script, not the nodes. */
 export function throughputOf(result: LoadResult, load: GateLoad): number | undefined {
   const rates = [...throughputsOf(result, load.turnMs)].filter(([name]) => !pauses(load, name));
   return rates.length === 0 ? undefined : rates.length * geometricMean(rates.map(([, rate]) => rate));
@@ -48,7 +48,7 @@ export function pauses({ scenarios }: GateLoad, name: string): boolean {
   return scenarios?.[name]?.pausingSeconds !== undefined;
 }
 
-/** The latencies of the iterations that asked the nodes something, sorted. */
+/** The latencies of the iterations that sent requests to the nodes, in seconds, sorted. */
 export function secondsOf({ iterations }: ScenarioSamples): number[] {
   return iterations
     .map(({ latencyMs }) => latencyMs / 1000)
@@ -56,7 +56,7 @@ export function secondsOf({ iterations }: ScenarioSamples): number[] {
     .sort((a, b) => a - b);
 }
 
-/** Each scenario weighs the same in it, however slow or frequent it is. NaN of nothing. */
+/** Gives each scenario the same weight, however slow or frequent it is. NaN for no values. */
 function geometricMean(values: readonly number[]): number {
   return Math.exp(mean(values.map(Math.log)));
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { GamedayError } from '../../model/error.ts';
 
-/** Takes away what git tells its hooks, which would lead to the wrong folder. */
+/** Unsets the variables that git sets for its hooks: they would point a checkout's git to the wrong repository. */
 export const WITHOUT_HOOK = Object.fromEntries(
   ['DIR', 'WORK_TREE', 'COMMON_DIR', 'PREFIX', 'INDEX_FILE'].map((name) => [`GIT_${name}`, undefined]),
 );
@@ -18,7 +18,7 @@ export interface GitOptions {
   readonly signal?: AbortSignal;
 }
 
-/** @returns its output. @throws GamedayError with git's message */
+/** @returns git's standard output. @throws GamedayError with git's message */
 export async function git(cwd: string, words: readonly string[], { index, signal }: GitOptions = {}): Promise<string> {
   const env = { ...process.env, ...WITHOUT_HOOK, GIT_INDEX_FILE: index, GIT_TERMINAL_PROMPT: '0' };
   try {
@@ -29,8 +29,8 @@ export async function git(cwd: string, words: readonly string[], { index, signal
   }
 }
 
-/** Asks a question to which git may have no answer. */
-export function gitOrNothing(cwd: string, words: readonly string[]): Promise<string | undefined> {
+/** Runs git, and returns undefined if it fails. */
+export function tryGit(cwd: string, words: readonly string[]): Promise<string | undefined> {
   return git(cwd, words).catch(() => undefined);
 }
 

@@ -18,63 +18,66 @@ export interface Session {
 
 export interface Iteration {
   readonly begunMs: number;
-  /** Whether it waited for its turn. */
+  /** Whether the iteration waited for its side's turn. */
   readonly hasWaited: boolean;
   /** Requests to the nodes, and the opening of connections. */
   readonly requests: Span[];
   readonly sessions: Session[];
-  /** Samples of `operation_duration`: the script says itself how long it waited. */
+  /** Samples of `operation_duration`, with which the script times its operations itself. */
   readonly operations: Span[];
   /** How long handlers of `k6/ws` ran while an answer was due. */
-  deafMs: number;
+  handlerBlockedMs: number;
 }
 
 export interface IterationTime {
   readonly hasWaited: boolean;
   readonly wallMs: number;
-  /** The sum of its waits for the nodes; 0 when it asked them nothing. */
+  /** The sum of the iteration's waits for the nodes; 0 if it sent them nothing. */
   readonly latencyMs: number;
-  /** The time in which it waited for no node. */
+  /** The time in which the iteration waited for no node. */
   readonly idleMs: number;
-  /** Its WebSocket messages do not show how long the answers took. */
+  /** Whether the latency cannot be derived from the iteration's WebSocket messages. */
   readonly isUnclear: boolean;
 }
 
-/** A handler that runs for longer is taken to pause. */
-const DEAF_MS_MAX = 10;
+/** A WebSocket handler that runs for longer is assumed to sleep. */
+const HANDLER_BLOCKED_MS_MAX = 10;
 
 export function timeOf(iteration: Iteration, endedMs: number): IterationTime {
-  const { begunMs, hasWaited, requests, sessions, operations, deafMs } = iteration;
+  const { begunMs, hasWaited, requests, sessions, operations, handlerBlockedMs } = iteration;
   const waits = [...requests, ...sessions.flatMap(exchangesOf)];
   const latencyMs = (operations.length > 0 ? operations : waits).reduce((sum, { from, to }) => sum + to - from, 0);
-  const wasDeaf = deafMs > Math.max(DEAF_MS_MAX, latencyMs / 4);
+  const wasBlocked = handlerBlockedMs > Math.max(HANDLER_BLOCKED_MS_MAX, latencyMs / 4);
   const wallMs = endedMs - begunMs;
   return {
     hasWaited,
     wallMs,
     latencyMs,
     idleMs: Math.max(0, wallMs - coveredMs([...waits, ...operations])),
-    isUnclear: operations.length === 0 && (wasDeaf || !sessions.every(isDialogue)),
+    isUnclear: operations.length === 0 && (wasBlocked || !sessions.every(hasOneAnswerPerMessage)),
   };
 }
 
-/** What is sent after the last answer, such as the frame that closes the connection, is no question. */
-function questionsOf({ sent, received }: Session): number[] {
+/** The times of the sent messages, without those after the last answer, such as the closing frame. */
+function requestTimesOf({ sent, received }: Session): number[] {
   return sent.filter((at) => at <= (received.at(-1) ?? 0));
 }
 
-/** Pairs from the end: a greeting comes before the answers, and the last message of a stream completes its answer. */
+/**
+ * Pairs requests with answers from the end, since a greeting may come before the answers and a stream's last message
+ * completes its answer.
+ */
 function exchangesOf(session: Session): Span[] {
-  const questions = questionsOf(session);
+  const questions = requestTimesOf(session);
   const count = Math.min(questions.length, session.received.length);
   const answers = session.received.slice(session.received.length - count);
   return answers.map((to, index) => ({ from: Math.min(to, questions.at(index - count)!), to }));
 }
 
 /** Whether each message got one answer, apart from a greeting. */
-function isDialogue(session: Session): boolean {
+function hasOneAnswerPerMessage(session: Session): boolean {
   if (!session.isWebSocket) return true;
-  const questions = questionsOf(session).length;
+  const questions = requestTimesOf(session).length;
   if (questions === 0 && session.sent.length > 0) return false;
   return [0, 1].includes(session.received.length - questions);
 }

@@ -25,13 +25,13 @@ import type { Workplace } from './workplace.ts';
 const MARKED_AS_FAILED = 110;
 /** `loadtests/gate.ts` writes this to the console, followed by what setup() returned. */
 const SETUP = 'gate_setup ';
-/** Beyond the load itself, for a k6 that hangs. It limits setup() and teardown() on its own. */
-const PATIENCE_MS = 600_000;
+/** Time beyond the load's own limit, after which a hanging k6 is stopped. k6 limits setup() and teardown() itself. */
+const HANG_TIMEOUT_MS = 600_000;
 
-export interface LoadOrder {
+export interface LoadRequest {
   readonly side: Side;
   readonly cluster: ProcessCluster;
-  /** Counts the loads of a cluster. */
+  /** The number of this load on its cluster, from 0. */
   readonly segment: number;
   /** `Order` in `loadtests/gate.ts` explains these three. */
   readonly turns?: { readonly lengthMs: number; readonly place: number };
@@ -45,7 +45,7 @@ export class Loader {
   readonly #loaded: LoadedScenario;
   readonly #place: Workplace;
   readonly #prepared = new Map<string, Readonly<Record<string, string>> | undefined>();
-  /** What setup() returned. It runs once for each cluster, as it would in a run. */
+  /** The value that setup() returned, by cluster. It runs once for each cluster, as it would in a run. */
   readonly #setups = new WeakMap<ProcessCluster, unknown>();
 
   constructor(loaded: LoadedScenario, place: Workplace) {
@@ -67,7 +67,7 @@ export class Loader {
     return this.#prepared.get(directory);
   }
 
-  async run(shape: Shape, order: LoadOrder): Promise<LoadResult> {
+  async run(shape: Shape, order: LoadRequest): Promise<LoadResult> {
     const { cluster, isSampled } = order;
     const files = this.#filesOf(order.side);
     for (const file of Object.values(files)) rmSync(file, { force: true });
@@ -93,7 +93,7 @@ export class Loader {
     };
   }
 
-  async #runK6(shape: Shape, order: LoadOrder, files: Files): Promise<ExitStatus> {
+  async #runK6(shape: Shape, order: LoadRequest, files: Files): Promise<ExitStatus> {
     const { cluster, segment, isSampled } = order;
     const { registry, tools, signal } = this.#place;
     const targets = cluster.nodes.map(({ url }) => url);
@@ -117,7 +117,7 @@ export class Loader {
       apiPort: api.ports[0]!,
       spawn: (child) => Child.start({ ...child, arguments: [...child.arguments, ...flags] }, registry),
     });
-    const late = AbortSignal.timeout(1000 * shape.secondsMax + PATIENCE_MS);
+    const late = AbortSignal.timeout(1000 * shape.secondsMax + HANG_TIMEOUT_MS);
     const listeners = [signal, late].map((each) => addAbortListener(each, () => k6.stop(3000)));
     const status = await k6.exited;
     for (const listener of listeners) listener[Symbol.dispose]();
@@ -140,7 +140,7 @@ export class Loader {
   }
 
   /** The script that k6 runs. */
-  #wrapper(shape: Shape, { cluster, turns, isSampled, isLast }: LoadOrder): string {
+  #wrapper(shape: Shape, { cluster, turns, isSampled, isLast }: LoadRequest): string {
     const deadlineSeconds = this.#loaded.scenario.load.deadlineMs / 1000;
     const executors = Object.entries(shape.sizes).map(([name, size]) => [
       name,

@@ -1,4 +1,4 @@
-/** What the gate reads of the machine. */
+/** Measures the machine: its speed, the load of other programs, and the CPU time of the nodes. */
 import { execFileSync } from 'node:child_process';
 import { pbkdf2Sync } from 'node:crypto';
 import { readdirSync } from 'node:fs';
@@ -9,14 +9,14 @@ import { processStat } from '../../programs/process/process_stat.ts';
 import { watchBusyShare } from '../../run/machine/processors.ts';
 
 const IDLE_MS = 250;
-/** Of /proc/PID/stat, on every Linux. */
+/** The unit of the times in /proc/PID/stat, on every Linux. */
 const TICKS_PER_SECOND = 100;
 
 export function machineText(platform = `${process.platform}-${process.arch}`, count = cpus().length): string {
   return `${platform}, ${count} CPUs`;
 }
 
-/** To be called while no node runs, so that no version can change it. */
+/** Measures other programs' load and the time of a fixed computation. Call it while no node runs, so that neither version affects it. */
 export async function controlFigures(): Promise<Trial> {
   const busy = watchBusyShare();
   await delay(IDLE_MS);
@@ -47,7 +47,7 @@ function fromProc(): Used[] {
     .map(({ group, ticks, childTicks }) => [group, (ticks + childTicks) / TICKS_PER_SECOND]);
 }
 
-/** macOS writes `412 1:02.35`. */
+/** Parses the output of `ps`, which on macOS has lines such as `412 1:02.35`. */
 export function fromPs(text: string): Used[] {
   return [...text.matchAll(/(\d+) +([\d:.]+)/g)].map(([, group, time]) => [
     Number(group),

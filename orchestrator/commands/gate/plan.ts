@@ -1,16 +1,16 @@
-/** What a gate compares: the two sides, and the systems that their difference reaches. */
+/** Plans a gate: finds the two versions, and the systems that their difference can affect. */
 
 import type { Systems } from '../../home/manifest/systems.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { SystemResult } from '../../model/gate.ts';
 import type { RunDirectories } from '../../run/directory.ts';
 import { unmeasured } from './compare.ts';
-import { reachesOwn } from './regression/reach.ts';
+import { affectsBundledSystem } from './regression/reach.ts';
 import { Repository, type Version } from './repository.ts';
 import { findStored, type Stored } from './stored.ts';
 import { EXPECTED, findWaiver } from './waiver.ts';
 
-export interface Wish {
+export interface PlanFlags {
   readonly base: string;
   readonly head: string;
   readonly all: boolean;
@@ -26,15 +26,15 @@ export interface GatePlan {
   readonly expected?: string;
   /** Why a commit that seems to announce a regression does not count. */
   readonly waiverWarning?: string;
-  /** Paths from the root; absent with a stored base. */
+  /** The changed files, relative to the repository's root; absent with a stored base. */
   readonly changed?: readonly string[];
-  /** Set when the base has commits that the head lacks. */
+  /** The last common commit; set only when the base has commits that the head lacks. */
   readonly branchPoint?: string;
   readonly reached: readonly string[];
   readonly skipped: readonly SystemResult[];
 }
 
-interface Surroundings {
+interface PlanContext {
   readonly systems: Systems;
   readonly directories: RunDirectories;
   readonly workingDirectory: string;
@@ -42,20 +42,20 @@ interface Surroundings {
 
 export async function planGate(
   names: readonly string[],
-  wish: Wish,
-  { systems, directories, workingDirectory }: Surroundings,
+  flags: PlanFlags,
+  { systems, directories, workingDirectory }: PlanContext,
 ): Promise<GatePlan> {
   const repository = await Repository.of(systems.home);
-  const base = (await repository.version(wish.base)) ?? findStored(wish.base, directories, workingDirectory);
+  const base = (await repository.version(flags.base)) ?? findStored(flags.base, directories, workingDirectory);
   if (base === undefined)
     throw new GamedayError(
       'USAGE',
-      `--base ${wish.base} is neither a commit nor a stored run; in a shallow clone, fetch it first`,
+      `--base ${flags.base} is neither a commit nor a stored run; in a shallow clone, fetch it first`,
     );
   const worktree = await repository.worktree();
-  const head = wish.head === 'worktree' ? worktree : await repository.version(wish.head);
-  if (head === undefined) throw new GamedayError('USAGE', `--head ${wish.head} is neither a commit nor "worktree"`);
-  const flag = wish.perfRegressionExpected ? `--${EXPECTED}` : undefined;
+  const head = flags.head === 'worktree' ? worktree : await repository.version(flags.head);
+  if (head === undefined) throw new GamedayError('USAGE', `--head ${flags.head} is neither a commit nor "worktree"`);
+  const flag = flags.perfRegressionExpected ? `--${EXPECTED}` : undefined;
   const choose = (reached: readonly string[], reason: string) => ({
     repository,
     base,
@@ -73,8 +73,9 @@ export async function planGate(
   const changed = await repository.changed(base, head);
   const common = await repository.commonCommit(base.commit!, head.commit);
   const isReached = (name: string) =>
-    wish.all || (systems.manifestFile === undefined ? reachesOwn(name, changed) : changed.length > 0);
-  const waiver = flag === undefined ? await findWaiver(repository, base.commit!, head.commit ?? 'HEAD', wish.base) : {};
+    flags.all || (systems.manifestFile === undefined ? affectsBundledSystem(name, changed) : changed.length > 0);
+  const waiver =
+    flag === undefined ? await findWaiver(repository, base.commit!, head.commit ?? 'HEAD', flags.base) : {};
   return {
     ...choose(names.filter(isReached), 'no changed file reaches it; --all measures it anyway'),
     branchPoint: common === base.commit ? undefined : common?.slice(0, 7),

@@ -1,4 +1,4 @@
-/** Which file is a node's program, and which other files it is pointed to. All paths that are returned are real: links are resolved. */
+/** Finds the file that is a node's program, and the other files that it refers to. All returned paths have their links resolved. */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, resolve } from 'node:path';
 import type { NodeCommand } from '../../../kit/system.ts';
@@ -7,10 +7,42 @@ import type { Invocation } from './serving.ts';
 /** Executables that run what their arguments name. */
 const RUNNERS = new RegExp(
   `^(?:${[
-    ...['node(?:js)?', 'deno', 'bun', 'tsx', 'ts-node', 'npm', 'npx', 'pnpm', 'yarn'],
-    ...['python', 'pypy', 'uv', 'poetry', 'gunicorn', 'uvicorn', 'ruby', 'bundle', 'perl', 'php', 'lua(?:jit)?'],
-    ...['java', 'dotnet', 'mono', 'beam\\.smp', 'go', 'cargo', 'make', 'julia', 'R', 'dart'],
-    ...['(?:ba|da|z|k)?sh', 'busybox', 'env', 'nice', 'taskset', 'stdbuf'],
+    'node(?:js)?',
+    'deno',
+    'bun',
+    'tsx',
+    'ts-node',
+    'npm',
+    'npx',
+    'pnpm',
+    'yarn',
+    'python',
+    'pypy',
+    'uv',
+    'poetry',
+    'gunicorn',
+    'uvicorn',
+    'ruby',
+    'bundle',
+    'perl',
+    'php',
+    'lua(?:jit)?',
+    'java',
+    'dotnet',
+    'mono',
+    'beam\\.smp',
+    'go',
+    'cargo',
+    'make',
+    'julia',
+    'R',
+    'dart',
+    '(?:ba|da|z|k)?sh',
+    'busybox',
+    'env',
+    'nice',
+    'taskset',
+    'stdbuf',
   ].join('|')})[\\d.]*$`,
 );
 /** Options of runners whose value is loaded beside the program. */
@@ -25,7 +57,7 @@ const SCRIPT_BYTES_MAX = 2 ** 20;
 export interface Program {
   /** The executable, or the script that it runs. */
   readonly path: string;
-  /** Files and folders in its command lines and in the environment of `start`, and absolute paths in its scripts. */
+  /** Files and folders in the program's command lines and in the environment of `start`, and absolute paths in its scripts. */
   readonly named: readonly string[];
 }
 
@@ -82,7 +114,7 @@ function modulesOf(word: string, folder: string): string[] {
   return existing(files);
 }
 
-/** The word itself, or its parts: `--config=a.json`, `a.jar:b.jar`, or a line for a shell. */
+/** The existing paths in an argument: the whole word, or parts as in `--config=a.json`, `a.jar:b.jar` or a shell command. */
 function pathsIn(word: string, folder: string): string[] {
   const parts = [word, word.replace(/^[\w.-]+=/, ''), ...word.split(/[\s=:;,'"]+/)];
   return existing(parts.filter((part) => /[^/]/.test(part)).map((part) => resolve(folder, part.replace(/\/\*$/, ''))));

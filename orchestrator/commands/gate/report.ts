@@ -6,14 +6,14 @@ import { formatValue } from '../../report/format.ts';
 import { driftOf, type HistoryEntry } from './regression/history.ts';
 import { FIGURE_NAMES, isJudged, percent } from './regression/outcome.ts';
 
-/** Points of the chart in `report.md`. */
-const DRAWN_MAX = 60;
+/** The most points in the chart of `report.md`. */
+const CHART_POINTS_MAX = 60;
 
 const signed = (ratio: number) => `${ratio >= 0 ? '+' : ''}${percent(ratio)}`;
 const valueText = (figure: Figure, value: number) =>
   figure === 'throughput' ? `${Math.round(value)}/s` : formatValue(value, 's');
 
-/** Of the last pair. */
+/** The progress line for the latest pair. */
 export function pairText(trials: Trials): string {
   const sides = trials.isPaired ? [trials.base, trials.head] : [trials.head];
   const figures = figuresIn(trials)
@@ -22,11 +22,14 @@ export function pairText(trials: Trials): string {
   return `${trials.isPaired ? 'pair' : 'trial'} ${trials.head.length}: ${figures.join(', ')}`;
 }
 
-/** With a heading; none when nothing was measured. */
+/** The rows of a system's table, with a header row; empty when nothing was measured. */
 export function rowsOf({ system, figures }: SystemResult): string[][] {
   const rows = figures.map(({ figure, base, head, change, lower, upper }) => [
     `${FIGURE_NAMES[figure]}${isJudged(figure) ? '' : ' (not judged)'}`,
-    ...[valueText(figure, base), valueText(figure, head), signed(change), `${signed(lower)} to ${signed(upper)}`],
+    valueText(figure, base),
+    valueText(figure, head),
+    signed(change),
+    `${signed(lower)} to ${signed(upper)}`,
   ]);
   return rows.length === 0 ? [] : [[system, 'base', 'head', 'worse by', '95% bounds'], ...rows];
 }
@@ -57,9 +60,11 @@ export function renderMarkdown(record: GateRecord, history: readonly HistoryEntr
   return `${[`### Performance of ${asWritten(record.sides.head.name)} against ${asWritten(record.sides.base.name)}`, ...parts].join('\n\n')}\n`;
 }
 
-/** In Mermaid, which GitHub and GitLab draw. */
+/** A chart of the drift on the main branch, in Mermaid, which GitHub and GitLab draw. */
 function driftChart(system: string, history: readonly HistoryEntry[]): string[] {
-  const points = [0, ...driftOf(history, system, 'cpu').map(({ drift }) => (100 * drift).toFixed(1))].slice(-DRAWN_MAX);
+  const points = [0, ...driftOf(history, system, 'cpu').map(({ drift }) => (100 * drift).toFixed(1))].slice(
+    -CHART_POINTS_MAX,
+  );
   if (points.length < 3) return [];
   const lines = [
     'xychart-beta',

@@ -3,10 +3,10 @@
 import { cpSync, existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { GamedayError } from '../../model/error.ts';
-import { entriesOf, git, gitOrNothing, submodulesOf, withIndex } from './git.ts';
+import { entriesOf, git, submodulesOf, tryGit, withIndex } from './git.ts';
 
 export interface Version {
-  /** For people. */
+  /** The name in messages and reports. */
   readonly name: string;
   /** Absent with uncommitted changes. */
   readonly commit?: string;
@@ -19,7 +19,7 @@ const MAIN_BRANCHES = ['main', 'master', 'origin/main', 'origin/master', 'origin
 
 export class Repository {
   readonly root: string;
-  /** The path of the home in it. */
+  /** The home's path, relative to the root. */
   readonly prefix: string;
 
   private constructor(root: string, prefix: string) {
@@ -37,7 +37,7 @@ export class Repository {
 
   /** Undefined when there is no such commit. */
   async version(ref: string): Promise<Version | undefined> {
-    const commit = await gitOrNothing(this.root, ['rev-parse', '--verify', '--end-of-options', `${ref}^{commit}`]);
+    const commit = await tryGit(this.root, ['rev-parse', '--verify', '--end-of-options', `${ref}^{commit}`]);
     if (commit === undefined) return undefined;
     const short = commit.slice(0, 7);
     return {
@@ -67,18 +67,18 @@ export class Repository {
     return { name: 'the worktree, with uncommitted changes', tree, submodules };
   }
 
-  /** From the home, without ignored ones. */
+  /** The home's files that git does not ignore, relative to the home. */
   async filesOfHome(): Promise<string[]> {
     const words = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
     return entriesOf(await git(join(this.root, this.prefix), words), '\0');
   }
 
-  /** The last commit that both have; undefined when none is known. */
+  /** The merge base of two commits; undefined when none is known. */
   commonCommit(one: string, other = 'HEAD'): Promise<string | undefined> {
-    return gitOrNothing(this.root, ['merge-base', '--end-of-options', one, other]);
+    return tryGit(this.root, ['merge-base', '--end-of-options', one, other]);
   }
 
-  /** Paths from the root. A renamed file has both of its names, and a submodule is one path. */
+  /** The changed files, relative to the root. A renamed file has both of its names, and a submodule is one path. */
   async changed(base: Version, head: Version): Promise<string[]> {
     const words = ['diff-tree', '-r', '-z', '--name-only', '--ignore-submodules=none', base.tree, head.tree];
     return [...new Set([...entriesOf(await git(this.root, words), '\0'), ...Object.keys(head.submodules ?? {})])];

@@ -12,20 +12,20 @@ import { processesOf } from '../../model/hosting.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { readyTimeoutMs } from '../../run/cluster/readiness.ts';
 import { FIRST_LOAD, fittingLoad, SECONDS, TURN } from './calibration.ts';
-import { type Checkouts, sameness } from './difference.ts';
-import { Evidence, fewerAnswers, unusable, wrongAnswers } from './evidence.ts';
+import { type Checkouts, whySameProgram } from './difference.ts';
+import { Evidence, fewerAnswers, whyUnusable, wrongAnswers } from './evidence.ts';
 import { latenciesOf, pauses, throughputOf, throughputsOf } from './figures.ts';
 import type { LoadResult } from './load_result.ts';
-import { Loader, type LoadOrder } from './loader.ts';
+import { Loader, type LoadRequest } from './loader.ts';
 import { controlFigures, cpuSeconds } from './machine.ts';
 import { type Program, programOf } from './program.ts';
 import { servingChain } from './serving.ts';
 import { closed, FIRST_LOAD_SECONDS_MAX, fixed, type Shape } from './shapes.ts';
 import type { Workplace } from './workplace.ts';
 
-/** With the start of the clusters and of k6. */
+/** The estimated time for one pair, including the start of the clusters and of k6. */
 export const PAIR_MS = 25_000;
-/** The kernel counts in steps of 10 ms. */
+/** Less CPU time is too coarse to compare: the kernel counts in steps of 10 ms. */
 const CPU_SECONDS_MIN = 0.3;
 /** Above this share of a side's capacity its latency is that of a queue. */
 const SATURATED_SHARE = 0.8;
@@ -34,12 +34,12 @@ const NEWER_SCRIPT =
   "\nBoth sides get the worktree's load script. If the base cannot serve it, give another --scenario.";
 
 type Built = Readonly<Partial<Record<Side, Systems>>>;
-type Step = Pick<LoadOrder, 'segment' | 'isSampled'> & { readonly turnMs?: number; readonly isLast?: boolean };
+type Step = Pick<LoadRequest, 'segment' | 'isSampled'> & { readonly turnMs?: number; readonly isLast?: boolean };
 
 /** One version while its cluster runs. */
 interface Running {
   readonly side: Side;
-  /** 0 or 1: which turns are its own. */
+  /** 0 or 1: whether this side takes the even or the odd turns. */
   readonly place: number;
   cluster?: ProcessCluster;
   crash?: string;
@@ -68,7 +68,7 @@ export class Rig {
     return this.#evidence.doubts;
   }
 
-  /** Starts a side only to see what it runs. */
+  /** Starts a side only to check which program it runs. */
   inspect(side: Side): Promise<void> {
     return this.#onClusters([side], async () => {});
   }
@@ -109,7 +109,7 @@ export class Rig {
         const ofBase = busy[sides.indexOf('base')];
         const lack = one.side === 'head' && ofBase !== undefined ? fewerAnswers(ofBase, result) : undefined;
         if (lack !== undefined) throw new Error(lack);
-        const calm = wouldSaturate(load, result)
+        const atFixedRate = wouldSaturate(load, result)
           ? undefined
           : await this.#load(one, paced, { ...step(2, TURN.msMin), isLast: true });
         const cpu = Math.max(seconds, CPU_SECONDS_MIN) / result.summary.iterations;
@@ -117,11 +117,11 @@ export class Rig {
           ...control,
           throughput: throughputOf(result, load),
           cpu: Math.max(...used) < CPU_SECONDS_MIN ? undefined : cpu,
-          isCutShort: result.isCutShort || calm?.isCutShort || undefined,
+          isCutShort: result.isCutShort || atFixedRate?.isCutShort || undefined,
         };
-        if (calm === undefined || calm.summary.droppedShare > DROPPED_SHARE_MAX)
+        if (atFixedRate === undefined || atFixedRate.summary.droppedShare > DROPPED_SHARE_MAX)
           return { ...capacity, isSaturated: true };
-        return { ...capacity, ...latenciesOf(calm, load) };
+        return { ...capacity, ...latenciesOf(atFixedRate, load) };
       });
     });
   }
@@ -131,7 +131,7 @@ export class Rig {
     const turns = turnMs === undefined ? undefined : { lengthMs: turnMs, place };
     const result = await this.#loader.run(shape, { ...step, side, cluster: cluster!, turns, isLast });
     if (one.crash !== undefined) throw new Error(one.crash);
-    const useless = unusable(result);
+    const useless = whyUnusable(result);
     if (useless !== undefined) throw new Error(useless);
     // A cluster that has just started may give some errors.
     const isWarmUp = step.segment === 0;
@@ -141,7 +141,7 @@ export class Rig {
     return result;
   }
 
-  /** For all at once. It waits for all, also when one fails. */
+  /** Runs `work` for all sides at once, and waits for all of them even if one fails. */
   async #each<T>(all: readonly Running[], work: (one: Running) => Promise<T>): Promise<T[]> {
     const results = await Promise.allSettled(all.map(work));
     this.#place.signal.throwIfAborted();
@@ -201,7 +201,7 @@ export class Rig {
       const start = manifest.start!(plan.nodes[0]!, plan);
       this.#programs[side] = programOf(start, chain, systems.home, realpathSync(this.#place.scratch));
     }
-    const doubt = sameness(this.#checkouts, this.#programs);
+    const doubt = whySameProgram(this.#checkouts, this.#programs);
     if (doubt !== undefined) this.#evidence.doubt(doubt);
   }
 
@@ -214,7 +214,7 @@ function isSampled({ scenarios }: GateLoad): boolean {
   return scenarios !== undefined;
 }
 
-/** Whether the fixed rate is too much for a side that did this in the closed load. */
+/** Whether the fixed rate would saturate a side, judging by its result in the closed load. */
 function wouldSaturate(load: GateLoad, result: LoadResult): boolean {
   return [...throughputsOf(result, load.turnMs)].some(([name, throughput]) => {
     const { ratePerSecond } = load.scenarios?.[name] ?? load;

@@ -27,12 +27,12 @@ export interface Tally {
   failed: number;
 }
 
-/** What one scenario of the script did. */
+/** The samples of one scenario of the script. */
 export interface ScenarioSamples {
   readonly iterations: IterationTime[];
   /** Requests and connections to the nodes. */
   readonly requests: Tally;
-  /** Those to other addresses. */
+  /** Requests and connections to other addresses. */
   readonly others: Tally;
   readonly otherAddresses: Set<string>;
   /** gRPC calls with the status OK, and messages that were received. */
@@ -42,21 +42,21 @@ export interface ScenarioSamples {
 
 interface Open extends Iteration {
   readonly scenario: ScenarioSamples;
-  /** By their tags `url`. */
+  /** The latest session for each value of the tag `url`. */
   readonly lastSessions: Map<string, Session>;
 }
 
 export class Samples {
   readonly scenarios = new Map<string, ScenarioSamples>();
-  /** Of iterations, by name. */
+  /** The checks made in iterations, by name. */
   readonly checks = new Map<string, Tally>();
   /** The names of the checks that failed in setup() or teardown(). */
   readonly failedOutside = new Set<string>();
   readonly #ports: ReadonlySet<number>;
-  /** By virtual user. */
+  /** The iteration in progress, by virtual user. */
   readonly #open = new Map<string, Open>();
 
-  /** @param ports of the nodes. They are drawn for each cluster, so no other address has one of them. */
+  /** @param ports the nodes' ports. They are reserved for each cluster, so no other address uses them. */
   constructor(ports: readonly number[]) {
     this.#ports = new Set(ports);
   }
@@ -85,7 +85,7 @@ export class Samples {
       this.#open.delete(user);
     } else if (metric === 'checks') this.#check(tags?.check ?? '', value === 0);
     else if (metric === 'gate_exceptions') open.scenario.exceptions += 1;
-    else if (metric === 'gate_deafness') open.deafMs += value;
+    else if (metric === 'gate_deafness') open.handlerBlockedMs += value;
     else if (metric === 'operation_duration') open.operations.push({ from: atMs - value, to: atMs });
     else if (metric !== 'gate_begun') this.#addTraffic(open, { metric, data }, atMs);
   }
@@ -141,7 +141,7 @@ export class Samples {
       requests: [],
       sessions: [],
       operations: [],
-      deafMs: 0,
+      handlerBlockedMs: 0,
       lastSessions: new Map(),
     };
   }
@@ -158,14 +158,14 @@ function add(tally: Tally, hasFailed: boolean): void {
   if (hasFailed) tally.failed += 1;
 }
 
-/** Host and port; several for a batch whose requests have names. A name in place of the URL gives that name. */
+/** The host and port of a sample; several for a batch of named requests. If the tag `url` holds a name, that name. */
 function addressOf({ metric, data }: Sample): string {
   const ofTag = /^(?:\w+:\/\/\/?)?(?:[^/?#]*@)?([^/?#]*)/.exec(data.tags?.url ?? '')![1]!;
   const noted = metric.startsWith('http_') ? data.metadata?.gate_addresses : undefined;
   return noted === undefined || noted.split(' ').includes(ofTag) ? ofTag : noted;
 }
 
-/** With the fractions of a millisecond that `Date` drops. */
+/** Parses a time, keeping the fractions of a millisecond that `Date` drops. */
 function epochMs(time: string): number {
   const fraction = /\.\d+/.exec(time)?.[0] ?? '';
   return Date.parse(time.replace(fraction, '')) + 1000 * Number(fraction);

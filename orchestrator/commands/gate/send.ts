@@ -7,7 +7,7 @@ const HEADERS = {
   'x-prometheus-remote-write-version': '0.1.0',
 };
 
-/** By remote write, in one request. */
+/** Sends the series by remote write, in one request. */
 export async function sendSeries(endpoint: Endpoint, series: readonly WrittenSeries[]): Promise<void> {
   if (series.length === 0) return;
   const { ok, status } = await fetch(endpoint.url, {

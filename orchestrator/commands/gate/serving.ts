@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 const LISTENING = '0A';
 
 export interface Invocation {
-  /** Absolute. */
+  /** An absolute path. */
   readonly executable: string;
   readonly arguments: readonly string[];
   readonly workingDirectory: string;
@@ -28,7 +28,7 @@ export function servingChain(port: number, nodePid: number): Invocation[] {
   return [];
 }
 
-/** As links in /proc/PID/fd name them. */
+/** The sockets that listen on the port, named as the links in /proc/PID/fd name them. */
 function listeningSockets(port: number): string[] {
   const tables = readdirSync('/proc/net').filter((name) => /^tcp6?$/.test(name));
   const rows = tables.flatMap((name) => readFileSync(`/proc/net/${name}`, 'utf8').split('\n'));
@@ -53,7 +53,7 @@ function holdsAny(pid: string, sockets: readonly string[]): boolean {
     try {
       return sockets.includes(readlinkSync(`/proc/${pid}/fd/${descriptor}`));
     } catch {
-      // It was closed meanwhile.
+      // The descriptor was closed meanwhile.
       return false;
     }
   });

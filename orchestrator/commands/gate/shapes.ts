@@ -7,23 +7,23 @@ import { CLIENTS, clientsOf } from './figures.ts';
 
 /** A load that takes longer, apart from think time, is cut short and measured as far as it came. */
 const LOAD_SECONDS_MAX = 20;
-/** For the first load of a script, whose think time is not known yet. */
+/** The limit for the first load of a script, whose think time is not known yet. */
 export const FIRST_LOAD_SECONDS_MAX = 120;
-/** A script with think time has a low fixed rate, so that load lasts until it has about so many operations, or this long. */
+/** A script with think time has a low fixed rate, so its load lasts until it has this many operations, or this long. */
 const PAUSING = { operations: 50, secondsMax: 10 };
 
 type Size = Pick<LoadPlan, 'profile' | 'ratePerSecond' | 'durationMs' | 'closed'>;
 
 export interface Shape {
-  /** Of all scenarios together. The script is told this one. */
+  /** The size of all scenarios together, which the script receives in `GAMEDAY_LOAD`. */
   readonly size: Size;
   readonly sizes: Readonly<Record<string, Size>>;
-  /** Of the longest iteration with think time; 0 without. */
+  /** The length of the longest iteration with think time; 0 without think time. */
   readonly pausingSeconds: number;
   readonly secondsMax: number;
 }
 
-/** Clients that wait for their answers. @param times multiplies the operations */
+/** A closed load: each client waits for its answer. @param times multiplies the operations */
 export function closed(load: GateLoad, times = 1): Shape {
   const sizeOf = ({ operations }: ScenarioLoad, concurrency: number) => ({
     profile: 'count',
@@ -35,7 +35,7 @@ export function closed(load: GateLoad, times = 1): Shape {
   return shapeOf(load, sizeOf(load, CLIENTS), (scenario) => sizeOf(scenario, clients));
 }
 
-/** Each side uses the operations that fall into its turns, which are about half. */
+/** A load at a fixed rate. Each side runs only the operations that fall into its turns, about half of them. */
 export function fixed(load: GateLoad): Shape {
   const pausing = Object.values(load.scenarios ?? {}).filter(({ pausingSeconds }) => pausingSeconds !== undefined);
   const wanted = pausing.map(({ ratePerSecond }) => (2 * PAUSING.operations) / ratePerSecond);

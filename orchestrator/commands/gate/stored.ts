@@ -11,7 +11,7 @@ import { Summary } from './summary.ts';
 
 export const GATES = 'gates';
 
-/** With how to measure the head in the same way: under the gate's load, or by repeating the run. */
+/** A system's stored trials, and how to measure the head in the same way: under the gate's load, or by repeating the run. */
 export type StoredSystem = { readonly trials: readonly Trial[] } & (
   | { readonly load: GateLoad; readonly workload: string; readonly run?: undefined }
   | { readonly run: RunRecord }
@@ -28,12 +28,12 @@ export function findStored(word: string, directories: RunDirectories, workingDir
   const gate = [join(directories.base, GATES, word, GATE_FILE), join(path, GATE_FILE), path].find(
     (file) => file.endsWith('.json') && existsSync(file),
   );
-  if (gate !== undefined) return ofGate(gate);
-  if (existsSync(join(path, RUN_FILES.record))) return ofRun({ id: basename(path), path }, directories);
-  return /^\d{8}T/.test(word) ? ofRun(directories.find(word, workingDirectory), directories) : undefined;
+  if (gate !== undefined) return readStoredGate(gate);
+  if (existsSync(join(path, RUN_FILES.record))) return readStoredRun({ id: basename(path), path }, directories);
+  return /^\d{8}T/.test(word) ? readStoredRun(directories.find(word, workingDirectory), directories) : undefined;
 }
 
-/** The times of operations, or else of requests: those of iterations would include think time. */
+/** A run's latencies, from its operations or else its requests. Iterations would include think time. */
 export function trialOfRun({ path }: RunDirectory, { load }: RunRecord): Trial {
   const summary = Summary.read(join(path, load!.summaryPath));
   if (summary.droppedShare + summary.failedShare > 0.01) return { isSaturated: true };
@@ -42,7 +42,7 @@ export function trialOfRun({ path }: RunDirectory, { load }: RunRecord): Trial {
   return summary.times('http_req_duration') ?? summary.times('grpc_req_duration') ?? {};
 }
 
-function ofGate(file: string): Stored {
+function readStoredGate(file: string): Stored {
   let record: GateRecord | undefined;
   try {
     record = JSON.parse(readFileSync(file, 'utf8'));
@@ -51,7 +51,7 @@ function ofGate(file: string): Stored {
   }
   if (record?.version !== 1 || !Array.isArray(record.systems))
     throw new GamedayError('USAGE', `${file} is not the record of a gate in version 1`);
-  refuseOtherMachine(record.id, record.machine);
+  requireSameMachine(record.id, record.machine);
   const measured = (record as GateRecord).systems.flatMap(({ system, load, workload, rounds, result, doubts }) =>
     load && workload && result !== 'inconclusive' && doubts === undefined
       ? [[system, { load, workload, trials: rounds.flatMap(({ head }) => head) }] as const]
@@ -60,7 +60,7 @@ function ofGate(file: string): Stored {
   return { name: `the head of ${record.id}`, systems: new Map(measured) };
 }
 
-function ofRun(directory: RunDirectory, directories: RunDirectories): Stored {
+function readStoredRun(directory: RunDirectory, directories: RunDirectories): Stored {
   const run = readRecord(directory);
   const isLocal = run.nodes.some(({ pid }) => pid !== undefined);
   if (run.verdict?.result !== 'pass' || run.faults.length > 0 || !isLocal)
@@ -68,12 +68,12 @@ function ofRun(directory: RunDirectory, directories: RunDirectories): Stored {
       'USAGE',
       `${run.id} cannot be a base: choose a run that passed, had no faults, and started its nodes as processes`,
     );
-  refuseOtherMachine(run.id, machineText(run.runtime.platform, run.runtime.cpus));
+  requireSameMachine(run.id, machineText(run.runtime.platform, run.runtime.cpus));
   directories.keep(directory.id);
   return { name: run.id, systems: new Map([[run.system, { run, trials: [trialOfRun(directory, run)] }]]) };
 }
 
-function refuseOtherMachine(id: string, machine: string): void {
+function requireSameMachine(id: string, machine: string): void {
   if (machine !== machineText())
     throw new GamedayError(
       'USAGE',

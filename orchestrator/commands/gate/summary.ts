@@ -1,11 +1,11 @@
-/** What the gate reads in k6's summary of a load. */
+/** Reads k6's summary of a load. */
 import { readFileSync } from 'node:fs';
 import { type LoadSummary, parseLoadSummary } from '../../programs/k6/summary.ts';
 
 /** Metrics that say how much load there was. The gate sets that itself. */
-const OF_SIZE =
+const SIZE_METRICS =
   /^(?:vus|vus_max|iterations|iteration_duration|dropped_iterations|data_sent|data_received)(?:\{|$)|^http_reqs$/;
-const WANTS_MORE = /^\s*\w+\s*(?:>|!=\s*0\s*$|={2,3}\s*[1-9])/;
+const MINIMUM_EXPRESSION = /^\s*\w+\s*(?:>|!=\s*0\s*$|={2,3}\s*[1-9])/;
 
 /** In seconds. */
 export interface Times {
@@ -23,7 +23,7 @@ export interface Threshold {
   /** `errors: rate<0.01` */
   readonly text: string;
   readonly isCrossed: boolean;
-  /** Of a counter. */
+  /** The metric's count if it is a counter, otherwise 0. */
   readonly count: number;
 }
 
@@ -53,7 +53,7 @@ export class Summary {
     return this.#values('iterations_begun') !== undefined;
   }
 
-  /** Those that called the script, and ended. */
+  /** The number of iterations that called the script and ended. */
   get iterations(): number {
     return this.count('iterations') - this.count('gate_skipped');
   }
@@ -82,10 +82,10 @@ export class Summary {
   }
 
   #kindOf(metric: string, expression: string): Threshold['kind'] {
-    if (OF_SIZE.test(metric)) return 'size';
+    if (SIZE_METRICS.test(metric)) return 'size';
     const type = this.#summary.metrics.find(({ name }) => name === metric)?.type;
     if (type === 'trend') return 'times';
-    return type === 'counter' && WANTS_MORE.test(expression) ? 'amount' : 'answers';
+    return type === 'counter' && MINIMUM_EXPRESSION.test(expression) ? 'amount' : 'answers';
   }
 
   #values(metric: string): Readonly<Record<string, number>> | undefined {

@@ -1,7 +1,7 @@
-/** Finds the commit of a change that announces a regression. Only a deliberate line counts, in a commit that surely is of this change. */
+/** Finds the commit that announces a regression. Only a deliberate line counts, in a commit that certainly belongs to the change. */
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { entriesOf, git, gitOrNothing } from './git.ts';
+import { entriesOf, git, tryGit } from './git.ts';
 import type { Repository } from './repository.ts';
 
 export const EXPECTED = 'perf-regression-expected';
@@ -14,7 +14,7 @@ const CLOSED_LINE = /^$|[.!]$|^[\w-]+: \S/;
 const REVERT = /^This reverts commit ([0-9a-f]{7,})/gm;
 
 export interface Waiver {
-  /** The commit that announces a regression, for people. */
+  /** The commit that announces a regression, as messages name it. */
   readonly by?: string;
   /** Why a commit that has the keyword does not count. */
   readonly warning?: string;
@@ -53,7 +53,10 @@ export async function findWaiver(repository: Repository, base: string, head: str
   return { warning };
 }
 
-/** Newest first. Those of the main branch are left out, also where the base is behind it, and so are copies of the base's commits. */
+/**
+ * The change's commits, newest first. Leaves out commits of the main branch, even if the base is behind it, and cherry-
+ * picks of the base's commits.
+ */
 async function commitsOfChange(repository: Repository, base: string, head: string, baseRef: string): Promise<Commit[]> {
   const upstream = (await repository.version(`${baseRef}@{upstream}`))?.commit;
   const others: string[] = [];
@@ -68,7 +71,7 @@ async function commitsOfChange(repository: Repository, base: string, head: strin
   });
 }
 
-/** A revert that was reverted itself takes nothing back. A reverted merge takes back all that it brought. */
+/** Leaves out reverted commits. A revert that was itself reverted has no effect; reverting a merge reverts all commits that it brought. */
 function withoutReverted(commits: readonly Commit[]): Commit[] {
   const reverted = new Set<string>();
   for (const { id, message } of commits) {
@@ -90,7 +93,10 @@ function ancestryOf(start: string | undefined, commits: readonly Commit[]): Set<
   return ancestry;
 }
 
-/** Git cannot see what is behind a cut in the base's history. A commit is not there if it descends from each cut, or was merged into the base. */
+/**
+ * Whether a commit is certainly not hidden in the base's shallow history: it descends from every cut, or is merged onto
+ * the base in this change.
+ */
 async function isSurelyNew(
   repository: Repository,
   { id }: Commit,
@@ -106,5 +112,5 @@ async function isSurelyNew(
 }
 
 async function isAncestor({ root }: Repository, older: string, newer: string): Promise<boolean> {
-  return (await gitOrNothing(root, ['merge-base', '--is-ancestor', older, newer])) !== undefined;
+  return (await tryGit(root, ['merge-base', '--is-ancestor', older, newer])) !== undefined;
 }

@@ -2,15 +2,18 @@ import type { ProcessRegistry } from '../../programs/process/registry.ts';
 import type { RunDirectories, RunDirectory } from '../../run/directory.ts';
 import type { Tools } from '../../run/options.ts';
 
-/** What all parts of one gate share. */
+/** The folders, tools and callbacks that all parts of one gate share. */
 export interface Workplace {
-  /** Gameday's. */
+  /** The root of Gameday's own files. */
   readonly root: string;
-  /** For the record, the reports and `logs/`. */
+  /** Holds the record, the reports and `logs/`. */
   readonly directory: RunDirectory;
-  /** For the nodes' data; removed at the end. */
+  /** Holds the nodes' data; removed at the end. */
   readonly scratch: string;
-  /** Outside the repository, where neither Node nor git finds the worktree by looking upwards; removed at the end. */
+  /**
+   * Holds the checkouts; removed at the end. It is outside the repository, so that neither Node nor git finds the
+   * worktree by looking upwards.
+   */
   readonly checkouts: string;
   readonly directories: RunDirectories;
   /** Names the directory whose processes are killed when the gate is stopped by force. */

@@ -1,4 +1,4 @@
-/** Amounts for people. */
+/** Formats counts, bytes, dollars and shares. */
 
 /** `10,000`, `1.35`: three digits, or all that are before the point. */
 export function count(value: number): string {

@@ -1,21 +1,21 @@
-/** What a run costs on one cloud, with all machines in one zone. */
+/** Computes the cost of a run on one cloud, with all machines in one zone. */
 import { GamedayError } from '../../../model/error.ts';
 import type { Cloud } from './prices.ts';
 import { GIB, type Sizing } from './sizing.ts';
 
 /**
- * What pods cannot request of a machine. The kubelet keeps up to 0.18 cores of 8 (AKS) and 2.2 GiB of 16 (EKS); the rest is assumed for
+ * The part of a machine that pods cannot request. The kubelet keeps up to 0.18 cores of 8 (AKS) and 2.2 GiB of 16 (EKS); the rest is assumed for
  * the daemons of network, volumes, metrics and Chaos Mesh.
  */
 const RESERVED = { cores: 0.7, memoryGiB: 3.5 };
-/** Assumed, and paid like a volume. */
+/** The assumed size of a machine's boot disk, which is priced like a volume. */
 const BOOT_DISK_GIB = 50;
 const HOURS_PER_MONTH = 730;
 /** With pods spread evenly over three zones, the share of the bytes that leave theirs. */
 const SHARE_BETWEEN_ZONES = 2 / 3;
 
 export interface Machines {
-  /** For the nodes; the runner has one more. */
+  /** The number of machines for the nodes. The runner has one more. */
   readonly count: number;
   readonly podsEach: number;
   readonly cores: number;
@@ -23,11 +23,11 @@ export interface Machines {
 
 /** In US dollars. */
 export interface Bill {
-  /** Those of the nodes, on demand. */
+  /** The nodes' machines, at on-demand prices. */
   readonly machines: number;
-  /** With the control plane; always on demand. */
+  /** The runner's machine and the control plane, always at on-demand prices. */
   readonly runner: number;
-  /** With the machines' own disks. */
+  /** The pods' volumes and the machines' boot disks. */
   readonly volumes: number;
   readonly onDemand: number;
   readonly spot: number;

@@ -1,4 +1,4 @@
-/** `plan`: it reads scenarios and a price file, and reaches no cloud. */
+/** `plan`: estimates the size and cost of a run from scenarios and a price file. It contacts no cloud. */
 
 import { resolve } from 'node:path';
 import { scenarioLoader } from '../../../home/project.ts';
@@ -16,14 +16,14 @@ import { type Cloud, type CloudName, PRICE_FILE, readPrices } from './prices.ts'
 import { podOf, type Run } from './sizing.ts';
 import { planText } from './text.ts';
 
-/** The only one that has figures. */
+/** The only system with figures of resource use. */
 const SYSTEM = 'avalanche';
 
-/** What replaces the scenario's own. */
+/** Values from the command line that replace those of the scenario. */
 interface Changes {
   readonly nodes?: number;
   readonly hostNodes?: number;
-  /** A second. */
+  /** Transactions a second. */
   readonly rate?: number;
   /** In milliseconds. */
   readonly duration?: number;
@@ -69,7 +69,7 @@ function cloudsOf(path: string, name: string, wanted: CloudName | undefined): Cl
 
 async function runOf(context: Context, loader: ScenarioLoader, word: string, changes: Changes): Promise<Run> {
   const { name, file } = entryOf(context, word);
-  // As for the simulator, since the limits of one machine do not hold.
+  // Load the scenario as for the simulator, since the limits of one machine do not apply.
   const { scenario, manifest } = await loader.load(file, { ci: false, timeScale: 1, simulator: {} });
   const size = { nodes: changes.nodes ?? scenario.nodes, hostNodes: changes.hostNodes ?? scenario.hostNodes ?? 1 };
   const mistake = hostingMistake({ ...scenario, ...size }, manifest);
@@ -85,7 +85,7 @@ function entryOf({ catalogue, systems, workingDirectory }: Context, word: string
       'USAGE',
       `"${word}" stands for ${entries.length} scenarios: name one, such as ${PHASES[0]!.target}`,
     );
-  // Of a file that names no known system, the loader says what is wrong.
+  // For a file that names no known system, the loader reports the mistake.
   if (entry.system !== SYSTEM && systems.names().includes(entry.system))
     throw new GamedayError(
       'USAGE',
@@ -94,7 +94,7 @@ function entryOf({ catalogue, systems, workingDirectory }: Context, word: string
   return entry;
 }
 
-/** The whole load, since a cloud cannot sample. A count of operations is planned as a steady load. */
+/** The load in full length, since a cloud cannot sample. A count of operations is planned as a steady load. */
 function loadOf(name: string, { load, simulator }: Scenario, { rate, duration }: Changes): Run['load'] {
   const { closed, profile } = load;
   const durationMs = duration ?? simulator?.sampled?.fullMs ?? load.durationMs;

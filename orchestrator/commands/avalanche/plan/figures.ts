@@ -1,5 +1,5 @@
 /**
- * What one process of QR-Avalanche uses, by the size of the network and the load.
+ * The resource use of one process of QR-Avalanche, by the size of the network and the load.
  *
  * The figures are the simulator's, not those of real nodes; `docs/guides/simulation.md` says which of its costs were measured on real ones.
  * They are from the files `simulation.json` of `gameday scale` with seed 1, the network `region` and 20 nodes in a process: LT-003 at 100
@@ -7,9 +7,9 @@
  */
 
 export interface Use {
-  /** Cores; at most 1. */
+  /** The main thread's use in cores; at most 1. */
   readonly mainThread: number;
-  /** Cores of the further threads together. */
+  /** The use of all signature threads together, in cores. */
   readonly signatureThreads: number;
   readonly memoryBytes: number;
   readonly sentBytesPerSecond: number;
@@ -17,9 +17,9 @@ export interface Use {
 
 interface Size {
   readonly nodes: number;
-  /** At `RATE_LOW`. */
+  /** The use at `RATE_LOW`. */
   readonly low: Use;
-  /** At a higher rate. A size that has none grows with the rate as the smallest does that has one. */
+  /** The use at a higher rate. A size without this figure grows with the rate like the smallest size that has it. */
   readonly high?: { readonly rate: number; readonly use: Use };
   /** Transactions a second that the network takes at most. Below 1,000 nodes it is not measured, and is that of 1,000. */
   readonly ratePeak: number;
@@ -60,7 +60,7 @@ const SIZES: readonly Size[] = [
 
 /** Under the overload of ST-001: the cores that the main thread leaves of four, and the most memory of any size. */
 const OVERLOADED = { signatureThreads: 3, memoryBytes: 1978e6 };
-/** A real process after its peak; the simulator adds its connections and what is open. */
+/** The memory of a real process after its peak. The simulator adds its connections and open transactions. */
 const PROCESS_BYTES = 600e6;
 
 /** Every process stores every transaction, in a vertex of its own. Near the peak, vertices hold several and this is up to a third less. */
@@ -79,7 +79,7 @@ export function ratePeakOf(network: Omit<Demand, 'rate'>): number {
 }
 
 /**
- * Of one process: linear in the rate up to the peak, and linear between the two nearest sizes. Near the peak this is too much, since
+ * The use of one process: linear in the rate up to the peak, and linear between the two nearest sizes. Near the peak this is too much, since
  * vertices hold several transactions: at 9,300 a second a process of 1,000 nodes sends 53 MB a second, and this says 83.
  */
 export function useOf(demand: Demand): Use {
@@ -95,12 +95,15 @@ export function useOf(demand: Demand): Use {
   };
 }
 
-/** The size that has as many processes. A process does the work of its nodes once, so only their number counts. */
+/**
+ * The simulated size with the same number of processes. A process does the work of its nodes once, so only the number
+ * of processes counts.
+ */
 function sizeLike({ nodes, hostNodes }: Omit<Demand, 'rate'>): number {
   return (nodes / hostNodes) * HOST_NODES;
 }
 
-/** Where the demand lies outside of what was simulated, in words. */
+/** Describes each way in which the demand is outside the simulated range. */
 export function extrapolationsOf({ nodes, hostNodes, rate }: Demand): string[] {
   const least = SIZES[0]!.nodes;
   const most = SIZES.at(-1)!.nodes;
@@ -122,7 +125,7 @@ function atRate(size: Size, name: keyof Use, rate: number): number {
   return Math.max(size.low[name] + slope * (rate - RATE_LOW), size.low[name] * Math.min(1, rate / RATE_LOW));
 }
 
-/** Outside of the sizes, the figure of the nearest. */
+/** Interpolates a figure between the simulated sizes. Outside their range it is that of the nearest size. */
 function betweenSizes(nodes: number, figure: (size: Size) => number): number {
   const above = SIZES.find((size) => size.nodes >= nodes) ?? SIZES.at(-1)!;
   const below = SIZES.findLast((size) => size.nodes <= nodes) ?? SIZES[0]!;

@@ -38,7 +38,7 @@ export function addPlanCommand(program: Command, context: Context, done: (code: 
     );
 }
 
-/** A second; a bare number is that, too. */
+/** Parses a rate into transactions a second. A bare number is taken as per second. */
 function rate(text: string): number {
   const value = parseRate(text) ?? parseRate(`${text}/s`) ?? 0;
   if (value === 0 || value > RATE_MAX)

@@ -6,7 +6,7 @@ export interface Phase {
   readonly budget: number;
   /** The scenario with the load that this size must sustain. */
   readonly target: string;
-  /** Each is run once, with the phase's nodes, and for as long as its file says unless `durationMs` is given. */
+  /** The phase's runs. Each runs once with the phase's nodes, for `durationMs` or else as long as its file says. */
   readonly programme: readonly { readonly scenario: string; readonly durationMs?: number }[];
 }
 
@@ -42,7 +42,7 @@ export const PHASES: readonly Phase[] = [
 
 export const CYCLE_BUDGET = PHASES.reduce((sum, { budget }) => sum + budget, 0);
 
-/** The first that has at least so many nodes, or the last. */
+/** The first phase with at least this many nodes, or else the last phase. */
 export function phaseOf(nodes: number): Phase {
   return PHASES.find((phase) => phase.nodes >= nodes) ?? PHASES.at(-1)!;
 }

@@ -1,4 +1,4 @@
-/** The plan of a run: what it needs, what it and its phase cost on each cloud, and what is in the way. It is also what `--json` prints. */
+/** The plan of a run, as `--json` prints it: resources, the cost of the run and its phase on each cloud, and warnings. */
 import { bytes, count, dollars } from './amounts.ts';
 import { type Bill, billOf, type Machines, machinesOf, sumOf } from './bill.ts';
 import { CYCLE_BUDGET, phaseOf } from './phases.ts';
@@ -21,7 +21,7 @@ export interface CloudPlan extends Cloud {
   readonly machines: Machines;
   readonly run: Bill;
   readonly programme: Bill;
-  /** Of the prices that have a date; null when all are assumed. */
+  /** The age of the prices that have a date; null when all prices are assumed. */
   readonly priceAgeDays: { readonly min: number; readonly max: number } | null;
 }
 

@@ -1,4 +1,4 @@
-/** What a run needs on any cloud: pods, memory, traffic, volumes and hours. */
+/** Computes a run's resources on any cloud: pods, memory, traffic, volumes and hours. */
 import { plannedOperations, rateAt } from '../../../../loadtests/profiles.ts';
 import type { LoadPlan } from '../../../model/scenario.ts';
 import { extrapolationsOf, HOST_NODES, ratePeakOf, STORED_BYTES_PER_TRANSACTION, useOf } from './figures.ts';
@@ -11,12 +11,12 @@ const VOLUME_MARGIN = 4 / 3;
 const VOLUME_GIB_MIN = 10;
 /** Assumed: RocksDB writes each byte to its log, to a table, and once more in a merge. */
 const WRITES_PER_BYTE = 3;
-/** A load is looked at so often, which finds every stage of the profiles. */
+/** The number of points at which a load's rate is sampled, enough to find every stage of the profiles. */
 const STEPS = 1000;
 
 export interface Pod {
   readonly hostNodes: number;
-  /** What it requests. */
+  /** The pod's resource requests. */
   readonly cores: number;
   readonly memoryGiB: number;
 }
@@ -49,17 +49,17 @@ export interface Sizing extends Run {
   /** Transactions a second: the most that the load offers, and the most that the network takes. */
   readonly rateOffered: number;
   readonly ratePeak: number;
-  /** Of one pod, at the highest rate. */
+  /** The use of one pod at the highest rate. */
   readonly use: {
     readonly cores: number;
     readonly memoryBytes: number;
     readonly sentBytesPerSecond: number;
     readonly writtenBytesPerSecond: number;
   };
-  /** By all pods, during the whole load. */
+  /** The bytes that all pods send during the whole load. */
   readonly sentBytes: number;
   readonly volumeGiB: number;
-  /** For which machines are paid. */
+  /** The hours for which the machines are paid. */
   readonly hours: number;
   readonly extrapolations: readonly string[];
 }

@@ -1,4 +1,4 @@
-/** A plan for people, in 80 columns. */
+/** Formats a plan for the terminal, in 80 columns. */
 import { listText } from '../../../../kit/list_text.ts';
 import { wrap } from '../../../../kit/wrap.ts';
 import { formatDuration } from '../../../model/duration.ts';

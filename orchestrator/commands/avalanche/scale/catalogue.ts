@@ -2,16 +2,16 @@
 import { SCALE_FOLDER } from '../../../home/scenario/catalogue.ts';
 
 export interface Planned {
-  /** The scenario's group, such as `CT-002`; what `--only` names. */
+  /** The scenario's group, such as `CT-002`, which `--only` selects. */
   readonly group: string;
-  /** Unique. */
+  /** The run's name, unique in the catalogue. */
   readonly name: string;
-  /** For `gameday run`. */
+  /** The arguments of `gameday run`. */
   readonly words: readonly string[];
   readonly nodes: number;
-  /** Its verdict is shown, but does not count. */
+  /** Whether the run is only for comparison: its verdict is shown, but does not count. */
   readonly isComparison?: boolean;
-  /** Part of `--ci`. */
+  /** Whether `--ci` includes the run. */
   readonly isQuick?: boolean;
 }
 

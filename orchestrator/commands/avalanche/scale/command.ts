@@ -32,7 +32,7 @@ export interface ScaleFlags {
   readonly json: boolean;
 }
 
-/** The largest run, with its Prometheus. */
+/** The memory of the largest run, including its Prometheus. */
 const WORKER_BYTES = 3 * 2 ** 30;
 
 export async function scaleCommand(context: Context, flags: ScaleFlags): Promise<ExitCode> {

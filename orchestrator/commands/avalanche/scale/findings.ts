@@ -1,4 +1,4 @@
-/** What the runs say together: peaks, fits, and the series that the rules judge. */
+/** Computes results across runs: peaks, fits, and the series that the rules judge. */
 import { HARDWARE } from '../../../../simulator/cluster/hardware.ts';
 import { processesOf } from '../../../model/hosting.ts';
 import type { Resource, SimulationFigures } from '../../../model/simulation.ts';
@@ -25,7 +25,7 @@ export interface Fits {
 }
 
 const PEAK_SECONDS = 10;
-/** Two points always fit. */
+/** A line through two points always fits, so a fit needs three. */
 const POINTS_MIN = 3;
 
 export function madeOf(runs: readonly ScaleRun[], group?: string): MadeRun[] {
@@ -47,7 +47,7 @@ export function peakOf({ timeline }: SimulationFigures): {
   return { perSecond: Math.max(...rates), used: Object.fromEntries(used) };
 }
 
-/** By least squares. */
+/** Fits a line by least squares; undefined for too few points. */
 export function fitLine(points: readonly Point[]): Fit | undefined {
   if (points.length < POINTS_MIN) return undefined;
   const meanX = mean(points.map(([x]) => x));
@@ -92,7 +92,7 @@ export function fitsOf(runs: readonly ScaleRun[]): Fits {
   };
 }
 
-/** For `alerts/scale.rules.yml`. */
+/** The series that `alerts/scale.rules.yml` judges. */
 export function seriesOf(runs: readonly ScaleRun[], fits: Fits, timeMs: number): WrittenSeries[] {
   const gauge = (name: string, labels: Record<string, string>, value: number | null | undefined): WrittenSeries[] =>
     value === null || value === undefined

@@ -11,7 +11,7 @@ import { type Axis, axisUpTo, COLOURS, Plot } from './plot.ts';
 import type { MadeRun } from './runs.ts';
 
 export interface Picture {
-  /** Of its file, without the ending. */
+  /** The name of the picture's file, without the extension. */
   readonly name: string;
   readonly title: string;
   readonly svg: Markup;
@@ -24,7 +24,7 @@ function picture(name: string, plot: Plot, title: string, subtitle: string): Pic
   return { name, title, svg: plot.svg(title, subtitle) };
 }
 
-/** Time of the load from left to right, with the faults shaded and named. Of faults that begin together the first is named. */
+/** A plot over the time of the load, with the faults shaded and named. If faults begin together, only the first is named. */
 function overTime({ made: { record, figures } }: MadeRun, y: Axis): Plot {
   const round = axisUpTo(figures.seconds, 'seconds of load', count);
   const plot = new Plot(

@@ -25,7 +25,7 @@ export interface Axis {
   readonly label: (value: number) => string;
 }
 
-/** From 0, with round steps. */
+/** An axis from 0, with round steps. */
 export function axisUpTo(max: number, title: string, label: Axis['label']): Axis {
   const magnitude = 10 ** Math.floor(Math.log10(max / 6));
   const step = [1, 2, 5, 10].map((factor) => factor * magnitude).find((each) => max / each <= 6)!;
@@ -55,7 +55,7 @@ export class Plot {
     this.#marks.push(html`<circle cx="${x}" cy="${y}" r="5" fill="${colour}" stroke="#fff" stroke-width="1.5"/>`);
   }
 
-  /** From the lower left to the upper right corner. */
+  /** Draws a rectangle from its lower left to its upper right corner. */
   box(from: Point, to: Point, colour: string, opacity: number): void {
     const [left, bottom] = this.#place(from);
     const [right, top] = this.#place(to);
@@ -64,7 +64,7 @@ export class Plot {
     );
   }
 
-  /** Centred above the point. */
+  /** Draws text, centred above the point. */
   text(point: Point, words: string, colour = COLOURS.ink): void {
     const [x, y] = this.#place(point);
     this.#marks.push(html`<text x="${x}" y="${y - 9}" text-anchor="middle" fill="${colour}">${words}</text>`);

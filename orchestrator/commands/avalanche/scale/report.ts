@@ -12,7 +12,7 @@ import { renderTable } from '../../../report/page/table.ts';
 import type { Block, Cell, Section } from './sections.ts';
 
 const TITLE = 'QR-Avalanche at scale';
-/** Characters of a cell that stays on one line. */
+/** Cells of up to this many characters stay on one line. */
 const UNBROKEN_MAX = 14;
 const FOOT =
   'All figures are simulated, with a machine for each process. Memory is an estimate that does not grow with time, so no run here can show a leak. docs/guides/simulation.md has the model and its error.';

@@ -14,9 +14,9 @@ export interface ScaleRun extends Planned {
   readonly result: Result | 'error';
   /** Empty for a pass. */
   readonly reasons: readonly string[];
-  /** With what making and judging it took. */
+  /** The real time of the run, including its setup and its judging. */
   readonly wallSeconds: number;
-  /** Absent when it did not come to its end. */
+  /** The run's results; absent if it did not finish. */
   readonly made?: { readonly directory: string; readonly record: RunRecord; readonly figures: SimulationFigures };
 }
 
@@ -24,16 +24,16 @@ export type MadeRun = ScaleRun & Required<Pick<ScaleRun, 'made'>>;
 
 export interface RunsOptions {
   readonly root: string;
-  /** The runs are stored below it. */
+  /** The directory in which the runs are stored. */
   readonly directory: string;
-  /** For every run. */
+  /** Flags that every run gets. */
   readonly flags: readonly string[];
   readonly workers: number;
   readonly signal: AbortSignal;
   readonly onRun: (run: ScaleRun) => void;
 }
 
-/** The largest begin first, so that all workers end at about the same time. @returns them in the order of the plan */
+/** Starts the largest runs first, so that all workers end at about the same time. @returns the runs in the order of the plan */
 export async function runAll(plan: readonly Planned[], options: RunsOptions): Promise<ScaleRun[]> {
   const queue = plan.toSorted((a, b) => b.nodes - a.nodes);
   const runs = await inTurns(queue, options.workers, async (planned): Promise<ScaleRun> => {
@@ -78,7 +78,7 @@ interface Printed {
   readonly error?: { readonly message: string };
 }
 
-/** A process that was killed, or ran out of memory, has printed none. */
+/** Parses a run's JSON output. A process that was killed, or ran out of memory, has printed nothing. */
 function documentOf(output: string): Printed {
   try {
     return JSON.parse(output) as Printed;

@@ -29,7 +29,7 @@ export interface Section {
 
 const GOAL_PER_SECOND = 10_000;
 
-/** By the part of the main thread's work. */
+/** Advice for each part of the main thread's work. */
 const ADVICE: Readonly<Record<string, string>> = {
   'sending and receiving':
     'Every vertex goes to every process, and each answers. Fewer processes with more nodes each need fewer messages.',
@@ -38,7 +38,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   'agreement on checkpoints': 'Every process checks three statements of every other one. Use fewer processes.',
 };
 
-/** As their authors measured them: the setups differ, and none has signatures that resist quantum computers. */
+/** Published figures of other systems. Their setups differ, and none has quantum-resistant signatures. */
 const PUBLISHED = [
   ['Avalanche', '2,000 in 20 cities', '3,400/s', '1.35 s (median)', 'Team Rocket et al., arXiv 1906.08936'],
   ['CometBFT 0.37', '200 in one data centre', '400/s of 1 KB', '–', 'docs.cometbft.com, "CometBFT QA Results v0.37.x"'],
@@ -54,7 +54,7 @@ const megabytes = (bytes: number) => `${formatValue(bytes / 1e6, 'none')} MB`;
 const networkOf = ({ made }: ScaleRun) => made?.record.scenario.simulator?.network ?? '';
 const processes = ({ made }: MadeRun) => count(processesOf(made.record.scenario));
 const sizeOf = (run: MadeRun) => `${count(run.nodes)} nodes in ${processes(run)} processes`;
-/** With what sets it apart from the usual machines. */
+/** Describes a run's setup, with its differences from the default machines. */
 const setupOf = (run: MadeRun) => {
   const { cores, costFactor, entries } = run.made.record.scenario.simulator!;
   const parts = [
@@ -108,9 +108,16 @@ function targetBlocks(targets: readonly MadeRun[]): Block[] {
   const rows = targets.map((run) => {
     const { figures, record } = run.made;
     return [
-      ...[count(run.nodes), processes(run), setupOf(run), resultOf(run), rate(figures.served / figures.seconds)],
-      ...[time(figures.accepted.p95), time(record.scenario.objectives.acceptance_p95?.value), time(figures.final.p95)],
-      ...[megabytes(figures.memoryBytesPerNode), `${megabytes(figures.bytesPerNodePerSecond)}/s`],
+      count(run.nodes),
+      processes(run),
+      setupOf(run),
+      resultOf(run),
+      rate(figures.served / figures.seconds),
+      time(figures.accepted.p95),
+      time(record.scenario.objectives.acceptance_p95?.value),
+      time(figures.final.p95),
+      megabytes(figures.memoryBytesPerNode),
+      `${megabytes(figures.bytesPerNodePerSecond)}/s`,
     ];
   });
   return [

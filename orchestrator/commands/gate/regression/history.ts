@@ -8,7 +8,7 @@ export interface HistoryEntry {
   readonly version: 1;
   readonly at: number;
   readonly system: string;
-  /** Commits. */
+  /** The ids of the two commits. */
   readonly base: string;
   readonly head: string;
   readonly expected?: string;
@@ -27,7 +27,10 @@ export function readHistory(file: string): HistoryEntry[] {
   });
 }
 
-/** Only what compares two commits, was not disturbed, and continues the history. @param isInBase whether the base contains a commit */
+/**
+ * Appends the results that compare two commits, were not disturbed, and continue the history.
+ * @param isInBase whether the base contains a commit
+ */
 export async function addToHistory(
   file: string,
   { sides, systems, startedAt: at, expected }: GateRecord,

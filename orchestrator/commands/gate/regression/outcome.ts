@@ -1,15 +1,18 @@
-/** From what the rule said to pass, fail or inconclusive. A silent rule is a pass only when the data could have shown a regression. */
+/** Turns the rule's result into pass, fail or inconclusive. A silent rule is a pass only when the data could have shown a regression. */
 import type { Estimate, Figure, SystemResult, Trials } from '../../../model/gate.ts';
 import { estimate, figuresIn, mean, resultsOf, together } from '../../../model/statistics.ts';
 
 export const RULE = 'RegressionOver10Percent';
 
 const UPPER_MAX = 0.15;
-/** Of all processors, on average. */
+/** The largest mean share of all processors that other programs may use. */
 const OTHERS_MAX = 0.2;
-/** From a stored base to the head. */
+/** The largest change of the control figure between the base and the head. */
 const CONTROL_CHANGE_MAX = 0.1;
-/** From the first half of the trials to the second. The recorded A/A pairs vary by a factor of 2.1, and turns cancel that. */
+/**
+ * The largest factor of the control figure between the two halves of the trials. Recorded A/A pairs vary by 2.1, which
+ * taking turns cancels.
+ */
 const CONTROL_FACTOR_MAX = 2.5;
 
 export const FIGURE_NAMES: Readonly<Record<Figure, string>> = {
@@ -22,7 +25,7 @@ export const FIGURE_NAMES: Readonly<Record<Figure, string>> = {
 
 export const percent = (ratio: number) => `${(100 * ratio).toFixed(1)}%`;
 export const isCleared = ({ upper }: Estimate) => upper < UPPER_MAX;
-/** The tail of a few seconds scatters too much for a limit of 10 %. */
+/** The p95 of a few seconds is not judged: it varies too much for a limit of 10 %. */
 export const isJudged = (figure: Figure) => figure !== 'p95';
 export const judgedIn = (trials: Trials) => figuresIn(trials).filter(isJudged);
 
@@ -43,7 +46,7 @@ export function disturbance(trials: Trials): string | undefined {
     : undefined;
 }
 
-/** Whether its figures belong into the history. Wide bounds are no obstacle: leaving those results out would hide drift. */
+/** Whether a result belongs in the history. Results with wide bounds do: leaving them out would hide drift. */
 export function isUndisturbed({ result, rounds, doubts }: SystemResult): boolean {
   if (doubts !== undefined) return false;
   if (result !== 'inconclusive') return result === 'pass' || result === 'fail';
@@ -85,7 +88,7 @@ export function outcomeOf(
   );
 }
 
-/** Evidence that is missing leaves a failure standing, and makes a pass inconclusive. @param doubts each with its next step */
+/** Missing evidence makes a pass inconclusive, and leaves a failure as it is. @param doubts messages, each with advice */
 export function withDoubts<Outcome extends Pick<SystemResult, 'result' | 'reason'>>(
   outcome: Outcome,
   doubts: readonly string[],

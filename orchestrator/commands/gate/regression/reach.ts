@@ -1,10 +1,10 @@
-/** Whether changed files can alter what the nodes of one of Gameday's own systems do. Of a user's system that is never certain. */
+/** Decides whether changed files can affect one of Gameday's own systems. For a user's system this cannot be known. */
 
-/** No node imports or reads these. */
+/** Files that no node imports or reads. */
 const INERT = /\.md$|\.test\.ts$/;
 
-/** An own system imports the kit, packages and itself. @param changed paths from the root of the repository */
-export function reachesOwn(system: string, changed: readonly string[]): boolean {
+/** Gameday's systems import only the kit, packages and their own files. @param changed paths from the root of the repository */
+export function affectsBundledSystem(system: string, changed: readonly string[]): boolean {
   const parts = [`services/${system}/`, 'kit/', 'package.json', 'package-lock.json'];
   return changed.some((path) => !INERT.test(path) && parts.some((part) => path.startsWith(part)));
 }

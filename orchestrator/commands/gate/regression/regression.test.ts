@@ -6,7 +6,7 @@ import type { Side, Trial } from '../../../model/gate.ts';
 import { estimate } from '../../../model/statistics.ts';
 import { addToHistory, driftOf, readHistory } from './history.ts';
 import { isUndisturbed, outcomeOf, withDoubts } from './outcome.ts';
-import { reachesOwn } from './reach.ts';
+import { affectsBundledSystem } from './reach.ts';
 import { measureRounds, type SequenceOptions } from './sequence.ts';
 
 const USUAL = { throughput: 1000, p50: 1, control: 1, others: 0 };
@@ -90,7 +90,7 @@ test.each([
   ['services/kv/app.test.ts', false],
   ['services/kv/README.md', false],
 ])('%s reaches kv: %s', (path, reaches) => {
-  expect(reachesOwn('kv', [path])).toBe(reaches);
+  expect(affectsBundledSystem('kv', [path])).toBe(reaches);
 });
 
 test('missing evidence makes a pass inconclusive, leaves a failure standing, and keeps both out of the history', async () => {

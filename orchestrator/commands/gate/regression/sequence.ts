@@ -8,21 +8,21 @@ import { disturbance, isCleared, judgedIn } from './outcome.ts';
 
 export const PAIRS_MIN = 4;
 export const PAIRS_MAX = 10;
-/** Two rounds, with the calibration, fit into ten minutes. */
+/** The time limit of a round, chosen so that two rounds and the calibration fit into ten minutes. */
 export const ROUND_MS_MAX = 280_000;
 
 export interface SequenceOptions {
-  /** A trial for each of these sides, in their order. */
+  /** Measures one trial for each of these sides, in their order. */
   readonly measure: (sides: readonly Side[]) => Promise<readonly Trial[]>;
   /** Trials of the base from an earlier run. Then only the head is measured. */
   readonly stored?: readonly Trial[];
-  /** Exactly this many in each round. */
+  /** A fixed number of pairs for each round, with no early stop. */
   readonly pairs?: number;
   readonly now?: () => number;
   readonly onPair?: (trials: Trials, isRepeat: boolean) => void;
 }
 
-/** What `RegressionOver10Percent` asks of each round. Here it only decides whether to go on measuring. */
+/** The condition of `RegressionOver10Percent` for one round. Here it only decides whether to go on measuring. */
 export function looksWorse({ change, lower }: Estimate): boolean {
   return change >= 0.1 && lower > 0;
 }
@@ -43,7 +43,7 @@ async function measureRound(options: SequenceOptions, suspected?: readonly Figur
   const sides: Side[] = trials.isPaired ? ['base', 'head'] : ['head'];
   const begunMs = now();
   for (let count = 1; ; count++) {
-    // AB BA cancels what it may be worth to go first.
+    // Alternating the order (AB, BA) cancels any advantage of going first.
     const order = count % 2 === 1 ? sides : sides.toReversed();
     for (const [place, trial] of (await measure(order)).entries()) trials[order[place]!].push(trial);
     onPair?.(trials, suspected !== undefined);
