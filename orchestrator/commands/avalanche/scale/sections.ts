@@ -286,19 +286,15 @@ function runTable(runs: readonly ScaleRun[], directory: string): Block {
     ];
     return [
       { text: run.name, href: `${relative(directory, run.made.directory)}/${RUN_FILES.reportHtml}` },
-      ...[
-        resultOf(run),
-        count(run.nodes),
-        count(processesOf(record.scenario)),
-        networkOf(run),
-        formatValue(figures.served / (figures.served + figures.failed), 'percentunit', 2),
-      ],
-      ...[
-        time(figures.accepted.p95),
-        time(figures.final.p95),
-        time(figures.recoverySeconds),
-        notes.filter(Boolean).join('; '),
-      ],
+      resultOf(run),
+      count(run.nodes),
+      count(processesOf(record.scenario)),
+      networkOf(run),
+      formatValue(figures.served / (figures.served + figures.failed), 'percentunit', 2),
+      time(figures.accepted.p95),
+      time(figures.final.p95),
+      time(figures.recoverySeconds),
+      notes.filter(Boolean).join('; '),
     ];
   });
   return {
