@@ -1,4 +1,4 @@
-/** A manifest from a file that `--system` names: imported, and checked before anything relies on it. */
+/** Imports and validates the manifest that `--system` names. */
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
@@ -37,7 +37,7 @@ export async function loadManifestFile(
       `has no default export (${has}): write \`export default { version: 1, … }\`; ${reference}`,
     ]);
   }
-  // Zod takes a while to load, and Gameday's own manifests do without it.
+  // Zod is slow to load, and Gameday's own manifests do not need it.
   const { manifestProblems } = await import('./schema.ts');
   const problems = manifestProblems(module.default, dirname(file));
   if (problems.length > 0) throw manifestError(word, [...problems.slice(0, -1), `${problems.at(-1)}; ${reference}`]);
@@ -56,7 +56,7 @@ function describe(error: unknown, file: string): string {
   if (!(error instanceof Error)) return `failed while it was loaded: ${String(error)}`;
   const { code } = error as NodeJS.ErrnoException;
   const [, isSyntax, line] = /^(ParseError: )?(.*)/.exec(error.message)!; // as jiti begins it
-  if (code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND') return describeLost(error, file);
+  if (code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND') return describeMissingImport(error, file);
   if (code === 'ERR_UNKNOWN_FILE_EXTENSION')
     return 'is not a module: expected a TypeScript or JavaScript file such as system.ts; `gameday init` writes one';
   if (code === 'ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX')
@@ -66,8 +66,8 @@ function describe(error: unknown, file: string): string {
   return `failed while it was loaded${placeIn(error, file)}: ${line}`;
 }
 
-/** An import that leads nowhere. Node says in its message who imports, CommonJS and jiti beside it. */
-function describeLost(error: Error & { readonly requireStack?: readonly string[] }, file: string): string {
+/** Describes an import that cannot be resolved. Node names the importer in the message, CommonJS and jiti in `requireStack`. */
+function describeMissingImport(error: Error & { readonly requireStack?: readonly string[] }, file: string): string {
   const { message, requireStack = [file] } = error;
   const [, wanted = message] = /'([^']+)'/.exec(message) ?? [];
   const importer = / imported from (.+)/.exec(message)?.[1] ?? requireStack[0]!;
@@ -82,7 +82,7 @@ function describeLost(error: Error & { readonly requireStack?: readonly string[]
 /** ` at system.ts:12`, from the stack, when the mistake is in the file or beside it. */
 function placeIn({ stack = '' }: Error, file: string): string {
   const folder = dirname(file);
-  // As a path, or as a URL, which has other signs for spaces and umlauts.
+  // The stack has the folder as a path, or as a URL with percent-encoded characters.
   for (const start of [`${folder}/`, `${pathToFileURL(folder).pathname}/`]) {
     const place = /^([^:\n]+):(\d+)/.exec(stack.split(start)[1] ?? '');
     if (place !== null) return ` at ${decodeURI(place[1]!)}:${place[2]}`;

@@ -1,4 +1,4 @@
-/** What a file that a user wrote means by `gameday/…`, where no node_modules has it: the Gameday that runs it. */
+/** Resolves `gameday/…` in a user's file to the running Gameday, for projects that have not installed it. */
 import { readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 
@@ -7,7 +7,7 @@ const { exports } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
   readonly exports: Readonly<Record<string, string | { readonly default: string }>>;
 };
 
-/** What package.json exports, as files: `{ 'gameday/script': '/…/kit/script.ts' }`. A clone has the sources only. */
+/** The file of each export of package.json: `{ 'gameday/script': '/…/kit/script.ts' }`. In a clone these are the sources. */
 export const OWN_MODULES: Readonly<Record<string, string>> = Object.fromEntries(
   Object.entries(exports).flatMap(([path, target]) => {
     if (typeof target === 'string' || path.includes('*')) return [];

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { suggestion } from '../../model/problems.ts';
 
-/** Everything that is wrong with a manifest's fields. */
+/** One sentence for each mistake in a manifest's fields. */
 export function mistakesOf(schema: z.ZodType, it: unknown): string[] {
   const sentences = (schema.safeParse(it, { reportInput: true }).error?.issues ?? []).flatMap(sentencesOf);
   // A misspelt field that is required is one mistake, not two.
@@ -24,7 +24,7 @@ function sentencesOf(issue: z.core.$ZodIssue): string[] {
   if (issue.code === 'invalid_key') return [`"${String(key)}" in ${around} is not ${issue.issues[0]!.message}`];
   if (issue.code === 'too_small')
     return Array.isArray(input) ? [`${here} has ${input.length} entries: expected at least ${issue.minimum}`] : [];
-  // Unions here are of a text and an object.
+  // Every union in the manifest's schema is of a string and an object, in that order.
   if (issue.code === 'invalid_union')
     return issue.errors[typeof input === 'object' ? 1 : 0]!.flatMap((inner) =>
       sentencesOf({ ...inner, path: [...path, ...inner.path] }),
@@ -56,7 +56,7 @@ export function oneOf<const T extends readonly string[]>(names: T) {
   });
 }
 
-/** Also of an object that is no plain one, such as `process.env`. */
+/** A record schema that also accepts objects that are not plain, such as `process.env`. */
 export function record<T extends z.ZodType>(element: T, what = 'a name', name = /./s) {
   const plain = (it: unknown) => (z.core.util.isObject(it) ? { ...it } : it);
   return z.preprocess(plain, z.record(text(what, name), element, 'an object'));

@@ -28,7 +28,7 @@ export const SHARED_RULES = [
 export class Systems {
   /** The folder with `scenarios/`, `loadtests/` and what the manifests' `files` name; absolute. */
   readonly home: string;
-  /** Where the manifest is, when it is none of the project's own; absolute. */
+  /** The absolute path of a user's manifest. Undefined for the systems that come with Gameday. */
   readonly manifestFile: string | undefined;
   readonly #registry: SystemRegistry;
 
@@ -38,19 +38,19 @@ export class Systems {
     this.manifestFile = manifestFile;
   }
 
-  /** The project's own, with its root as their home. */
+  /** The systems that come with Gameday. Their home is its root. */
   static async project(root: string): Promise<Systems> {
     const { systems } = await import('../../../services/index.ts');
     return new Systems(systems, root);
   }
 
-  /** The one that a file describes, with the file's folder as its home. @throws MANIFEST_INVALID */
+  /** The system that a manifest file describes, with the file's folder as its home. @throws MANIFEST_INVALID */
   static async file(word: string, workingDirectory: string): Promise<Systems> {
     const { file, manifest } = await loadManifestFile(word, workingDirectory);
     return new Systems({ [manifest.name]: async () => ({ default: manifest }) }, dirname(file), file);
   }
 
-  /** In the order of the registry: the first one is meant where none is named. */
+  /** The names in the order of the registry. The first is the default system. */
   names(): string[] {
     return Object.keys(this.#registry);
   }
@@ -86,7 +86,7 @@ export function ruleFiles(root: string, home: string, own: readonly string[]): s
   return [...new Set(files)];
 }
 
-/** What must be obtained before the nodes start; the names have been checked against the catalogue. */
+/** The tools to obtain before the nodes start. Their names have been checked against the catalogue. */
 export function systemTools({ tools = [] }: SystemManifest): ToolName[] {
   return [...tools] as ToolName[];
 }

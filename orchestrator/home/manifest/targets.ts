@@ -1,8 +1,8 @@
-/** What must hold for the addresses of nodes that run elsewhere. */
+/** Validates the addresses of remote nodes. */
 import type { ElsewhereTarget, SystemManifest } from '../../../kit/system.ts';
 import { baseUrl, urlOf } from '../../model/node_address.ts';
 
-/** Where nodes run elsewhere, only the URL's port is known. */
+/** Yields a problem if a remote node serves its metrics on a port whose number the target does not give. */
 export function* portOf(target: ElsewhereTarget, { metrics, ports }: SystemManifest): Iterable<string> {
   const port = metrics?.port;
   if (port === undefined || port === ports[0]!.name) return;
@@ -11,10 +11,10 @@ export function* portOf(target: ElsewhereTarget, { metrics, ports }: SystemManif
   yield `the metrics of ${url} are on its port "${port}", whose number is missing: write the target as { url: '${url}', ports: { ${port}: 9100 } } in \`elsewhere.targets\``;
 }
 
-/** What `isBaseUrl` accepts, for messages. */
+/** The form that `isBaseUrl` accepts, in words for messages. */
 export const BASE_URL_FORM = 'without `?` or `#`, and with a user and a password percent-encoded';
 
-/** Scripts and the manifest's functions add paths to it, so it can have no query. */
+/** Whether the value is an HTTP URL to which scripts and the manifest's functions can append paths: it has no query or fragment. */
 export function isBaseUrl(it: unknown): boolean {
   if (typeof it !== 'string' || !URL.canParse(it)) return false;
   const { protocol, pathname, search, hash, username, password } = new URL(it);
@@ -33,7 +33,7 @@ export function withoutPassword(text: string): string {
   return text.replaceAll(/\/\/\S*@/g, '//…@').replaceAll(/(\/\/[^\s?"]*\?)[^\s"]+/g, '$1…');
 }
 
-/** Nodes that are one and the same agree on everything. */
+/** Yields a problem for each repeated address: a node that is listed twice would always agree with itself. */
 export function* sameTwice(targets: readonly ElsewhereTarget[]): Iterable<string> {
   const urls = targets.map((target) => baseUrl(urlOf(target)));
   for (const [index, url] of urls.entries())

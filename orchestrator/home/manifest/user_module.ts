@@ -1,8 +1,8 @@
 /**
  * Runs files that users write: manifests, and the scripts of `gameday script`.
  *
- * Node does it where it can. It cannot where it does not take types away (before 22.18), nor where a package.json says
- * `"type": "commonjs"`, as `npm init` writes it, and the file is an ES module. There jiti does it.
+ * Node runs them natively where it can. jiti takes over where Node does not strip types (before 22.18), and where the file is
+ * an ES module under a package.json with `"type": "commonjs"`, as `npm init` writes it.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import module from 'node:module';
@@ -11,17 +11,17 @@ import { pathToFileURL } from 'node:url';
 import { OWN_MODULES } from './own_modules.ts';
 
 export async function importUserModule(file: string): Promise<{ readonly default?: unknown }> {
-  if (!isForNode(file)) return importByJiti(file);
+  if (!runsNatively(file)) return importByJiti(file);
   try {
     return await import(pathToFileURL(file).href);
   } catch (error) {
-    // Nothing of it has run yet.
+    // Imports are resolved before the module runs, so a second attempt repeats no side effects.
     if (lacksGameday(error)) return importByJiti(file);
     throw error;
   }
 }
 
-/** Without its cache: that is in a folder for temporary files, where other users may write. */
+/** Imports with jiti's cache off: the cache is in the temporary folder, where other users can write. */
 async function importByJiti(file: string): Promise<{ readonly default?: unknown }> {
   const { createJiti } = await import('jiti');
   const exported = await createJiti(import.meta.url, { alias: { ...OWN_MODULES }, fsCache: false }).import<object>(
@@ -31,15 +31,15 @@ async function importByJiti(file: string): Promise<{ readonly default?: unknown 
   return isEsModule(file) && !Object.keys(exported).includes('default') ? { ...exported } : exported;
 }
 
-/** No node_modules has the package; or it is a clone, which has no `dist/`. */
+/** Whether the import failed because `gameday` is not installed, or is a clone without `dist/`. */
 function lacksGameday(error: unknown): boolean {
   const { code, message = '' } = error as NodeJS.ErrnoException;
   return code === 'ERR_MODULE_NOT_FOUND' && /package 'gameday'|module '[^']*\/dist\//.test(message);
 }
 
-/** Flags of Node, and variables, with which a process of its own runs the file. */
+/** The flags of Node and the environment variables that a child process needs to run the file. */
 export function userProgram(file: string): { flags: readonly string[]; environment: Readonly<Record<string, string>> } {
-  if (isForNode(file) && 'registerHooks' in module) {
+  if (runsNatively(file) && 'registerHooks' in module) {
     const hooks = join(import.meta.dirname, `script_hooks${extname(import.meta.filename)}`);
     return { flags: ['--import', pathToFileURL(hooks).href], environment: {} };
   }
@@ -47,13 +47,13 @@ export function userProgram(file: string): { flags: readonly string[]; environme
   return { flags: ['--import', import.meta.resolve('jiti/register')], environment };
 }
 
-function isForNode(file: string): boolean {
+function runsNatively(file: string): boolean {
   const ending = extname(file);
   if (ending.endsWith('ts') && !process.features.typescript) return false;
   return !['.ts', '.js'].includes(ending) || packageType(dirname(file)) !== 'commonjs' || !isEsModule(file);
 }
 
-/** By a line that CommonJS does not have; imports of types are taken away before Node looks. */
+/** Whether the file has an `import` or `export` line. Those of types do not count, since Node strips them first. */
 function isEsModule(file: string): boolean {
   return /^(import|export)\s(?!type\b)/m.test(readFileSync(file, 'utf8'));
 }

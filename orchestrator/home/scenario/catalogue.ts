@@ -19,7 +19,7 @@ export interface CatalogueEntry {
   readonly name: string;
   /** Relative to the home when inside it. */
   readonly file: string;
-  /** From the file, as far as it can be read; checked when the scenario is loaded. */
+  /** The id, title and system come from the file if it is readable. They are checked when the scenario is loaded. */
   readonly id: string;
   readonly title: string;
   readonly system: string;
@@ -54,7 +54,7 @@ export class ScenarioCatalogue {
     return [...found.values()];
   }
 
-  /** The name by which one of its files is found; undefined for a file that only a path names. */
+  /** The name that selects this file on the command line. Undefined if only its path does. */
   nameOf(file: string): string | undefined {
     const { name } = this.#entry(file);
     const meant = this.list().filter((entry) => [folderOf(entry), entry.name, entry.id].includes(name));
@@ -63,7 +63,7 @@ export class ScenarioCatalogue {
 
   #findOne(word: string, workingDirectory: string): CatalogueEntry[] {
     const all = this.list();
-    // A drill must turn its alerts red: it says something about the rules, and is run by `gameday drill`.
+    // `all` leaves out drills, which test the rules and belong to `gameday drill`, and the scenarios of `gameday scale`.
     if (word === 'all') return all.filter((entry) => !isDrill(entry) && folderOf(entry) !== SCALE_FOLDER);
     const suite = all.filter((entry) => folderOf(entry) === word);
     if (suite.length > 0) return suite;
@@ -73,7 +73,7 @@ export class ScenarioCatalogue {
       throw new GamedayError('SCENARIO_UNKNOWN', `"${word}" is the name of ${files}: give the path of one of them`);
     }
     if (named.length === 1) return named;
-    // As a person sees it from here, or as a run says it, from the home.
+    // A path is relative to the working directory, or to the home, as in a run's output.
     const paths = [resolve(workingDirectory, word), resolve(this.#home, word)];
     const path = paths.find((candidate) => existsSync(candidate));
     if (/\.ya?ml$/i.test(word) && path !== undefined) return [this.#entry(this.#relative(path))];
@@ -112,7 +112,10 @@ function folderOf({ name }: CatalogueEntry): string {
   return posix.dirname(name);
 }
 
-/** Of a file that cannot be read nothing: the loader says what is wrong with it when it is asked for, and the others stay usable. */
+/**
+ * Returns no fields for an unreadable file, so that other scenarios stay usable. The loader reports the error if the
+ * file is selected.
+ */
 function readNames(path: string): Partial<Record<'id' | 'title' | 'system', unknown>> {
   try {
     return parseYamlText(readYamlText(path)).document?.toJS(ALL_ALIASES) ?? {};

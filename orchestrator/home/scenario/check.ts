@@ -1,52 +1,22 @@
 /**
- * What the schema cannot say: names that must exist, lengths that must fit. Every check is one function from the scenario to
- * problems, so that a file's mistakes are all reported at once.
+ * The checks that the schema cannot express, such as that a name exists or a duration fits. Each check yields
+ * problems, so that all mistakes in a file are reported at once.
  */
 
-import type { SystemManifest } from '../../../kit/system.ts';
 import { PROFILES, plannedOperations } from '../../../loadtests/profiles.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { describeNodes, hostingMistake, processesOf } from '../../model/hosting.ts';
 import { type Problem, suggestion } from '../../model/problems.ts';
-import { percent, type Scenario } from '../../model/scenario.ts';
+import { percent } from '../../model/scenario.ts';
 import { durationLiteral, parseRate } from '../../model/units.ts';
 import { CRITERION_CHECKS } from './check_criteria.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
-import type { Locator, Path, ScenarioSource } from './document.ts';
+import type { Check, CheckInput } from './check_input.ts';
+import type { Path } from './document.ts';
 import { FAULT_OBJECTIVE_CHECKS } from './fault_objectives.ts';
 
-/** What a criterion's check needs to know of an alerting rule. */
-export interface AlertShape {
-  readonly name: string;
-  /** Metrics without which the rule cannot be decided, those behind recording rules included. */
-  readonly metrics: readonly string[];
-  /** It is a rule of the system, not one of those that every run has. */
-  readonly isOwn: boolean;
-  readonly forMs: number;
-  /** How far into the past the expression looks, recording rules included. */
-  readonly rangeMs: number;
-  /** Why the rule, which Prometheus takes, cannot be judged after a run. */
-  readonly unjudged?: string;
-}
-
-export interface CheckContext {
-  readonly manifest: SystemManifest;
-  /** The rules of the system and those that all systems share. */
-  readonly alerts: ReadonlyMap<string, AlertShape>;
-  readonly evaluationIntervalMs: number;
-  readonly loadScripts: readonly string[];
-  /** See `ScenarioOptions.processesMax`. */
-  readonly processesMax?: number;
-}
-
-export type Check = (input: CheckInput) => Iterable<Problem>;
-
-export interface CheckInput extends CheckContext {
-  readonly source: ScenarioSource;
-  readonly scenario: Scenario;
-  readonly at: Locator;
-}
+export type { AlertShape } from './check_input.ts';
 
 export function checkScenario(input: CheckInput): Problem[] {
   const checks: readonly Check[] = [
@@ -67,7 +37,7 @@ export function checkScenario(input: CheckInput): Problem[] {
   return checks.flatMap((check) => [...check(input)]);
 }
 
-/** The number of addresses is the number of nodes. */
+/** A system on remote nodes needs exactly one address for each process. */
 function* addresses({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   const count = manifest.elsewhere?.targets.length;
   if (count === undefined || processesOf(scenario) === count) return;
@@ -119,9 +89,9 @@ function* loadScript({ scenario, loadScripts, at }: CheckInput): Iterable<Proble
   yield at.problem(['load', 'script'], `loadtests/${script} does not exist${suggestion(script, loadScripts)}`);
 }
 
-/** k6 holds a virtual user for each operation in flight; more than this no machine starts. */
+/** Operations per second. k6 needs a virtual user for each operation in flight, and no machine can start enough for a higher rate. */
 const RATE_MAX = 100_000;
-/** The judge holds a value of each rule for every second. */
+/** Seven days. The judge keeps a value of each rule for every second in memory. */
 const DURATION_MAX_MS = 7 * 86_400_000;
 
 function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
@@ -166,7 +136,7 @@ function* historySize({ scenario, manifest, at }: CheckInput): Iterable<Problem>
   );
 }
 
-/** With a limit that is always or never exceeded, a rule means nothing. */
+/** Refuses objectives that would always or never be met. */
 function* objectiveValues({ scenario, at }: CheckInput): Iterable<Problem> {
   for (const [name, { unit, value }] of Object.entries(scenario.objectives)) {
     if (value <= 0) yield at.problem(['objectives', name], `objective "${name}" is 0: expected more than 0`);
@@ -174,8 +144,13 @@ function* objectiveValues({ scenario, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-/** Where, how large in `ci`, how large otherwise, and that as it is written. */
-type Size = readonly [Path, number | undefined, number | undefined, string | number | undefined];
+/** A field that `ci` may only reduce. */
+type Size = readonly [
+  path: Path,
+  inCi: number | undefined,
+  full: number | undefined,
+  fullText: string | number | undefined,
+];
 
 function* overlay({ source, at }: CheckInput): Iterable<Problem> {
   const ci = source.ci;

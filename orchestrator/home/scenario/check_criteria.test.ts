@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { AlertShape } from './check.ts';
+import type { AlertShape } from './check_input.ts';
 import { load } from './testing/scenario.ts';
 
 const slow: AlertShape = { name: 'Slow', rangeMs: 300_000, forMs: 600_000, metrics: [], isOwn: true };

@@ -5,8 +5,8 @@ import { type Problem, suggestion } from '../../model/problems.ts';
 import { type Criterion, isExcused, type Objective, objectiveMetricName, type Scenario } from '../../model/scenario.ts';
 import { lastingMs, noticeMs, QUERY_OFFSET_MS, RESULTS_SEEN_MS, scrapeTimes } from '../../model/scrape_times.ts';
 import { durationLiteral } from '../../model/units.ts';
-import type { AlertShape, Check, CheckInput } from './check.ts';
 import { faultPath } from './check_faults.ts';
+import type { AlertShape, Check, CheckInput } from './check_input.ts';
 import { isJudgedByName } from './criteria.ts';
 import type { Path } from './document.ts';
 import { neverJudged } from './limits.ts';
@@ -25,8 +25,8 @@ export const CRITERION_CHECKS: readonly Check[] = [
   judgedObjectives,
 ];
 
-/** Those that are judged, each with its place in the file. */
-function placed({ source, scenario }: CheckInput): { readonly criterion: Criterion; readonly path: Path }[] {
+/** The criteria that are judged, each with its path in the file. */
+function judgedCriteria({ source, scenario }: CheckInput): { readonly criterion: Criterion; readonly path: Path }[] {
   const places = (source.criteria ?? []).flatMap((each, place) => (isJudgedByName(each, source) ? [place] : []));
   return scenario.criteria.map((criterion, index) => ({ criterion, path: ['criteria', places[index]!] }));
 }
@@ -63,7 +63,7 @@ function* names({ source, scenario, manifest, alerts, at }: CheckInput): Iterabl
   }
 }
 
-/** What only version 2 has. */
+/** Checks `not_judged` and `others`, which only version 2 has. */
 function* versions({ source, at }: CheckInput): Iterable<Problem> {
   for (const [index, { alert, not_judged, ...rest }] of (source.criteria ?? []).entries()) {
     if (not_judged !== undefined && source.version === 1)
@@ -82,7 +82,7 @@ function* versions({ source, at }: CheckInput): Iterable<Problem> {
 
 function* windows(input: CheckInput): Iterable<Problem> {
   const { scenario, at } = input;
-  for (const { criterion, path } of placed(input)) {
+  for (const { criterion, path } of judgedCriteria(input)) {
     const { expect, during, outside, withinMs } = criterion;
     if (outside !== undefined && expect === 'firing') {
       yield at.problem(
@@ -93,7 +93,7 @@ function* windows(input: CheckInput): Iterable<Problem> {
     if (outside !== undefined && during !== undefined) {
       yield at.problem([...path, 'outside'], '`outside` and `during` cannot be used together');
     }
-    // Without a fault it is the load that makes it fire, all the time.
+    // In a scenario without faults the load makes the alert fire, so no `during` is needed.
     if (expect === 'firing' && during === undefined && scenario.faults.length > 0) {
       yield at.problem(path, '`expect: firing` needs `during:` with the name of the fault that makes the alert fire');
     }
@@ -115,7 +115,7 @@ const UNITS: Readonly<Record<Objective['unit'], string>> = {
 function* objectives(input: CheckInput): Iterable<Problem> {
   const { scenario, alerts, at } = input;
   const exported = Object.entries(scenario.objectives).map(([name, objective]) => objectiveMetricName(name, objective));
-  for (const { criterion, path } of placed(input)) {
+  for (const { criterion, path } of judgedCriteria(input)) {
     for (const metric of alerts.get(criterion.alert)?.metrics ?? []) {
       if (!metric.startsWith(OBJECTIVE) || exported.includes(metric)) continue;
       const have =
@@ -125,7 +125,7 @@ function* objectives(input: CheckInput): Iterable<Problem> {
   }
 }
 
-/** An objective that no rule compares with decides nothing, as one with a slip of the pen. */
+/** Reports objectives that no rule reads, such as misspelt ones: they would decide nothing. */
 function* objectiveNames({ source, scenario, alerts, at }: CheckInput): Iterable<Problem> {
   const read = [...alerts.values()].flatMap(({ metrics }) => metrics.filter((metric) => metric.startsWith(OBJECTIVE)));
   const known = new Map(
@@ -134,7 +134,7 @@ function* objectiveNames({ source, scenario, alerts, at }: CheckInput): Iterable
       return unit === undefined ? [] : [[metric.slice(OBJECTIVE.length, -unit.length - 1), unit] as const];
     }),
   );
-  // With version 1 it has always been allowed.
+  // Version 1 allows unknown objectives, so it only gets a warning.
   const severity = source.version === 1 ? 'warning' : 'error';
   for (const [name, { unit }] of Object.entries(scenario.objectives)) {
     const expected = known.get(name);
@@ -150,9 +150,9 @@ function* objectiveNames({ source, scenario, alerts, at }: CheckInput): Iterable
   }
 }
 
-/** A rule without the series that it needs is never decided, however long the run; nor is one that only a running Prometheus can evaluate. */
+/** Reports rules whose series the system never exports, and rules that only a running Prometheus can evaluate. */
 function* judgeable(input: CheckInput): Iterable<Problem> {
-  for (const { criterion, path } of placed(input)) {
+  for (const { criterion, path } of judgedCriteria(input)) {
     const alert = input.alerts.get(criterion.alert);
     if (alert === undefined) continue;
     const place = [...path, 'alert'];
@@ -186,14 +186,14 @@ function* faultLongEnough(input: CheckInput): Iterable<Problem> {
 /** `silent` counts only where the rule could have fired: its range, its `for` and two evaluations must fit. */
 function* conclusive(input: CheckInput): Iterable<Problem> {
   const { scenario, alerts, at } = input;
-  for (const { criterion, path } of placed(input)) {
+  for (const { criterion, path } of judgedCriteria(input)) {
     const alert = alerts.get(criterion.alert);
     const lack = alert && lackOfTime(alert, criterion, input);
     if (lack) yield at.problem(path, `${alert.name} will be inconclusive${scaleNote(scenario)}: it ${lack}`, 'warning');
   }
 }
 
-/** `needs 17s of run time, but has 8s`; undefined where the rule has the time to fire. */
+/** The time that a rule lacks to fire, as in `needs 17s of run time, but has 8s`. Undefined if it has enough. */
 function lackOfTime(alert: AlertShape, criterion: Criterion, input: CheckInput): string | undefined {
   const { scenario, evaluationIntervalMs, manifest } = input;
   if (criterion.expect !== 'silent') return undefined;
@@ -209,7 +209,7 @@ function lackOfTime(alert: AlertShape, criterion: Criterion, input: CheckInput):
   return `needs ${durationLiteral(span)} ${where}, but has ${durationLiteral(window)}`;
 }
 
-/** Why none of the alerts can be judged, by the example of the quickest; undefined where one can, or none is asked for. */
+/** The reason why none of the alerts can be judged, given for the quickest one. Undefined if one can be, or none has a criterion. */
 function whyNoneIsJudged(some: readonly AlertShape[], input: CheckInput): string | undefined {
   const { scenario, manifest } = input;
   // Without a duration, the load lasts as long as the system takes.
@@ -238,7 +238,7 @@ function* ownAlerts(input: CheckInput): Iterable<Problem> {
   yield at.problem(['load'], message, 'warning');
 }
 
-/** Where no alert can, these are judged by what k6 and the orchestrator count. */
+/** The objectives that are judged by the counts of k6 and the orchestrator if no alert can judge them. */
 const COUNTED = /^(availability|recovery|(write|read)_p\d{2,3})$/;
 
 function* judgedObjectives(input: CheckInput): Iterable<Problem> {
@@ -257,7 +257,7 @@ function* judgedObjectives(input: CheckInput): Iterable<Problem> {
   }
 }
 
-/** From the start of the load to the last moment that rules look at. */
+/** The time from the start of the load to the last moment that rules are evaluated for. */
 function judgedMs({ scenario: { load, settleMs, simulator }, manifest }: CheckInput): number {
   if (simulator !== undefined) return load.durationMs + settleMs;
   return load.durationMs + Math.max(settleMs, RESULTS_SEEN_MS + scrapeTimes(manifest.metrics).lateMs) - QUERY_OFFSET_MS;

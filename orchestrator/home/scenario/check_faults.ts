@@ -1,4 +1,4 @@
-/** The checks of a scenario's faults: that the system takes them, that they strike somebody, and that they fit into the load. */
+/** Checks that the system supports a scenario's faults, that their targets exist, and that they end before the load does. */
 
 import { listText } from '../../../kit/list_text.ts';
 import { OBSERVERS, type SystemManifest } from '../../../kit/system.ts';
@@ -11,7 +11,7 @@ import { processesIn, roundingOf, shareOf } from '../../model/process_share.ts';
 import { injectionName, plannedInjections } from '../../model/record.ts';
 import type { FaultGroup, FaultPlan, Scenario } from '../../model/scenario.ts';
 import { durationLiteral } from '../../model/units.ts';
-import type { Check, CheckInput } from './check.ts';
+import type { Check, CheckInput } from './check_input.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
 import { missingFor, supportedFaults } from './fault_support.ts';
 import { injectionsOf, lastHealMs } from './planned_faults.ts';
@@ -53,7 +53,7 @@ function injectionNames(plan: FaultPlan): string[] {
 }
 
 function* kinds({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
-  const taken = supportedFaults(manifest);
+  const supported = supportedFaults(manifest);
   if (scenario.startFrom !== undefined && !scenario.faults.some(({ kind }) => kind === 'upgrade'))
     yield at.problem(
       ['start_from'],
@@ -66,10 +66,10 @@ function* kinds({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
         '`upgrade` needs `start_from: previous`, which starts the nodes with the previous version',
       );
     }
-    if (taken.includes(kind)) continue;
+    if (supported.includes(kind)) continue;
     yield at.problemOfName(
       ['faults', index, kind],
-      `${manifest.name} does not support the fault "${kind}", which needs ${missingFor(kind, manifest)} in its manifest. It supports ${taken.join(', ')}`,
+      `${manifest.name} does not support the fault "${kind}", which needs ${missingFor(kind, manifest)} in its manifest. It supports ${supported.join(', ')}`,
     );
   }
 }
@@ -118,16 +118,16 @@ function* shares({ scenario, at }: CheckInput): Iterable<Problem> {
   const processes = processesOf(scenario);
   for (const [index, { kind, target }] of scenario.faults.entries()) {
     const path = ['faults', index, kind];
-    const struck = processesIn(target, processes);
+    const targeted = processesIn(target, processes);
     const rounding = roundingOf(target, processes);
-    if (struck === undefined) continue;
+    if (targeted === undefined) continue;
     if (shareOf(target)! > 1) yield at.problem(path, `the target is ${target}: expected at most 100%`);
-    else if (struck.length === 0)
+    else if (targeted.length === 0)
       yield at.problem(
         path,
         `${target} of ${processes} processes is less than one: raise the share, or run more processes`,
       );
-    // A smaller size is expected to round. The run's evidence says it there, too.
+    // Rounding is expected at the reduced size of `ci`. The run's evidence still reports it.
     else if (rounding !== undefined && scenario.overlay !== 'ci') yield at.problem(path, rounding, 'warning');
   }
 }
@@ -218,7 +218,7 @@ function* parameterNames(
     yield at.problem(['faults', index, kind], `${kind} needs \`${needsOneOf.join('` or `')}\``);
 }
 
-/** Values that a kind cannot have; the schema has seen to how they are written. */
+/** Yields the parameters whose values are out of range. The schema has checked their syntax. */
 function* parameterValues(
   { kind, parameters: given }: FaultPlan,
   source: FaultSource,
@@ -260,7 +260,7 @@ function* repetition({ scenario, source, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-/** As the overlay has it, when it counts. */
+/** A fault's `every` and `count`, supported from the `ci` overlay if that is applied. */
 function timing(source: ScenarioSource, scenario: Scenario, index: number): Pick<FaultSource, 'every' | 'count'> {
   const own = source.faults![index]!;
   const change = scenario.overlay === 'ci' ? source.ci?.faults?.find(({ name }) => name === own.name) : undefined;
@@ -290,13 +290,13 @@ function* windows({ scenario, source, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-/** What happens after the last evaluation is seen by no rule: a recovery that would be too slow would look like one that is not over. */
+/** Warns if the run ends before a fault's time to recover does: a slow recovery would then look unfinished, and not fail. */
 function* recoveries({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
   const objective = scenario.objectives.recovery;
   const { criteria } = withOthers(scenario, alerts.keys());
   const isJudged = criteria.some(({ alert }) => alerts.get(alert)?.metrics.includes(RECOVERY_OBJECTIVE));
   if (objective?.unit !== 'seconds' || scenario.load.durationMs === 0 || !isJudged) return;
-  // The objective does not shrink with the schedule: whoever shrinks it has chosen not to wait so long.
+  // The objective is not scaled, so a user who shortens the schedule has chosen not to wait for it.
   if (scenario.overlay === 'ci' || scenario.timeScale < 1) return;
   const judgedUntil = scenario.load.durationMs + scenario.settleMs;
   for (const [index, fault] of scenario.faults.entries()) {
@@ -311,7 +311,7 @@ function* recoveries({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-/** Where a fault's time was set: in the overlay when that is what counted. */
+/** The path of a fault's field in the file: in the `ci` overlay if the value came from there. */
 export function faultPath(
   source: ScenarioSource,
   scenario: Scenario,

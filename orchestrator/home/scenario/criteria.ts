@@ -1,16 +1,16 @@
-/** What a scenario asks of each alert. Version 1 judges the alerts that it names; in version 2 all others must stay silent. */
+/** Reads a scenario's criteria. Version 1 judges only the alerts that it names; in version 2 all others must stay silent. */
 
 import { parseDuration } from '../../model/duration.ts';
 import { type Asked, OTHERS } from '../../model/other_alerts.ts';
 import type { AlertNotJudged, Criterion, OtherAlerts } from '../../model/scenario.ts';
 import type { CriterionSource, ScenarioSource } from './document.ts';
 
-/** Not for an alert that is not judged, nor for all others. */
+/** Whether the criterion judges one named alert. False with `not_judged`, and for `others`. */
 export function isJudgedByName({ alert, not_judged }: CriterionSource, { version }: ScenarioSource): boolean {
   return not_judged === undefined && (version === 1 || alert !== OTHERS);
 }
 
-/** What the file says; `withOthers` adds the alerts that it does not name. The source has passed the schema. */
+/** The criteria in the file, which has passed the schema. `withOthers` adds the alerts that the file does not name. */
 export function criteriaOf(source: ScenarioSource): Asked {
   const { version, criteria = [] } = source;
   const notJudged = criteria.flatMap(({ alert, not_judged: reason }): AlertNotJudged[] =>

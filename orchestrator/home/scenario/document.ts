@@ -1,6 +1,7 @@
 /**
- * Scenario text → a document that satisfies `scenarios/scenario.schema.json`, with the position of everything in it. The schema
- * is the only statement of the file's shape; its `errorMessage` keywords (which editors read too) say what was expected.
+ * Parses a scenario and validates it against `scenarios/scenario.schema.json`, keeping the position of every value.
+ * The schema alone defines the file's shape. Its `errorMessage` keywords, which editors read too, say what was
+ * expected.
  */
 
 import { Ajv2020, type DefinedError, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js';
@@ -42,7 +43,7 @@ export interface ScenarioSource {
 export interface LoadSource {
   readonly script: string;
   readonly profile: string;
-  /** Of the open model: absent with the profile `count`. */
+  /** The arrival rate of an open load. Absent with the profile `count`. */
   readonly rate?: string;
   readonly of_peak?: string;
   readonly own_core?: boolean;
@@ -60,7 +61,7 @@ export interface LoadSource {
   readonly history: boolean;
 }
 
-/** One kind is the key of the target; of a partition or a latency it may be groups. */
+/** A fault. Its kind is the key whose value is the target; `partition` and `latency` also take groups. */
 export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, GroupedKind>, string>>> {
   readonly name: string;
   readonly at: string;
@@ -72,7 +73,7 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
   readonly direction?: 'both' | 'in' | 'out';
   readonly delay?: string;
   readonly jitter?: string;
-  /** Of data (`100KB/s`), or a factor on a clock's rate. */
+  /** A bandwidth (`100KB/s`), or a factor on a clock's rate. */
   readonly rate?: string | number;
   readonly probability?: string;
   readonly offset?: string;
@@ -85,12 +86,12 @@ type GroupedKind = 'partition' | 'latency';
 /** Shares, or lists of nodes and backing servers. */
 export type GroupsSource = readonly (string | readonly string[])[];
 
-/** Either `expect` or `not_judged`. */
+/** A criterion has either `expect` or `not_judged`. */
 export interface CriterionSource {
   /** In version 2 `others` stands for all alerts without a criterion. */
   readonly alert: string;
   readonly expect?: 'silent' | 'firing';
-  /** The reason. */
+  /** The reason why the alert is not judged. */
   readonly not_judged?: string;
   readonly during?: string;
   readonly outside?: string;
@@ -124,13 +125,13 @@ export type Path = readonly (string | number)[];
 /** Makes problems at the place in the file where a path of keys and indices leads. */
 export interface Locator {
   problem(path: Path, message: string, severity?: Problem['severity']): Problem;
-  /** At the name of the last field of the path, not at its value. */
+  /** Like `problem`, but points at the last key of the path instead of its value. */
   problemOfName(path: Path, message: string): Problem;
 }
 
 export interface ParsedDocument {
   readonly problems: readonly Problem[];
-  /** One; of a file with problems none or two, which differ where it is wrong. */
+  /** One reading of a valid file. A file that breaks the schema has none, or two with different placeholders for its invalid values. */
   readonly readings: readonly ScenarioSource[];
   readonly at: Locator;
 }
@@ -141,7 +142,7 @@ export class ScenarioParser {
   readonly #mender: Mender<ScenarioSource>;
 
   constructor(schema: object) {
-    // The schema is known to be valid, and compiled at each start: in a quarter of the time with these three.
+    // The schema is known to be valid. These options compile it in a quarter of the time, at every start.
     const quick = { validateSchema: false, inlineRefs: false, code: { optimize: false } };
     const ajv = new Ajv2020({ allErrors: true, verbose: true, useDefaults: true, ...quick });
     ajv.addVocabulary(['errorMessage']);
@@ -151,17 +152,17 @@ export class ScenarioParser {
 
   /** @throws INPUT_TOO_LARGE */
   parse(text: string, file: string): ParsedDocument {
-    const { document, lines, aliases, problems: ofSyntax } = parseYamlText(text);
+    const { document, lines, aliases, problems: syntaxErrors } = parseYamlText(text);
     const at = new SourceLocator(document, lines, file);
-    const syntax = ofSyntax.map((problem) => at.syntaxProblem(problem));
-    if (ofSyntax.some(({ isHarmless }) => !isHarmless)) return { problems: syntax, readings: [], at };
+    const syntax = syntaxErrors.map((problem) => at.syntaxProblem(problem));
+    if (syntaxErrors.some(({ isHarmless }) => !isHarmless)) return { problems: syntax, readings: [], at };
     if (document === undefined)
       return { problems: [at.problem([], 'the file is empty: a scenario begins with `version: 2`')], readings: [], at };
     let value: unknown;
     try {
       value = withoutEmpty(document.toJS(ALL_ALIASES));
     } catch (error) {
-      // Aliases are followed here: one may lead nowhere, or merge what is no mapping.
+      // `toJS` resolves aliases, and throws if one has no anchor or merges something other than a mapping.
       const problem = at.syntaxProblem(aliasProblem(document, aliases, error as Error));
       return { problems: [...syntax, problem], readings: [], at };
     }
@@ -171,27 +172,27 @@ export class ScenarioParser {
   }
 }
 
-/** A field with nothing behind it is as good as none. */
+/** Drops top-level fields without a value, so that they count as absent. */
 function withoutEmpty(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).filter(([, field]) => field !== null));
 }
 
-/** The first alias that leads nowhere, otherwise what the error says, at the first one. */
+/** Reports the first alias without an anchor, or else the error's message at the first alias. */
 function aliasProblem(
   document: Document,
   aliases: YamlText['aliases'],
   { message }: Error,
 ): { readonly offset: number; readonly message: string } {
-  const found: { readonly offset: number; readonly lost?: string }[] = [];
+  const found: { readonly offset: number; readonly missingAnchor?: string }[] = [];
   visit(document, {
     Alias: (_, alias) => {
-      const isLost = !aliases.has(alias);
-      found.push({ offset: alias.range?.[0] ?? 0, ...(isLost && { lost: alias.source }) });
+      const isUnresolved = !aliases.has(alias);
+      found.push({ offset: alias.range?.[0] ?? 0, ...(isUnresolved && { missingAnchor: alias.source }) });
     },
   });
-  const { offset = 0, lost } = found.find((alias) => alias.lost !== undefined) ?? found[0] ?? {};
-  return { offset, message: lost === undefined ? message : `nothing above is marked with &${lost}` };
+  const { offset = 0, missingAnchor } = found.find((alias) => alias.missingAnchor !== undefined) ?? found[0] ?? {};
+  return { offset, message: missingAnchor === undefined ? message : `nothing above is marked with &${missingAnchor}` };
 }
 
 class SourceLocator implements Locator {
@@ -221,7 +222,7 @@ class SourceLocator implements Locator {
     return { severity, file: this.#file, line: Math.max(line, 1), column: Math.max(col, 1), message };
   }
 
-  /** The nearest enclosing node that exists: what is missing is reported where it should have been. */
+  /** The offset of the nearest enclosing node that exists, so that a missing field is reported where it belongs. */
   #offset(path: Path, part: 'key' | 'value'): number {
     for (let length = path.length; length > 0; length -= 1) {
       const parent = length === 1 ? this.#document?.contents : this.#document?.getIn(path.slice(0, length - 1), true);
@@ -245,7 +246,7 @@ function describeErrors(errors: readonly ErrorObject[], at: Locator): Problem[] 
   const own = all
     // Each branch of a `oneOf` and the name inside `propertyNames` is reported again by its parent, in words.
     .filter((error) => !/\/oneOf\/\d/.test(error.schemaPath) && error.propertyName === undefined)
-    // What is wrong in the branch of an `if` is reported by itself.
+    // Errors in the branch of an `if` are reported separately.
     .filter((error) => error.keyword !== 'if')
     .filter(
       (error) => error.keyword !== 'required' || !meant.has(`${error.instancePath}/${error.params.missingProperty}`),
@@ -253,12 +254,12 @@ function describeErrors(errors: readonly ErrorObject[], at: Locator): Problem[] 
   const mistyped = new Set(own.flatMap(({ keyword, instancePath }) => (keyword === 'type' ? [instancePath] : [])));
   return (
     own
-      // What is no object lacks no fields.
+      // A value of the wrong type gets no further errors, such as missing fields.
       .filter(({ keyword, instancePath }) => keyword === 'type' || !mistyped.has(instancePath))
       .map((error) => {
         const { path, message } = describe(error, pointerToPath(error.instancePath));
-        const ofName = error.keyword === 'additionalProperties' || error.keyword === 'propertyNames';
-        return ofName ? at.problemOfName(path, message) : at.problem(path, message);
+        const isAboutKey = error.keyword === 'additionalProperties' || error.keyword === 'propertyNames';
+        return isAboutKey ? at.problemOfName(path, message) : at.problem(path, message);
       })
   );
 }

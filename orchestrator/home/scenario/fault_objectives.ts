@@ -1,18 +1,18 @@
-/** Objectives of one fault: what they add to a scenario, and their checks. */
+/** Objectives that hold during one fault: the criteria that they add to a scenario, and their checks. */
 
 import type { Problem } from '../../model/problems.ts';
 import { type Criterion, type FaultPlan, objectiveMetricName, type Scenario } from '../../model/scenario.ts';
 import { noticeMs, scrapeTimes } from '../../model/scrape_times.ts';
 import { durationLiteral } from '../../model/units.ts';
-import type { AlertShape, Check, CheckInput } from './check.ts';
 import { faultPath } from './check_faults.ts';
+import type { AlertShape, Check, CheckInput } from './check_input.ts';
 import { plannedWindows } from './planned_faults.ts';
 
 type Alerts = CheckInput['alerts'];
 
 export const FAULT_OBJECTIVE_CHECKS: readonly Check[] = [values, overlaps, lengths, errorBudget];
 
-/** With a criterion for each fault and each alert that compares with its objectives, so that the run has to judge them one by one. */
+/** Adds a criterion for each fault and each alert that reads one of its objectives, so that every fault is judged separately. */
 export function withFaultObjectives(scenario: Scenario, alerts: Alerts): Scenario {
   const names = new Set(scenario.faults.flatMap(({ objectives = {} }) => Object.keys(objectives)));
   if (names.size === 0) return scenario;
@@ -23,7 +23,7 @@ export function withFaultObjectives(scenario: Scenario, alerts: Alerts): Scenari
   );
   const lookBackMs = [...names].map((name) => {
     const reactions = readersOf(scenario, name, alerts).map(({ rangeMs, forMs }) => rangeMs + forMs);
-    // An operation fails as late as its deadline.
+    // An operation may fail as late as its deadline.
     return [name, Math.max(0, ...reactions) + (name === 'availability' ? scenario.load.deadlineMs : 0)];
   });
   return { ...scenario, criteria: [...scenario.criteria, ...added], lookBackMs: Object.fromEntries(lookBackMs) };
@@ -35,7 +35,10 @@ function readersOf({ objectives }: Scenario, name: string, alerts: Alerts): Aler
   return [...alerts.values()].filter(({ metrics }) => metrics.includes(objectiveMetricName(name, objective)));
 }
 
-/** The availability of a fault is judged by k6's counts: its alerts need 1,000 operations, or look at the whole load. */
+/**
+ * The alerts that judge a fault's objectives. Availability is left to k6's counts: its alerts need 1,000 operations,
+ * or cover the whole load.
+ */
 function judgesOf(scenario: Scenario, { objectives = {} }: FaultPlan, alerts: Alerts): AlertShape[] {
   const names = Object.keys(objectives).filter((name) => name !== 'availability' && objectives[name] !== null);
   const readers = new Set(names.flatMap((name) => readersOf(scenario, name, alerts)));

@@ -1,4 +1,7 @@
-/** What a manifest leaves out, and what can then not be judged or done. It is said before a run, since an alert that cannot fire proves nothing. */
+/**
+ * Describes the checks and faults that a manifest rules out by omitting fields. They are shown before a run, since an
+ * alert that cannot fire proves nothing.
+ */
 import type { SystemManifest } from '../../../kit/system.ts';
 import { baseUrl, urlOf } from '../../model/node_address.ts';
 import type { Checker } from '../checkers/checker.ts';
@@ -13,7 +16,7 @@ export interface JudgedRule {
 /** Exported for every system whose manifest has `checkers`. */
 const CHECKER_PENDING = 'gameday_checker_pending';
 
-/** What the orchestrator, k6 and Prometheus itself export; a colon is in the names of recording rules only. */
+/** Matches the metrics of the orchestrator, k6 and Prometheus itself, and recording rules, whose names have a colon. */
 const NOT_A_NODE_METRIC = /^(gameday_|k6_|up$|scrape_)|:/;
 /** Exported where nodes are scraped. */
 const NODES_EXPECTED = 'gameday_nodes_expected';

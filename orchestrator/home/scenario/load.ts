@@ -1,4 +1,4 @@
-/** One scenario file → a checked scenario, or every mistake in it. */
+/** Loads a scenario file, and returns the checked scenario or reports every mistake in it. */
 
 import { readFileSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
@@ -7,24 +7,25 @@ import { hasCode, problemsError } from '../../model/error.ts';
 import { withOthers } from '../../model/other_alerts.ts';
 import { formatProblem, nearest, type Problem, suggestion } from '../../model/problems.ts';
 import type { LoadPlan, Scenario } from '../../model/scenario.ts';
-import { type AlertShape, checkScenario } from './check.ts';
+import { checkScenario } from './check.ts';
+import type { AlertShape } from './check_input.ts';
 import { type Locator, type ParsedDocument, ScenarioParser, type ScenarioSource } from './document.ts';
 import { withFaultObjectives } from './fault_objectives.ts';
 import { resolveScenario, type ScenarioOptions } from './resolve.ts';
 import { readYamlText } from './yaml_text.ts';
 
-/** What the loader asks of the rest of the project. */
+/** The dependencies of the loader. */
 export interface ScenarioSurroundings {
-  /** The project's, where the schema is. */
+  /** Gameday's root folder, which holds the schema. */
   readonly root: string;
-  /** The systems' home, where scenario files are relative to; absolute. */
+  /** The absolute path of the systems' home. Paths of scenario files are relative to it. */
   readonly home: string;
   systemNames(): readonly string[];
   manifest(system: string): Promise<SystemManifest>;
   /** Alerting rules of the system and the shared ones. */
   alerts(manifest: SystemManifest): Promise<readonly AlertShape[]>;
   loadScripts(manifest: SystemManifest): readonly string[];
-  /** What is wrong with a script of the home, given by its path under `loadtests/`. */
+  /** The problems of a load script, given by its path under `loadtests/`. */
   scriptProblems?(script: string): Promise<readonly Problem[]>;
   readonly evaluationIntervalMs: number;
 }
@@ -32,9 +33,9 @@ export interface ScenarioSurroundings {
 export interface LoadedScenario {
   readonly scenario: Scenario;
   readonly manifest: SystemManifest;
-  /** The system's; absolute. */
+  /** The absolute path of the system's home. */
   readonly home: string;
-  /** As given: relative to the home when inside. */
+  /** The scenario's path as it was given: relative to the home if the file is inside it. */
   readonly file: string;
   readonly warnings: readonly Problem[];
 }
@@ -72,11 +73,11 @@ export class ScenarioLoader {
   ): Promise<LoadedScenario> {
     const systems = this.#surroundings.systemNames();
     const isUnknown = ({ system }: ScenarioSource) => !systems.includes(system);
-    // Where it is missing, the readings have different ones.
+    // If `system` is missing, each reading has a different placeholder for it.
     const [named, ...others] = new Set(readings.map(({ system }) => system));
     const unknown = readings.every(isUnknown) && others.length === 0 ? named : undefined;
     const meant = unknown === undefined ? systems : [nearest(unknown, systems) ?? systems].flat();
-    // Where something is wrong, what else is wrong whatever was meant.
+    // Check every reading of an invalid file, and report only the problems that all of them have.
     const checked = await Promise.all(
       readings.flatMap((source) =>
         (isUnknown(source) ? meant : [source.system]).map((system) =>
@@ -84,7 +85,7 @@ export class ScenarioLoader {
         ),
       ),
     );
-    const found = [...problems, ...inAll(checked.map((each) => each.problems))];
+    const found = [...problems, ...commonProblems(checked.map((each) => each.problems))];
     if (unknown !== undefined) {
       const message = `unknown system "${unknown}": expected ${systems.join(', ')}${suggestion(unknown, systems)}`;
       found.push(at.problem(['system'], message));
@@ -129,7 +130,7 @@ export class ScenarioLoader {
 
 type Checked = Pick<LoadedScenario, 'scenario' | 'manifest'> & { readonly problems: readonly Problem[] };
 
-function inAll([first = [], ...others]: readonly (readonly Problem[])[]): Problem[] {
+function commonProblems([first = [], ...others]: readonly (readonly Problem[])[]): Problem[] {
   const texts = others.map((problems) => new Set(problems.map(formatProblem)));
   return first.filter((problem) => texts.every((known) => known.has(formatProblem(problem))));
 }

@@ -1,15 +1,16 @@
-/** The load of a scenario: from its source to the plan, and how long it may take. */
+/** Turns a scenario's `load` into a plan, and computes how long the load may take. */
 
 import { parseDuration } from '../../model/duration.ts';
 import type { ClosedLoad, LoadPlan } from '../../model/scenario.ts';
 import { parsePercent, parseRate } from '../../model/units.ts';
 import type { LoadSource, OverlaySource } from './document.ts';
+import { parsed } from './parsed.ts';
 
 /** Clients of a closed load that names no number, as in `bombarder`'s `flood`. */
 const CONCURRENCY_DEFAULT = 10;
-/** Each operation of a burst has a client of its own, up to so many. */
+/** By default each operation of a burst has its own client, up to this many. */
 const BURST_CONCURRENCY_MAX = 100;
-/** Of an iteration: a script looks at and repeats some of its writes, each with a deadline of its own. */
+/** A script reads back and repeats some of its writes within an iteration, and each operation has its own deadline. */
 const OPERATIONS_PER_ITERATION_MAX = 3;
 
 /** The source has passed the schema. `timeScale` shortens the load and leaves its rate as it is. */
@@ -52,7 +53,7 @@ function closedLoad(source: LoadSource, overlay: OverlaySource['load'], timeScal
   };
 }
 
-/** Absent when one k6 process does it all. */
+/** The length of a segment. Absent if one k6 process runs the whole load. */
 function segment(text: string | undefined, durationMs: number, timeScale: number): Pick<LoadPlan, 'segmentMs'> {
   if (text === undefined) return {};
   const segmentMs = Math.round(parsed(text, parseDuration) * timeScale);
@@ -64,7 +65,7 @@ export function segmentsOf({ segmentMs, durationMs }: LoadPlan): number {
   return segmentMs === undefined ? 1 : Math.ceil(durationMs / segmentMs);
 }
 
-/** From the end of a k6 process to the first operation of the next one. */
+/** The longest time from the end of one k6 process to the first operation of the next. */
 const HANDOVER_MS_MAX = 10_000;
 
 /** How long the load may take before something must be wrong: every operation of every client at its deadline. */
@@ -74,11 +75,4 @@ export function loadTimeMaxMs(load: LoadPlan): number {
   const rounds = Math.ceil(closed.count / closed.concurrency);
   const pauses = closed.burst === undefined ? 0 : Math.ceil(closed.count / closed.burst.size) * closed.burst.pauseMs;
   return durationMs + pauses + rounds * deadlineMs * OPERATIONS_PER_ITERATION_MAX;
-}
-
-/** The schema's patterns and these parsers say the same; a difference between them is a mistake in the program. */
-function parsed<T>(text: string, parser: (text: string) => T | undefined): T {
-  const value = parser(text);
-  if (value === undefined) throw new Error(`"${text}" passed the schema and cannot be parsed`);
-  return value;
 }

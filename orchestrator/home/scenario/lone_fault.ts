@@ -1,4 +1,4 @@
-/** One fault without a scenario, checked as if it stood in one. */
+/** Parses a fault from the command line, with the same checks as in a scenario. */
 import type { SystemManifest } from '../../../kit/system.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
@@ -28,9 +28,10 @@ export function parseLoneFault(
   };
   // JSON is YAML.
   const parsed = new ScenarioParser(schema).parse(JSON.stringify(scenario), 'fault');
-  const { problems: ofForm, readings, at } = parsed;
+  const { problems: schemaProblems, readings, at } = parsed;
   const [source] = readings;
-  if (source === undefined || ofForm.length > 0) return { ok: false, mistakes: ofForm.map(({ message }) => message) };
+  if (source === undefined || schemaProblems.length > 0)
+    return { ok: false, mistakes: schemaProblems.map(({ message }) => message) };
   const resolved = resolveScenario(source, { ci: false, timeScale: 1 }, { nodes });
   const input = {
     source,

@@ -1,6 +1,7 @@
 /**
- * What else is wrong in a file that breaks the schema? It is read twice, each time with other values in the place of the wrong ones: a problem
- * that both readings have does not come from them.
+ * Repairs a file that breaks the schema, so that its other mistakes can be reported too. It makes two readings, with
+ * different placeholders for the invalid values. A problem that both readings have does not come from the
+ * placeholders.
  */
 import type { DefinedError, ValidateFunction } from 'ajv/dist/2020.js';
 import { nearest } from '../../model/problems.ts';
@@ -16,14 +17,14 @@ interface Schema {
   readonly oneOf?: readonly Schema[];
   readonly enum?: readonly unknown[];
   readonly minimum?: number;
-  /** Two, for each value whose text has a form. */
+  /** Two valid examples, for each text with a pattern. They serve as placeholders. */
   readonly examples?: readonly unknown[];
 }
 
 type Fields = Record<string, unknown>;
 type Variant = 0 | 1;
 
-/** What is wrong may show only after something else was mended. */
+/** One repair can reveal further errors, so repairs are repeated up to this many times. */
 const ROUNDS_MAX = 8;
 
 export class Mender<Source> {
@@ -34,7 +35,7 @@ export class Mender<Source> {
     this.#validate = validate;
   }
 
-  /** Both readings; none where too much is wrong. */
+  /** Returns both readings, or none if the file cannot be repaired. */
   readings(value: unknown): Source[] {
     const both = ([0, 1] as const).flatMap((variant) => this.#reading(value, variant) ?? []);
     return both.length === 2 ? both : [];
@@ -51,7 +52,7 @@ export class Mender<Source> {
   }
 
   #mend(root: Fields, error: DefinedError, variant: Variant): void {
-    // The parts of a choice are mended with the choice.
+    // Errors within a `oneOf`, an `if` or `propertyNames` are repaired through the error of their parent.
     if (/\/oneOf\/\d/.test(error.schemaPath) || error.keyword === 'if' || error.propertyName !== undefined) return;
     const path = error.instancePath.split('/').slice(1);
     const value = path.reduce<unknown>((parent, key) => (isFields(parent) ? parent[key] : undefined), root);
@@ -60,10 +61,10 @@ export class Mender<Source> {
     const name = path.at(-1);
     if (name === undefined || !isFields(parent)) return;
     if (error.keyword === 'not') delete parent[name];
-    else parent[name] = this.#standIn(this.#at(path), variant);
+    else parent[name] = this.#placeholder(this.#at(path), variant);
   }
 
-  /** Whether it is the fields that are wrong, and not the value as a whole. */
+  /** Repairs unknown and missing fields of an object. Returns false if the error is about the value as a whole. */
   #mendFields(value: Fields, path: readonly string[], error: DefinedError, variant: Variant): boolean {
     const choices = (error.parentSchema as Schema).oneOf?.map(({ required = [] }) => required) ?? [];
     let missing: readonly string[] = [];
@@ -74,7 +75,7 @@ export class Mender<Source> {
       for (const name of choices.flat()) delete value[name];
       missing = choices[variant]!;
     } else return false;
-    for (const name of missing) value[name] = this.#standIn(this.#at([...path, name]), variant);
+    for (const name of missing) value[name] = this.#placeholder(this.#at([...path, name]), variant);
     return true;
   }
 
@@ -90,19 +91,19 @@ export class Mender<Source> {
     return name === undefined ? schema : { ...this.#schema.$defs?.[name], ...schema };
   }
 
-  #standIn(schema: Schema, variant: Variant): unknown {
+  #placeholder(schema: Schema, variant: Variant): unknown {
     const { type, examples, enum: values, minimum = 0 } = this.#resolved(schema);
     if (examples !== undefined) return examples[variant];
     if (values !== undefined) return values[variant] ?? values[0];
     if (type === 'integer') return minimum + variant;
     if (type === 'boolean') return variant === 0;
-    // What it needs is missing, and filled in the next round.
+    // The next round adds the object's required fields.
     if (type === 'object') return {};
     return type === 'array' ? [] : `a${variant}`;
   }
 }
 
-/** The nearest field is what was meant, or none. */
+/** Removes an unknown field. The first reading keeps its value under the most similar known name. */
 function rename(
   value: Fields,
   error: DefinedError & { readonly keyword: 'additionalProperties' },
@@ -114,7 +115,7 @@ function rename(
   delete value[name];
 }
 
-/** Lists as well: their indices are names. */
+/** True for arrays too, whose indices serve as keys. */
 function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null;
 }

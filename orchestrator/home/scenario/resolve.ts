@@ -1,4 +1,4 @@
-/** A scenario's source → the typed scenario, with the `ci` overlay, the time scale and the command line's node count applied. */
+/** Turns a scenario's source into the typed scenario, applying the `ci` overlay, the time scale and the command line's node count. */
 
 import { parseDuration } from '../../model/duration.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
@@ -9,6 +9,7 @@ import { parseDataRate, parseObjective, parseOffset, parsePercent } from '../../
 import { criteriaOf } from './criteria.ts';
 import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
 import { loadPlan } from './load_plan.ts';
+import { parsed } from './parsed.ts';
 import { inVirtualTime, type SimulatorOptions } from './virtual_time.ts';
 
 export interface ScenarioOptions {
@@ -18,9 +19,9 @@ export interface ScenarioOptions {
   readonly ci: boolean;
   /** Factor on every length of the schedule, in (0, 1]. Objectives and rules are never scaled. */
   readonly timeScale: number;
-  /** Overrides the scenario's count. */
+  /** Overrides the scenario's number of nodes. */
   readonly nodes?: number;
-  /** Overrides how many of them a process hosts. */
+  /** Overrides the number of nodes that one process hosts. */
   readonly hostNodes?: number;
   /** Run it in virtual time, with these settings in place of the scenario's. False ignores its `simulator` section. */
   readonly simulator?: SimulatorOptions | false;
@@ -44,14 +45,15 @@ export function resolveScenario(
     id: source.id,
     title: source.title,
     system: source.system,
-    ...size,
+    nodes,
+    hostNodes,
     backing: source.backing,
     startFrom: source.start_from,
     load: loadPlan(source.load, overlay.load, options.timeScale),
     objectives: objectives(source),
     faults: (source.faults ?? []).map((fault) => faultPlan(fault, overlay, scaled, processesOf(size))),
     ...criteriaOf(source),
-    // Not scaled: it covers the last scrape and the checkers, which do not get faster.
+    // The settle time is not scaled: it covers the last scrape and the checkers, which do not get faster.
     settleMs: duration(overlay.settle ?? source.settle),
     overlay: options.ci && source.ci !== undefined ? 'ci' : 'none',
     timeScale: options.timeScale,
@@ -97,7 +99,7 @@ function faultPlan(
     ...(fault.objectives && { objectives: faultObjectives(fault.objectives) }),
     atMs: scaled(changes?.at ?? fault.at),
     healAfterMs: scaled(changes?.heal_after ?? fault.heal_after),
-    // One without the other is a problem that the checks report.
+    // The checks report `every` without `count`, and the reverse.
     repeat: every === undefined || count === undefined ? undefined : { everyMs: scaled(every), count },
   };
 }
@@ -133,7 +135,7 @@ function groupSizes(shares: readonly number[], nodes: number): number[] {
   return sizes;
 }
 
-/** Not scaled: they are what the fault is, not when it happens. */
+/** A fault's parameters. The time scale changes only the schedule, so it does not apply to them. */
 function faultParameters(fault: FaultSource, kind: FaultKind): FaultParameters {
   const { direction, delay, jitter, rate, probability, offset, as, share } = fault;
   return {
@@ -163,11 +165,4 @@ function faultObjectives(texts: Readonly<Record<string, string>>): FaultPlan['ob
 
 function duration(text: string): number {
   return parsed(text, parseDuration);
-}
-
-/** The schema's patterns and these parsers say the same; a difference between them is a mistake in the program. */
-function parsed<T>(text: string, parser: (text: string) => T | undefined): T {
-  const value = parser(text);
-  if (value === undefined) throw new Error(`"${text}" passed the schema and cannot be parsed`);
-  return value;
 }

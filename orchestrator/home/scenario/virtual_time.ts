@@ -8,10 +8,10 @@ export interface SimulatorOptions extends Partial<Omit<SimulatorPlan, 'sampled'>
   readonly sample?: number;
 }
 
-/** Up to so many operations times nodes, the exact mode takes no more than a few minutes. */
+/** The limit on operations × nodes up to which the exact mode takes at most a few minutes. */
 const EXACT_WORK_MAX = 5e6;
 const EXACT_NODES_MAX = 200;
-/** Simulated whole before each fault, and after it unless the objective `recovery` is longer. */
+/** The time before and after each fault that a sampled run simulates in full. A longer objective `recovery` replaces `AFTER_MS`. */
 const BEFORE_MS = 10_000;
 const AFTER_MS = 30_000;
 

@@ -1,4 +1,4 @@
-/** YAML as people type it → a parsed document, and what is wrong with its syntax in plain words. */
+/** Parses hand-written YAML, and describes its syntax errors in plain words. */
 import { type Document, isScalar, type LineCounter, type YAMLError } from 'yaml';
 import { readText } from '../../files/read_text.ts';
 import { type ParsedYaml, parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
@@ -17,7 +17,7 @@ export interface YamlText {
   readonly problems: readonly SyntaxProblem[];
 }
 
-/** `parseYamlText` has limited what aliases stand for. */
+/** Turns off the alias limit of `toJS`, since `parseYamlText` has already limited their expansion. */
 export const ALL_ALIASES = { maxAliasCount: -1 } as const;
 
 /** The text of a scenario or a price file. Throws what `readText` throws. */
@@ -27,7 +27,7 @@ export function readYamlText(path: string): string {
 
 /** Offsets are those of the text as given. @throws INPUT_TOO_LARGE */
 export function parseYamlText(text: string): YamlText {
-  const plain = typed(text);
+  const plain = normalized(text);
   const { documents, lines, aliases } = parseYaml(plain, YAML_LIMITS.scenario, { uniqueKeys: true, merge: true });
   const isEmpty = ({ contents, errors }: Document.Parsed) =>
     errors.length === 0 && (contents === null || (isScalar(contents) && contents.value === null));
@@ -42,8 +42,8 @@ export function parseYamlText(text: string): YamlText {
   return { document, lines, aliases, problems };
 }
 
-/** What looks like a space or a line end is one, a tab at the start of a line is a level, and the fences of Markdown say nothing. */
-function typed(text: string): string {
+/** Normalizes pasted text: unusual spaces and line ends, tabs as indentation, and Markdown fences, which become comments. */
+function normalized(text: string): string {
   const plain = text
     .replace(/\r(?!\n)/g, '\n')
     .replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g, ' ')
@@ -57,7 +57,7 @@ const MESSAGES: Readonly<Partial<Record<YAMLError['code'], string>>> = {
   MULTILINE_IMPLICIT_KEY: 'expected `name: value`, with a space after the colon',
 };
 
-/** Those that do not come from another one: after the first that is not harmless, the parser is lost. */
+/** The harmless syntax errors, and the first serious one. Later errors are usually its consequences. */
 export function syntaxProblems({ errors }: Document.Parsed, text: string): SyntaxProblem[] {
   const isHarmless = ({ code }: YAMLError) => code === 'DUPLICATE_KEY';
   const first = errors.find((error) => !isHarmless(error));
@@ -66,7 +66,7 @@ export function syntaxProblems({ errors }: Document.Parsed, text: string): Synta
     .map((error) => ({ offset: error.pos[0], message: syntaxMessage(error, text), isHarmless: isHarmless(error) }));
 }
 
-/** What is wrong at the error's place in the text, in one sentence. */
+/** Describes a syntax error in one sentence. */
 function syntaxMessage({ code, message, pos: [offset] }: YAMLError, text: string): string {
   if (code === 'DUPLICATE_KEY') return 'this field is there twice: remove one of them';
   const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1)[0]!;

@@ -1,4 +1,4 @@
-/** Whether every write that a client was told of is still there, or was replaced by one that may have come after it. */
+/** Checks that every acknowledged write is still there, or was replaced by a write that may have come after it. */
 
 import type { DurabilityResult, LostWrite } from '../../../model/checkers.ts';
 import { ABSENT, CREATE, clockReason, DELETE, type History, NONE, OK, operationAt, READ } from '../history/history.ts';
@@ -7,13 +7,15 @@ import { ABSENT, CREATE, clockReason, DELETE, type History, NONE, OK, operationA
 const DESCRIBED_MAX = 20;
 
 /**
- * Compares the history with what all entries hold after it: value by key, read linearizably once all is quiet.
+ * Compares the history with the final state: the value of each key, read linearizably after the load.
  *
- * An acknowledged create or update is there if its entry holds its value, or if that which the entry holds (a value, or nothing)
- * may have come after it: some write of that value, or some delete, of whatever outcome, did not end before this one began. An
- * acknowledged delete is there if the entry is gone, or if a create and a write of what it holds may have come after it. That is weaker than
- * linearizability with one more read at the end, and says which write is missing. Of lost writes that follow each other only the
- * last is named: the store would have replaced the others anyway.
+ * An acknowledged create or update survives if its entry holds its value, or if the final value (or absence) may be
+ * newer: some write of that value, or some delete, of any outcome, did not end before the acknowledged write began. An
+ * acknowledged delete survives if the entry is gone, or if a create and a write of the final value may have come after
+ * it.
+ *
+ * This is weaker than linearizability with a final read, but it names the missing write. Of consecutive lost writes
+ * only the last is reported, since it would have replaced the others.
  */
 export function checkDurability(history: History, finalState: ReadonlyMap<string, string>): DurabilityResult {
   const begin = performance.now();
@@ -49,7 +51,7 @@ function findLost(history: History, finalState: ReadonlyMap<string, string>): { 
   return { writes, lost: lost.filter((row) => ends[row]! >= lastLost[keys[row]!]!) };
 }
 
-/** By key: what began later than this cannot have been replaced by what the entry holds. */
+/** By key: the latest start of a write, and of a delete, that the final value can have replaced. */
 function latestReplacements(
   history: History,
   finalState: ReadonlyMap<string, string>,
@@ -67,7 +69,7 @@ function latestReplacements(
     if (isSource && ends[row]! > writes[key]!) writes[key] = ends[row]!;
     if (kind === CREATE && ends[row]! > creates[key]!) creates[key] = ends[row]!;
   }
-  // What is there again after a delete was created again, and then written.
+  // An entry that exists after a delete must have been created again, and its final value written.
   for (let key = 0; key < keyCount; key++)
     deletes[key] = found[key] === undefined ? Number.POSITIVE_INFINITY : Math.min(writes[key]!, creates[key]!);
   return { writes, deletes };

@@ -3,15 +3,18 @@ import type { DurabilityResult, LostWrite } from '../../../model/checkers.ts';
 import { type History, OK, operationAt, READ } from '../history/history.ts';
 import { DESCRIBED_MAX } from './reads.ts';
 
-/** Between the values of an entry that is stored with several. */
-const BETWEEN = '\0';
+/** Separates the values of an entry that has several. */
+const SEPARATOR = '\0';
 
-/** The value of an entry that was read again. */
+/** Adds a value that was read to those already known for an entry. */
 export function withValue(known: string | undefined, value: string): string {
-  return known === undefined ? value : [...new Set([...known.split(BETWEEN), value])].sort().join(BETWEEN);
+  return known === undefined ? value : [...new Set([...known.split(SEPARATOR), value])].sort().join(SEPARATOR);
 }
 
-/** No entry may have two values, whatever clients were told. Every acknowledged write has to be there as it was written. So of two acknowledged rivals one is lost, whatever their order. */
+/**
+ * Checks that no entry has two values, and that every acknowledged write is stored unchanged. Of two acknowledged
+ * writes that conflict, one therefore counts as lost, whatever their order.
+ */
 export function checkLedger(history: History, finalState: ReadonlyMap<string, string>): DurabilityResult {
   const begin = performance.now();
   const lost: LostWrite[] = [];
@@ -24,10 +27,13 @@ export function checkLedger(history: History, finalState: ReadonlyMap<string, st
     const operation = operationAt(history, row);
     const { key, value, node } = operation;
     const found = finalState.get(key!) ?? null;
-    // The last reads of all nodes are in the history, so a read may have another value than this node.
-    const values = isWrite || found === null ? found : (value ?? found).split(BETWEEN).reduce(withValue, found);
-    if ((isWrite ? found === value : !values?.includes(BETWEEN)) || lostWrites++ >= DESCRIBED_MAX) continue;
-    const stored = values === null ? 'nothing' : JSON.stringify(values.replaceAll(BETWEEN, ' and '));
+    // The history has the final reads of all nodes, so a read may differ from this node's final state.
+    const values = isWrite || found === null ? found : (value ?? found).split(SEPARATOR).reduce(withValue, found);
+    const isIntact = isWrite ? found === value : !values?.includes(SEPARATOR);
+    if (isIntact) continue;
+    lostWrites += 1;
+    if (lostWrites > DESCRIBED_MAX) continue;
+    const stored = values === null ? 'nothing' : JSON.stringify(values.replaceAll(SEPARATOR, ' and '));
     lost.push({
       operation,
       found,

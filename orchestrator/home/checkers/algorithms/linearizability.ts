@@ -1,4 +1,4 @@
-/** Whether every register behaved like one copy that does one operation at a time. */
+/** Checks that every register behaved like a single copy that does one operation at a time. */
 import { availableParallelism } from 'node:os';
 import type { LinearizabilityResult, Violation } from '../../../model/checkers.ts';
 import type { History } from '../history/history.ts';
@@ -12,7 +12,7 @@ export interface LinearizabilityOptions {
   /** Threads for keys that need a search. Default: one for each processor. */
   readonly workers?: number;
   readonly signal?: AbortSignal;
-  /** For all keys together. Default: a minute. */
+  /** The time limit for all keys together. Default: a minute. */
   readonly timeLimitMs?: number;
 }
 
@@ -45,7 +45,7 @@ export async function checkLinearizability(
   return check.conclude();
 }
 
-/** The same on this thread only, at once: for histories of a few thousand operations. */
+/** Like {@link checkLinearizability}, but synchronous and without threads: for histories of a few thousand operations. */
 export function checkLinearizabilityAtOnce(history: History, timeLimitMs = TIME_LIMIT_MS): LinearizabilityResult {
   const check = new Check(history, timeLimitMs);
   if (!check.isVoid) check.decideAll();
@@ -92,7 +92,7 @@ class Check {
     return this.#search;
   }
 
-  /** Searches here if there is little to do; returns the keys that remain. */
+  /** Searches on this thread if there are few operations. Returns the keys that remain undecided. */
   decideSmall(): number[] {
     const operations = this.#undecided.reduce((sum, key) => sum + this.#rows(key).length, 0);
     if (operations > OPERATIONS_WITHOUT_THREADS) return this.#undecided;
@@ -142,7 +142,7 @@ class Check {
     });
   }
 
-  /** Why nothing can be concluded. A violation is one, whatever could not be finished beside it. */
+  /** The reason why the result is unknown, or null. A violation counts even if other keys are undecided. */
   #reason(): string | null {
     const { clockSteps, truncatedLines, keyNames } = this.#history;
     const [step] = clockSteps;

@@ -1,4 +1,4 @@
-/** Sorting of what is nearly sorted already: a history's file has the order of the ends, and ends follow starts. */
+/** Sorts and groups rows. They are nearly sorted already, since a history's file lists operations by their end. */
 
 /**
  * Sorts the first `count` numbers by what `by` has for them, ascending and stably. Insertion while that is cheap, which it is
@@ -14,7 +14,7 @@ export function sortBy(numbers: Int32Array, count: number, by: Float64Array): vo
     numbers[place] = number;
     movesLeft -= index - place;
     if (movesLeft < 0) {
-      // Infinity minus itself is no number, and a comparison must not return that.
+      // Subtraction would give NaN for two infinite ends.
       numbers.subarray(0, count).sort((a, b) => (by[a]! < by[b]! ? -1 : by[a]! > by[b]! ? 1 : 0));
       return;
     }

@@ -1,4 +1,4 @@
-/** The frame of the checkers that judge each read by itself, beside everything else that was done to its key. */
+/** The loop shared by the checkers that judge each read separately against the other operations on its key. */
 
 import type { ImpossibleRead, ReadsResult } from '../../../model/checkers.ts';
 import { clockReason, type History, NONE, operationAt, READ, UNKNOWN } from '../history/history.ts';
@@ -6,7 +6,7 @@ import { clockReason, type History, NONE, operationAt, READ, UNKNOWN } from '../
 /** Impossible reads, or wrong values, that are described; the others are counted. */
 export const DESCRIBED_MAX = 20;
 
-/** What a read gave and why that cannot be: "gave 3, and only 4 was possible". Null when it can. */
+/** Describes why a read is impossible: "gave 3, and only 4 was possible". Null if it is possible. */
 export type ProblemOf = (read: number) => string | null;
 
 /** @param judgeOf called once for each key, with its rows */

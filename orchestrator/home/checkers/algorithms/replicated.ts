@@ -1,6 +1,6 @@
 /**
- * Whether what clients saw of replicated entries can be explained. A read may be behind what other nodes have acknowledged; but it shows nothing that
- * nobody had asked for yet, and nothing older than what its own node has acknowledged.
+ * Checks the reads of replicated entries. A read may lag behind writes that other nodes acknowledged. It must not
+ * return a value whose write has not begun, or one that is older than a write that its own node acknowledged.
  */
 
 import type { ReadsResult } from '../../../model/checkers.ts';
@@ -8,7 +8,7 @@ import { FINAL_READER } from '../../../model/record.ts';
 import { ABSENT, DELETE, type History, NONE, OK, operationAt, READ } from '../history/history.ts';
 import { checkReads } from './reads.ts';
 
-/** Every value is written at most once to an entry. */
+/** Assumes that each value is written to an entry at most once. */
 export function checkReplicated(history: History): ReadsResult {
   const { kinds, outcomes, values, valueNames } = history;
   return checkReads(history, (rows) => {
@@ -21,15 +21,15 @@ export function checkReplicated(history: History): ReadsResult {
   });
 }
 
-/** What is wrong with a read, in words; null when it was possible. */
+/** Describes why a read is impossible. Null if it is possible. */
 function problemOf(history: History, read: number, writes: readonly number[]): string | null {
   const { kinds, values, starts, ends, outcomes, nodes, processes } = history;
   const value = values[read]!;
-  // Nothing there: as before the first write, or after a delete.
+  // A read finds nothing before the first write, or after a delete.
   const isSource = (row: number) => (value === NONE ? kinds[row] === DELETE : values[row] === value);
   const sources = writes.filter((row) => isSource(row) && starts[row]! <= ends[read]!);
   if (value !== NONE && sources.length === 0) return 'which nobody had written yet';
-  // The last of them that can have happened; what was never there was so before everything.
+  // The latest end of a write that explains the read. The initial absence precedes all operations.
   const latest = sources.reduce((end, row) => Math.max(end, ends[row]!), Number.NEGATIVE_INFINITY);
   const isSeen = (row: number) => processes[read] === FINAL_READER || nodes[row] === nodes[read];
   const newer = writes.find(

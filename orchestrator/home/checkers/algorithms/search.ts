@@ -19,22 +19,22 @@ import { ABSENT, type Columns, CREATE, DELETE, READ, UNKNOWN, UPDATE } from '../
 import { sortBy } from './order.ts';
 import { VisitedSet } from './visited.ts';
 
-/** States beside the numbers of values. */
+/** The state of an absent register. Other states are the numbers of values. */
 const NOTHING = -1;
-/** Whatever operations before these had put there. */
+/** The state of a register whose content, left by earlier operations, is not known. */
 const ANYTHING = -2;
 
 export interface SearchLimits {
   /** On the clock of `performance.now()`. */
   readonly deadline: number;
-  /** Operations that are taken, at most. */
+  /** The most steps that the search may take. */
   readonly stepsMax: number;
 }
 
-/** `out of …`: nobody knows. */
+/** Whether an order exists, or the limit that ended the search before it knew. */
 export type SearchResult = boolean | 'out of time' | 'out of memory';
 
-const STEPS_BETWEEN_LOOKS_AT_THE_CLOCK = 4096;
+const STEPS_PER_DEADLINE_CHECK = 4096;
 /** 64 MB. */
 const VISITED_WORDS_MAX = 1 << 24;
 
@@ -64,7 +64,7 @@ export class Search {
   #first = 0;
   #last = -1;
   #state = NOTHING;
-  /** What was taken, in order, and what was true before. */
+  /** The stack of taken operations, with `#state` and `#last` from before each. */
   #trail = new Int32Array(0);
   #trailState = new Int32Array(0);
   #trailLast = new Int32Array(0);
@@ -73,7 +73,7 @@ export class Search {
   #depth = 0;
   #words = new Int32Array(0);
 
-  /** @param visitedWordsMax how much may be remembered of where the search has been, 4 bytes each */
+  /** @param visitedWordsMax the memory for visited configurations, in words of 4 bytes */
   constructor(columns: Columns, visitedWordsMax = VISITED_WORDS_MAX) {
     this.#columns = columns;
     this.#visited = new VisitedSet(visitedWordsMax);
@@ -106,7 +106,7 @@ export class Search {
         node = this.#next[1 + undone]!;
       }
       if (++steps >= stepsMax) return 'out of time';
-      if (steps % STEPS_BETWEEN_LOOKS_AT_THE_CLOCK === 0 && performance.now() > deadline) return 'out of time';
+      if (steps % STEPS_PER_DEADLINE_CHECK === 0 && performance.now() > deadline) return 'out of time';
     }
     return true;
   }
@@ -126,7 +126,7 @@ export class Search {
       if (!fits) node = this.#next[node]!;
       else {
         this.#take(node - 1, state, 0);
-        // Its end may have been the next one, and is gone, too.
+        // The next node may have been this operation's end, which is now unlinked too.
         node = this.#next[this.#previous[node]!]!;
       }
     }
@@ -147,7 +147,7 @@ export class Search {
     return false;
   }
 
-  /** What the register holds after the operation; {@link ANYTHING} if it may not come now, or need not. */
+  /** The register's state after the operation; {@link ANYTHING} if the operation cannot come next, or need not. */
   #stateAfter(operation: number): number {
     const { kinds, outcomes, values } = this.#columns;
     const row = this.#rows[operation]!;
@@ -216,7 +216,7 @@ export class Search {
     return -1;
   }
 
-  /** Whether the search has been where it is now: what was taken, and the state. */
+  /** Adds the current configuration (the taken operations and the state) to the visited set. */
   #remember(): 'added' | 'known' | 'full' {
     const words = this.#words;
     const taken = this.#taken;
@@ -294,7 +294,7 @@ export class Search {
     this.#linkAll(definite);
   }
 
-  /** Of an operation of unknown outcome: whether any order needs it. */
+  /** Whether any order can need this operation, whose outcome is unknown. */
   #canMatter(row: number): boolean {
     const { kinds, values } = this.#columns;
     if (kinds[row] === READ) return false;
@@ -340,7 +340,7 @@ export class Search {
       }
       append(1 + this.#count + ending);
     }
-    // What starts after the last end can be left out of every order.
+    // Operations that start after the last end can be left out of every order.
     this.#next[tail] = 0;
     this.#previous[0] = tail;
   }
@@ -360,7 +360,7 @@ export class Search {
     this.#trailChoice = new Uint8Array(size);
   }
 
-  /** The counts by value are as long as the history: only those that were touched are set back. */
+  /** Resets the counts that this search changed. Clearing the arrays would take time in proportion to the whole history. */
   #forget(): void {
     while (this.#depth > 0) this.#undo();
     for (let operation = 0; operation < this.#count; operation++) this.#tally(this.#rows[operation]!, -1);

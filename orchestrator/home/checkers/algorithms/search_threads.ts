@@ -21,7 +21,7 @@ export async function searchOnThreads(
     readonly workers: number;
     readonly timeLimitMs: number;
     readonly signal: AbortSignal | undefined;
-    /** What a thread runs. */
+    /** The module that a thread runs. */
     readonly worker?: URL;
   },
 ): Promise<Map<number, SearchResult>> {
@@ -49,7 +49,7 @@ export async function searchOnThreads(
   }
 }
 
-/** Rejects when the thread fails, or ends without a word: nobody would wait for that to end. */
+/** Rejects if the thread fails, or exits without an answer, so that the caller does not wait forever. */
 async function answersOf(thread: Worker, signal: AbortSignal | undefined): Promise<SearchAnswers> {
   const said = once(thread, 'message', { signal }).then(([answers]) => answers as SearchAnswers);
   const ended = once(thread, 'exit', { signal }).then(([code]) => {
@@ -58,7 +58,7 @@ async function answersOf(thread: Worker, signal: AbortSignal | undefined): Promi
   return Promise.race([said, ended]);
 }
 
-/** Without the names, which would be copied for every thread. */
+/** The numeric columns only. The names of a history would be copied for every thread. */
 function numbersOf(columns: Columns): Columns {
   const { length, kinds, outcomes, keys, values, starts, ends, keyCount, valueCount } = columns;
   return { length, kinds, outcomes, keys, values, starts, ends, keyCount, valueCount };

@@ -15,7 +15,7 @@ export interface SearchTask {
   readonly timeLimitMs: number;
 }
 
-/** What a thread says when no key is left. */
+/** The message that a thread posts when no key is left. */
 export type SearchAnswers = readonly (readonly [key: number, result: SearchResult])[];
 
 function work({ columns, byKey, keys, taken, timeLimitMs }: SearchTask): SearchAnswers {

@@ -3,7 +3,7 @@ import { groupBy } from '../../../../kit/group_by.ts';
 import { listText } from '../../../../kit/list_text.ts';
 import type { NodeState, StateComparison } from '../../../model/checkers.ts';
 
-/** Hashes say something only at one index: otherwise the answer is `not comparable`, and the nodes have to be asked again. */
+/** Compares the nodes' hashes. If their applied indices differ, the result is `not comparable`, and the caller has to ask again. */
 export function compareStates(states: readonly NodeState[]): StateComparison {
   const [first] = states;
   const indices = states.map(({ node, index }) => `node ${node} at ${index}`).join(', ');
@@ -22,8 +22,8 @@ export function compareStates(states: readonly NodeState[]): StateComparison {
       reason: `${states.length} nodes have the same state at index ${first.index}`,
     };
   const sizes = [...groups.values()].map((group) => group.length).sort((a, b) => b - a);
-  const isMost = (hash: string) => sizes[0] !== sizes[1] && groups.get(hash)!.length === sizes[0];
-  const odd = states.filter(({ hash }) => !isMost(hash)).map(({ node }) => node);
+  const isMajority = (hash: string) => sizes[0] !== sizes[1] && groups.get(hash)!.length === sizes[0];
+  const odd = states.filter(({ hash }) => !isMajority(hash)).map(({ node }) => node);
   const hashes = states.map(({ node, hash }) => `node ${node} ${hash}`).join(', ');
   const who = listText(odd.map((node) => `node ${node}`));
   const what =

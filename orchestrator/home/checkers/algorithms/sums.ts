@@ -1,6 +1,6 @@
 /**
- * Whether what clients saw of counters can be explained by what was counted. A read may be behind, so it need not show everything that was
- * acknowledged; but it shows all that its own node had acknowledged, and nothing that nobody had asked for yet.
+ * Checks the reads of counters. A read may lag behind other nodes, but it must include every amount that its own node
+ * acknowledged, and no amount whose operation has not begun.
  */
 import { groupBy } from '../../../../kit/group_by.ts';
 import type { DurabilityResult, LostWrite, ReadsResult } from '../../../model/checkers.ts';
@@ -14,7 +14,7 @@ interface Range {
   readonly highest: bigint;
 }
 
-/** For every read: the sum of all amounts that it must show, and of those that it may. Amounts of both signs widen the range. */
+/** Checks that each read lies between the sums of the amounts that it must and may include. Amounts of both signs widen the range. */
 export function checkSums(history: History): ReadsResult {
   const { nodes, starts, ends, processes, values, valueNames } = history;
   return checkReads(history, (rows) => {
@@ -97,7 +97,7 @@ class Timeline {
 }
 
 class CounterHistory {
-  /** Rows of operations that a client was told of. */
+  /** The rows of acknowledged additions. */
   readonly acknowledged: readonly number[];
   readonly #begun: Timeline;
   readonly #ended: Timeline;
@@ -116,7 +116,7 @@ class CounterHistory {
 
   rangeOf(node: number, start: number, end: number, process: number): Range {
     const may = this.#begun.until(end, true);
-    // The last reads come when all is quiet and the states are equal: they show everything.
+    // The final reads follow the load and the comparison of states, so they must include every acknowledged amount.
     const acknowledged = process === FINAL_READER ? this.#ended : this.#endedAt.get(node);
     const must = acknowledged?.until(start, false) ?? { added: 0n, subtracted: 0n };
     return { lowest: must.added + may.subtracted, highest: may.added + must.subtracted };

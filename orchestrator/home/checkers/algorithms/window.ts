@@ -1,4 +1,4 @@
-/** The smallest set of operations that still cannot be ordered: what a person looks at. */
+/** Shrinks a violation to a minimal set of operations that cannot be ordered, for the report. */
 
 import type { Violation } from '../../../model/checkers.ts';
 import { processName } from '../../../model/record.ts';
@@ -6,9 +6,9 @@ import { ABSENT, CREATE, DELETE, type History, NONE, OK, operationAt, READ, UNKN
 import { sortBy } from './order.ts';
 import type { Search } from './search.ts';
 
-/** Operations that one look at a smaller set may take: more, and the set counts as one that can be ordered. */
+/** The step limit for the search of one candidate set. A set that needs more counts as one that can be ordered. */
 const STEPS_MAX = 200_000;
-/** Operations that a person can take in. A window that could not be made smaller in time is cut to so many. */
+/** A window that could not be shrunk in time is cut to this many operations, to stay readable. */
 const SHOWN_MAX = 40;
 
 type Before = Violation['before'];
@@ -48,7 +48,7 @@ export class WindowFinder {
     };
   }
 
-  /** Until no single operation can be spared. Observations go first: a write says more than one more read that saw it. */
+  /** Removes operations until each remaining one is needed. Observations go first, since writes explain a violation better. */
   #shrink(all: Int32Array, operations: readonly number[]): number[] {
     const { kinds, outcomes, starts } = this.#history;
     const isObservation = (row: number) => kinds[row] === READ || outcomes[row] === ABSENT;
@@ -56,14 +56,14 @@ export class WindowFinder {
     let writes = operations.filter((row) => !isObservation(row));
     for (let before = Number.POSITIVE_INFINITY; observations.length + writes.length < before; ) {
       before = observations.length + writes.length;
-      observations = this.#spare(all, observations, writes);
-      writes = this.#spare(all, writes, observations);
+      observations = this.#minimize(all, observations, writes);
+      writes = this.#minimize(all, writes, observations);
     }
     return [...observations, ...writes].sort((a, b) => starts[a]! - starts[b]! || a - b);
   }
 
   /** Leaves ever smaller pieces out of `operations`, beside others that stay: Zeller and Hildebrandt's delta debugging. */
-  #spare(all: Int32Array, operations: readonly number[], others: readonly number[]): number[] {
+  #minimize(all: Int32Array, operations: readonly number[], others: readonly number[]): number[] {
     let kept = [...operations];
     for (let size = kept.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
       for (let from = 0; from < kept.length && performance.now() < this.#deadline; ) {
@@ -75,7 +75,7 @@ export class WindowFinder {
     return kept;
   }
 
-  /** Whether the operations show by themselves that all of them have no order. */
+  /** Whether the kept operations alone prove that the key's operations have no order. */
   #cannotBeOrdered(all: Int32Array, kept: ArrayLike<number> & Iterable<number>): boolean {
     if (kept.length === 0) return false;
     const before = this.#before(all, kept);
@@ -84,12 +84,12 @@ export class WindowFinder {
   }
 
   /**
-   * What the register may have held before the kept operations; undefined if without the others they prove nothing.
+   * The register's state before the kept operations. Undefined if they prove nothing without the others.
    *
-   * An order of all has to leave an order of the kept when the others are taken out of it: observations first, then updates that
-   * no kept read saw, then deletes if no kept operation saw absence, then creates if no kept operation needs presence. What
-   * began after all of the kept had ended has no part in them. Of anything else it is enough that it ended before all of the
-   * kept began: then it only set what they began with.
+   * Removing the others from a valid order of all operations must leave a valid order. That holds for observations,
+   * then for updates that no kept read saw, then for deletes if no kept operation saw absence, then for creates if no
+   * kept operation needs presence. An operation that began after all kept ones ended cannot affect them. Any other
+   * must have ended before all kept ones began, so that it only set their initial state.
    */
   #before(all: Int32Array, kept: ArrayLike<number> & Iterable<number>): Before | undefined {
     const { kinds, outcomes, values, starts, ends } = this.#history;
@@ -118,7 +118,10 @@ export class WindowFinder {
     return before;
   }
 
-  /** The last one that says what it saw. Any other could be blamed as well: without it the rest has an order. */
+  /**
+   * The index of the operation to blame: the last observation, or else the last write. Without any one operation, the
+   * rest has an order.
+   */
   #impossible(rows: readonly number[]): number {
     const { kinds, outcomes, starts } = this.#history;
     const weight = (row: number) => {
@@ -142,7 +145,7 @@ export class WindowFinder {
     const writes = all.filter((row) => isWrite(row) && values[row] === values[impossible]);
     if (isRead && writes.length === 0) return `${said}, which nobody wrote`;
     if (isRead && writes.every((row) => starts[row]! > ends[impossible]!)) return `${said} before its write began`;
-    // Of what was over when it began, the last says most.
+    // Name the last operation that ended before the impossible one began.
     const earlier = rows.filter((row) => ends[row]! < starts[impossible]!).sort((a, b) => ends[b]! - ends[a]!);
     const after = earlier.map((row) => ` after ${by(row)} ${this.#did(row)}`).slice(0, 1);
     const these =
@@ -156,9 +159,9 @@ export class WindowFinder {
     const { kinds, outcomes, values, valueNames } = this.#history;
     const value = values[row] === NONE ? '' : ` ${JSON.stringify(valueNames[values[row]!])}`;
     if (outcomes[row] === ABSENT) return 'found no entry';
-    return kinds[row] === DELETE ? 'deleted the entry' : `${PAST[kinds[row]!]}${value}`;
+    return kinds[row] === DELETE ? 'deleted the entry' : `${PAST_TENSE[kinds[row]!]}${value}`;
   }
 }
 
-/** By kind of operation. */
-const PAST = ['created it as', 'wrote', 'deleted', 'read'];
+/** The verb for each kind of operation, indexed by its number. */
+const PAST_TENSE = ['created it as', 'wrote', 'deleted', 'read'];

@@ -40,13 +40,13 @@
 import { ABSENT, type Columns, CREATE, DELETE, NONE, OK, READ, UNKNOWN, UPDATE } from '../history/history.ts';
 import { sortBy } from './order.ts';
 
-/** What keeps a key from having an order. `rows` are enough operations to show it, though not yet the fewest. */
+/** The operations that prove that a key has no order. `rows` is sufficient, but not yet minimal. */
 export interface Conflict {
   readonly key: number;
   readonly rows: readonly number[];
 }
 
-/** What is decided of a key without a search. */
+/** The verdicts on a key that need no search. */
 export const LINEARIZABLE = 0;
 export const VIOLATED = 1;
 /** Created or written twice: only a search can tell. */
@@ -73,9 +73,12 @@ export class Zones {
   readonly #m: Float64Array;
   /** By key: earliest end of the observations of absence in A. */
   readonly #absentEnd: Float64Array;
-  /** By key: what shows a conflict: rows, or -1 - value for the operations that give that value's cluster its f and s. */
+  /**
+   * By key: the proof of a conflict. Each entry is a row, or -1 - value for the operations that give that value's
+   * cluster its f and s.
+   */
   readonly #found = new Map<number, readonly number[]>();
-  /** Of the key that is being looked at: its values by f, and those with forward zones. */
+  /** Buffers for the current key: its values sorted by f, and those with forward zones. */
   #sorted = new Int32Array(16);
   #forward = new Int32Array(16);
 
@@ -107,7 +110,7 @@ export class Zones {
     return { key, rows: [...shown].sort((a, b) => a - b) };
   }
 
-  /** One pass: writes, what was read of them, deletes. */
+  /** Collects the writes, their reads and the deletes in one pass. */
   #gather(): void {
     const { length, kinds, outcomes, keys, values, starts, ends } = this.#columns;
     const writer = this.#writer;
@@ -165,7 +168,7 @@ export class Zones {
     }
   }
 
-  /** Blocks key by key. */
+  /** Orders the blocks of each key, and records the violations. */
   #order(): void {
     const { keyCount } = this.#columns;
     const { offsets, values } = this.#happened();
@@ -205,7 +208,7 @@ export class Zones {
         this.#found.set(keys[row]!, [row]);
   }
 
-  /** What shows that the key's blocks have no order, as in `#found`; undefined if they have one. */
+  /** The proof that the key's blocks have no order, encoded as in `#found`. Undefined if they have one. */
   #orderKey(key: number, values: Int32Array): readonly number[] | undefined {
     const hasHappened = this.#m[key]! < INFINITY;
     if (!hasHappened) return undefined;
@@ -268,7 +271,7 @@ export class Zones {
     return undefined;
   }
 
-  /** By f. Values are numbered in the order of the file, which is nearly that of their ends. */
+  /** Sorts values by f. They are numbered in the order of the file, which is nearly that of their ends. */
   #sortByEnd(values: Int32Array): Int32Array {
     if (this.#sorted.length < values.length) this.#sorted = new Int32Array(values.length * 2);
     this.#sorted.set(values);
@@ -292,7 +295,7 @@ export class Zones {
     return NONE;
   }
 
-  /** Of a cluster: its write, and the operations with the earliest end and the latest start. */
+  /** The rows of a cluster's write, and of its operations with the earliest end and the latest start. */
   #extremes(value: number, rows: Int32Array): number[] {
     const { values, outcomes, starts, ends } = this.#columns;
     const shown: number[] = [];

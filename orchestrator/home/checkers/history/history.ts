@@ -15,7 +15,7 @@ export const UNKNOWN = 2;
 /** No key, no value. */
 export const NONE = -1;
 
-/** One row an operation. Everything a checker needs; what people need to read it is in {@link History}. */
+/** The numbers that checkers need, one row per operation. {@link History} adds the names for reports. */
 export interface Columns {
   readonly length: number;
   /** {@link CREATE} … {@link ADD} */
@@ -28,7 +28,7 @@ export interface Columns {
   readonly values: Int32Array;
   /** Milliseconds since any fixed moment. */
   readonly starts: Float64Array;
-  /** Infinity for what stays open. */
+  /** Infinity for an operation of unknown outcome. */
   readonly ends: Float64Array;
   readonly keyCount: number;
   readonly valueCount: number;
@@ -51,7 +51,7 @@ export function clockReason({ clockSteps: [step] }: History): string | null {
     : `the clock of this machine jumped during the load, so the order of operations is not known (${step.file}:${step.line})`;
 }
 
-/** The row as an operation again. */
+/** Converts a row back into an operation. */
 export function operationAt(history: History, row: number): Operation {
   const key = history.keys[row]!;
   const value = history.values[row]!;
@@ -75,7 +75,7 @@ export function historyOf(operations: Iterable<Operation>): History {
   return builder.finish();
 }
 
-/** What is wrong with an operation, in words; undefined when nothing is. */
+/** Describes why an operation is invalid. Undefined if it is valid. */
 export function problemOf(operation: Operation): string | undefined {
   const { operation: kind, key, value, start, end, outcome } = operation;
   if (!OPERATION_KINDS.includes(kind)) return `operation ${kind}: requires one of ${OPERATION_KINDS.join(', ')}`;
@@ -148,12 +148,12 @@ export class HistoryBuilder {
     }
     const keyNumber = this.#keyNumber(key);
     this.#keys[row] = keyNumber;
-    // What an update that found nothing would have written was never there.
+    // An update that found no entry wrote nothing, so its value is not recorded.
     this.#values[row] =
       value === null || operation.outcome === 'absent' ? NONE : this.#valueNumbers.numberOf(keyNumber, value);
   }
 
-  /** More can be added afterwards. @param origin what only a reader of files knows */
+  /** Returns the history so far; more operations can be added afterwards. @param origin facts about the files that were read */
   finish(origin: { files: number; truncatedLines: number; clockSteps: readonly ClockStep[] } = NO_FILES): History {
     const length = this.#length;
     const history = {
@@ -185,8 +185,8 @@ export class HistoryBuilder {
   }
 
   /**
-   * A create whose id nobody saw belongs to the entry under which somebody saw its value. It stays without a key when nobody
-   * did, or when the value alone does not tell which entry that is.
+   * Assigns each create without a key to the entry under which its value was seen. It stays without a key if no entry,
+   * or more than one, had the value.
    */
   #placeKeyless({ length, kinds, keys, values, valueNames, keyCount }: History): void {
     if (this.#keyless.length === 0) return;

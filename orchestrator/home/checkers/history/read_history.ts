@@ -39,7 +39,7 @@ export class HistoryReader {
   }
 }
 
-/** One of them is in each line of a history. */
+/** Each line of a history has one of these keys. Other JSON lines are the script's own output. */
 const OWN_KEYS = ['operation', 'header', 'clockStep'];
 
 class FileReader {
@@ -55,7 +55,7 @@ class FileReader {
     this.#clockSteps = clockSteps;
   }
 
-  /** Whether the last line was cut off. */
+  /** Reads the file, and returns whether its last line was cut off. */
   async read(signal?: AbortSignal): Promise<boolean> {
     const decoder = new TextDecoder();
     let rest = '';
@@ -79,7 +79,7 @@ class FileReader {
     return !this.#takeIfWhole(rest);
   }
 
-  /** A writer that was not killed may still leave out the last line's end. */
+  /** Takes a last line without a newline if it is complete JSON, and returns whether it was. */
   #takeIfWhole(line: string): boolean {
     try {
       JSON.parse(line);
@@ -93,7 +93,7 @@ class FileReader {
 
   #take(line: string): void {
     this.#line++;
-    // Every line of a history is an object. One that is lost is missed by the count of lines (`run/checkers.ts`).
+    // Skip the script's own output. A line that is lost this way shows in the run's count of lines.
     if (!line.startsWith('{')) return;
     const parsed = this.#parse(line);
     if (!OWN_KEYS.some((key) => key in parsed)) return;
