@@ -42,7 +42,7 @@ export function addCheckCommand(program: Command, context: Context, done: Done):
     .action(async (words: string[], flags: CheckFlags) => done(await checkCommand(context, words, flags)));
 }
 
-/** The manifests and their rules; and every scenario, or those named, in full length and with its `ci` overlay; nothing is run. */
+/** Checks the manifests, their rules, and the named scenarios (default: all), each in full length and with its `ci` overlay. */
 async function checkCommand(command: Context, words: readonly string[], flags: CheckFlags): Promise<ExitCode> {
   const { context, choice } = await chooseBackend(command, flags, { scenarios: words });
   const { catalogue } = context;
@@ -51,19 +51,19 @@ async function checkCommand(command: Context, words: readonly string[], flags: C
   const loader = scenarioLoader(context.root, context.systems, rules);
   const manifests = await manifestsOf(context, words.length === 0 ? context.systems.names() : systemsOf(entries));
   const lostScenario = scenarioFinder(context.systems.home, catalogue);
-  const ofRules = (await Promise.all(manifests.map((manifest) => rules.problems(manifest, lostScenario)))).flat();
-  const ofManifests =
-    words.length === 0 ? manifests.flatMap((manifest) => lostDefault(context, manifest, lostScenario)) : [];
-  const found = new Map([...ofManifests, ...ofRules].map((problem) => [formatProblem(problem), problem]));
+  const ruleProblems = (await Promise.all(manifests.map((manifest) => rules.problems(manifest, lostScenario)))).flat();
+  const manifestProblems =
+    words.length === 0 ? manifests.flatMap((manifest) => missingDefaultScenario(context, manifest, lostScenario)) : [];
+  const found = new Map([...manifestProblems, ...ruleProblems].map((problem) => [formatProblem(problem), problem]));
   const limits = await limitsOf(manifests, rules);
   if ((await promtool()) === undefined)
     limits.push('no promtool yet: functions and templates in rules are checked once a run has obtained Prometheus');
-  const ofVersion1 = new Set<string>();
+  const version1Files = new Set<string>();
   for (const { file } of entries) {
     for (const ci of [false, true]) {
       const problems = await loader.load(file, choice.scenarioOptions({ ci, timeScale: 1 })).then(
         async (loaded) => {
-          if (loaded.scenario.version === 1) ofVersion1.add(file);
+          if (loaded.scenario.version === 1) version1Files.add(file);
           return [...loaded.warnings, ...(await problemsOfBackend(loaded, choice, context))];
         },
         (error: unknown) => {
@@ -82,7 +82,7 @@ async function checkCommand(command: Context, words: readonly string[], flags: C
     context,
     `${counted(entries.length, 'scenario')} checked: ${counted(errors, 'error')}, ${counted(problems.length - errors, 'warning')}`,
   );
-  if (ofVersion1.size > 0) note(context, versionNote([...ofVersion1]));
+  if (version1Files.size > 0) note(context, versionNote([...version1Files]));
   return errors === 0 ? EXIT.pass : EXIT.usage;
 }
 
@@ -118,13 +118,17 @@ function systemsOf(entries: readonly CatalogueEntry[]): string[] {
   return [...new Set(entries.map(({ system }) => system))];
 }
 
-/** A name that is unknown is a mistake of its scenario. */
+/** Skips unknown systems: loading the scenario reports them. */
 function manifestsOf({ systems }: Context, names: readonly string[]): Promise<SystemManifest[]> {
   return Promise.all(names.filter((name) => systems.names().includes(name)).map((name) => systems.manifest(name)));
 }
 
-/** The scenario of `gameday start` is looked for where the manifest says it. */
-function lostDefault({ root, systems }: Context, manifest: SystemManifest, lostScenario: LostScenario): Problem[] {
+/** Reports a `defaultScenario` that does not exist. */
+function missingDefaultScenario(
+  { root, systems }: Context,
+  manifest: SystemManifest,
+  lostScenario: LostScenario,
+): Problem[] {
   const { name, defaultScenario } = manifest;
   const lost = lostScenario(defaultScenario);
   if (lost === undefined) return [];
@@ -133,7 +137,7 @@ function lostDefault({ root, systems }: Context, manifest: SystemManifest, lostS
   return [{ severity: 'error', ...place, message: `\`defaultScenario\`: ${lost}` }];
 }
 
-/** What the manifests leave out, which is no mistake. */
+/** Lists the optional parts that the manifests leave out. They are notes, not mistakes. */
 async function limitsOf(manifests: readonly SystemManifest[], rules: HomeRules): Promise<string[]> {
   const limits = manifests.map(async (manifest) =>
     limitsOfSystem(manifest, await rules.of(manifest)).map((limit) => `${manifest.name}: ${limit}`),

@@ -16,7 +16,7 @@ import { manifestHere } from './cli/system_choice.ts';
 import { createTerminal } from './cli/terminal.ts';
 import { showPrograms } from './cli/verbose.ts';
 
-/** Set by bin/handover.mjs and `scale`: the process with which this one ends. */
+/** The id of the parent process with which this process must end. Set by bin/handover.mjs and `scale`. */
 const LAUNCHER_VARIABLE = 'GAMEDAY_LAUNCHER';
 
 /** A program's commands; `done` receives the exit code of the one that ran. */
@@ -73,7 +73,7 @@ function hasFlag(flag: string): boolean {
   return process.argv.slice(0, end < 0 ? undefined : end).includes(flag);
 }
 
-/** Scripts of Gameday's own package.json are left out: in a clone its place says enough. */
+/** Ignores the scripts of Gameday's own package.json: a clone is recognised by the working directory. */
 function isCalledByNpm({ npm_command: command, npm_package_json: file }: NodeJS.ProcessEnv): boolean {
   return command === 'exec' || (file !== undefined && file !== join(PROJECT_ROOT, 'package.json'));
 }
@@ -83,7 +83,7 @@ function dataDirectory(place: Place, named: string | undefined): DataDirectory {
   return named ? DataDirectory.named(resolve(named), manifestHere(place)) : DataDirectory.near(workingDirectory, root);
 }
 
-/** What would end this process at once, and leave a run's children behind. */
+/** Handles the events that would end this process at once and leave a run's children behind. */
 function guard(signals: SignalWatch, complain: (error: unknown) => void): void {
   // A reader that goes away (`| head`, a closed terminal) loses lines, nothing else.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
@@ -94,6 +94,6 @@ function guard(signals: SignalWatch, complain: (error: unknown) => void): void {
   });
   const launcher = Number(process.env[LAUNCHER_VARIABLE]);
   delete process.env[LAUNCHER_VARIABLE];
-  // The variable may come from further up, where it meant another process.
+  // The variable may be inherited from an earlier ancestor, where it meant another process.
   if (launcher === process.ppid) signals.followLauncher(launcher);
 }

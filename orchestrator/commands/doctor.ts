@@ -1,4 +1,4 @@
-/** `doctor`: what this machine has, and what is missing. */
+/** `doctor`: checks this machine's tools, disk, ports and limits. */
 
 import { readFileSync } from 'node:fs';
 import { availableParallelism, freemem, release, totalmem, type } from 'node:os';
@@ -50,7 +50,7 @@ async function doctorCommand(context: Context, flags: { readonly json: boolean }
   return missing.length > 0 ? EXIT.fail : EXIT.pass;
 }
 
-/** A tool that the first run will obtain is a note; one that nothing here can obtain is missing. */
+/** A tool that the first run can obtain is a `note`. A tool that cannot be obtained here is `missing`. */
 async function tools(): Promise<Finding[]> {
   return (await survey()).map(({ name, found, attempts, next, variable, accepts, obtainable }): Finding => {
     if (found === undefined) {
@@ -111,7 +111,7 @@ function kernel(): Finding[] {
   ];
 }
 
-/** Only what depends on the machine: the rest is up to the system, and to how its cluster was started. */
+/** Lists only the faults that depend on the machine. The others depend on the system and on how its cluster was started. */
 function faults(): Finding[] {
   const pause = process.platform === 'win32' ? 'Windows has no SIGSTOP' : true;
   const rows = { pause, packet_loss: netemAvailable() };

@@ -38,10 +38,10 @@ async function explainCommand(
   flags: SystemFlags & { readonly json: boolean },
 ): Promise<ExitCode> {
   const context = await contextOf(command, flags, { alerts: [alert] });
-  const ofRuns = await allRules(context);
-  const ofCommands = (await readRules(context.root, Object.values(COMMAND_RULES))).alerts;
-  const named = rulesNamed(alert, new Map([...ofCommands, ...ofRuns]));
-  // What several rules of one name have in common is said once.
+  const runRules = await allRules(context);
+  const commandRules = (await readRules(context.root, Object.values(COMMAND_RULES))).alerts;
+  const named = rulesNamed(alert, new Map([...commandRules, ...runRules]));
+  // Several rules may share a name. Their summary, drill and runbook are shown once.
   const rule = named.find(({ annotations }) => annotations.drill !== undefined) ?? named[0]!;
   const runbooks = (await runbookFolders(context)).map((folder) => join(folder, `${alert}.md`));
   const file = runbooks.find((path) => existsSync(path));
@@ -65,7 +65,7 @@ async function explainCommand(
     const { bold } = context.terminal.outColors;
     const last = lastDrill
       ? drillText(lastDrill)
-      : ofRuns.has(alert)
+      : runRules.has(alert)
         ? `never run here: run \`${commandFor(context, `drill ${alert}`, '')}\``
         : 'a test of Gameday itself';
     const { drill } = rule.annotations;
@@ -105,7 +105,7 @@ function drillText(drill: DrillOutcome): string {
   return `${when} UTC, ${drill.fault}: ${drill.result}, fired after ${withStretch(drill.detectMs, drill)}, resolved: ${resolved(drill)}`;
 }
 
-/** The system's own, else the one that all share. */
+/** The systems' own folders of runbooks, then the shared folder. */
 async function runbookFolders({ root, systems }: Context): Promise<string[]> {
   const own = (await systems.manifests()).map(({ files }) => join(systems.home, files.runbooks ?? RUNBOOKS));
   return [...own, join(root, RUNBOOKS)];

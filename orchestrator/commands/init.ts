@@ -1,4 +1,4 @@
-/** `init`: a home for somebody's own system. */
+/** `init`: creates a home for a user's own system. */
 
 import { existsSync, lstatSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
@@ -69,16 +69,16 @@ function initCommand(context: Context, word: string, flags: InitFlags): ExitCode
   return EXIT.pass;
 }
 
-/** The directory itself may be there, and so may what is above it; both have to be directories. */
+/** The directory, or its nearest ancestor that exists, must be a directory. */
 function checkDirectory(word: string, directory: string): void {
   let place = directory;
-  while (!isThere(place)) place = dirname(place);
+  while (!entryExists(place)) place = dirname(place);
   if (!existsSync(place) || !statSync(place).isDirectory())
     throw new GamedayError('USAGE', `${word}: ${place} is a file: choose another directory`);
 }
 
-/** Also of a link that leads nowhere. */
-function isThere(place: string): boolean {
+/** Also true for a dangling symbolic link. */
+function entryExists(place: string): boolean {
   try {
     return lstatSync(place, { throwIfNoEntry: false }) !== undefined;
   } catch {
@@ -113,17 +113,17 @@ function checkedTargets(targets: readonly string[]): readonly string[] {
   return targets;
 }
 
-/** Words as a shell would split them, quotes included. One that names a file here is said as a path from the home. */
+/** Splits a command into words as a shell would. A word that names an existing file becomes a path from the home. */
 function commandWords(command: string, workingDirectory: string, home: string): readonly string[] {
   const words = [...command.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(([, double, single, plain]) => ({
     text: double ?? single ?? plain ?? '',
     isPlain: plain !== undefined,
   }));
-  const ofShell = words.find(({ text, isPlain }) => isPlain && /[|&;<>$`"']/.test(text));
-  if (ofShell !== undefined)
+  const shellSyntax = words.find(({ text, isPlain }) => isPlain && /[|&;<>$`"']/.test(text));
+  if (shellSyntax !== undefined)
     throw new GamedayError(
       'USAGE',
-      `--command "${command}": nodes are started without a shell, so "${ofShell.text}" does not work: put the command into a script`,
+      `--command "${command}": nodes are started without a shell, so "${shellSyntax.text}" does not work: put the command into a script`,
     );
   if (words.length === 0)
     throw new GamedayError('USAGE', "--command is empty: expected a command such as 'node server.mjs'");

@@ -3,5 +3,5 @@ import { runCommandLine } from './command_line.ts';
 import { createProgram } from './program.ts';
 
 const exitCode = await runCommandLine(createProgram);
-// `exit` does not wait for a pipe, but without it connections that are kept alive would keep the process.
+// Keep-alive connections would keep the process running, so exit explicitly, but flush stdout first.
 process.stdout.write('', () => process.exit(exitCode));

@@ -1,4 +1,4 @@
-/** `script`: a test of somebody's own, in TypeScript, against the nodes that `up` left running. */
+/** `script`: runs a user's TypeScript test against a standing cluster. */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,7 +15,7 @@ import { type Done, withSystem } from './cli/flags.ts';
 import { examples } from './cli/help.ts';
 import { runningCluster } from './cluster/running.ts';
 
-/** For a script that is interrupted. */
+/** The time between SIGTERM and SIGKILL when the command is interrupted. */
 const GRACE_MS = 3000;
 
 interface ScriptFlags {
@@ -42,7 +42,7 @@ export function addScriptCommand(program: Command, context: Context, done: Done)
     );
 }
 
-/** @param words what the script gets as its own arguments */
+/** @param words the script's own arguments */
 async function scriptCommand(
   context: Context,
   file: string,

@@ -1,11 +1,11 @@
-/** The clusters that `up` started and the processes that were left over, as far as the working directory knows of them. */
+/** Finds the standing clusters and leftover processes that are known from the working directory. */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { StandingClusters } from '../../backends/processes/standing.ts';
 import { findLeftovers, type Leftover, type LeftoverSearch } from '../../programs/process/leftovers.ts';
 import { type Context, standingClusters } from './context.ts';
 
-/** It runs, or its data are kept. */
+/** A standing cluster that is running, or whose data are kept. */
 export interface ClusterSeen {
   readonly name: string;
   readonly clusters: StandingClusters;
@@ -13,10 +13,10 @@ export interface ClusterSeen {
   readonly manifestFile?: string;
 }
 
-/** Those of the working directory, then those of systems that were used from here. Two of one name are both there. */
+/** The clusters of the working directory, then those of systems that were used from here. Two may have the same name. */
 export function clustersSeen({ directories: { data } }: Pick<Context, 'directories'>): ClusterSeen[] {
   const own = [data.own, ...data.others().map((other) => other.data.own)].flatMap(clustersIn);
-  // An earlier version left them there; Gameday's own systems belong to whoever works in that folder.
+  // An earlier version kept users' clusters in this folder. Clusters of Gameday's own systems there belong to another project.
   const earlier = clustersIn(data.earlier).filter(({ manifestFile }) => manifestFile !== undefined);
   const seen = new Map(
     [...earlier, ...own.reverse()].map((cluster) => [cluster.manifestFile ?? cluster.name, cluster]),
@@ -35,7 +35,7 @@ function clustersIn(base: string): ClusterSeen[] {
   });
 }
 
-/** With those of Gameday's own systems that never came up. */
+/** Like `clustersSeen`, plus Gameday's own systems, which may have data from a failed `up`. */
 export function allClusters(context: Context): ClusterSeen[] {
   const own = context.systems.names().map((name) => ({ name, clusters: standingClusters(context) }));
   return [...clustersSeen(context), ...own];
@@ -47,7 +47,7 @@ export function basesSeen({ directories: { data } }: Pick<Context, 'directories'
   return [...new Set(places.flatMap(({ base, own }) => [base, own]))];
 }
 
-/** Of killed runs, and of every cluster that `up` started. */
+/** The processes of killed runs and of all standing clusters. */
 export function leftoversSeen(context: Pick<Context, 'directories'>): LeftoverSearch {
   const searches = basesSeen(context).map(findLeftovers);
   const standing = clustersSeen(context).filter(({ name, clusters }) => clusters.running(name).length > 0);

@@ -10,7 +10,7 @@ import type { Terminal } from './terminal.ts';
 /** In a folder with a file of this name no command needs `--system`. */
 export const MANIFEST = 'system.ts';
 
-/** What a command works with; made once in `main.ts`. */
+/** The dependencies of a command. `command_line.ts` creates them once. */
 export interface Context {
   /** The project's root. */
   readonly root: string;
@@ -27,7 +27,7 @@ export interface Context {
 /** Where the command was typed, and how. */
 export type Place = Pick<Context, 'root' | 'workingDirectory' | 'isCalledByNpm'>;
 
-/** How the program is called from here. In a clone of Gameday, too, npx finds it; elsewhere it might ask the registry for the package. */
+/** The program's name as the user must type it. Outside a clone or an npm project, npx might download the package. */
 export function programName(place: Place): string {
   return place.isCalledByNpm || isInside(place) ? 'npx gameday' : 'gameday';
 }
@@ -54,7 +54,7 @@ export function commandFor(context: Context, command: string, system: string, re
   return `${named.trimEnd()} ${rest}`.trimEnd();
 }
 
-/** The same for the system of a manifest: in its folder nothing has to name it. */
+/** Like `commandFor`, for a manifest's file. In the manifest's own folder `--system` is left out. */
 export function commandOn(context: Context, command: string, manifestFile: string): string {
   const isHere = manifestFile === join(context.workingDirectory, MANIFEST);
   return `${programName(context)} ${command}${isHere ? '' : ` --system ${pathWord(context, manifestFile)}`}`;
@@ -75,19 +75,19 @@ export function note(context: Context, text: string): void {
   context.terminal.stderr.write(`${withProgramNames(context, text)}\n`);
 }
 
-/** Messages name commands as `gameday check` and `bombarder verify`; this is how they can be typed here. */
+/** Rewrites the commands in a message, such as `gameday check`, as the user must type them here. */
 export function withProgramNames(place: Place, text: string): string {
   return text
     .replaceAll(/(?<![\w/.-]|npx )gameday (?=[a-z]|--help)/g, `${programName(place)} `)
     .replaceAll(/(?<![\w/.-]|npx |gameday )(?:npx )?bombarder (?=[a-z]|--help)/g, `${bombarderName(place)} `);
 }
 
-/** With `--json` the only thing on stdout. */
+/** Prints the document of `--json`, which must be the only output on stdout. */
 export function printJson(context: Context, document: unknown): void {
   print(context, JSON.stringify(document, null, 2));
 }
 
-/** A path as a person would write it here. */
+/** A path from the working directory, quoted for a shell. */
 export function pathWord({ workingDirectory }: Pick<Context, 'workingDirectory'>, path: string): string {
   return shellWord(pathFrom(workingDirectory, path));
 }

@@ -1,4 +1,4 @@
-/** The exit code of a command, from what it did or threw. */
+/** Derives a command's exit code from its result or its error. */
 
 import { CommanderError } from 'commander';
 import { GamedayError } from '../../model/error.ts';
@@ -14,13 +14,13 @@ export function exitCodeOfRun(record: RunRecord, warnInconclusive: boolean): Exi
   return exitCodeOfVerdict(record.verdict, warnInconclusive);
 }
 
-/** Of a judgement alone, whatever became of the run: a run that was interrupted long ago is inconclusive, and nothing is interrupted now. */
+/** The exit code of a verdict alone. `recheck` uses it, since an interruption of the stored run is no interruption of the command. */
 export function exitCodeOfVerdict({ result }: Verdict, warnInconclusive: boolean): ExitCode {
   if (result === 'inconclusive') return warnInconclusive ? EXIT.pass : EXIT.inconclusive;
   return result === 'fail' ? EXIT.fail : EXIT.pass;
 }
 
-/** Of several runs: what needs attention first. */
+/** The exit code that most needs attention among those of several runs. */
 export function worstExitCode(codes: readonly ExitCode[]): ExitCode {
   const order: readonly ExitCode[] = [
     EXIT.SIGHUP,

@@ -1,4 +1,4 @@
-/** How the help of `gameday` and `bombarder` is laid out, and where their errors point to. */
+/** Lays out the help of `gameday` and `bombarder`, and the pointer to it after a usage error. */
 import { type Command, Help, type Option } from 'commander';
 import { type Context, type Place, withProgramNames } from './context.ts';
 
@@ -8,7 +8,7 @@ const WIDTH_DEFAULT = 80;
 
 export const HELP_COMMAND = ['help [command]', 'Show the help of a command'] as const;
 
-/** Before commands are added, since they inherit this. */
+/** Configures the help. Call it before adding commands, since they inherit the settings. */
 export function withHelp(program: Command, context: Context): Command {
   const { stdout, stderr } = context.terminal;
   const width = () => Math.min(stdout.columns || WIDTH_DEFAULT, WIDTH_MAX);
@@ -27,14 +27,14 @@ export function withHelp(program: Command, context: Context): Command {
     .exitOverride();
 }
 
-/** Once all commands are there: a mistake points to the help of the command that was called. */
+/** Makes a usage error point to the help of the command that was called. Call it after adding all commands. */
 export function pointToOwnHelp(command: Command, place: Place, parents = ''): void {
   const name = `${parents}${command.name()}`;
   command.showHelpAfterError(withProgramNames(place, `Run "${name} --help" for usage.`));
   for (const each of command.commands) pointToOwnHelp(each, place, `${name} `);
 }
 
-/** Without "(default: false)" and "(default: [])", which say nothing. */
+/** Leaves out "(default: false)" and "(default: [])", which say nothing. */
 function optionDescription(option: Option): string {
   const { defaultValue } = option;
   const isEmpty = defaultValue === false || (Array.isArray(defaultValue) && defaultValue.length === 0);
@@ -48,7 +48,7 @@ export function section(heading: string, rows: readonly (string | readonly [stri
   return ['', `${heading}:`, ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
-/** To be copied, so they are shown as they can be typed here. */
+/** Matches the section of examples. Users copy them, so they are rewritten as they must be typed here. */
 const EXAMPLES = /^Examples:\n(?: {2}.*\n?)+/m;
 
 export function examples(...lines: readonly string[]): string {

@@ -1,4 +1,4 @@
-/** Tools for commands that are no run, which shows them itself. */
+/** Obtains tools for commands other than runs. A run shows this progress itself. */
 import { type ObtainedTool, obtain, type ToolName, type ToolProgress } from '../../../tools/obtain.ts';
 import { createProgressRenderer } from '../../../tools/progress.ts';
 import type { Context } from './context.ts';

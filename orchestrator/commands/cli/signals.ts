@@ -1,6 +1,6 @@
 /**
- * SIGINT, SIGTERM and SIGHUP: the first asks the run to end in order, a second one or the end of patience ends it by force. So
- * does a mistake in the program: no child outlives this process unless it is killed outright.
+ * Handles SIGINT, SIGTERM and SIGHUP. The first signal asks the command to end in order. A second signal, a timeout or a crash
+ * kills its children and exits, so they outlive this process only after a SIGKILL.
  */
 
 import { join } from 'node:path';
@@ -11,10 +11,10 @@ import { ProcessTree } from '../../programs/process/process_tree.ts';
 import { readRegistry } from '../../programs/process/registry.ts';
 
 /** An interrupted run ends within seven seconds, whatever hangs. */
-const PATIENCE_MS = 6500;
-/** One wish may arrive several times: supervisors signal a whole group, and npm and the launcher pass on what they get. */
-const ECHO_MS = 500;
-/** How often this process looks whether its launcher is still there. */
+const SHUTDOWN_MS_MAX = 6500;
+/** Signals within this time count as one: supervisors signal a whole group, and npm and the launcher forward what they get. */
+const DUPLICATE_MS = 500;
+/** How often this process checks that its launcher is alive. */
 const LAUNCHER_CHECK_MS = 500;
 
 export class SignalWatch {
@@ -32,12 +32,12 @@ export class SignalWatch {
     return this.#controller.signal;
   }
 
-  /** Whose processes are ended when force is needed. */
+  /** Sets the run whose processes are killed on a forced exit. */
   watch(runDirectory: string): void {
     this.#runDirectory = runDirectory;
   }
 
-  /** Whoever waits for this process waits for its launcher: one that was killed is an interruption, too. */
+  /** Treats the death of the launcher as SIGTERM, since the caller knows only the launcher's process. */
   followLauncher(pid: number): void {
     const timer = setInterval(() => {
       if (process.ppid === pid) return;
@@ -47,7 +47,7 @@ export class SignalWatch {
     timer.unref();
   }
 
-  /** For a mistake in the program: nobody is left who could end the children. */
+  /** Kills the run's processes at once, before a crash or a forced exit. */
   endChildren(): void {
     const registry = this.#runDirectory && readRegistry(join(this.#runDirectory, RUN_FILES.processes));
     if (registry) new ProcessTree(registry.processes).killNow();
@@ -55,12 +55,12 @@ export class SignalWatch {
 
   #received(signal: InterruptionSignal): void {
     if (this.signal.aborted) {
-      if (performance.now() - this.#firstAt > ECHO_MS) this.#force(signal, 'a second signal');
+      if (performance.now() - this.#firstAt > DUPLICATE_MS) this.#force(signal, 'a second signal');
       return;
     }
     this.#firstAt = performance.now();
     this.#controller.abort(interruption(signal));
-    setTimeout(() => this.#force(signal, `not finished after ${PATIENCE_MS / 1000} s`), PATIENCE_MS).unref();
+    setTimeout(() => this.#force(signal, `not finished after ${SHUTDOWN_MS_MAX / 1000} s`), SHUTDOWN_MS_MAX).unref();
   }
 
   #force(signal: InterruptionSignal, why: string): never {

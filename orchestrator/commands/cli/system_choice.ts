@@ -19,7 +19,7 @@ export interface SystemFlags {
   readonly system?: string;
 }
 
-/** What else a command line names, and what may belong to Gameday's own systems. */
+/** The scenarios and alerts on a command line. They may belong to Gameday's own systems. */
 export interface Named {
   readonly scenarios?: readonly string[];
   readonly alerts?: readonly string[];
@@ -31,15 +31,18 @@ export interface ChosenSystem {
   readonly name: string;
 }
 
-/** A name has neither a separator nor an ending. */
+/** A system's name has neither a path separator nor a file extension. */
 function isPath(word: string): boolean {
   return /[/\\]|\.[cm]?[jt]s$/.test(word);
 }
 
-/** What matches none of these is another program's file of that name, and is not run. A manifest that lacks its default export is told so. */
+/**
+ * A `system.ts` that does not match belongs to another program and is not imported. A manifest without a default export still
+ * matches, and gets an error.
+ */
 const LOOKS_LIKE_A_MANIFEST = /\bdefault\b|\bmodule\.exports\b|\bSystemManifest\b|\bversion: *1\b/;
 
-/** The manifest in the working directory; absolute. Those of Gameday's own systems are in `services/`, and have the project's root as their home. */
+/** The absolute path of the manifest in the working directory. Ignores those in `services/`, whose home is the project's root. */
 export function manifestHere({
   root,
   workingDirectory,
@@ -49,8 +52,8 @@ export function manifestHere({
   return LOOKS_LIKE_A_MANIFEST.test(readFileSync(file, 'utf8')) ? file : undefined;
 }
 
-/** The same command on other systems, whose home they bring with them. */
-function on(context: Context, systems: Systems): Context {
+/** Returns a context for other systems, with the scenarios and data directory of their home. */
+function withSystems(context: Context, systems: Systems): Context {
   const { home, manifestFile } = systems;
   const { data } = context.directories;
   const directories =
@@ -67,11 +70,11 @@ export async function contextOf(context: Context, { system }: SystemFlags, named
 async function contextHere(context: Context, { scenarios = [], alerts = [] }: Named): Promise<Context> {
   const file = manifestHere(context);
   if (file === undefined || (scenarios.length > 0 && areOwnScenarios(context, file, scenarios))) return context;
-  const here = on(context, await Systems.file(MANIFEST, context.workingDirectory));
+  const here = withSystems(context, await Systems.file(MANIFEST, context.workingDirectory));
   return alerts.length > 0 && (await areOwnAlerts(context, here, alerts)) ? context : here;
 }
 
-/** Whether the words stand for scenarios of Gameday's own systems; what is unknown belongs to the home. */
+/** Whether the words name scenarios of Gameday's own systems. Unknown words count as the home's. */
 function areOwnScenarios(context: Context, manifestFile: string, words: readonly string[]): boolean {
   const find = (catalogue: ScenarioCatalogue): readonly CatalogueEntry[] | undefined => {
     try {
@@ -115,7 +118,7 @@ export async function oneSystem(context: Context, word: string): Promise<ChosenS
 async function systemOf(context: Context, manifestFile: string): Promise<ChosenSystem> {
   const { workingDirectory } = context;
   const word = pathFrom(workingDirectory, resolve(workingDirectory, manifestFile));
-  const chosen = on(context, await Systems.file(word, workingDirectory));
+  const chosen = withSystems(context, await Systems.file(word, workingDirectory));
   return { context: chosen, name: chosen.systems.names()[0]! };
 }
 
@@ -125,7 +128,7 @@ async function namesHere(context: Context, manifestFile: string | undefined): Pr
 }
 
 async function isNamed(context: Context, manifestFile: string, name: string): Promise<boolean> {
-  // What is wrong with a manifest is said when its system is asked for, and not when another one may be meant.
+  // Ignore a broken manifest here: the name may mean another system.
   const systems = await Systems.file(manifestFile, context.workingDirectory).catch(() => undefined);
   return systems?.names()[0] === name;
 }
@@ -137,7 +140,7 @@ export async function standingSystem(context: Context, word: string | undefined)
   const up = clustersSeen(context).filter(({ name, clusters }) => clusters.running(name).length > 0);
   if (here !== undefined) {
     const chosen = await oneSystem(context, here);
-    // Another one that is up is meant only when this one is not.
+    // Choose another running system only if the one in this folder is not running.
     if (up.length !== 1 || standingClusters(chosen.context).running(chosen.name).length > 0) return chosen;
   }
   if (up.length > 1)
@@ -152,7 +155,7 @@ export async function standingSystem(context: Context, word: string | undefined)
   return oneSystem(context, manifestFile ?? name);
 }
 
-/** The cluster of one system. What is up can be ended by its name, whatever has become of its manifest. */
+/** Finds a system's cluster. A running cluster is found by its name even if its manifest is broken or gone. */
 export async function clusterNamed(context: Context, word: string): Promise<ClusterSeen> {
   try {
     const { context: chosen, name } = await oneSystem(context, word);
@@ -164,7 +167,7 @@ export async function clusterNamed(context: Context, word: string): Promise<Clus
   }
 }
 
-/** Every system that may be up, by a word for `oneSystem`: in the folder of a manifest its own, and others that run; elsewhere all. */
+/** The systems that `status` lists, as words for `oneSystem`: in a manifest's folder, its system and those that run; elsewhere, all. */
 export function systemsSeen(context: Context): string[] {
   const seen = clustersSeen(context).map(({ name, clusters, manifestFile }) => ({
     name,

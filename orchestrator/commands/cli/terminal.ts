@@ -16,7 +16,7 @@ export const resultPaints = ({ green, red, yellow }: Colors) => ({ pass: green, 
 export interface Terminal {
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;
-  /** For each stream, since one may be a pipe and the other a terminal. */
+  /** Each stream has its own colours, since one may be a pipe and the other a terminal. */
   readonly outColors: Colors;
   readonly errColors: Colors;
 }

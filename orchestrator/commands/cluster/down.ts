@@ -66,14 +66,14 @@ async function downCommand(context: Context, word: string | undefined, flags: Do
   return failed.length === 0 ? EXIT.pass : EXIT.couldNotRun;
 }
 
-/** SIGKILL has been sent: what is left is stuck in the kernel, or belongs to somebody else. */
+/** The message for processes that survived SIGKILL: they are stuck in the kernel, or belong to another user. */
 export function stuckProcessesMessage(left: readonly Leftover[]): string {
   const names = left.map(({ name, pid }) => `${name} (process ${pid})`).join(', ');
   const pids = left.map(({ pid }) => pid).join(' ');
   return `could not stop ${names}: as their owner or as root, run \`kill -9 ${pids}\``;
 }
 
-/** Somebody wants something stopped: it may have another name. */
+/** Also names the clusters that do run, since the user may have meant one of them. */
 function notRunning(context: Context, name: string): string {
   const others = clustersSeen(context).filter(
     (other) => other.name !== name && other.clusters.running(other.name).length > 0,

@@ -1,4 +1,4 @@
-/** What a cluster has to be started with, so that faults can be injected later: `up --links`, `up --faults`. */
+/** Prepares the proxies of `up --links` and the token of `up --faults`, so that faults can be injected later. */
 
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../kit/system.ts';
@@ -35,7 +35,7 @@ export async function prepareForFaults(
 
 async function linkOpener(context: Context): Promise<NonNullable<UpOptions['openLinks']>> {
   const tools = await obtainTools(context, ['toxiproxy-server']);
-  // Nodes that have to take other ports get other links; the process stays.
+  // If the nodes are retried on other ports, they get new links from the same Toxiproxy process.
   let api: ToxiproxyApi | undefined;
   return async (ways, logDirectory, spawn) => {
     if (api === undefined) {

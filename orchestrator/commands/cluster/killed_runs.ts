@@ -12,7 +12,7 @@ import type { Context } from '../cli/context.ts';
 export interface CleanUp {
   /** A sentence for each run that had left something. */
   readonly done: readonly string[];
-  /** Messages on the runs of which something may be left. */
+  /** Messages about the runs that could not be cleaned up. */
   readonly failed: readonly string[];
 }
 

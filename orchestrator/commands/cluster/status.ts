@@ -39,7 +39,7 @@ interface SystemStatus {
   readonly nodes: readonly NodeStatus[];
   /** Servers that the nodes need; absent when there are none. */
   readonly backing?: readonly ServerStatus[];
-  /** What `up --observe` started. */
+  /** The programs that `up --observe` started. */
   readonly observers?: readonly ServerStatus[];
 }
 
@@ -56,18 +56,18 @@ interface NodeStatus {
   readonly pid: number | null;
   readonly ready: boolean;
   readonly roles: readonly string[];
-  /** Why it does not run, from its log. */
+  /** Why the node has ended, according to its log. */
   readonly cause?: string;
 }
 
 interface SeenSystem {
-  /** In which the system is known. */
+  /** The context in which the system is known. */
   readonly context: Context;
   readonly manifest: SystemManifest;
   readonly status: SystemStatus;
 }
 
-/** Of those whose manifests can be read: one that is gone must not hide the others. */
+/** A system whose manifest cannot be read gets a note, and does not hide the others. */
 async function statesOf(context: Context, names: readonly string[]): Promise<SeenSystem[]> {
   const states = await Promise.allSettled(names.map((name) => statusOf(context, name)));
   return states.flatMap((state, index) => {

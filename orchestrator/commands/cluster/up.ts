@@ -24,7 +24,7 @@ interface UpFlags {
   readonly links: boolean;
   readonly faults: boolean;
   readonly observe?: boolean;
-  /** Number of a node. */
+  /** The index of the node to replace. */
   readonly replace?: number;
   readonly system?: string;
 }
@@ -45,7 +45,7 @@ export function addUpCommand(program: Command, context: Context, done: Done): vo
 }
 
 async function upCommand(command: Context, word: string | undefined, flags: UpFlags): Promise<ExitCode> {
-  const { context, name: system } = await oneSystem(command, oneOf(command, word, flags.system));
+  const { context, name: system } = await oneSystem(command, systemWord(command, word, flags.system));
   const manifest = await context.systems.manifest(system);
   if (manifest.start === undefined)
     throw new GamedayError(
@@ -94,7 +94,7 @@ async function upCommand(command: Context, word: string | undefined, flags: UpFl
   return EXIT.couldNotRun;
 }
 
-/** The cluster must be running: its members take the new node in. */
+/** Replaces a stopped node with an empty one. The cluster must be running, since its members admit the new node. */
 async function replaceNode(context: Context, manifest: SystemManifest, index: number): Promise<ExitCode> {
   const { name } = manifest;
   const attached = standingClusters(context).attach(manifest, context.systems.home);
@@ -103,7 +103,7 @@ async function replaceNode(context: Context, manifest: SystemManifest, index: nu
   if (node === undefined) throw new GamedayError('USAGE', `--replace ${index}: ${name} has no node ${index}`);
   if (node.state !== 'stopped') throw new GamedayError('USAGE', `--replace ${index}: node ${index} is running`);
   await node.rejoin();
-  // It stays, whatever becomes of this command.
+  // The node keeps running even if this command fails or is interrupted.
   node.release();
   const { signal } = context.signals;
   await waitUntilReady([node], { signal, readyTimeoutMs: readyTimeoutMs(manifest), onReady: () => undefined });
@@ -111,8 +111,8 @@ async function replaceNode(context: Context, manifest: SystemManifest, index: nu
   return EXIT.pass;
 }
 
-/** A system is an argument or a flag, which means the same. */
-function oneOf(context: Context, argument: string | undefined, flag: string | undefined): string {
+/** Returns the system named by the argument, by `--system`, or by the manifest in the working directory. */
+function systemWord(context: Context, argument: string | undefined, flag: string | undefined): string {
   const word = argument ?? flag ?? manifestHere(context);
   if (word === undefined || (argument !== undefined && flag !== undefined))
     throw new GamedayError(

@@ -52,7 +52,7 @@ export async function faultListCommand(
     const cells = rows.map(({ kind, available, parameters }) => [
       kind,
       parameters,
-      // The rest of the reason is what to do, and the same in many rows.
+      // The rest of the reason is a remedy, which is the same in many rows.
       available === true ? 'yes' : `no, ${available.split(': ', 1)[0]}`,
     ]);
     print(
@@ -98,15 +98,15 @@ export async function faultInjectCommand(
 export async function faultHealCommand(context: Context, flags: FaultFlags): Promise<ExitCode> {
   const { context: attachedTo, manifest, cluster, standing, faultToken } = await attach(context, flags);
   if (standing.links) await new ToxiproxyApi(standing.links.api).reset();
-  // Nodes need what backs them.
+  // Start the backing servers first, since the nodes need them.
   for (const node of [...cluster.backing, ...cluster.nodes]) {
-    // Any of its processes may be stopped, also where its command is not.
+    // Resume every running node: a child process may be paused although the main process is not.
     if (node.state === 'stopped') await node.start();
     else node.resume();
   }
   const deadline = performance.now() + READY_MS_MAX;
-  // A node must answer before it can be told; one that has just been started knows of no fault.
-  if (faultToken !== undefined) await Promise.all(cluster.nodes.map((node) => tellHealthy(node, deadline)));
+  // Clear the nodes' own faults. A node that has just started may not answer yet, so this retries.
+  if (faultToken !== undefined) await Promise.all(cluster.nodes.map((node) => clearNodeFaults(node, deadline)));
   while ((await cluster.readyCount()) < cluster.nodes.length) {
     if (performance.now() > deadline) break;
     await delay(POLL_MS, undefined, { signal: context.signals.signal });
@@ -118,7 +118,7 @@ export async function faultHealCommand(context: Context, flags: FaultFlags): Pro
   return ready === cluster.nodes.length ? EXIT.pass : EXIT.fail;
 }
 
-async function tellHealthy(node: ProcessNode, deadline: number): Promise<void> {
+async function clearNodeFaults(node: ProcessNode, deadline: number): Promise<void> {
   for (;;) {
     try {
       await node.applyFaults({});
@@ -131,13 +131,13 @@ async function tellHealthy(node: ProcessNode, deadline: number): Promise<void> {
 }
 
 interface Attached extends AttachedCluster {
-  /** In which the system is known. */
+  /** The context in which the system is known. */
   readonly context: Context;
   readonly manifest: SystemManifest;
   readonly faults: Faults;
 }
 
-/** The system that was named, else the only one that is up. */
+/** Attaches to the cluster of the named system, or of the only one that is running. */
 async function attach(command: Context, { system }: FaultFlags): Promise<Attached> {
   const { context, name } = await standingSystem(command, system);
   const manifest = await context.systems.manifest(name);
@@ -197,7 +197,7 @@ function planOf(
   return lone.plan;
 }
 
-/** A mistake names the fields of a scenario; here they are flags. */
+/** Rewrites the scenario's field names in an error message as flags. */
 function withFlags(mistake: string): string {
   return mistake.replaceAll(/`(\w+)`/g, (field, name) =>
     PARAMETER_NAMES.some((each) => each === name) ? `--${name}` : field,
@@ -220,7 +220,7 @@ async function inject(
   const { signal } = context.signals;
   const nodes = await chooseTargets(target, cluster.all, new Prng(seed));
   if (nodes.length === 0) throw new GamedayError('FAULT_UNAVAILABLE', `no running node matches the target "${target}"`);
-  // Several commands may inject at once: what one heals must be its own.
+  // The name is unique, so that each of several concurrent commands heals only its own fault.
   const heal = await faults[kind].inject({
     name: `by-hand-${seed}`,
     nodes,

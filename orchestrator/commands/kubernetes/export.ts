@@ -1,4 +1,4 @@
-/** `kubernetes export`: a scenario for the operators of a cluster, against nodes that stay deployed. */
+/** `kubernetes export`: writes a scenario as objects of k6-operator and Chaos Mesh, for nodes that are already deployed. */
 
 import { randomInt } from 'node:crypto';
 import { listText } from '../../../kit/list_text.ts';
@@ -63,7 +63,7 @@ export async function kubernetesExportCommand(
   return EXIT.pass;
 }
 
-/** What of the scenario the objects do not have, or have in another form. */
+/** Lists the parts of the scenario that the export leaves out or changes. */
 function remarks({ system, load, faults }: Scenario, program: string): string[] {
   const stopped = faults.filter(({ kind }) => kind === 'kill' || kind === 'restart').map(({ name }) => `"${name}"`);
   const lines = [

@@ -73,8 +73,13 @@ async function startCommand(
   }
   print(context, statusTable(context, rows));
   const directory = relative(context.workingDirectory, cluster.dataDirectory) || '.';
-  const stood = cluster.nodes.length - started.length - failures.length;
-  const how = stood === 0 ? '' : started.length === 0 ? 'it was already running; ' : `${stood} were already running; `;
+  const alreadyRunning = cluster.nodes.length - started.length - failures.length;
+  const how =
+    alreadyRunning === 0
+      ? ''
+      : started.length === 0
+        ? 'it was already running; '
+        : `${alreadyRunning} were already running; `;
   note(context, `\n${how}data and logs are in ${directory}/`);
   note(context, `next   npx bombarder flood --count 100 --concurrency 10\n       npx bombarder watch`);
   note(context, `stop   npx bombarder cluster stop`);
@@ -87,7 +92,7 @@ async function stopCommand(context: BombarderContext, flags: { readonly json: bo
   if (flags.json) printJson(context, { ended: ended.map(({ index, pid }) => ({ node: index, pid })) });
   else if (ended.length === 0) print(context, `nothing was running in ${cluster.dataDirectory}`);
   for (const { index, pid } of flags.json ? [] : ended) print(context, `stopped node ${index} (process ${pid})`);
-  // A node on other data is somebody else's.
+  // A process on these ports with other data is not part of this cluster: report it, and leave it running.
   const left = await takenPorts(cluster.nodes.map(({ place }) => place.ports));
   for (const sentence of left)
     note(context, `not stopped, since it does not use ${cluster.dataDirectory}: ${sentence}`);
@@ -98,7 +103,7 @@ async function statusCommand(
   context: BombarderContext,
   flags: { readonly nodes?: readonly string[]; readonly json: boolean },
 ): Promise<ExitCode> {
-  const rows = await look(await nodesOf(context, flags.nodes));
+  const rows = await askNodes(await nodesOf(context, flags.nodes));
   const silent = rows.every(({ status }) => status === undefined);
   if (flags.json) printJson(context, { nodes: rows.map(statusDocument) });
   else print(context, statusTable(context, rows));
@@ -106,13 +111,13 @@ async function statusCommand(
   return silent ? EXIT.couldNotRun : EXIT.pass;
 }
 
-interface NodeLook {
+interface NodeAnswers {
   readonly url: string;
   readonly status: NodeStatus | undefined;
   readonly health: RaftHealth | undefined;
 }
 
-async function look(urls: readonly string[]): Promise<NodeLook[]> {
+async function askNodes(urls: readonly string[]): Promise<NodeAnswers[]> {
   return Promise.all(
     urls.map(async (url) => {
       const client = new NodeClient(url);
@@ -122,24 +127,24 @@ async function look(urls: readonly string[]): Promise<NodeLook[]> {
   );
 }
 
-/** Just after a start the nodes may not have heard of each other yet; for the picture that is shown, a moment is given. */
-async function settled(urls: readonly string[], signal: AbortSignal): Promise<NodeLook[]> {
+/** Waits up to two seconds for all nodes to be healthy, since they may not have heard from each other yet. */
+async function settled(urls: readonly string[], signal: AbortSignal): Promise<NodeAnswers[]> {
   const deadline = performance.now() + 2000;
   for (;;) {
-    const rows = await look(urls);
+    const rows = await askNodes(urls);
     const healthy = rows.every(({ health }) => health?.status === 'healthy');
     if (healthy || signal.aborted || performance.now() > deadline) return rows;
   }
 }
 
-function statusDocument({ url, status, health }: NodeLook) {
+function statusDocument({ url, status, health }: NodeAnswers) {
   if (status === undefined) return { url, reachable: false };
   const { node_id, role, term, entries, commit_index, applied_index, state_hash } = status;
   const answer = { node: node_id, url, reachable: true, health: health?.status ?? null, role, term };
   return { ...answer, entries, commit_index, applied_index, state_hash };
 }
 
-function statusTable(context: BombarderContext, rows: readonly NodeLook[]): string {
+function statusTable(context: BombarderContext, rows: readonly NodeAnswers[]): string {
   const { outColors } = context.terminal;
   const head = ['node', 'address', 'health', 'role', 'term', 'entries', 'applied', 'state hash'];
   const body = rows.map(({ url, status, health }) => {

@@ -1,4 +1,4 @@
-/** Which process works on a node's data directory, whoever started it: by `bombarder`, by hand, or by a service manager. */
+/** Finds the process that holds a node's data directory, whether `bombarder`, a user or a service manager started it. */
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { tryLock } from 'fs-native-extensions';
@@ -7,12 +7,12 @@ import { identify, type ProcessIdentity } from '../../programs/process/identity.
 /** A node locks this file in its data directory as long as it lives, and writes its process id into it. */
 const LOCK_FILE = 'LOCK';
 
-/** Undefined when no process does, also when one died and left its file. */
+/** Undefined when no process holds the lock, even if a dead node has left its file. */
 export function dataHolder(directory: string): ProcessIdentity | undefined {
   const file = join(directory, LOCK_FILE);
   const pid = Number(readText(file));
   const identity = pid > 0 ? identify(pid) : undefined;
-  // The number may have been given to another process since: only the holder of the lock is the node.
+  // The process id may have been reused, so check the lock, too.
   return identity !== undefined && isLocked(file) ? identity : undefined;
 }
 
@@ -21,7 +21,7 @@ function isLocked(file: string): boolean {
   try {
     return !tryLock(descriptor);
   } finally {
-    closeSync(descriptor); // And with it the lock, had it been free.
+    closeSync(descriptor); // This also releases the lock, if `tryLock` took it.
   }
 }
 

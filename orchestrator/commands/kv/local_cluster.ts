@@ -39,7 +39,7 @@ interface ClusterFile {
 
 export interface StartedNodes {
   readonly started: readonly number[];
-  /** Why others could not be. */
+  /** Why the other nodes could not be started. */
   readonly failures: readonly string[];
 }
 
@@ -79,7 +79,7 @@ export class LocalCluster {
     this.nodes = ProcessCluster.of(nodes, portsOf(manifest, NODES, firstPort)).nodes;
   }
 
-  /** The cluster whose data are there, else the one on the documented ports. */
+  /** The cluster of the data directory. Without data, it uses the documented ports. */
   static at(options: LocalClusterOptions): LocalCluster {
     return new LocalCluster(options, keptPort(options.dataDirectory) ?? options.manifest.ports[0]!.first);
   }
@@ -100,7 +100,7 @@ export class LocalCluster {
   process(node: ProcessNode): ProcessIdentity | undefined {
     const holder = dataHolder(node.place.dataDirectory);
     if (holder !== undefined) return holder;
-    // Between its start and its lock, or when the directory was removed under it.
+    // The node may not have taken its lock yet, or its directory was removed while it ran.
     const entry = readRegistry(this.#registryFile)?.processes.find(({ name }) => name === node.name);
     return entry !== undefined && isRunning(entry) ? entry : undefined;
   }
@@ -148,7 +148,7 @@ export class LocalCluster {
     await waitUntilReady([node], { signal, readyTimeoutMs: READY_TIMEOUT_MS, onReady: () => {} });
   }
 
-  /** SIGKILL; resolves when the process is gone. @returns false when it did not run */
+  /** Sends SIGKILL, and resolves when the process is gone. @returns false when the node was not running */
   async kill(node: ProcessNode): Promise<boolean> {
     const process = this.process(node);
     if (process === undefined) return false;
@@ -162,7 +162,7 @@ export class LocalCluster {
     return true;
   }
 
-  /** Ends every node in order, paused ones too. @returns who ran */
+  /** Stops all nodes gracefully, paused ones too. @returns the nodes that were running */
   async stop(): Promise<readonly { readonly index: number; readonly pid: number }[]> {
     const running = [
       ...this.nodes.map((node) => ({ index: node.index, identity: this.process(node) })),
@@ -177,7 +177,7 @@ export class LocalCluster {
     return running.map(({ index, identity }) => ({ index, pid: identity.pid }));
   }
 
-  /** Nodes that somebody started under a new id: each has a directory of its own beside those of the first ones. */
+  /** The nodes that a user started under a new id. Each has its own directory next to those of the first three. */
   #joinedByHand() {
     const names = existsSync(this.dataDirectory) ? readdirSync(this.dataDirectory) : [];
     return names
@@ -196,7 +196,7 @@ export class LocalCluster {
     );
   }
 
-  /** By the data, not only by the port: another cluster may have had the same ports, or have them now. */
+  /** The name includes a hash of the data directory, since another cluster may use the same ports. */
   get #name(): string {
     const data = createHash('sha256').update(this.dataDirectory).digest('hex').slice(0, 8);
     return `stress-${this.#firstPort}-${data}`;

@@ -1,4 +1,4 @@
-/** Asks one node of the key-value store over HTTP. Each question has a connection of its own: a node may be another process by now. */
+/** HTTP client for one key-value node. Each request has its own connection, since the node may have restarted. */
 
 import { request } from 'node:http';
 import type { NodeStatus, RaftHealth, ResyncAccepted, ResyncStats, SyncStatus } from '../../../services/kv/api.ts';
@@ -25,7 +25,7 @@ export class NodeClient {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** This and the following are undefined when the node does not answer, or not with what was asked for. */
+  /** This and the following methods resolve with undefined when the node gives no valid answer. */
   status(): Promise<NodeStatus | undefined> {
     return this.#json('/status');
   }
@@ -49,7 +49,7 @@ export class NodeClient {
     return answer?.status === 200 ? clientRequests(answer.body) : undefined;
   }
 
-  /** What the node says, an error as well; undefined when it says nothing. */
+  /** Resolves with the node's answer or error, or with undefined when it does not answer. */
   async forceResync(target: string): Promise<ResyncAccepted | { readonly error: string } | undefined> {
     const path = `/_raft/force-resync?target=${encodeURIComponent(target)}`;
     const answer = await this.#ask('POST', path, RESYNC_TIMEOUT_MS);
@@ -70,7 +70,7 @@ export class NodeClient {
 
   #ask(method: string, path: string, timeoutMs: number): Promise<Answer | undefined> {
     return new Promise((resolve) => {
-      // The node is told how long it may take: a follower that has to find a leader first would wait for longer.
+      // Pass the timeout on: a follower that has to find a leader first would wait longer.
       const headers = { 'request-timeout': String(timeoutMs / 1000) };
       const options = { method, headers, agent: false, signal: AbortSignal.timeout(timeoutMs) };
       const asked = request(this.url + path, options, (response) => {

@@ -1,4 +1,4 @@
-/** `cluster sync-status` and `cluster resync`: what a person does when a node lags or came back. */
+/** `cluster sync-status` and `cluster resync`: show and repair a follower that lags. */
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -72,7 +72,7 @@ export function syncLines(followers: readonly FollowerSync[], colors: Colors): s
   });
 }
 
-/** What a leader knows of a follower's log it has heard since it leads (thesis, Figure 3.1: matchIndex begins at 0). */
+/** Whether the follower has not answered this leader yet, so that its log is unknown (thesis, Figure 3.1: matchIndex begins at 0). */
 export function isUnheard({ status, last_replicated_index }: FollowerSync): boolean {
   return status === 'desynced' && last_replicated_index === 0;
 }
@@ -134,7 +134,7 @@ interface ResyncEnd {
   readonly follower: FollowerSync | null;
 }
 
-/** Until the target has taken the snapshot, or has said that it needs none, and follows again. */
+/** Waits until the target has installed the snapshot or declined it, and is healthy again. */
 async function untilResynced(
   context: BombarderContext,
   given: {
@@ -194,13 +194,13 @@ function resyncSentence(
   }
 }
 
-/** The leader and its view, found by way of `url`, which may be a follower, or else of the known nodes. An election is waited for. */
+/** Finds the leader and its sync status through `url`, which may be a follower, or through the known nodes. Waits for an election. */
 async function findSync(
   context: BombarderContext,
   url: string | undefined,
 ): Promise<{ readonly sync: SyncStatus; readonly leader: NodeClient }> {
   const local = await nodesOf(context, undefined);
-  // Whoever asks a member that has just died still wants to know.
+  // If `url` is a node of the local cluster, ask all its nodes, since that node may be down.
   const known = url === undefined || local.includes(url) ? local : [url];
   if (url !== undefined && local.includes(url) && (await new NodeClient(url).status()) === undefined)
     note(context, `${new URL(url).host} does not answer; asking the other nodes`);
@@ -217,7 +217,7 @@ async function findSync(
   }
 }
 
-/** Undefined when it does not lead any more. */
+/** Undefined when the node is no longer the leader. */
 async function askLeader(leader: NodeClient) {
   const [status, sync] = await Promise.all([leader.status(), leader.syncStatus()]);
   return status?.is_leader && sync !== undefined ? { sync, leader } : undefined;

@@ -75,7 +75,7 @@ async function exportCommand(command: Context, flags: ExportFlags): Promise<Exit
   const scenario = flags.scenario === undefined ? undefined : await loadScenario(context, flags.scenario);
   const word = flags.system !== undefined && context.systems.names().includes(flags.system) ? flags.system : undefined;
   const manifest = await context.systems.manifest(word ?? scenario?.system ?? onlySystem(context));
-  // What Prometheus refuses here it refuses there, too.
+  // Check the rules now: the production Prometheus would refuse the same mistakes.
   await new HomeRules(context.root, context.systems.home).of(manifest);
   const files = ruleFiles(context.root, context.systems.home, manifest.files.rules);
   const sources = await readRuleSources(files);

@@ -1,4 +1,4 @@
-/** What `rules export` says beside the rules: what it wrote, and all that it changed or left out. */
+/** The remarks of `rules export` on stderr: what it wrote, changed and left out. */
 import { counted } from '../../../kit/counted.ts';
 import { groupBy } from '../../../kit/group_by.ts';
 import { listText } from '../../../kit/list_text.ts';
@@ -19,7 +19,7 @@ export function exportRemarks(result: Export): string[] {
     ...leftOutLines(leftOut),
     ...changes,
     ...files.flatMap(resourceLines),
-    // The export has all documents of a file in one.
+    // The export merges all YAML documents of a file, so the warning about later documents does not apply.
     ...warningsOf(files)
       .filter(({ message }) => message !== LATER_DOCUMENT)
       .map(formatProblem),

@@ -45,7 +45,7 @@ export interface RunFlags extends SystemFlags, BackendFlagValues {
   readonly inconclusive: 'fail' | 'warn';
 }
 
-/** The default scenario of one system, or of every system. */
+/** Runs the default scenario of one system, or of every system. */
 export async function startCommand(context: Context, system: string | undefined, flags: RunFlags): Promise<ExitCode> {
   if (system === 'all') return runCommand(context, await defaultScenarios(context), flags);
   const word = system ?? flags.system ?? manifestHere(context) ?? context.systems.names()[0]!;
@@ -56,7 +56,7 @@ async function defaultScenarios({ systems }: Context): Promise<string[]> {
   return (await systems.manifests()).map((manifest) => manifest.defaultScenario);
 }
 
-/** Without words the default scenario of the system that was chosen. */
+/** Without `words`, runs the default scenario of the chosen system. */
 export async function runCommand(command: Context, words: readonly string[], flags: RunFlags): Promise<ExitCode> {
   if (words.length === 0 && flags.system === undefined && manifestHere(command) === undefined)
     throw new GamedayError('USAGE', `name a scenario: \`${programName(command)} list\` shows them`);
@@ -125,7 +125,7 @@ function showRepetition(context: Context, record: RunRecord, { system }: RunFlag
   if (words !== undefined) print(context, `repeat  ${programName(context)} ${words}`);
 }
 
-/** Prints what all runs have come to. */
+/** Prints the summary of all runs, and returns the worst exit code. */
 export function conclude(
   context: Context,
   results: readonly StoredRun[],
@@ -139,7 +139,7 @@ export function conclude(
   return exitCode;
 }
 
-/** By the name of one of several systems of a home; a manifest of its own is the only one there. */
+/** `word` selects one of Gameday's own systems. With a user's manifest there is only one system. */
 async function defaultScenarioOf({ systems }: Context, word: string | undefined): Promise<string[]> {
   const name = systems.names().find((known) => known === word) ?? systems.names()[0]!;
   return [(await systems.manifest(name)).defaultScenario];

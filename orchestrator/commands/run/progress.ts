@@ -12,14 +12,14 @@ import type { RunEvent } from '../../run/events.ts';
 import { shorten, type Terminal, widthOf } from '../cli/terminal.ts';
 import { describeCheckers } from './checker_lines.ts';
 
-/** In a file the load has a line this often. */
+/** Without a terminal, the interval between two lines about the load. */
 const PLAIN_LOAD_MS = 10_000;
 
 export class RunProgress {
   readonly #terminal: Terminal;
   readonly #now: () => number;
   readonly #tools: ProgressRenderer;
-  /** Until its plan was shown. */
+  /** The scenario, until its plan has been shown. */
   #scenario: Scenario | undefined;
   #runId = '';
   #startedAt = 0;
@@ -110,7 +110,7 @@ export class RunProgress {
 
   #tool({ progress }: RunEvent & { type: 'tool' }): void {
     this.#obtaining = true;
-    // A build takes minutes: time to read what the run will do.
+    // A build takes minutes, so show the plan of the run meanwhile.
     if (progress.step === 'explaining' && this.#scenario) this.#plan(this.#scenario);
     this.#tools.onProgress(progress);
   }
@@ -139,12 +139,11 @@ export class RunProgress {
 
   #phase({ phase, expectedMs }: RunEvent & { type: 'phase' }): void {
     this.#endTools();
-    if (phase === 'loading') this.#loadStartedAt = this.#now();
-    if (phase === 'loading')
-      this.#line(
-        'load',
-        `${expectedMs === 0 ? 'as fast as the system answers' : `running for ${durationLiteral(expectedMs)}`} ${this.#since()}`,
-      );
+    if (phase === 'loading') {
+      this.#loadStartedAt = this.#now();
+      const pace = expectedMs === 0 ? 'as fast as the system answers' : `running for ${durationLiteral(expectedMs)}`;
+      this.#line('load', `${pace} ${this.#since()}`);
+    }
     if (phase === 'settling')
       this.#line('settle', `waiting ${durationLiteral(expectedMs)} for the last metrics and checks`);
     if (phase === 'stopping') this.#temporary('stop', 'stopping nodes, k6 and Prometheus');
@@ -210,7 +209,7 @@ export class RunProgress {
     this.#write(`${this.#terminal.errColors.dim(what.padEnd(10))} ${text}\n`);
   }
 
-  /** On a terminal a line that the next one replaces; nothing elsewhere. */
+  /** Writes a line that the next line replaces. Writes nothing without a terminal. */
   #temporary(what: string, text: string): void {
     const { stderr, errColors } = this.#terminal;
     if (!stderr.isTTY) return;
@@ -230,7 +229,7 @@ export class RunProgress {
   }
 }
 
-/** Of nodes that start. */
+/** The progress text while nodes start. */
 export function readyText(ready: number, total: number): string {
   return ready === 0 ? `starting ${total} ${total === 1 ? 'node' : 'nodes'}` : `${ready} of ${total} nodes ready`;
 }

@@ -4,7 +4,7 @@ import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { formatValue } from '../../report/format.ts';
 import type { StoredRun } from '../../run/backend.ts';
 
-/** Several runs side by side, one line each. */
+/** A table of several runs, one line each. */
 export function suiteTable(results: readonly StoredRun[]): string {
   const width = Math.max(...results.map(({ record }) => record.scenario.id.length));
   const lines = results.map((result) => {

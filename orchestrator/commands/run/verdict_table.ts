@@ -42,7 +42,7 @@ export function verdictTable(record: RunRecord, width: number, colors: Colors): 
   return [...blocks, headline(record, colors), ...reasons(record, width)].join('\n');
 }
 
-/** One line for each finding that was shown. What is missing follows the verdict as a whole sentence. */
+/** One line for each finding that passed. The others follow the verdict as whole sentences. */
 function evidence({ verdict }: RunRecord, width: number, colors: Colors): string[] {
   if (verdict!.evidence === undefined) return [];
   const paints = resultPaints(colors);
@@ -57,7 +57,7 @@ function evidence({ verdict }: RunRecord, width: number, colors: Colors): string
   return [colors.dim('evidence'), ...lines, ''];
 }
 
-/** Before the table, so that the verdict stays on the screen. */
+/** The slowest traces. They come before the table, so that the verdict stays on the screen. */
 function traces(record: RunRecord, width: number, colors: Colors): string[] {
   return (record.verdict!.slowTraces ?? []).flatMap((slow) => [
     colors.bold(wrap(slowTitle(slow), width, 2)),
@@ -92,12 +92,12 @@ export function expectation({ expect, during, outside, withinMs, stretch }: Crit
   return parts.join(' ');
 }
 
-/** Of what passed, the first clause. Whole sentences for the rest follow the table. */
+/** The first clause of the reason for a pass. Other reasons follow the table in full. */
 function shortReason({ result, reason }: CriterionResult): string {
   return result === 'pass' ? reason.split(/[,;] /)[0]! : 'see below';
 }
 
-/** A terminal that is too narrow for the last column does without it. */
+/** Shortens the last column to fit, or drops it if the terminal is too narrow. */
 function fitWhy(rows: readonly (readonly string[])[], width: number): string[][] {
   const before = [0, 1, 2].map((column) => Math.max(...rows.map((row) => row[column]!.length)) + 2);
   const left = width - before.reduce((sum, each) => sum + each, 0);

@@ -1,4 +1,4 @@
-/** `list --runs`: which runs this project has, and what came out. */
+/** `list --runs`: lists this project's runs with their verdicts. */
 
 import { formatDuration } from '../../model/duration.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
@@ -8,10 +8,10 @@ import { type Context, note, print, printJson, programName } from '../cli/contex
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
 import { columns, resultPaints, widthOf } from '../cli/terminal.ts';
 
-/** `none`: it was interrupted or has failed, and nobody has judged it. */
+/** `none`: the run was interrupted or could not run, and has no verdict. */
 type State = NonNullable<RunRecord['verdict']>['result'] | 'running' | 'none' | 'unreadable';
 
-/** As `--json` has it. What an unreadable record does not say is null. */
+/** A run in the output of `--json`. The fields of an unreadable record are null. */
 interface ListedRun {
   readonly id: string;
   readonly scenario: string | null;
@@ -66,7 +66,7 @@ function table({ terminal }: Context, runs: readonly ListedRun[]): string {
       scenario ?? '–',
     ]),
   ];
-  // An id has the name of its scenario in it, so a narrow terminal does without the last column.
+  // An id contains the scenario's name, so a narrow terminal drops the last column.
   const isNarrow = columns(rows)
     .split('\n')
     .some((line) => line.length > widthOf(terminal.stdout));

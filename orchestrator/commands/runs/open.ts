@@ -22,7 +22,7 @@ async function openCommand(
   flags: { readonly port?: number },
 ): Promise<ExitCode> {
   return withRun(context, word, async (input) => {
-    // No other command needs a web server, which takes a tenth of a second to load.
+    // Imported late, because the web server takes a tenth of a second to load.
     const { openRun } = await import('../../report/open.ts');
     const opened = await openRun(input.directory.path, {
       signal: input.signal,

@@ -15,7 +15,7 @@ import { verdictTable } from '../run/verdict_table.ts';
 import { printReportPath, withRun } from './stored_run.ts';
 
 interface RecheckFlags {
-  /** `run`: those that the run had; `current`: those of the working tree. */
+  /** The alert rules to judge by: those stored with the run, or those of the working tree. */
   readonly rules: 'run' | 'current';
   readonly json: boolean;
   readonly inconclusive: 'fail' | 'warn';
@@ -41,8 +41,8 @@ export function addRecheckCommand(program: Command, context: Context, done: Done
 }
 
 /**
- * Judges again from what is stored; verdict and report are replaced. By the rules of the working tree the result is shown only: what the
- * directory holds stays of one piece with the rules in it.
+ * Replaces the stored verdict and reports. With `--rules current` it only shows the result, so that the stored verdict always
+ * matches the stored rules.
  */
 async function recheckCommand(context: Context, word: string | undefined, flags: RecheckFlags): Promise<ExitCode> {
   return withRun(context, word, async (input) => {

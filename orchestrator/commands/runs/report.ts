@@ -14,7 +14,7 @@ import { comparisonTable } from './comparison_table.ts';
 import { printReportPath, withRun } from './stored_run.ts';
 
 interface ReportFlags {
-  /** Another run, named as the first one may be. */
+  /** The run to compare with: an id, the start of one, or a directory. */
   readonly against?: string;
   readonly json: boolean;
 }

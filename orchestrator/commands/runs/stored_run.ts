@@ -11,7 +11,7 @@ import type { StageInput } from '../../run/options.ts';
 import { type Context, note, print, programName } from '../cli/context.ts';
 import { obtainTools } from '../cli/obtain_tools.ts';
 
-/** Finds the run, takes its directory for this process, and obtains what its stored series are read with. */
+/** Finds the run, locks its directory, and obtains Prometheus to read its series. */
 export async function withRun(
   context: Context,
   word: string | undefined,
@@ -34,7 +34,7 @@ export async function withRun(
   }
 }
 
-/** The registry of a killed run is about to be replaced: its processes must not be forgotten. */
+/** The command replaces the run's process registry, which would lose track of a killed run's processes. */
 function refuseLeftovers(context: Context, directory: RunDirectory): void {
   const left = findLeftovers(context.directories.base).leftovers.filter(({ runId }) => runId === directory.id);
   if (left.length === 0) return;

@@ -29,7 +29,7 @@ export interface SimulateFlags {
   readonly shrink: boolean;
   readonly trace: boolean;
   readonly json: boolean;
-  // What is left of the plan that the seed gives.
+  // These flags reduce the plan that the seed generates.
   readonly onlyFaults?: readonly number[];
   readonly onlyOperations?: readonly number[];
   readonly calm?: readonly Calm[];
@@ -37,9 +37,9 @@ export interface SimulateFlags {
   readonly healAt?: number;
 }
 
-/** Most runs that are spent on making one failure smaller. */
+/** The maximum number of runs for shrinking one failure. */
 const SHRINK_RUNS_MAX = 400;
-/** Of the failing run, so many of the last events are shown. */
+/** The number of events shown from the end of a failing run. */
 const TRACE_LINES = 40;
 
 export async function simulateCommand(context: Context, system: string, flags: SimulateFlags): Promise<ExitCode> {
@@ -86,7 +86,7 @@ class Simulation {
     if (trace) throw new GamedayError('USAGE', '--trace needs --seed');
   }
 
-  /** One seed, whole or in part. */
+  /** Runs one seed, with its full or reduced plan. */
   async one(seed: number): Promise<ExitCode> {
     const { trace, json } = this.#flags;
     const plan = this.#plan(seed);
@@ -100,7 +100,7 @@ class Simulation {
     return this.#conclude(tally, performance.now() - startedAt, outcome);
   }
 
-  /** Positions that the plan does not have are a mistake, not an empty run. */
+  /** Refuses positions outside the plan, which would otherwise give an empty run. */
   #checkPositions(plan: Plan): void {
     const { faults = [], operations = [] } = this.#reduction;
     for (const [name, positions, list] of [
@@ -140,7 +140,7 @@ class Simulation {
     return this.#conclude(tally, performance.now() - startedAt, null);
   }
 
-  /** @param outcome of the run, when it was a single one */
+  /** @param outcome the outcome of a single seed; null for many */
   async #conclude(tally: Tally, elapsedMs: number, outcome: Outcome | null): Promise<ExitCode> {
     const interruption = interruptedBy(this.#context.signals.signal);
     const findings: Finding[] = [];
@@ -164,7 +164,7 @@ class Simulation {
     return this.#system.run(plan, { bug: this.#bug, ...options });
   }
 
-  /** Null when it is not wanted: the run is a part already, or a person has no more patience. */
+  /** Returns null with `--no-shrink`, for a plan that is already reduced, and after an interruption. */
   async #shrink({ seed }: Found): Promise<Shrunk<Plan> | null> {
     if (!this.#flags.shrink || Object.keys(this.#reduction).length > 0) return null;
     const { signal } = this.#context.signals;
@@ -269,7 +269,7 @@ class Simulation {
   }
 }
 
-export function rates({ seeds, messages }: Tally, elapsedMs: number) {
+function rates({ seeds, messages }: Tally, elapsedMs: number) {
   const seconds = Math.max(elapsedMs, 1) / 1000;
   return { seedsPerSecond: Math.round(seeds / seconds), messagesPerSecond: Math.round(messages / seconds) };
 }

@@ -12,7 +12,7 @@ export class SimulationProgress {
   #shownAt: number;
   #live = false;
 
-  /** @param seeds how many there will be, null when nobody knows */
+  /** @param seeds the total number of seeds; null with `--duration` */
   constructor(terminal: Terminal, seeds: number | null, now: () => number = () => performance.now()) {
     this.#terminal = terminal;
     this.#seeds = seeds;

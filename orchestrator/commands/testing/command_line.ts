@@ -14,7 +14,7 @@ export const root = resolve(import.meta.dirname, '../../..');
 export interface Place {
   /** The project's root unless given. */
   readonly workingDirectory?: string;
-  /** In place of `.gameday`; one that does not exist unless given. */
+  /** The data directory instead of `.gameday`. The default does not exist. */
   readonly base?: string;
   readonly signal?: AbortSignal;
 }

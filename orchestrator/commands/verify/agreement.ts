@@ -1,14 +1,13 @@
 /**
- * Whether nodes hold the same state. Hashes can be compared only at one applied index, and a node that is written to is at another one
- * a moment later; so what is seen is remembered, until one index was seen at every node. Beside the present state a node tells the hash
- * at its last checkpoint, an index that all nodes share: under constant writes that is where they meet.
+ * Decides whether nodes hold the same state. Hashes are comparable only at the same applied index, and a node under writes moves on
+ * at once. So each hash is kept by index until one index has been seen at every node. Under constant writes that is a checkpoint,
+ * an index at which all nodes take a hash.
  */
 import { groupBy } from '../../../kit/group_by.ts';
 
 /** The state of a node after applying `index`. */
-export interface Sighting {
+export interface IndexedHash {
   readonly index: number;
-  /** 16 hexadecimal digits. */
   readonly hash: string;
 }
 
@@ -20,7 +19,7 @@ export type Agreement =
   /** No index was seen at every node. */
   | { readonly result: 'unknown' };
 
-/** At ten looks a second with two sightings each, more than twenty seconds. */
+/** Indices kept for each node: over twenty seconds, at ten polls a second with two hashes each. */
 const REMEMBERED = 512;
 
 export class StateAgreement {
@@ -28,25 +27,25 @@ export class StateAgreement {
   readonly #seen: readonly Map<number, string>[];
   readonly #remembered: number;
 
-  /** @param remembered indices of each node; older ones are forgotten */
+  /** @param remembered how many indices are kept for each node; older ones are dropped */
   constructor(nodes: number, remembered = REMEMBERED) {
     this.#remembered = remembered;
     this.#seen = Array.from({ length: nodes }, () => new Map<number, string>());
   }
 
-  see(node: number, { index, hash }: Sighting): void {
+  see(node: number, { index, hash }: IndexedHash): void {
     const seen = this.#seen[node]!;
     seen.delete(index);
     seen.set(index, hash);
     if (seen.size > this.#remembered) seen.delete(seen.keys().next().value!);
   }
 
-  /** The process is another one now: what it had before says nothing about what it has. */
+  /** Drops a node's hashes, since a restarted node may have another state. */
   forget(node: number): void {
     this.#seen[node]!.clear();
   }
 
-  /** @param nodes positions of those to compare, at least one */
+  /** @param nodes the positions of the nodes to compare, at least one */
   among(nodes: readonly number[]): Agreement {
     const indices = new Set(nodes.flatMap((node) => [...this.#seen[node]!.keys()]));
     const newestFirst = [...indices].sort((a, b) => b - a);
@@ -54,21 +53,21 @@ export class StateAgreement {
     for (const index of newestFirst) {
       const holders = nodes.filter((node) => this.#seen[node]!.has(index));
       const hashes = new Map(holders.map((node) => [node, this.#seen[node]!.get(index)!]));
-      // A difference anywhere is one for good.
-      if (new Set(hashes.values()).size > 1) return { result: 'different', index, odd: oddOnes(hashes) };
+      // A difference at any index counts, even if a newer index is equal.
+      if (new Set(hashes.values()).size > 1) return { result: 'different', index, odd: minority(hashes) };
       if (holders.length === nodes.length) equal ??= { result: 'equal', index, hash: hashes.get(holders[0]!)! };
     }
     return equal ?? { result: 'unknown' };
   }
 
-  /** What a node had at an index; undefined when it was not seen there. */
+  /** A node's hash at an index; undefined when the node was not seen there. */
   at(node: number, index: number): string | undefined {
     return this.#seen[node]!.get(index);
   }
 }
 
-/** Those whose hash is not the one that more than half have. */
-function oddOnes(hashes: ReadonlyMap<number, string>): number[] {
+/** The nodes whose hash differs from that of the majority. Empty without a majority. */
+function minority(hashes: ReadonlyMap<number, string>): number[] {
   const votes = groupBy(hashes, ([, hash]) => hash);
   const majority = [...votes].find(([, holders]) => holders.length * 2 > hashes.size)?.[0];
   return majority === undefined ? [] : [...hashes].filter(([, hash]) => hash !== majority).map(([node]) => node);

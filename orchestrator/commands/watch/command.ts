@@ -1,4 +1,4 @@
-/** `watch`: a run that is under way, or a cluster that `up` left running. */
+/** `watch`: shows a run in progress, or a standing cluster, live. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Command } from 'commander';
@@ -20,7 +20,7 @@ import { type RunningCluster, runningCluster } from '../cluster/running.ts';
 import { intervalOption } from './interval_option.ts';
 import { keepWatching } from './loop.ts';
 import { takeSnapshot, type Watched } from './snapshot.ts';
-import { type Seen, snapshotLine, snapshotScreen } from './snapshot_screen.ts';
+import { snapshotLine, snapshotScreen, type WatchState } from './snapshot_screen.ts';
 
 const ANSWER_MS = 5000;
 
@@ -73,14 +73,14 @@ async function watchRun(context: Context, run: RunDirectory, interval: number): 
     const snapshot =
       url === undefined
         ? 'none outside the load'
-        : await look(url, { manifest, nodes: record.nodes, loadFrom: record.load?.from });
+        : await trySnapshot(url, { manifest, nodes: record.nodes, loadFrom: record.load?.from });
     return { title: run.id, record, snapshot };
   });
-  if (!isUnderWay(run)) print(context, ending(readRecord(run), programName(context)));
+  if (!isUnderWay(run)) print(context, endMessage(readRecord(run), programName(context)));
   return code;
 }
 
-function ending({ id, phases, verdict }: RunRecord, program: string): string {
+function endMessage({ id, phases, verdict }: RunRecord, program: string): string {
   if (phases.at(-1)?.to === undefined) return `the run was killed: continue it with \`${program} resume ${id}\``;
   return `the run is over (${verdict?.result ?? 'no verdict'}): \`${program} open ${id}\` shows its report`;
 }
@@ -91,7 +91,7 @@ async function watchCluster(cluster: RunningCluster, interval: number, screens: 
   const { home, manifestFile } = context.systems;
   const title = `gameday watch ${name}`;
   const showFrom = (url: string) =>
-    show(context, interval, async () => ({ title, snapshot: await look(url, { manifest, nodes }) }));
+    show(context, interval, async () => ({ title, snapshot: await trySnapshot(url, { manifest, nodes }) }));
   const prometheus = observers.find((observer) => observer.name === 'prometheus');
   if (prometheus !== undefined && (await answers(prometheus))) return showFrom(prometheus.url);
   // A user's system may have the same name as one of Gameday's own.
@@ -100,7 +100,7 @@ async function watchCluster(cluster: RunningCluster, interval: number, screens: 
   return withPrometheus(context, { root: context.root, home, manifest, nodes }, showFrom);
 }
 
-/** Starts a Prometheus for as long as the work takes. */
+/** Starts a temporary Prometheus, and stops it when `work` has ended. */
 async function withPrometheus<T>(
   context: Context,
   cluster: WatchedCluster,
@@ -128,16 +128,22 @@ async function withPrometheus<T>(
   }
 }
 
-function look(url: string, watched: Omit<Watched, 'api'>): Promise<Seen['snapshot']> {
+function trySnapshot(url: string, watched: Omit<Watched, 'api'>): Promise<WatchState['snapshot']> {
   const api = new PromApi(url, { timeoutMs: ANSWER_MS });
   return takeSnapshot({ ...watched, api })
     .catch(messageOf)
     .finally(() => api.close());
 }
 
-function show(context: Context, intervalSeconds: number, see: () => Promise<Seen | undefined>): Promise<ExitCode> {
+function show(
+  context: Context,
+  intervalSeconds: number,
+  poll: () => Promise<WatchState | undefined>,
+): Promise<ExitCode> {
   return keepWatching(context, intervalSeconds, async () => {
-    const seen = await see();
-    return seen && { lines: () => [snapshotLine(seen, Date.now())], screen: (screen) => snapshotScreen(seen, screen) };
+    const state = await poll();
+    return (
+      state && { lines: () => [snapshotLine(state, Date.now())], screen: (screen) => snapshotScreen(state, screen) }
+    );
   });
 }

@@ -1,4 +1,4 @@
-/** Looks again and again, until q or Ctrl-C: on a terminal it draws one screen anew, elsewhere it prints lines. */
+/** Polls until q or Ctrl-C. On a terminal it redraws one screen; elsewhere it prints lines. */
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
@@ -13,14 +13,14 @@ export interface Screen {
   readonly now: number;
 }
 
-/** What one look has found. */
-export interface Sight {
+/** The result of one poll, ready to be shown. */
+export interface Frame {
   screen(screen: Screen): readonly string[];
-  /** For a file or a pipe. */
+  /** The output for a file or a pipe. */
   lines(): readonly string[];
 }
 
-/** What `process.stdin` is, as far as keys go. */
+/** The part of `process.stdin` that reads keys. */
 export interface Keyboard {
   readonly isTTY?: boolean;
   setRawMode?(raw: boolean): unknown;
@@ -31,15 +31,15 @@ export interface Keyboard {
 }
 
 const CTRL_C = '\u0003';
-/** Alternate screen, no cursor; and back. What the terminal showed before is there again afterwards. */
+/** Enter and leave the alternate screen, without a cursor. Leaving restores the terminal's earlier content. */
 const ENTER = '\u001b[?1049h\u001b[?25l';
 const LEAVE = '\u001b[?25h\u001b[?1049l';
 
-/** @param look resolves with nothing when there is no more to see */
+/** @param poll resolves with undefined when there is nothing more to watch */
 export async function keepWatching(
   context: Context,
   intervalSeconds: number,
-  look: () => Promise<Sight | undefined>,
+  poll: () => Promise<Frame | undefined>,
   keyboard: Keyboard = process.stdin,
 ): Promise<ExitCode> {
   const { stdout, outColors } = context.terminal;
@@ -51,17 +51,17 @@ export async function keepWatching(
   const screen = stdout.isTTY ? openScreen(stdout, outColors, keyboard, leave) : undefined;
   try {
     while (!signal.aborted) {
-      const sight = await look();
-      if (sight === undefined) break;
-      if (screen === undefined) for (const line of sight.lines()) print(context, line);
-      else screen.show(sight);
+      const frame = await poll();
+      if (frame === undefined) break;
+      if (screen === undefined) for (const line of frame.lines()) print(context, line);
+      else screen.show(frame);
       await delay(intervalSeconds * 1000, undefined, { signal }).catch(() => undefined);
     }
   } finally {
     screen?.close();
     stdout.off?.('error', leave);
   }
-  // To leave by Ctrl-C is the usual way; a supervisor's signal is told apart.
+  // Ctrl-C is the normal way to leave. Other signals keep their exit codes.
   const by = interruptedBy(context.signals.signal);
   return by === undefined || by === 'SIGINT' ? EXIT.pass : EXIT[by];
 }
@@ -72,26 +72,26 @@ function openScreen(
   keyboard: Keyboard,
   leave: () => void,
 ) {
-  let last: Sight | undefined;
-  // In one write, over what is there: nothing flickers.
+  let last: Frame | undefined;
+  // One write over the old content avoids flicker.
   const draw = () => {
     const lines = last?.screen({ width: stream.columns || 80, height: stream.rows || 24, colors, now: Date.now() });
     if (lines !== undefined) stream.write(`\u001b[H${lines.map((line) => `${line}\u001b[K`).join('\r\n')}\u001b[J`);
   };
   const onKey = (data: Buffer) => ['q', 'Q', CTRL_C].some((key) => data.includes(key)) && leave();
   const restore = () => stream.write(LEAVE);
-  // Also when it is ended by force.
+  // Restore the terminal after a forced exit, too.
   process.once('exit', restore);
   stream.write(ENTER);
   stream.on?.('resize', draw);
   if (keyboard.isTTY) keyboard.setRawMode?.(true);
   keyboard.on('data', onKey);
   keyboard.resume();
-  // Between two looks only the clock and the ages move.
+  // Redraw between polls, to keep the clock and the ages current.
   const ages = setInterval(draw, 1000);
   return {
-    show(sight: Sight): void {
-      last = sight;
+    show(frame: Frame): void {
+      last = frame;
       draw();
     },
     close(): void {

@@ -1,4 +1,4 @@
-/** What a Prometheus and the nodes say about a system at this moment, whichever system it is. */
+/** Reads the current state of any system from a Prometheus and from the nodes. */
 import type { SystemManifest } from '../../../kit/system.ts';
 import { instanceOf } from '../../model/node_address.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
@@ -86,7 +86,7 @@ const OPERATIONS = {
   histogram: 'sum(rate(k6_operation_duration_seconds[5s]))',
 };
 
-/** Without the requests of what watches the nodes. */
+/** Queries for the nodes' HTTP requests, without scrapes and health checks. */
 function requestsOf({ metrics, paths }: SystemManifest): typeof OPERATIONS {
   const own = [metrics?.path, paths?.health, paths?.ready].flatMap((path) =>
     path ? `route!=${JSON.stringify(path)}` : [],

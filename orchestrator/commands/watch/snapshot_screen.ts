@@ -7,11 +7,11 @@ import { shorten } from '../cli/terminal.ts';
 import type { Screen } from './loop.ts';
 import { QUANTILES, type Snapshot } from './snapshot.ts';
 
-export interface Seen {
+export interface WatchState {
   readonly title: string;
-  /** A sentence when there is none. */
+  /** The snapshot, or the reason why there is none. */
   readonly snapshot: Snapshot | string;
-  /** Of a run. */
+  /** Present when a run is watched. */
   readonly record?: RunRecord;
 }
 
@@ -19,8 +19,8 @@ type Row = readonly [label: string, text: string, color?: 'red' | 'yellow' | 'gr
 
 const LABEL_WIDTH = 12;
 
-export function snapshotScreen(seen: Seen, { width, height, colors, now }: Screen): string[] {
-  const lines = sections(seen, now).flatMap((rows) => [
+export function snapshotScreen(state: WatchState, { width, height, colors, now }: Screen): string[] {
+  const lines = sections(state, now).flatMap((rows) => [
     '',
     ...rows.map(([label, text, color]) => {
       const shown = shorten(text, width - LABEL_WIDTH - 1);
@@ -30,20 +30,20 @@ export function snapshotScreen(seen: Seen, { width, height, colors, now }: Scree
   const hidden = lines.length - (height - 3);
   const foot = `${hidden > 0 ? `${hidden} more lines · ` : ''}${formatClock(now)} UTC · q quits`;
   return [
-    colors.bold(shorten(seen.title, width - 1)),
+    colors.bold(shorten(state.title, width - 1)),
     ...lines.slice(0, Math.max(0, height - 3)),
     '',
     colors.dim(foot),
   ];
 }
 
-export function snapshotLine(seen: Seen, now: number): string {
-  const rows = sections(seen, now).flat();
+export function snapshotLine(state: WatchState, now: number): string {
+  const rows = sections(state, now).flat();
   return `${new Date(now).toISOString()}  ${rows.map(([label, text]) => `${label} ${text}`.replaceAll(/ +/g, ' ').trim()).join('; ')}`;
 }
 
-/** What matters most comes first, since a small terminal cuts off the end. */
-function sections({ snapshot, record }: Seen, now: number): Row[][] {
+/** The most important rows come first, since a small terminal cuts off the end. */
+function sections({ snapshot, record }: WatchState, now: number): Row[][] {
   const progress: Row[] = record === undefined ? [] : [['run', progressOf(record, now)]];
   if (typeof snapshot === 'string') return [[...progress, ['metrics', snapshot, 'yellow']]];
   const nodes = snapshot.nodes.map(({ index, ready, roles, lag }): Row => {

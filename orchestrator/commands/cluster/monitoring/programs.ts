@@ -1,4 +1,4 @@
-/** What `up --observe` starts next to the nodes, and how. A further program is one more entry. */
+/** The monitoring programs that `up --observe` starts next to the nodes. */
 import { join } from 'node:path';
 import type { ToolName } from '../../../../tools/obtain.ts';
 
@@ -14,24 +14,24 @@ export interface ObserverProgram {
   readonly arguments: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
   readonly url: string;
-  /** Answers 2xx once it works. */
+  /** Answers 2xx once the program is ready. */
   readonly readyUrl: string;
 }
 
-/** They run in one directory, which has their data, `prometheus/` and `alertmanager.yml`. */
+/** The programs share one working directory, which holds their data, `prometheus/` and `alertmanager.yml`. */
 export function observerPrograms(root: string, at: Addresses): ObserverProgram[] {
   return [
     {
       name: 'prometheus',
       tool: 'prometheus',
       arguments: [
-        ...['--config.file=prometheus/prometheus.yml', `--web.listen-address=${at.prometheus}`],
-        ...[
-          '--storage.tsdb.path=tsdb',
-          '--storage.tsdb.retention.size=2GB',
-          '--scrape.discovery-reload-interval=500ms',
-        ],
-        ...['--web.enable-remote-write-receiver', '--enable-feature=exemplar-storage'],
+        '--config.file=prometheus/prometheus.yml',
+        `--web.listen-address=${at.prometheus}`,
+        '--storage.tsdb.path=tsdb',
+        '--storage.tsdb.retention.size=2GB',
+        '--scrape.discovery-reload-interval=500ms',
+        '--web.enable-remote-write-receiver',
+        '--enable-feature=exemplar-storage',
       ],
       environment: {},
       url: `http://${at.prometheus}`,
@@ -54,7 +54,7 @@ export function observerPrograms(root: string, at: Addresses): ObserverProgram[]
       name: 'jaeger',
       tool: 'jaeger',
       arguments: [`--config=file:${join(root, 'otel/jaeger.yaml')}`],
-      // It would send traces of its own queries to port 4317.
+      // Without `always_off`, Jaeger sends traces of its own queries to port 4317.
       environment: { JAEGER_ADDRESS: at.jaeger, JAEGER_OTLP_ADDRESS: at.jaegerOtlp, OTEL_TRACES_SAMPLER: 'always_off' },
       url: `http://${at.jaeger}`,
       readyUrl: `http://${at.jaeger}/api/services`,

@@ -14,7 +14,7 @@ export interface WatchedCluster {
 }
 
 /**
- * It has the system's own rules only: the shared ones are about a run and its load.
+ * Writes the configuration, with the system's own rules only: the shared ones are about a run and its load.
  * @param others addresses as `host:port`
  * @returns the configuration file
  */

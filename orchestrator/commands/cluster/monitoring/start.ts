@@ -15,18 +15,18 @@ import { type WatchedCluster, writeStandingFiles } from './prometheus_files.ts';
 
 export interface ObserversOptions extends WatchedCluster {
   readonly tools: Tools;
-  /** For their files, data and logs. */
+  /** The directory for the programs' files, data and logs. */
   readonly directory: string;
   readonly spawn: (child: ChildOptions) => Promise<Child>;
   readonly signal: AbortSignal;
 }
 
-/** Prometheus replays what it stored the last time. */
+/** How long a program may take to start. Prometheus first replays its stored data. */
 const START_MS = 60_000;
 const ANSWER_MS = 2000;
 const POLL_MS = 100;
 
-/** Resolves when all of them answer. The caller ends what was started when it rejects. */
+/** Resolves when all programs answer. If it rejects, the caller must stop those that were started. */
 export async function startObservers(options: ObserversOptions): Promise<StandingObserver[]> {
   const { root, directory, tools, spawn, signal } = options;
   const reserved = await reservePorts(ADDRESSES.length);
@@ -41,16 +41,14 @@ export async function startObservers(options: ObserversOptions): Promise<Standin
     const logFile = join(directory, `${program.name}.log`);
     const child = await spawn({ ...program, command: tools.get(tool)!.path, workingDirectory: directory, logFile });
     const observer = { name: program.name, url, readyUrl };
-    for (
-      const deadline = performance.now() + START_MS;
-      !(await answers(observer));
-      await delay(POLL_MS, undefined, { signal })
-    ) {
-      if (child.status === undefined && performance.now() < deadline) continue;
-      throw new GamedayError(
-        'PROCESS_START',
-        `${child.name} did not start; the end of ${logFile}:\n${child.logTail(3)}`,
-      );
+    const deadline = performance.now() + START_MS;
+    while (!(await answers(observer))) {
+      if (child.status !== undefined || performance.now() >= deadline)
+        throw new GamedayError(
+          'PROCESS_START',
+          `${child.name} did not start; the end of ${logFile}:\n${child.logTail(3)}`,
+        );
+      await delay(POLL_MS, undefined, { signal });
     }
     started.push(observer);
   }
@@ -61,7 +59,7 @@ export async function answers({ readyUrl }: StandingObserver): Promise<boolean> 
   return isSuccess(await httpAnswer(readyUrl, ANSWER_MS));
 }
 
-/** Its address if it answers, and what a browser will not find there. */
+/** The program's URL for the output of `up`, with a remark if it serves no web page. */
 export async function describeObserver(observer: StandingObserver): Promise<string> {
   const { name, url } = observer;
   if (!(await answers(observer))) return 'does not answer';

@@ -9,7 +9,7 @@ export interface ChaosOptions {
   readonly cluster: LocalCluster;
   readonly intervalSeconds: number;
   readonly random: Prng;
-  /** Ends the chaos: with the load, or by a signal. */
+  /** Aborted when the load ends or the command is interrupted. */
   readonly signal: AbortSignal;
   readonly onEvent: (event: ChaosEvent) => void;
 }
@@ -18,9 +18,9 @@ export interface ChaosEvent {
   readonly step: 'killed' | 'ready';
   readonly node: number;
   readonly role: string;
-  /** Since the load began. */
+  /** Milliseconds since the load began. */
   readonly atMs: number;
-  /** From the kill to ready again. */
+  /** The time from the kill until the node is ready again. */
   readonly recoveryMs?: number;
 }
 
@@ -28,7 +28,7 @@ export interface ChaosEvent {
 const DOWN_SHARE = 0.3;
 const DOWN_MS_MIN = 500;
 const DOWN_MS_MAX = 3000;
-/** What a node may take from its start until it is ready, when the machine is busy. */
+/** The time that a node may need to become ready on a busy machine. */
 const RECOVERY_MS_MAX = 4000;
 /** After the last promised kill the load goes on for this share of an interval, so that it meets the node that comes back, too. */
 const TAIL_SHARE = 0.8;
@@ -61,19 +61,19 @@ export class Chaos {
     return this.#events.filter(({ step }) => step === 'killed').length;
   }
 
-  /** Resolves when the signal has come and every node is back, or rejects with what kept one from coming back. */
+  /** Resolves after the signal, once every node is back. Rejects if a node cannot be started again. */
   async run(): Promise<void> {
     const { intervalSeconds, signal } = this.#options;
     const startedAt = performance.now();
     try {
       for (let round = 1; ; round += 1) {
-        // By the clock of the load, not by that of the last recovery.
+        // Kills are timed from the start of the load, not from the last recovery.
         await this.#wait(startedAt + round * intervalSeconds * 1000 - performance.now());
         if (signal.aborted) return;
         await this.#killOne(startedAt);
       }
     } finally {
-      // Whatever happened, nobody is left dead.
+      // Restart the killed node, however the loop has ended.
       const { cluster } = this.#options;
       if (this.#dead !== undefined && cluster.process(this.#dead) === undefined) await cluster.startNode(this.#dead);
     }

@@ -19,7 +19,7 @@ export const EXIT_CODES = section('Exit codes', [
 
 const COUNT_MAX = 10_000_000;
 const CONCURRENCY_MAX = 10_000;
-/** Clients of a burst; with more creates than that, each makes several. */
+/** The maximum number of clients in a burst. In a larger burst, each client creates several entries. */
 const BURST_CONCURRENCY_MAX = 100;
 const KILLS_DEFAULT = 3;
 const KILL_INTERVAL_DEFAULT = 10;

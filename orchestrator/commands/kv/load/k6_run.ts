@@ -1,4 +1,4 @@
-/** One k6 process from its start to its summary: `.gameday/bombarder/<id>/`. */
+/** Runs one k6 process and reads its summary. Its files are in `.gameday/bombarder/<id>/`. */
 
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -17,10 +17,10 @@ import { k6Input, type LoadRequest } from './load.ts';
 import type { LoadProgressLine } from './progress.ts';
 import { historySeconds, type LoadResult, loadResult } from './result.ts';
 
-/** Older ones are deleted. */
+/** The number of load directories to keep. */
 const KEPT = 10;
 const POLL_MS = 200;
-/** Within the patience that an interrupted command has. */
+/** Shorter than the time after which an interrupted command exits by force. */
 const STOP_GRACE_MS = 2000;
 
 export interface K6RunOptions {
@@ -79,7 +79,7 @@ export async function runK6(binary: string, options: K6RunOptions): Promise<K6Ru
   }
 }
 
-/** Until k6 has ended by itself. @returns for how many seconds it ran operations */
+/** Shows the progress until k6 exits. @returns for how many seconds it ran operations */
 async function follow(k6: K6, { context, progress, onRunning }: K6RunOptions): Promise<number> {
   const { signal } = context.signals;
   await k6.running(signal);

@@ -1,4 +1,4 @@
-/** What a load command asks for, and what k6 is told of it. */
+/** The request of a load command, and its translation into k6's input. */
 import type { LoadInput } from '../../../programs/k6/environment.ts';
 
 /** `flood`, `burst`, `mixed`, `storm`: each is a k6 script of that name. */
@@ -13,7 +13,7 @@ export interface LoadRequest {
   readonly burst?: { readonly size: number; readonly pauseSeconds: number };
   /** In [0, 1]. */
   readonly readShare?: number;
-  /** The operations are spread over so long; 0 for as fast as they are answered. */
+  /** The time over which the operations are spread; 0 for as fast as they are answered. */
   readonly paceSeconds: number;
   readonly chaos: boolean;
 }

@@ -45,7 +45,7 @@ export async function loadCommand(context: BombarderContext, name: LoadName, fla
   try {
     const onRunning = () => {
       chaosRun = chaos?.run();
-      // It is waited for below; until then a node that does not come back is no unhandled rejection.
+      // `chaosRun` is awaited below. Until then, its failure must not be an unhandled rejection.
       chaosRun?.catch(() => undefined);
     };
     run = await runK6(binary, { context, request, seed, progress, onRunning });
@@ -81,7 +81,7 @@ function requestOf(name: LoadName, flags: LoadFlags, cluster: LocalCluster): Loa
   };
 }
 
-/** Those that answer now: they are compared afterwards. With chaos all three have to, so that one may die. */
+/** Returns the nodes that answer, whose states are compared after the load. With chaos all three must run, so that one may die. */
 async function readyNodes({ targets, chaos }: LoadRequest, cluster: LocalCluster): Promise<string[]> {
   const statuses = await Promise.all(targets.map((url) => new NodeClient(url).status()));
   const answering = targets.filter((_, position) => statuses[position] !== undefined);
@@ -125,7 +125,7 @@ interface LoadOutcome {
   readonly run: K6RunResult;
   readonly verification: Verification;
   readonly chaos: readonly ChaosEvent[] | undefined;
-  /** Kills. */
+  /** The number of kills that `--kills` requires. */
   readonly promised: number | undefined;
 }
 

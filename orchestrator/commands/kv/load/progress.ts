@@ -1,11 +1,11 @@
-/** Shows a load as it goes on: a live line on a terminal, a line now and then elsewhere; what happens besides stands above it. */
+/** Shows the progress of a load: a live line on a terminal, with events above it; elsewhere a plain line now and then. */
 import { shorten, type Terminal, widthOf } from '../../cli/terminal.ts';
 import type { ChaosEvent } from './chaos.ts';
 
-/** Without a terminal the load says so often how it goes on. */
+/** Without a terminal, the interval between two lines. */
 const PLAIN_MS = 5000;
 const BAR = 20;
-/** The rate that is shown is that of so long. */
+/** The window of the rate that is shown. */
 const RATE_MS = 3000;
 
 export class LoadProgressLine {
@@ -13,7 +13,7 @@ export class LoadProgressLine {
   readonly #planned: number;
   #live = false;
   #lastPlainMs = 0;
-  #looks: readonly { readonly operations: number; readonly elapsedMs: number }[] = [];
+  #samples: readonly { readonly operations: number; readonly elapsedMs: number }[] = [];
 
   constructor(terminal: Terminal, planned: number) {
     this.#terminal = terminal;
@@ -36,10 +36,13 @@ export class LoadProgressLine {
     }
   }
 
-  /** Operations a second of late. */
+  /** Operations per second over the last `RATE_MS`. */
   #rate(operations: number, elapsedMs: number): number {
-    this.#looks = [...this.#looks.filter((look) => elapsedMs - look.elapsedMs <= RATE_MS), { operations, elapsedMs }];
-    const { operations: before, elapsedMs: since } = this.#looks[0]!;
+    this.#samples = [
+      ...this.#samples.filter((sample) => elapsedMs - sample.elapsedMs <= RATE_MS),
+      { operations, elapsedMs },
+    ];
+    const { operations: before, elapsedMs: since } = this.#samples[0]!;
     return elapsedMs > since ? Math.round((1000 * (operations - before)) / (elapsedMs - since)) : 0;
   }
 
@@ -52,7 +55,7 @@ export class LoadProgressLine {
     this.say(`chaos   ${clock(atMs)}  ${text}`);
   }
 
-  /** A line that stays. */
+  /** Writes a permanent line above the live one. */
   say(text: string): void {
     this.#clear();
     this.#terminal.stderr.write(`${text}\n`);

@@ -1,4 +1,4 @@
-/** What a load came to: from k6's summary and its history to figures, and from these to lines for a person. Pure. */
+/** Computes a load's figures from k6's summary and history, and formats them. Pure. */
 import { parseLoadSummary } from '../../../programs/k6/summary.ts';
 import type { Colors } from '../../cli/terminal.ts';
 
@@ -12,7 +12,7 @@ export interface LoadResult {
   /** From the start of the first operation to the end of the last. */
   readonly seconds: number;
   readonly operations_per_second: number;
-  /** Of whole operations, retries included. Null when none ended. */
+  /** The latency of whole operations, retries included. Null when none ended. */
   readonly latency_ms: Readonly<Record<'p50' | 'p95' | 'p99' | 'max', number>> | null;
   /** Single requests by outcome; those that never happened are left out. */
   readonly attempts: Readonly<Record<string, number>>;
@@ -55,7 +55,7 @@ function latency(trend: Readonly<Record<string, number>>): NonNullable<LoadResul
   return { p50: of('med'), p95: of('p(95)'), p99: of('p(99)'), max: of('max') };
 }
 
-/** To a thousandth: more digits would claim what was not measured. */
+/** Rounds to three decimals; the measurement is no more exact. */
 function rounded(value: number): number {
   return Math.round(value * 1000) / 1000;
 }
@@ -82,7 +82,7 @@ function parsed(line: string): { readonly start?: number; readonly end?: number 
   }
 }
 
-/** Everything as it should be: each planned operation ended well, and nothing that was looked for was missing. */
+/** Whether every planned operation succeeded, without stale reads or duplicate writes. */
 export function isClean({ planned, succeeded, stale_reads, duplicate_writes }: LoadResult): boolean {
   return succeeded === planned && stale_reads === 0 && duplicate_writes === 0;
 }

@@ -1,4 +1,4 @@
-/** What changed between two looks, in sentences. */
+/** Describes the changes between two polls of a cluster as events. */
 import { durationLiteral } from '../../../model/units.ts';
 import type { ClusterView, NodeView } from './poll.ts';
 
@@ -11,7 +11,7 @@ export interface ClusterEvent {
 
 export class EventLog {
   #before: ClusterView | undefined;
-  /** The last leader that there was: its name, and the term. */
+  /** The name and term of the last known leader. */
   #leader: { readonly name: string; readonly term: number } | undefined;
   #leaderlessSince: number | undefined;
   readonly #silentSince = new Map<string, number>();
@@ -28,19 +28,19 @@ export class EventLog {
     return this.#events;
   }
 
-  /** @returns what is new, in order */
+  /** @returns the new events, in order */
   add(view: ClusterView): readonly ClusterEvent[] {
     const before = this.#before;
     this.#before = view;
     const found = [
       ...view.nodes.flatMap((node) =>
-        this.#ofNode(
+        this.#nodeEvents(
           before?.nodes.find(({ url }) => url === node.url),
           node,
           view.at,
         ),
       ),
-      ...this.#ofLeader(view),
+      ...this.#leaderEvents(view),
     ];
     this.#events = [...found.toReversed(), ...this.#events].slice(0, this.#kept);
     return found;
@@ -55,7 +55,7 @@ export class EventLog {
     return this.#leaderlessSince;
   }
 
-  #ofNode(before: NodeView | undefined, node: NodeView, at: number): ClusterEvent[] {
+  #nodeEvents(before: NodeView | undefined, node: NodeView, at: number): ClusterEvent[] {
     const name = nameOf(node);
     if (node.status === null) {
       if (this.#silentSince.has(node.url)) return [];
@@ -69,10 +69,10 @@ export class EventLog {
       return [
         { at, severity: 'good', text: `${name} answers again, after ${durationLiteral(seconds(at - silentSince))}` },
       ];
-    return [...restart(before, node, at), ...synchrony(before, node, at), ...divergence(before, node, at)];
+    return [...restart(before, node, at), ...syncChange(before, node, at), ...divergence(before, node, at)];
   }
 
-  #ofLeader(view: ClusterView): ClusterEvent[] {
+  #leaderEvents(view: ClusterView): ClusterEvent[] {
     const { at, leader, term } = view;
     if (leader === null || term === null) {
       const known = this.#leaderlessSince !== undefined;
@@ -97,7 +97,7 @@ function restart(before: NodeView | undefined, node: NodeView, at: number): Clus
   return younger ? [{ at, severity: 'neutral', text: `${nameOf(node)} was restarted` }] : [];
 }
 
-function synchrony(before: NodeView | undefined, node: NodeView, at: number): ClusterEvent[] {
+function syncChange(before: NodeView | undefined, node: NodeView, at: number): ClusterEvent[] {
   const was = before?.follower?.status;
   const is = node.follower?.status;
   if (was === undefined || is === undefined || was === is) return [];
@@ -120,7 +120,7 @@ export function nameOf({ node, address }: NodeView): string {
   return node === null ? address : `node ${node}`;
 }
 
-/** Whole seconds are exact enough for what was looked at once a second. */
+/** Rounds to whole seconds, at least one, since the nodes are polled about once a second. Returns milliseconds. */
 function seconds(milliseconds: number): number {
   return Math.max(1000, Math.round(milliseconds / 1000) * 1000);
 }

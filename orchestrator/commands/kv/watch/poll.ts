@@ -1,21 +1,21 @@
-/** One look at all nodes of a cluster, and what follows from it and the looks before. */
+/** Polls all nodes of a key-value cluster, and derives rates and agreement from successive polls. */
 import type { FollowerSync, NodeStatus, RaftHealth } from '../../../../services/kv/api.ts';
 import { StateAgreement } from '../../verify/agreement.ts';
 import { recordState } from '../../verify/verification.ts';
 import { NodeClient } from '../node_client.ts';
 import { stateOf } from '../verify.ts';
 
-/** A node as it was seen; what it does not tell is null. */
+/** A node at one poll. Unknown values are null. */
 export interface NodeView {
   readonly url: string;
   readonly address: string;
-  /** Kept from when it last answered. */
+  /** The node's id, kept from its last answer. */
   readonly node: number | null;
   readonly status: NodeStatus | null;
   readonly health: RaftHealth['status'] | null;
-  /** As the leader sees it. */
+  /** The node's replication status, as the leader sees it. */
   readonly follower: FollowerSync | null;
-  /** Client requests a second since the look before. */
+  /** Client requests per second since the previous poll. */
   readonly operationsPerSecond: number | null;
   /** `equal` with every other node that could be compared, at one applied index. */
   readonly agreement: 'equal' | 'different' | 'unknown';
@@ -30,28 +30,28 @@ export interface ClusterView {
   readonly term: number | null;
 }
 
-interface Look {
+interface NodeAnswers {
   readonly status: NodeStatus | undefined;
   readonly health: RaftHealth | undefined;
   readonly requests: number | undefined;
 }
 
 /** The last count of requests of a node, and when it was read. */
-interface Counted {
+interface RequestCount {
   readonly requests: number;
   readonly atMs: number;
 }
 
-/** Two sightings a look: a difference that was mended, as by a resync, is shown for half a minute more at one look a second. */
+/** Indices kept for each node. At two a second, a repaired difference stays visible for half a minute. */
 const REMEMBERED = 60;
 
-export class ClusterObserver {
+export class ClusterPoller {
   #clients: readonly NodeClient[];
   #agreement: StateAgreement;
   #ids: (number | null)[];
-  #counted: (Counted | undefined)[];
+  #counted: (RequestCount | undefined)[];
 
-  /** @param urls as far as they are known; members that these name are added */
+  /** @param urls the known nodes; the members that they report are added */
   constructor(urls: readonly string[]) {
     this.#clients = urls.map((url) => new NodeClient(url));
     this.#agreement = new StateAgreement(urls.length, REMEMBERED);
@@ -59,25 +59,25 @@ export class ClusterObserver {
     this.#counted = urls.map(() => undefined);
   }
 
-  async look(): Promise<ClusterView> {
-    let looks = await this.#ask();
-    if (this.#addMembers(looks)) looks = await this.#ask();
-    for (const [node, { status }] of looks.entries()) {
+  async poll(): Promise<ClusterView> {
+    let polled = await this.#ask();
+    if (this.#addMembers(polled)) polled = await this.#ask();
+    for (const [node, { status }] of polled.entries()) {
       if (status === undefined) this.#agreement.forget(node);
       else {
         this.#ids[node] = status.node_id;
         recordState(this.#agreement, node, stateOf(status));
       }
     }
-    const leader = leaderOf(looks);
+    const leader = leaderOf(polled);
     const sync = leader === null ? undefined : await this.#clients[leader]!.syncStatus();
-    const views = looks.map((look, node) => this.#view(node, look, sync?.followers ?? []));
+    const views = polled.map((answers, node) => this.#view(node, answers, sync?.followers ?? []));
     const nodes = views.toSorted((a, b) => (a.node ?? Infinity) - (b.node ?? Infinity) || a.url.localeCompare(b.url));
     if (leader === null) return { at: Date.now(), nodes, leader, term: null };
     return { at: Date.now(), nodes, leader: nodes.indexOf(views[leader]!), term: views[leader]!.status!.term };
   }
 
-  #ask(): Promise<Look[]> {
+  #ask(): Promise<NodeAnswers[]> {
     return Promise.all(
       this.#clients.map(async (client) => {
         const [status, health, requests] = await Promise.all([client.status(), client.health(), client.requests()]);
@@ -86,10 +86,10 @@ export class ClusterObserver {
     );
   }
 
-  /** Whoever was given one node's address sees the whole cluster. @returns whether there are new ones */
-  #addMembers(looks: readonly Look[]): boolean {
+  /** Adds the members that the nodes report, so that one address is enough. @returns whether any were new */
+  #addMembers(polled: readonly NodeAnswers[]): boolean {
     const known = new Set(this.#clients.map(({ address }) => address));
-    const members = looks.flatMap(({ status }) => status?.members ?? []);
+    const members = polled.flatMap(({ status }) => status?.members ?? []);
     const added = [...new Map(members.map((member) => [member.address, member])).values()].filter(
       ({ address }) => !known.has(address),
     );
@@ -101,22 +101,22 @@ export class ClusterObserver {
     return true;
   }
 
-  #view(node: number, look: Look, followers: readonly FollowerSync[]): NodeView {
+  #view(node: number, answers: NodeAnswers, followers: readonly FollowerSync[]): NodeView {
     const { url, address } = this.#clients[node]!;
-    const { status } = look;
+    const { status } = answers;
     return {
       url,
       address,
       node: this.#ids[node]!,
       status: status ?? null,
-      health: look.health?.status ?? null,
+      health: answers.health?.status ?? null,
       follower: followers.find((follower) => follower.address === address) ?? null,
-      operationsPerSecond: this.#rate(node, look.requests),
+      operationsPerSecond: this.#rate(node, answers.requests),
       agreement: status === undefined ? 'unknown' : this.#agrees(node),
     };
   }
 
-  /** With every other node that was seen at a common index; `different` when it is the odd one, or nobody knows who is. */
+  /** Compares a node with the others at common indices. It is `different` if it is not in the majority, or there is no majority. */
   #agrees(node: number): NodeView['agreement'] {
     const all = this.#clients.map((_, position) => position);
     const together = this.#agreement.among(all);
@@ -132,14 +132,14 @@ export class ClusterObserver {
     const before = this.#counted[node];
     const atMs = performance.now();
     this.#counted[node] = requests === undefined ? undefined : { requests, atMs };
-    // Fewer than before: it was started anew.
+    // A counter that went down means that the node has restarted.
     if (before === undefined || requests === undefined || requests < before.requests) return null;
     return (requests - before.requests) / ((atMs - before.atMs) / 1000);
   }
 }
 
-/** Of several that say so, the one with the highest term: the others have not heard of it yet. */
-function leaderOf(looks: readonly Look[]): number | null {
-  const leaders = looks.flatMap(({ status }, node) => (status?.is_leader ? [{ node, term: status.term }] : []));
+/** If several nodes claim to lead, the one with the highest term does: the others have not heard of it yet. */
+function leaderOf(polled: readonly NodeAnswers[]): number | null {
+  const leaders = polled.flatMap(({ status }, node) => (status?.is_leader ? [{ node, term: status.term }] : []));
   return leaders.sort((a, b) => b.term - a.term)[0]?.node ?? null;
 }

@@ -1,4 +1,4 @@
-/** The picture that `watch` shows: how the cluster is in one sentence, a line for each node, and what happened. Pure. */
+/** Renders the screen of `watch`: the cluster's condition in one sentence, a line for each node, and recent events. Pure. */
 import { listText } from '../../../../kit/list_text.ts';
 import { durationLiteral } from '../../../model/units.ts';
 import { type Colors, shorten } from '../../cli/terminal.ts';
@@ -16,17 +16,17 @@ export interface Screen {
   readonly next: NextCommands;
 }
 
-/** What can be typed for the nodes that are shown. */
+/** The commands that the screen suggests for this cluster. */
 export interface NextCommands {
   readonly verify: string;
   readonly resync: string;
 }
 
-/** How the cluster is, for a person who has just been woken. */
+/** The cluster's condition in one sentence, for the person on call. */
 export interface Condition {
   readonly severity: 'good' | 'warning' | 'bad';
   readonly text: string;
-  /** What to do, where there is something to do. */
+  /** The suggested action, if there is one. */
   readonly next?: string | ((commands: NextCommands) => string);
 }
 
@@ -39,7 +39,7 @@ interface Column {
 }
 
 const NONE: Cell = { text: '–' };
-/** From here on there is room for addresses and hashes. */
+/** The terminal width from which addresses and hashes are shown. */
 const WIDE = 100;
 
 export function renderScreen(view: ClusterView, log: EventLog, screen: Screen): string[] {
@@ -67,9 +67,9 @@ export function renderScreen(view: ClusterView, log: EventLog, screen: Screen): 
   return [...body, ...gap, ...foot].slice(-height);
 }
 
-/** The worst of what can be said. */
+/** The most severe condition that applies. */
 export function conditionOf(view: ClusterView, log: EventLog): Condition {
-  return inconsistency(view) ?? leaderlessness(view, log) ?? degradation(view) ?? health(view);
+  return inconsistency(view) ?? leaderLoss(view, log) ?? degradation(view) ?? health(view);
 }
 
 function inconsistency({ nodes }: ClusterView): Condition | undefined {
@@ -82,8 +82,8 @@ function inconsistency({ nodes }: ClusterView): Condition | undefined {
   };
 }
 
-/** Nobody leads, or whoever does has no majority any more and will notice it within an election time-out. */
-function leaderlessness(view: ClusterView, log: EventLog): Condition | undefined {
+/** There is no leader, or the leader has lost its majority and will notice within an election timeout. */
+function leaderLoss(view: ClusterView, log: EventLog): Condition | undefined {
   const { nodes, leader, at } = view;
   const silent = nodes.filter(({ status }) => status === null);
   const majority = silent.length * 2 < nodes.length;
@@ -216,7 +216,7 @@ function nodeTable(view: ClusterView, { width, colors }: Screen): string[] {
     let left = width;
     return cells
       .map(({ text, paint }, place) => {
-        // What has no room is cut, not wrapped: a line is a node.
+        // Cut instead of wrapping, so that each node has one line.
         const cut = (place === 0 ? '' : gap) + pad(text, place);
         const whole = cut.slice(0, Math.max(0, left));
         left -= whole.length;
@@ -234,7 +234,7 @@ function eventLines(events: readonly ClusterEvent[], { now, width, colors }: Scr
   });
 }
 
-/** Without a terminal: one line a look. */
+/** The line for one poll, for output without a terminal. */
 export function renderLine(view: ClusterView, log: EventLog): string {
   const up = view.nodes.filter(({ status }) => status !== null).length;
   const applied = Math.max(0, ...view.nodes.map(({ status }) => status?.applied_index ?? 0));

@@ -6,12 +6,12 @@ import { type Context, commandFor, withProgramNames } from '../../cli/context.ts
 import type { Done } from '../../cli/flags.ts';
 import type { SystemScreen } from '../../watch/command.ts';
 import { intervalOption } from '../../watch/interval_option.ts';
-import { type Keyboard, keepWatching, type Sight } from '../../watch/loop.ts';
+import { type Frame, type Keyboard, keepWatching } from '../../watch/loop.ts';
 import { nodesOf } from '../cluster_commands.ts';
 import type { BombarderContext } from '../context.ts';
 import { nodeUrl } from '../flags.ts';
 import { EventLog } from './events.ts';
-import { ClusterObserver } from './poll.ts';
+import { ClusterPoller } from './poll.ts';
 import { type NextCommands, renderLine, renderScreen } from './screen.ts';
 
 /** The commands that the screen suggests for the cluster of `bombarder cluster start`. */
@@ -49,19 +49,19 @@ export const kvScreen: SystemScreen = ({ context, name, urls }, title, intervalS
 
 export function watchCommand(context: Context, options: WatchOptions, keyboard?: Keyboard): Promise<ExitCode> {
   const { title, urls, intervalSeconds, next: commands } = options;
-  const observer = new ClusterObserver(urls);
+  const poller = new ClusterPoller(urls);
   const log = new EventLog();
   const next = () => ({
     verify: withProgramNames(context, commands.verify),
     resync: withProgramNames(context, commands.resync),
   });
-  const look = async (): Promise<Sight> => {
-    const view = await observer.look();
+  const poll = async (): Promise<Frame> => {
+    const view = await poller.poll();
     const events = log.add(view).map(({ at, text }) => `${new Date(at).toISOString()}  * ${text}`);
     return {
       lines: () => [...events, renderLine(view, log)],
       screen: (screen) => renderScreen(view, log, { ...screen, title, next: next() }),
     };
   };
-  return keepWatching(context, intervalSeconds, look, keyboard);
+  return keepWatching(context, intervalSeconds, poll, keyboard);
 }
