@@ -1,8 +1,11 @@
 /** `report.html`: one file that needs nothing else, neither network nor server. */
+
+import { baselineOf } from './baseline.ts';
 import { formatInstant } from './format.ts';
 import { bannerOf, type ReportInput } from './input.ts';
 import { html, type Markup } from './markup.ts';
 import type { PageAssets } from './page/assets.ts';
+import { renderBaseline } from './page/baseline.ts';
 import { renderDashboards, renderData } from './page/charts.ts';
 import { renderCheckers } from './page/checkers.ts';
 import { cluesTitle, renderClues } from './page/clues.ts';
@@ -13,12 +16,10 @@ import { renderFrame, TOOLS } from './page/frame.ts';
 import { renderHeader } from './page/header.ts';
 import { renderLoad } from './page/load.ts';
 import { renderPerformance } from './page/performance.ts';
-import { renderReference } from './page/reference.ts';
 import { tilesOf } from './page/tiles.ts';
 import { renderFaults, renderTimeline } from './page/timeline.ts';
 import { renderTraces } from './page/traces.ts';
 import { type PanelData, withoutEmptyPanels } from './panels.ts';
-import { compareWithReference } from './reference.ts';
 
 function navigation(input: ReportInput): Markup {
   const { panels, record } = input;
@@ -30,7 +31,7 @@ function navigation(input: ReportInput): Markup {
     ['criteria', 'Criteria'],
     ...(record.verdict?.evidence === undefined ? [] : ([['evidence', 'Evidence']] as const)),
     ...(record.checkers === undefined ? [] : ([['checkers', 'Correctness']] as const)),
-    ...(compareWithReference(input).length === 0 ? [] : ([['reference', 'Baseline']] as const)),
+    ...(baselineOf(input) === null ? [] : ([['reference', 'Baseline']] as const)),
     ...(record.faults.length === 0 ? [] : ([['faults', 'Recoveries']] as const)),
     ...(input.performance ? ([['performance', 'Throughput']] as const) : []),
     ...dashboards,
@@ -63,7 +64,7 @@ ${navigation(input)}
 ${renderClues(input)}
 ${renderTraces(input)}${renderCriteria(input)}
 ${renderEvidence(input)}${renderCheckers(input)}
-${renderReference(whole)}
+${renderBaseline(whole)}
 ${renderFaults(input)}${renderPerformance(input)}
 ${panels === null ? html`<section><h2>Charts</h2><p class="notice">${input.live ? 'Charts appear when the load starts.' : 'No charts: the stored metrics of this run could not be read.'}</p></section>` : renderDashboards(panels, new Set(panels.dashboards[0]?.rows[0]?.panels))}
 ${renderLoad(input)}

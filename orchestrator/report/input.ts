@@ -9,10 +9,17 @@ import type { CriterionResult, Result, Span } from '../model/verdict.ts';
 import type { LoadSummary } from '../programs/k6/summary.ts';
 import type { FailedAttempts } from './attempts.ts';
 import { formatOffset, formatSeconds } from './format.ts';
-import type { NodeLog } from './node_logs.ts';
 import type { Panels } from './panels.ts';
 import type { Performance } from './performance.ts';
 import type { Reference } from './reference.ts';
+
+/** The last lines of one node's log. */
+export interface NodeLog {
+  readonly node: number;
+  /** Relative to the run directory. */
+  readonly file: string;
+  readonly lines: readonly string[];
+}
 
 export interface ReportInput {
   readonly record: RunRecord;

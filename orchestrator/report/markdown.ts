@@ -7,6 +7,7 @@ import { describeNodes } from '../model/hosting.ts';
 import { describeFaultRecord, injectionName } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { asCode, asWritten } from './as_written.ts';
+import { baselineOf, cellsOf } from './baseline.ts';
 import { checkerExamples, checkerRows } from './checkers.ts';
 import { formatInstant, formatOffset, formatSeconds } from './format.ts';
 import {
@@ -30,7 +31,6 @@ import { formatLoad } from './load_sentence.ts';
 import { nodesText } from './page/clues.ts';
 import { tileName, tilesOf, tileText } from './page/tiles.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
-import { compareWithReference, REFERENCE_COLUMNS } from './reference.ts';
 import { describeViolation } from './violation.ts';
 import { activeFaultsText, slowTitle, traceTitle, waterfallLines } from './waterfall.ts';
 
@@ -165,19 +165,12 @@ function throughput({ performance }: ReportInput): string[] {
   ];
 }
 
-function reference(input: ReportInput): string[] {
-  const rows = compareWithReference(input);
-  if (rows.length === 0) return [];
-  return [
-    '',
-    '**Published baseline**',
-    '',
-    line(REFERENCE_COLUMNS),
-    line(REFERENCE_COLUMNS.map(() => '---')),
-    ...rows.map(({ test, result, target, status, baseline, ratio }) =>
-      line([test, result, target, status, baseline, ratio].map(asWritten)),
-    ),
-  ];
+function baseline(input: ReportInput): string[] {
+  const found = baselineOf(input);
+  if (found === null) return [];
+  const { title, lead, columns } = found;
+  const rows = found.rows.map((row) => cellsOf(row).map(asWritten));
+  return ['', `**${title}.** ${asWritten(lead)}`, '', ...[columns, columns.map(() => '---'), ...rows].map(line)];
 }
 
 export function renderMarkdown(input: ReportInput): string {
@@ -207,7 +200,7 @@ export function renderMarkdown(input: ReportInput): string {
     ...throughput(input),
     ...clues(input),
     ...traces(input),
-    ...reference(input),
+    ...baseline(input),
     ...checkers(input),
     ...others(input),
     '',

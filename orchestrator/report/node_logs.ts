@@ -3,7 +3,7 @@ import { open } from 'node:fs/promises';
 import path from 'node:path';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
-import { endOf, sortedCriteria } from './input.ts';
+import { endOf, type NodeLog, sortedCriteria } from './input.ts';
 
 /** What fits beside each other, and is read. */
 const NODES_MAX = 3;
@@ -11,13 +11,6 @@ const LINES_MAX = 8;
 /** Of the end of a log, in bytes: some nodes log every request. */
 const TAIL_MAX = 256 * 1024;
 const LINE_LENGTH_MAX = 400;
-
-export interface NodeLog {
-  readonly node: number;
-  /** Relative to the run directory. */
-  readonly file: string;
-  readonly lines: readonly string[];
-}
 
 /**
  * Nodes by what an alert says of itself, else by what a checker found: the nodes of the operations that prove it, or those whose state differs;

@@ -1,65 +1,72 @@
-import { expect, test } from '@jest/globals';
-import type { CriterionResult, Result } from '../model/verdict.ts';
-import type { PanelData, Panels } from './panels.ts';
-import { compareWithReference, type Reference } from './reference.ts';
-import { syntheticRecord } from './testdata/synthetic.ts';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { SyntheticQueries, syntheticRecord } from './testdata/synthetic.ts';
+import { writeReports } from './write.ts';
 
-/** What a run with these results, and 300 µs on the panel, has to say to a row. */
-function compare(
-  results: Readonly<Record<string, Result>>,
-  row: Partial<Reference['rows'][number]>,
-  more: Partial<CriterionResult> = {},
-) {
+const ROOT = path.resolve(import.meta.dirname, '../..');
+
+let directory: string;
+beforeEach(async () => {
+  directory = await mkdtemp(path.join(tmpdir(), 'gameday-reference-'));
+});
+afterEach(() => rm(directory, { recursive: true, force: true }));
+
+/** The HTML and the Markdown report of a run that recorded this reference file and judged this alert. */
+async function reportsWith(reference: string, alert: string) {
   const record = syntheticRecord('pass');
-  const [like] = record.verdict!.criteria;
-  const criteria = Object.entries(results).map(
-    ([alert, result]): CriterionResult => ({
-      ...like!,
-      alert,
-      result,
-      expect: alert === 'Drilled' ? 'firing' : 'silent',
-      ...more,
-    }),
-  );
-  const panel = { title: 'Sync', unit: 's', reduce: 'max', thresholds: [], series: [{ name: '', values: [0.0003] }] };
-  const panels = { dashboards: [{ rows: [{ panels: [panel as unknown as PanelData] }] }] } as unknown as Panels;
-  const [found] = compareWithReference({
+  const criteria = [{ ...record.verdict!.criteria[0]!, alert, expect: 'silent' as const }];
+  const { html, markdown, problems } = await writeReports({
     record: { ...record, verdict: { ...record.verdict!, criteria } },
-    panels,
-    load: null,
-    runbooks: new Map(),
-    reference: {
-      rows: [{ test: 'Sync', alerts: ['Slow', 'Wrong'], documented: 0.0001, ...row }],
-    },
+    runDirectory: directory,
+    prometheus: new SyntheticQueries(),
+    dashboards: [path.join(ROOT, 'grafana/dashboards/graph.json')],
+    runbooks: [],
+    reference: path.resolve(ROOT, reference),
   });
-  return found;
+  return { texts: [await readFile(html, 'utf8'), await readFile(markdown, 'utf8')], problems };
 }
 
-test('a figure stands beside the published one, with the worst word of the rules on it', () => {
-  expect(compare({ Slow: 'pass', Wrong: 'pass' }, { panel: 'Sync' })).toMatchObject({
-    result: '300 µs',
-    status: 'PASS',
-    baseline: '100 µs',
-    ratio: '3',
-  });
-  expect(compare({ Slow: 'pass', Wrong: 'fail' }, { panel: 'Sync' })?.status).toBe('FAIL');
-  expect(compare({ Slow: 'inconclusive', Wrong: 'pass' }, { panel: 'Sync' })?.status).toBe('INCONCLUSIVE');
+// Runs of earlier versions recorded `document.json`.
+const NAMES = ['reference.json', 'document.json'];
+
+test.each(NAMES)("the counter's figures are shown as measurements of AEGIS Node (%s)", async (name) => {
+  const { texts, problems } = await reportsWith(`services/counter/${name}`, 'CounterPublishSlow');
+  expect(problems).toEqual([]);
+  for (const text of texts) {
+    expect(text).toContain('Published measurements');
+    expect(text).toContain('the measurements that AEGIS Node published');
+    expect(text).toContain(
+      '2025-12-02, on macOS with NATS 2.12.2. Sync and recovery were measured with simulated nodes',
+    );
+    expect(text).not.toContain('Published limit');
+  }
 });
 
-test('a target that counts outside faults only is said to be met there only', () => {
-  const found = compare({ Slow: 'pass', Wrong: 'pass' }, { panel: 'Sync' }, { outside: 'faults' });
-  expect(found?.status).toBe('PASS outside faults');
+test.each(NAMES)("the graph's figures are shown as limits of LoomDB (%s)", async (name) => {
+  const { texts, problems } = await reportsWith(`services/graph/${name}`, 'GraphSyncSlow');
+  expect(problems).toEqual([]);
+  for (const text of texts) {
+    expect(text).toContain('Published limits');
+    expect(text).toContain('the expected limits that LoomDB published. They are not measurements.');
+    expect(text).toMatch(/(&lt;|&#60;) 500 ms/);
+    expect(text).toContain('≥ 50/s');
+    expect(text).not.toContain('Published measurement');
+  }
 });
 
-test('where the rules are the result, only a pass is one', () => {
-  const row = { documented: 'Verified', alerts: ['Slow'] };
-  expect(compare({ Slow: 'pass' }, row)).toMatchObject({ result: 'verified', ratio: '–' });
-  expect(compare({ Slow: 'fail' }, row)).toMatchObject({ result: '–', status: 'FAIL' });
+test('figures of an unstated kind are called neither measurements nor limits', async () => {
+  const file = path.join(directory, 'document.json');
+  await writeFile(file, JSON.stringify({ source: 'Acme', rows: [{ test: 'Sync', alerts: ['Slow'], documented: 1 }] }));
+  for (const text of (await reportsWith(file, 'Slow')).texts) {
+    expect(text).toContain('Published baseline');
+    expect(text).toContain('the figures that Acme published');
+  }
 });
 
-test('a run that judged none of it has no such table', () => {
-  expect(compare({ Other: 'pass' }, { panel: 'Sync' })).toBeUndefined();
-  // One of two is not enough, and an alert that was meant to fire says nothing of a target.
-  expect(compare({ Slow: 'pass' }, { panel: 'Sync' })).toBeUndefined();
-  expect(compare({ Drilled: 'pass' }, { panel: 'Sync', alerts: ['Drilled'] })).toBeUndefined();
+test('a run whose reference is gone has reports without the section', async () => {
+  const { texts, problems } = await reportsWith(path.join(directory, 'gone.json'), 'Slow');
+  expect(problems).toEqual([expect.stringMatching(/The reference .*gone\.json could not be read/)]);
+  for (const text of texts) expect(text).not.toContain('Published');
 });

@@ -1,100 +1,39 @@
-/**
- * Compares the figures of a run with those that were published for its system. The status of a row comes from the alert rules on it; a row that the
- * run did not judge says so.
- */
+/** The JSON file that a manifest names in `files.reference`: published figures, which the report shows next to those of a run. */
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import type { RunRecord } from '../model/record.ts';
-import type { Objective } from '../model/scenario.ts';
-import type { CriterionResult, Result } from '../model/verdict.ts';
-import { formatValue } from './format.ts';
-import { OUTCOMES, type ReportInput } from './input.ts';
-import { tileText, tileValue } from './page/tiles.ts';
 
-/** A file that `files.reference` of a manifest names. */
 export interface Reference {
-  /** Who published the figures; shown where it is given. */
+  /** The system or project that published the figures. */
   readonly source?: string;
+  /** Whether the source measured the figures, or only expects to stay within them. Without it, the report claims neither. */
+  readonly kind?: 'measurements' | 'limits';
+  /** Sentences on how the figures were obtained, such as date, machine and versions. */
+  readonly note?: string;
   readonly rows: readonly ReferenceRow[];
 }
 
 export interface ReferenceRow {
   readonly test: string;
-  /** Title of the dashboards' panel that has the figure; absent where the rules' word is the result. */
+  /** The title of the dashboard panel that has the run's figure. Without it, the row shows only whether its alerts stayed silent. */
   readonly panel?: string;
-  /** The objective that is the target; or the target in words. */
+  /** The name of the scenario's objective that is the run's target. */
   readonly objective?: string;
+  /** The target in words, in place of an objective. */
   readonly target?: string;
-  /** The rules that judge it: all of them must have been met. */
+  /** The alerts that judge the row. All must stay silent. */
   readonly alerts: readonly string[];
   /** The published figure in the unit of the panel, or a word. */
   readonly documented: number | string;
+  /** The sign before a figure that is a limit: `<` for an upper one, `≥` for a lower one. */
+  readonly bound?: '<' | '≥';
 }
 
-/** One text for each column. */
-export interface ComparedRow {
-  readonly test: string;
-  readonly result: string;
-  readonly target: string;
-  readonly status: string;
-  readonly baseline: string;
-  readonly ratio: string;
-}
+/** Runs of earlier versions recorded this name for the files of the counter and the graph. */
+const FORMER_NAME = /(?<=[\\/]services[\\/](?:counter|graph)[\\/])document\.json$/;
 
-export const REFERENCE_COLUMNS = ['Test', 'Result', 'Target', 'Status', 'Published baseline', 'Ratio'] as const;
-
-const NONE = '–';
-
+/** Rejects if the file cannot be read, or is not JSON. */
 export async function loadReference(file: string | undefined): Promise<Reference | null> {
-  return file === undefined ? null : (JSON.parse(await readFile(file, 'utf8')) as Reference);
-}
-
-/** Empty when there is nothing to compare with, or the run has judged nothing of it. */
-export function compareWithReference({ record, panels, reference }: ReportInput): ComparedRow[] {
-  const all = panels?.dashboards.flatMap(({ rows }) => rows.flatMap((row) => row.panels)) ?? [];
-  const rows = (reference?.rows ?? []).map((row) => {
-    const judged = criteriaOn(row.alerts, record);
-    const outcome = worst(judged);
-    const panel = all.find(({ title }) => title === row.panel);
-    const value = panel === undefined ? null : tileValue(panel).value;
-    const isMeasured = outcome !== null && panel !== undefined && value !== null;
-    const { documented } = row;
-    const result = isMeasured
-      ? tileText(panel, record)
-      : row.panel === undefined && outcome === 'pass'
-        ? 'verified'
-        : NONE;
-    return {
-      isJudged: outcome !== null,
-      test: row.test,
-      result,
-      target: row.target ?? targetOf(record.scenario.objectives[row.objective ?? '']),
-      // The figure is one of the whole run, and may be beyond the target in a fault.
-      status: `${outcome === null ? 'not in this run' : OUTCOMES[outcome].word}${judged.some(({ outside }) => outside !== undefined) ? ' outside faults' : ''}`,
-      baseline: typeof documented === 'string' ? documented : formatValue(documented, panel?.unit ?? 'none'),
-      ratio: isMeasured && typeof documented === 'number' ? formatRatio(value / documented) : NONE,
-    };
-  });
-  return rows.some(({ isJudged }) => isJudged) ? rows.map(({ isJudged: _, ...row }) => row) : [];
-}
-
-/** The criteria that these alerts are silent; none unless there is one on each. */
-function criteriaOn(alerts: readonly string[], { verdict }: RunRecord): readonly CriterionResult[] {
-  const silent = (verdict?.criteria ?? []).filter(({ expect }) => expect === 'silent');
-  const found = alerts.flatMap((name) => silent.find(({ alert }) => alert === name) ?? []);
-  return found.length === alerts.length ? found : [];
-}
-
-function worst(criteria: readonly CriterionResult[]): Result | null {
-  return (['fail', 'inconclusive', 'pass'] as const).find((it) => criteria.some(({ result }) => result === it)) ?? null;
-}
-
-function targetOf(objective: Objective | undefined): string {
-  if (objective === undefined) return NONE;
-  const unit = { seconds: 's', ratio: 'percentunit', per_second: 'ops' }[objective.unit];
-  const bound = objective.unit === 'seconds' ? '<' : '≥';
-  return `${bound} ${formatValue(objective.value, unit)}`;
-}
-
-function formatRatio(ratio: number): string {
-  return ratio >= 100 ? Math.round(ratio).toLocaleString('en') : String(Number(ratio.toPrecision(3)));
+  if (file === undefined) return null;
+  const current = existsSync(file) ? file : file.replace(FORMER_NAME, 'reference.json');
+  return JSON.parse(await readFile(current, 'utf8')) as Reference;
 }

@@ -22,7 +22,7 @@ import { loadAssets } from './page/assets.ts';
 import { renderComparison } from './page/comparison.ts';
 import { collectPanels, type Panels, type RangeQueries, windowOf } from './panels.ts';
 import { collectPerformance } from './performance.ts';
-import { loadReference } from './reference.ts';
+import { loadReference, type Reference } from './reference.ts';
 import { loadRunbooks } from './runbooks.ts';
 
 export interface ReportOptions {
@@ -102,6 +102,15 @@ async function ownMetrics(prometheus: RangeQueries, window: QueryWindow, job: st
   }
 }
 
+async function referenceOf(file: string | undefined, problems: string[]): Promise<Reference | null> {
+  try {
+    return await loadReference(file);
+  } catch (error) {
+    problems.push(`The reference ${file} could not be read: ${messageOf(error)}`);
+    return null;
+  }
+}
+
 /** Everything that a report says of a run. Never rejects: what cannot be had is left out, and named in `problems`. */
 export async function collectInput(options: ReportOptions, problems: string[] = []): Promise<ReportInput> {
   const { record, runDirectory, program } = options;
@@ -122,7 +131,7 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
     attempts: panels === null ? [] : await collectFailedAttempts(options.prometheus!, panels.window).catch(() => []),
     performance: panels && (await collectPerformance(options.prometheus!, record).catch(() => null)),
     load: mergeLoadSummaries(summaries.filter((summary) => summary !== null)),
-    reference: await loadReference(options.reference),
+    reference: await referenceOf(options.reference, problems),
     // Who reads it in a report has an alert, and needs no drill.
     runbooks: new Map(
       (await Promise.all(options.runbooks.map(loadRunbooks)))

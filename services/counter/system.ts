@@ -113,7 +113,7 @@ export default {
     scenarios: 'scenarios/counter',
     loadtests: 'loadtests/counter',
     dashboards: ['grafana/dashboards/counter.json'],
-    reference: 'services/counter/document.json',
+    reference: 'services/counter/reference.json',
     readme: 'services/counter/README.md',
   },
 } satisfies SystemManifest;

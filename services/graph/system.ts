@@ -83,7 +83,7 @@ export default {
     scenarios: 'scenarios/graph',
     loadtests: 'loadtests/graph',
     dashboards: ['grafana/dashboards/graph.json'],
-    reference: 'services/graph/document.json',
+    reference: 'services/graph/reference.json',
     readme: 'services/graph/README.md',
   },
 } satisfies SystemManifest;

@@ -1,4 +1,4 @@
-//! Increments and merges of the crate's PN-Counter, as the document counts them: one line of JSON.
+//! Measures increments and merges a second of the PN-Counter of the crate `crdts`, which AEGIS Node uses. Prints one line of JSON.
 use crdts::{CmRDT, CvRDT, PNCounter};
 use std::time::{Duration, Instant};
 

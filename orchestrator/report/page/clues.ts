@@ -1,8 +1,7 @@
 /** Where to look first when a run has failed: what the nodes concerned logged last, and what became of requests. */
 import { type FailedAttempts, OUTCOME_TEXTS } from '../attempts.ts';
-import { originOf, type ReportInput, spanText } from '../input.ts';
+import { type NodeLog, originOf, type ReportInput, spanText } from '../input.ts';
 import { html, type Markup } from '../markup.ts';
-import type { NodeLog } from '../node_logs.ts';
 import { renderTable } from './table.ts';
 
 /** Nothing when no node is concerned and no request failed. */

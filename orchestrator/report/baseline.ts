@@ -1,0 +1,107 @@
+/** Compares the figures of a run with published ones. The status of a row comes from its alert rules, never from the published figure. */
+import type { RunRecord } from '../model/record.ts';
+import type { Objective } from '../model/scenario.ts';
+import type { CriterionResult, Result } from '../model/verdict.ts';
+import { formatValue } from './format.ts';
+import { OUTCOMES, type ReportInput } from './input.ts';
+import { tileText, tileValue } from './page/tiles.ts';
+import type { PanelData } from './panels.ts';
+import type { Reference, ReferenceRow } from './reference.ts';
+
+/** The section as the HTML and the Markdown report show it. */
+export interface Baseline {
+  readonly title: string;
+  /** Names the source, and says whether its figures are measurements or limits. */
+  readonly lead: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly BaselineRow[];
+}
+
+export interface BaselineRow {
+  readonly test: string;
+  readonly result: string;
+  readonly target: string;
+  readonly status: string;
+  readonly published: string;
+  /** The run's figure divided by the published one. */
+  readonly ratio: string;
+}
+
+const NONE = '–';
+
+const WORDING = {
+  measurements: { title: 'Published measurements', column: 'Published measurement', figures: 'measurements' },
+  limits: { title: 'Published limits', column: 'Published limit', figures: 'expected limits' },
+  unstated: { title: 'Published baseline', column: 'Published baseline', figures: 'figures' },
+};
+
+/** Null if the system has no reference, or the run judged none of its rows. */
+export function baselineOf({ record, panels, reference }: ReportInput): Baseline | null {
+  if (!reference?.rows.some(({ alerts }) => criteriaOn(alerts, record).length > 0)) return null;
+  const all = panels?.dashboards.flatMap(({ rows }) => rows.flatMap((row) => row.panels)) ?? [];
+  const { title, column, figures } = WORDING[reference.kind ?? 'unstated'] ?? WORDING.unstated;
+  return {
+    title,
+    lead: leadOf(reference, figures),
+    columns: ['Test', 'Result', 'Target', 'Status', column, 'Ratio'],
+    rows: reference.rows.map((row) => compare(row, all, record)),
+  };
+}
+
+/** The texts of a row, in the order of the columns. */
+export function cellsOf({ test, result, target, status, published, ratio }: BaselineRow): string[] {
+  return [test, result, target, status, published, ratio];
+}
+
+function leadOf({ source, kind, note }: Reference, figures: string): string {
+  const sentences = [
+    `This run next to the ${figures} that ${source === undefined ? 'were published for such a system' : `${source} published`}.`,
+    kind === 'limits' && 'They are not measurements.',
+    note,
+    "The status comes from this run's alert rules.",
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
+function compare(row: ReferenceRow, panels: readonly PanelData[], record: RunRecord): BaselineRow {
+  const { documented, bound } = row;
+  const judged = criteriaOn(row.alerts, record);
+  const outcome = worst(judged);
+  const panel = panels.find(({ title }) => title === row.panel);
+  const value = panel === undefined ? null : tileValue(panel).value;
+  const isMeasured = outcome !== null && panel !== undefined && value !== null;
+  const isVerified = row.panel === undefined && outcome === 'pass';
+  // The figure covers the whole run, so it may miss a target that holds only outside faults.
+  const scope = judged.some(({ outside }) => outside !== undefined) ? ' outside faults' : '';
+  const figure = typeof documented === 'string' ? documented : formatValue(documented, panel?.unit ?? 'none');
+  return {
+    test: row.test,
+    result: isMeasured ? tileText(panel, record) : isVerified ? 'verified' : NONE,
+    target: row.target ?? targetOf(record.scenario.objectives[row.objective ?? '']),
+    status: outcome === null ? 'not in this run' : `${OUTCOMES[outcome].word}${scope}`,
+    published: bound === undefined ? figure : `${bound} ${figure}`,
+    ratio: isMeasured && typeof documented === 'number' ? formatRatio(value / documented) : NONE,
+  };
+}
+
+/** The criteria that expect these alerts to be silent. Empty unless each alert has one. */
+function criteriaOn(alerts: readonly string[], { verdict }: RunRecord): readonly CriterionResult[] {
+  const silent = (verdict?.criteria ?? []).filter(({ expect }) => expect === 'silent');
+  const found = alerts.flatMap((name) => silent.find(({ alert }) => alert === name) ?? []);
+  return found.length === alerts.length ? found : [];
+}
+
+function worst(criteria: readonly CriterionResult[]): Result | null {
+  return (['fail', 'inconclusive', 'pass'] as const).find((it) => criteria.some(({ result }) => result === it)) ?? null;
+}
+
+function targetOf(objective: Objective | undefined): string {
+  if (objective === undefined) return NONE;
+  const unit = { seconds: 's', ratio: 'percentunit', per_second: 'ops' }[objective.unit];
+  const bound = objective.unit === 'seconds' ? '<' : '≥';
+  return `${bound} ${formatValue(objective.value, unit)}`;
+}
+
+function formatRatio(ratio: number): string {
+  return ratio >= 100 ? Math.round(ratio).toLocaleString('en') : String(Number(ratio.toPrecision(3)));
+}
