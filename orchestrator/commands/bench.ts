@@ -29,7 +29,7 @@ export async function loadBenchmarks(root: string): Promise<BenchRegistry> {
   return benches;
 }
 
-export interface BenchFlags {
+interface BenchFlags {
   readonly json: boolean;
   /** Names of metrics, separated by commas. */
   readonly only?: string;
@@ -54,7 +54,7 @@ export function addBenchCommand(program: Command, context: Context, done: Done):
     .action(async (name: string | undefined, flags: BenchFlags) => done(await benchCommand(context, name, flags)));
 }
 
-export async function benchCommand(context: Context, name: string | undefined, flags: BenchFlags): Promise<ExitCode> {
+async function benchCommand(context: Context, name: string | undefined, flags: BenchFlags): Promise<ExitCode> {
   const benches = await loadBenchmarks(context.root);
   if (name === undefined) {
     const all = await Promise.all(Object.values(benches).map((load) => load()));

@@ -9,7 +9,7 @@ import { type Context, print } from './cli/context.ts';
 import type { Done } from './cli/flags.ts';
 import { allRules } from './drill/command.ts';
 
-export const SHELLS = ['bash', 'zsh', 'fish'] as const;
+const SHELLS = ['bash', 'zsh', 'fish'] as const;
 
 /** A command and the words that can follow it: subcommands, flags and names. */
 interface Words {
@@ -29,7 +29,7 @@ export function addCompletionCommand(program: Command, context: Context, done: D
     .action(async (shell: string) => done(await completionCommand(context, shell, program)));
 }
 
-export async function completionCommand(context: Context, shell: string, program: Command): Promise<ExitCode> {
+async function completionCommand(context: Context, shell: string, program: Command): Promise<ExitCode> {
   const script = { bash, zsh, fish }[shell as (typeof SHELLS)[number]];
   if (script === undefined)
     throw new GamedayError('USAGE', `no completion for "${shell}": expected ${SHELLS.join(', ')}`);
