@@ -1,21 +1,21 @@
 /** Text of users and nodes in Markdown: shown as it was written, also on GitHub, where it may not mention people or issues. */
 
 /**
- * What GitHub makes something of in a word of plain text: people (`@name`), issues (`#12`, `GH-12`, `org/repo#1`), commits, addresses (that of an
- * issue mentions it), emoji and formulas. Inside `code` it lets everything be.
+ * Patterns that GitHub turns into links or markup: people (`@name`), issues (`#12`, `GH-12`, `org/repo#1`), commits, URLs (that of an issue
+ * mentions it), emoji and formulas. It leaves them alone inside `code`.
  */
 const REFERENCE = /@|#\d|\bgh-\d|\b[0-9a-f]{7,40}\b|:\/\/|\bwww\.|:[\w+-]+:|\$/i;
 
-/** At the beginning of a line these make a list, a heading or a rule. */
+/** Words that start a list, a heading or a rule at the beginning of a line. */
 const BLOCK = /^(?:[-+=]+|\d+[.)])$/;
 
-/** One line that is text and nothing else: no mark-up, no HTML, no end of a table's cell. */
+/** Escapes text as one line that has no markup, no HTML and no end of a table cell. */
 export function asWritten(text: string): string {
   const [first = '', ...rest] = text.trim().split(/\s+/);
   return [BLOCK.test(first) ? entities(first) : word(first), ...rest.map(word)].join(' ');
 }
 
-/** The same as code, whatever is in it. What means nothing inside a line stays readable in the file, too. */
+/** Escapes text as inline code. Characters without a meaning in Markdown stay readable in the file. */
 export function asCode(text: string): string {
   return `<code>${printable(text.trim().replace(/\s+/g, ' ')).replace(/[^\p{L}\p{N}\p{M}\s,()=/-]/gu, entity)}</code>`;
 }

@@ -1,20 +1,20 @@
-/** Single requests of the load that failed, by what became of them: retries hide them from the operations. */
+/** The failed requests of the load, by outcome. Retries hide them from the counts of operations. */
 import type { QueryWindow } from './interpolate.ts';
 import { promDuration } from './interpolate.ts';
 import type { RangeQueries } from './panels.ts';
 
 export interface FailedAttempts {
-  /** As `loadtests/lib` counts it: `timeout`, `refused` …; else `status 503`. */
+  /** An outcome of `loadtests/lib`, such as `timeout` or `refused`, or else an HTTP status such as `status 503`. */
   readonly outcome: string;
   readonly count: number;
-  /** By node, most first; the name is empty where the load does not say it. */
+  /** The counts by node, highest first. The name is empty if the load does not label nodes. */
   readonly nodes: readonly { readonly node: string; readonly count: number }[];
-  /** From the first to the last of them, in epoch milliseconds. */
+  /** The times of the first and the last failure, in epoch milliseconds. */
   readonly from: number;
   readonly to: number;
 }
 
-/** What the outcomes of the load library mean. */
+/** An explanation of each outcome of the load library. */
 export const OUTCOME_TEXTS: Readonly<Record<string, string>> = {
   refused: 'no connection',
   timeout: 'no answer in time',
@@ -23,7 +23,7 @@ export const OUTCOME_TEXTS: Readonly<Record<string, string>> = {
   rejected: 'the node answered that the request is wrong (4xx)',
 };
 
-/** Most first. */
+/** The failed requests by outcome, most frequent first. */
 export async function collectFailedAttempts(api: RangeQueries, window: QueryWindow): Promise<FailedAttempts[]> {
   const range = promDuration(Math.ceil((window.to - window.from) / 1000) * 1000);
   // A script without Gameday's library has only what k6 itself counts.
@@ -36,11 +36,11 @@ export async function collectFailedAttempts(api: RangeQueries, window: QueryWind
   const outcomes = new Map<string, { node: string; count: number; from: number; to: number }[]>();
   for (const { labels, points } of matrices) {
     const [last, count = 0] = points.at(-1) ?? [];
-    // What k6 counts itself ends where the library's counters begin.
+    // Skip a series that ends early: the query drops k6's own counts once the library's counters exist.
     if (last !== window.to) continue;
     const { status, node = '' } = labels;
     const outcome = labels.outcome ?? (status === '0' ? 'no answer' : `status ${status}`);
-    // The counter has its last value from the last failure on.
+    // The last failure is where the counter reaches its final value.
     const to = points.find(([, value]) => value === count)?.[0] ?? window.to;
     outcomes.set(outcome, [...(outcomes.get(outcome) ?? []), { node, count, from: points[0]?.[0] ?? to, to }]);
   }

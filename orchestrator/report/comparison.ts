@@ -1,4 +1,4 @@
-/** Two runs side by side: what differs in how they were made, in what came out, and in their figures. */
+/** Compares two runs: their setup, their criteria and their figures. */
 import { describeNodes } from '../model/hosting.ts';
 import { describeFaultRecord, injectionName, plannedInjections, type RunRecord } from '../model/record.ts';
 import type { Objective } from '../model/scenario.ts';
@@ -22,33 +22,33 @@ export interface ComparedCriterion {
   /** Null where the run did not judge it. */
   readonly a: Result | null;
   readonly b: Result | null;
-  /** Which run did worse, and why; null where both ended alike, or only one was judged and passed. */
+  /** The run that did worse, and the reason. Null if both results are equal, or if only one run judged the criterion and passed. */
   readonly worse: 'A' | 'B' | null;
   readonly reason: string | null;
 }
 
 export interface ComparedFigure extends ComparedText {
-  /** From `b` to `a`. */
+  /** The change from `b` to `a`. */
   readonly difference: string;
-  /** Whether `a` is better or worse by more than two runs of the same thing usually differ; null when it is neither. */
+  /** Whether `a` is better or worse than `b`. Null within the usual difference between two runs. */
   readonly trend: 'better' | 'worse' | null;
 }
 
 export interface Comparison {
   readonly a: ReportInput;
   readonly b: ReportInput;
-  /** Only what differs. */
+  /** The facts of the setup that differ. */
   readonly setup: readonly ComparedText[];
-  /** Those that ended differently come first. */
+  /** Criteria with different results come first. */
   readonly criteria: readonly ComparedCriterion[];
   readonly figures: readonly ComparedFigure[];
 }
 
 const NONE = '–';
-/** As a share of the value before. */
+/** The usual difference between two runs of the same thing, as a share of the earlier value. */
 const USUAL_DIFFERENCE = 0.1;
 
-/** @param b what `a` is compared with: the run before */
+/** Compares run `a` with the earlier run `b`. */
 export function compareRuns(a: ReportInput, b: ReportInput): Comparison {
   return {
     a,
@@ -79,7 +79,7 @@ function factsOf(record: RunRecord): (readonly [string, string])[] {
   const objectives = Object.entries(scenario.objectives).map(
     ([name, objective]) => [`Objective ${name.replaceAll('_', ' ')}`, formatObjective(objective)] as const,
   );
-  const ofFaults = scenario.faults.flatMap((fault) =>
+  const faultObjectives = scenario.faults.flatMap((fault) =>
     Object.entries(fault.objectives ?? {}).map(
       ([name, objective]) =>
         [
@@ -94,7 +94,7 @@ function factsOf(record: RunRecord): (readonly [string, string])[] {
     ['Release', record.release ?? NONE],
     ['Load', `${scenario.load.script}, ${formatLoad(scenario.load)}`],
     ...objectives,
-    ...ofFaults,
+    ...faultObjectives,
     ...planned,
     ['Seed', String(record.seed)],
     ['Gameday', record.gamedayVersion],
@@ -107,9 +107,10 @@ function factsOf(record: RunRecord): (readonly [string, string])[] {
 const BADNESS: Readonly<Record<Result, number>> = { pass: 0, inconclusive: 1, fail: 2 };
 
 function criteriaOf(a: RunRecord, b: RunRecord): ComparedCriterion[] {
-  const [ofA, ofB] = [a, b].map(
-    (record) => new Map(sortedCriteria(record).map((it) => [`${it.alert} ${expectationOf(it)}`, it])),
-  ) as [Map<string, ReturnType<typeof sortedCriteria>[number]>, Map<string, ReturnType<typeof sortedCriteria>[number]>];
+  const byExpectation = (record: RunRecord) =>
+    new Map(sortedCriteria(record).map((it) => [`${it.alert} ${expectationOf(it)}`, it]));
+  const ofA = byExpectation(a);
+  const ofB = byExpectation(b);
   const rows = [...new Set([...ofA.keys(), ...ofB.keys()])].map((key): ComparedCriterion => {
     const one = ofA.get(key);
     const other = ofB.get(key);
@@ -128,14 +129,16 @@ function criteriaOf(a: RunRecord, b: RunRecord): ComparedCriterion[] {
   return [...rows.filter((row) => row.a !== row.b), ...rows.filter((row) => row.a === row.b)];
 }
 
-/** The numbers at the top of each dashboard; what is 0 in both says nothing. */
+/** Compares the numbers at the top of each dashboard, except those that are 0 in both runs. */
 function tileFigures(a: ReportInput, b: ReportInput): ComparedFigure[] {
-  const [ofA, ofB] = [a, b].map(({ panels }) => {
+  const tilesByTitle = ({ panels }: ReportInput) => {
     const tiles = panels?.dashboards.flatMap(({ rows }) => rows[0]?.panels ?? []) ?? [];
     // Objectives belong to the setup.
     const figures = tiles.filter((tile) => tile.kind === 'stat' && hasData(tile) && !tile.title.endsWith('objective'));
     return new Map(figures.map((tile) => [tile.title, tile]));
-  }) as [Map<string, PanelData>, Map<string, PanelData>];
+  };
+  const ofA = tilesByTitle(a);
+  const ofB = tilesByTitle(b);
   return [...new Set([...ofA.keys(), ...ofB.keys()])].flatMap((name) => {
     const one = ofA.get(name);
     const other = ofB.get(name);
@@ -175,7 +178,7 @@ function differenceOf(a: Value, b: Value, unit: string): Pick<ComparedFigure, 'd
   return { difference: `${a.value > b.value ? '+' : '−'}${text}`, trend: trendOf(a, b, unit, relative) };
 }
 
-/** A figure with a limit is good or bad by it. Of the others, times should be short, and rates and shares high. */
+/** A figure with thresholds is judged by them. Otherwise shorter times are better, and so are higher rates and shares. */
 function trendOf(
   a: NonNullable<Value>,
   b: NonNullable<Value>,
@@ -191,23 +194,18 @@ function trendOf(
 }
 
 function recoveries(a: RunRecord, b: RunRecord): ComparedFigure[] {
-  const [ofA, ofB] = [a, b].map(
-    (record) =>
-      new Map(
-        record.faults.flatMap((fault) => {
-          const {
-            injectedAt = Number.NaN,
-            serviceRecoveredAt = Number.NaN,
-            healedAt = Number.NaN,
-            recoveredAt,
-          } = fault;
-          return [
-            [`${injectionName(fault)}: service back after`, (serviceRecoveredAt - injectedAt) / 1000],
-            [`${injectionName(fault)}: nodes ready after the heal`, ((recoveredAt ?? Number.NaN) - healedAt) / 1000],
-          ] as const;
-        }),
-      ),
-  ) as [Map<string, number>, Map<string, number>];
+  const secondsByName = (record: RunRecord) =>
+    new Map<string, number>(
+      record.faults.flatMap((fault) => {
+        const { injectedAt = Number.NaN, serviceRecoveredAt = Number.NaN, healedAt = Number.NaN, recoveredAt } = fault;
+        return [
+          [`${injectionName(fault)}: service back after`, (serviceRecoveredAt - injectedAt) / 1000],
+          [`${injectionName(fault)}: nodes ready after the heal`, ((recoveredAt ?? Number.NaN) - healedAt) / 1000],
+        ] as const;
+      }),
+    );
+  const ofA = secondsByName(a);
+  const ofB = secondsByName(b);
   const known = (value: number | undefined) => (value === undefined || Number.isNaN(value) ? null : value);
   return [...new Set([...ofA.keys(), ...ofB.keys()])].map((name) => {
     const one = known(ofA.get(name));

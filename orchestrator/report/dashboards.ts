@@ -1,4 +1,4 @@
-/** Reads the dashboards that Grafana is given, as far as the report draws them. */
+/** Reads the parts of Grafana's dashboards that the report draws. */
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 
@@ -12,7 +12,7 @@ export interface Target {
 }
 
 export interface Threshold {
-  /** From this value on; null for the first one, which holds from minus infinity. */
+  /** The value from which the colour applies. Null for the first step, which starts at minus infinity. */
   readonly value: number | null;
   readonly color: string;
 }
@@ -38,9 +38,9 @@ export interface DashboardModel {
   readonly title: string;
   readonly description: string;
   readonly rows: readonly { readonly title: string; readonly panels: readonly PanelModel[] }[];
-  /** Panels that the report cannot draw, each in a few words: it says so and drops nothing silently. */
+  /** A short description of each panel that the report cannot draw. The report lists them. */
   readonly unsupported: readonly string[];
-  /** Values of the dashboard's variables when everything is chosen. */
+  /** The values of the dashboard's variables when "All" is selected. */
   readonly variables: Readonly<Record<string, string>>;
 }
 
@@ -97,7 +97,7 @@ function panelOf(json: PanelJson, kind: PanelKind): PanelModel {
   };
 }
 
-/** `source` names the file in messages. Throws when it is no dashboard at all. */
+/** Parses a dashboard's JSON; `source` names the file in messages. Throws if it has no panels. */
 export function parseDashboard(text: string, source: string): DashboardModel {
   const json = JSON.parse(text) as DashboardJson;
   if (!Array.isArray(json.panels)) throw new TypeError(`${source} is no Grafana dashboard: it has no list "panels"`);

@@ -3,7 +3,7 @@
 const SI = ['', ' K', ' M', ' G', ' T', ' P'];
 const IEC = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
 
-/** Three significant digits at least, never an exponent, no digits that mean nothing. */
+/** Formats a number with about three significant digits or all whole digits, and never with an exponent. */
 function plain(value: number, decimals?: number): string {
   if (Math.abs(value) >= 1000) return Math.round(value).toLocaleString('en-US');
   if (decimals !== undefined) return value.toFixed(decimals);
@@ -57,7 +57,7 @@ const UNITS: Readonly<Record<string, Formatter>> = {
       IEC.map((unit) => ` ${unit}/s`),
       decimals,
     ),
-  // Decimals say how far it is from a round number; from all or nothing it is nothing away.
+  // Exactly 0 % and 100 % need no decimals.
   percentunit: (value, decimals) => `${plain(value * 100, value === 1 || value === 0 ? 0 : decimals)} %`,
   ops: (value, decimals) => `${scaled(value, 1000, SI, decimals)}/s`,
   short: (value, decimals) => scaled(value, 1000, SI, decimals),

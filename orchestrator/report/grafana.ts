@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 /** Grafana migrates its database at the first start; on a small machine that takes a while. */
 const READY_WITHIN_MS = 60_000;
 const POLL_MS = 200;
-/** Between SIGTERM and SIGKILL. */
+/** The time between SIGTERM and SIGKILL. */
 const STOP_WITHIN_MS = 5_000;
 
 export interface GrafanaOptions {

@@ -41,8 +41,8 @@ function navigation(input: ReportInput): Markup {
   return html`<nav aria-label="Sections"><ul>${sections.map(([id, title]) => html`<li><a href="#${id}">${title}</a></li>`)}</ul>${TOOLS}</nav>`;
 }
 
-/** They run after the load, so a live page would show them as missing. */
-function isOfCheckers({ queries }: PanelData): boolean {
+/** Whether a panel shows checkers. They run after the load, so a live page would show them as missing. */
+function showsCheckers({ queries }: PanelData): boolean {
   return queries.some((query) => query.includes('gameday_checker_pending'));
 }
 
@@ -50,8 +50,8 @@ export function renderHtml(whole: ReportInput, assets: PageAssets): string {
   const { record } = whole;
   const panels = whole.panels && { ...whole.panels, dashboards: whole.panels.dashboards.map(withoutEmptyPanels) };
   const input = { ...whole, panels };
-  // They stand at the top of the page, and not twice.
-  const tiles = tilesOf(panels, record).filter((tile) => input.live === undefined || !isOfCheckers(tile));
+  // These tiles are shown at the top of the page, and left out of their dashboard.
+  const tiles = tilesOf(panels, record).filter((tile) => input.live === undefined || !showsCheckers(tile));
   const { word, symbol } = bannerOf(input);
   return renderFrame(
     `${symbol} ${word} · ${record.scenario.id} · ${formatInstant(record.startedAt)}`,

@@ -1,4 +1,4 @@
-/** The input of a report, and what its formats share. */
+/** The input of a report, and the texts and times that its formats share. */
 
 import { counted } from '../../kit/counted.ts';
 import { expandTemplate } from '../home/rules/text.ts';
@@ -28,13 +28,13 @@ export interface ReportInput {
   /** Null when there was no Prometheus to ask. */
   readonly panels: Panels | null;
   readonly load: LoadSummary | null;
-  /** What the system is compared with; absent when there is nothing. */
+  /** Published figures to compare the run with. */
   readonly reference?: Reference | null;
-  /** Of the nodes that a failing criterion points to. */
+  /** The logs of the nodes that a failing criterion points to. */
   readonly logs?: readonly NodeLog[];
   readonly performance?: Performance | null;
   readonly attempts?: readonly FailedAttempts[];
-  /** Of a run that is under way: the number of this page, and the alerts of this moment. */
+  /** Set while the run is under way: the version of this page, and the active alerts. */
   readonly live?: {
     readonly version: number;
     readonly alerts: readonly { readonly name: string; readonly state: 'pending' | 'firing' }[];
@@ -46,7 +46,7 @@ export interface ReportInput {
 /** `none` when the run was not judged: it was interrupted or has failed. */
 export type Outcome = Result | 'none';
 
-/** Never by colour alone: a word and a symbol of a different shape each. */
+/** Each outcome has its own word and symbol, so that none is told by colour alone. */
 export const OUTCOMES: Readonly<
   Record<Outcome, { readonly word: string; readonly symbol: string; readonly emoji: string }>
 > = {
@@ -56,12 +56,12 @@ export const OUTCOMES: Readonly<
   none: { word: 'NO VERDICT', symbol: '–', emoji: '⏹️' },
 };
 
-/** What stands at the top of the page. */
+/** The word and the symbol at the top of the page. */
 export function bannerOf({ record, live }: ReportInput): { readonly word: string; readonly symbol: string } {
   return live === undefined ? OUTCOMES[outcomeOf(record)] : { word: 'RUNNING', symbol: '▶' };
 }
 
-/** How far a run is, and which alerts are active. */
+/** Describes the progress of a run and its active alerts. */
 export function liveSentenceOf(record: RunRecord, { alerts }: NonNullable<ReportInput['live']>): string {
   const named = (wanted: string) =>
     [...new Set(alerts.filter(({ state }) => state === wanted).map(({ name }) => name))].join(', ');
@@ -70,7 +70,7 @@ export function liveSentenceOf(record: RunRecord, { alerts }: NonNullable<Report
   return `${progressOf(record, endOf(record))}. ${firing ? `Firing: ${firing}` : 'No alert is firing'}.${pending && ` Pending: ${pending}.`}`;
 }
 
-/** `Load: 0:25 of 1:00` */
+/** Describes the progress of a run, such as `Load: 0:25 of 1:00`. */
 export function progressOf(record: RunRecord, now: number): string {
   const phase = record.phases.at(-1)?.name;
   if (phase !== 'loading') return phase === 'starting' ? 'The nodes are starting' : 'The load is over';
@@ -82,7 +82,7 @@ export function progressOf(record: RunRecord, now: number): string {
     : `Load: ${clock(Math.min(doneMs, durationMs))} of ${clock(durationMs)}`;
 }
 
-/** Undefined for a run that was not resumed. */
+/** Describes the pauses of a resumed run. Undefined for any other run. */
 export function pausesText(record: RunRecord): string | undefined {
   const spans = record.pauses?.map((pause) => spanText(pause, originOf(record))).join(', ');
   return spans && `The run was resumed. Not judged, and added to the load: ${spans}.`;
@@ -92,12 +92,12 @@ export function outcomeOf(record: RunRecord): Outcome {
   return record.verdict?.result ?? 'none';
 }
 
-/** The message of an error may go on with the end of a log; the page shows all of it elsewhere. */
+/** The first line of an error message. A log may follow it, which the page shows elsewhere. */
 function firstLine(message: string): string {
   return message.trim().split('\n')[0] ?? '';
 }
 
-/** All reasons for which the run is no pass, the gravest first: those of the verdict, and what has happened to the run besides. */
+/** All reasons why the run did not pass: the verdict's, gravest first, then errors, interruptions and other doubts. */
 export function reasonsOfRun({ verdict, error, interrupted, inconclusive }: RunRecord): readonly Reason[] {
   const judged = verdict === undefined ? [] : reasonsOf(verdict);
   const besides = [
@@ -127,8 +127,8 @@ export function sentenceOf(record: RunRecord): string {
 }
 
 /**
- * What is wrong, as the rule behind the first sentence says it; null where no alert fired that was to be silent, or the sentence says it itself, as
- * that of a checker does.
+ * The summary of the rule behind the first reason. Null unless an alert fired that should have been silent, and for a checker, whose reason
+ * already names the problem.
  */
 export function headlineOf(record: RunRecord): string | null {
   const { criterion } = reasonsOfRun(record)[0] ?? {};
@@ -137,14 +137,14 @@ export function headlineOf(record: RunRecord): string | null {
   return summary === '' ? null : summary.replace(/[^.!?]$/, '$&.');
 }
 
-/** What the first sentence leaves out. */
+/** The distinct reasons after the first. */
 export function furtherReasonsOf(record: RunRecord): readonly Reason[] {
   return [...new Map(reasonsOfRun(record).map((reason) => [reason.text, reason])).values()].slice(1);
 }
 
 const ORDER: Readonly<Record<Result, number>> = { fail: 0, inconclusive: 1, pass: 2 };
 
-/** What needs reading first comes first. */
+/** The criteria in the order failed, inconclusive, passed, and the gravest first within each. */
 export function sortedCriteria(record: RunRecord): readonly CriterionResult[] {
   const reasonOf = (criterion: CriterionResult): Reason | null =>
     criterion.result === 'pass' ? null : { text: criterion.reason, result: criterion.result, criterion };
@@ -161,7 +161,7 @@ export function unaskedAlertsOf({ record, panels }: ReportInput): readonly strin
   return [...new Set(panels?.firing.map((span) => span.alert))].filter((alert) => !asked.has(alert));
 }
 
-/** When what an alert is about was the case: what a checker raises is dated by the operations that prove it. */
+/** The spans in which alerts fired. For a checker's alert it is the span of the operations that prove the violation. */
 export function firingSpansOf({ record, panels }: ReportInput): readonly (Span & { readonly alert: string })[] {
   const proven = (record.verdict?.criteria ?? []).flatMap(({ alert, provenBy }) =>
     provenBy === undefined ? [] : [{ alert, from: provenBy.from, to: provenBy.to }],
@@ -170,7 +170,7 @@ export function firingSpansOf({ record, panels }: ReportInput): readonly (Span &
   return [...proven, ...others];
 }
 
-/** What was asked of an alert, e.g. `firing during leader-kill within 10 s`. */
+/** Describes a criterion's expectation, such as `firing during leader-kill within 10 s`. */
 export function expectationOf(criterion: Criterion): string {
   const during = criterion.during === undefined ? '' : ` during ${criterion.during}`;
   const within = criterion.withinMs === undefined ? '' : ` within ${formatSeconds(criterion.withinMs / 1000)}`;
@@ -183,13 +183,13 @@ export function originOf(record: RunRecord): number {
   return record.load?.from ?? record.phases.find((phase) => phase.name === 'loading')?.from ?? record.startedAt;
 }
 
-/** Where the run is over as far as the record knows. */
+/** The latest time in the record, in epoch milliseconds. */
 export function endOf(record: RunRecord): number {
   const times = record.phases.flatMap((phase) => [phase.from, phase.to ?? phase.from]);
   return Math.max(record.startedAt, record.interrupted?.at ?? 0, record.load?.to ?? 0, ...times);
 }
 
-/** What charts, tiles and timeline show, in epoch milliseconds: the load and the settling after it. */
+/** The window of charts, tiles and timeline, in epoch milliseconds: the load and the settling after it. */
 export function shownWindowOf(record: RunRecord): { readonly from: number; readonly to: number } {
   const settled = record.phases.find((phase) => phase.name === 'settling')?.to;
   const from = Math.max(record.startedAt, originOf(record));
@@ -208,18 +208,18 @@ export function summaryOf({ annotations, firing, pending }: CriterionResult): st
   return expandTemplate(annotations.summary ?? '', firing[0] ?? pending[0]);
 }
 
-/** What the alert said when it first fired; null when it did not fire. */
+/** The rule's description with the labels of its first firing. Null if it did not fire. */
 export function descriptionOf({ annotations, firing }: CriterionResult): string | null {
   const { description } = annotations;
   return firing[0] === undefined || description === undefined ? null : expandTemplate(description, firing[0]);
 }
 
-/** From which release the nodes were upgraded: `started from 0.1.0 (v0.1.0)`. */
+/** Names the release from which the nodes were upgraded, such as `started from 0.1.0 (v0.1.0)`. */
 export function startedFromText({ startedFrom }: RunRecord): string | false {
   return startedFrom !== undefined && `started from ${startedFrom.version} (${startedFrom.ref})`;
 }
 
-/** Length between two instants that may be unknown. */
+/** The time between two instants; `–` if either is unknown. */
 export function tookText(from: number | undefined, to: number | undefined): string {
   return from === undefined || to === undefined ? '–' : formatSeconds((to - from) / 1000);
 }

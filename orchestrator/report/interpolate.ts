@@ -1,4 +1,4 @@
-/** What Grafana does to a query before it is sent, and to a legend after the answer came. */
+/** Substitutes variables in queries and labels in legends, as Grafana does. */
 
 export interface QueryWindow {
   /** Epoch milliseconds. */

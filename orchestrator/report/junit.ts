@@ -19,14 +19,14 @@ function caseOf(criterion: CriterionResult, { result }: Verdict): Case {
   return {
     name: `${criterion.alert} ${expectationOf(criterion)}`,
     seconds: (criterion.window.to - criterion.window.from) / 1000,
-    // What failed in a run that was interrupted has not made it fail.
+    // A failed criterion takes the run's result, which is inconclusive if the run was interrupted.
     outcome: criterion.result === 'fail' ? result : criterion.result,
     message: criterion.reason,
     text: `${criterion.reason}\n\nexpr: ${criterion.expr}\nfor: ${criterion.for / 1000}s\nfaults in force: ${criterion.faultsActive.join(', ') || 'none'}`,
   };
 }
 
-/** Without a verdict nothing was proved: one case in error for every criterion that was asked for. */
+/** The test cases of a run. Without a verdict, each criterion of the scenario is an error. */
 function casesOf(record: RunRecord): Case[] {
   const { verdict, scenario } = record;
   if (verdict === undefined) {

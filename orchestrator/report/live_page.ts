@@ -1,18 +1,18 @@
-/** The report of a run that is under way, on loopback. It is rendered only while somebody looks. */
+/** Serves the report of a running test on loopback. It is rendered only on request. */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 
-/** A page stays for at least this long, and for ten times as long as it took to make: looking must not load the machine. */
+/** A page is cached at least this long, and ten times as long as it took to render, so that watching does not load the machine. */
 const FRESH_MS_MIN = 5000;
 const FRESH_FACTOR = 10;
-/** An open page asks every second (`report/browser/live.ts`). */
+/** The page counts as open for this long after a request. An open page polls every second (`report/browser/live.ts`). */
 const WATCHED_MS = 2500;
 
 interface Page {
   readonly text: string;
-  /** Differs from page to page. */
+  /** Increases with each rendering. */
   readonly version: number;
 }
 
@@ -24,12 +24,12 @@ export class LivePage {
   #staleAt = 0;
   #askedAt = Number.NEGATIVE_INFINITY;
 
-  /** @param render resolves with nothing when the page is to stay as it is */
+  /** @param render resolves with undefined to keep the previous page */
   constructor(render: (version: number) => Promise<string | undefined>) {
     this.#render = render;
   }
 
-  /** @returns its URL */
+  /** Starts the server, and resolves with its URL. */
   async start(): Promise<string> {
     await once(this.#server.listen(0, '127.0.0.1'), 'listening');
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}/`;

@@ -2,7 +2,7 @@
 import { type LoadPlan, percent } from '../model/scenario.ts';
 import { formatSeconds } from './format.ts';
 
-/** `150/s for 60 s`, `500 operations, 50 at a time`. */
+/** Describes a load, such as `150/s for 60 s` or `500 operations, 50 at a time`. */
 export function formatLoad({ ratePerSecond, durationMs, closed, ofPeak }: LoadPlan): string {
   const seconds = formatSeconds(durationMs / 1000);
   if (ofPeak !== undefined) return `up to ${percent(ofPeak)} of the peak for ${seconds}`;

@@ -46,7 +46,7 @@ function notMet({ record }: ReportInput): string[] {
   return table(sortedCriteria(record).filter(({ result }) => result !== 'pass'));
 }
 
-/** What was met or not judged, folded away: a comment is read for what went wrong. */
+/** The criteria that were met or not judged, folded away so that failures stand out. */
 function others({ record }: ReportInput): string[] {
   const criteria = sortedCriteria(record).filter(({ result }) => result === 'pass');
   const left = (record.verdict?.notJudged ?? []).map(
@@ -60,7 +60,7 @@ function others({ record }: ReportInput): string[] {
   ];
 }
 
-/** What is missing stands among the reasons above. */
+/** Lists the evidence that was found. Missing evidence is among the reasons above it. */
 function evidence({ record }: ReportInput): string[] {
   const lines = (record.verdict?.evidence ?? []).map(({ kind, result, findings }) => {
     const texts = findings.filter((finding) => finding.result === 'pass').map(({ text }) => asWritten(text));
@@ -89,7 +89,7 @@ function faults({ record }: ReportInput): string[] {
   return lines.length === 0 ? [] : ['', '**Faults**', '', ...lines];
 }
 
-/** Violations that a comment has room for. */
+/** The most violations that a comment has room for. */
 const VIOLATIONS_MAX = 3;
 
 function checkers({ record }: ReportInput): string[] {
@@ -122,7 +122,7 @@ function numbers({ record, panels }: ReportInput): string[] {
       ];
 }
 
-/** Indented lines are code, which no text of the run can end. */
+/** An indented code block. Unlike a fenced one, no text of the run can end it. */
 function code(text: string): string[] {
   return text.split(/[\r\n]+/).map((line) => `    ${line}`);
 }
@@ -144,7 +144,8 @@ const CODE_WIDTH = 100;
 
 function traces({ record }: ReportInput): string[] {
   return (record.verdict?.slowTraces ?? []).flatMap((slow) => [
-    ...['', `**${asWritten(slowTitle(slow))}.** ${asWritten(activeFaultsText(slow))}`],
+    '',
+    `**${asWritten(slowTitle(slow))}.** ${asWritten(activeFaultsText(slow))}`,
     ...slow.traces.flatMap((trace) => [
       '',
       ...[traceTitle(trace, originOf(record)), ...waterfallLines(trace, CODE_WIDTH)].flatMap(code),
@@ -177,7 +178,7 @@ export function renderMarkdown(input: ReportInput): string {
   const { record, program = 'gameday' } = input;
   const { scenario } = record;
   const { word, emoji } = OUTCOMES[outcomeOf(record)];
-  // The others stand in the table.
+  // Reasons that belong to a criterion are in the table.
   const further = furtherReasonsOf(record).filter(({ criterion }) => criterion === undefined);
   const headline = headlineOf(record);
   const from = startedFromText(record);

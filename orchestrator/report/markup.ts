@@ -24,7 +24,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** For text and quoted attributes of HTML and XML; what neither can hold becomes U+FFFD. */
+/** Escapes text for the content and quoted attributes of HTML and XML. Forbidden characters become U+FFFD. */
 export function escapeMarkup(text: string): string {
   return text.replace(FORBIDDEN, '\ufffd').replace(/[&<>"']/g, (character) => ENTITIES[character] ?? character);
 }
@@ -40,7 +40,7 @@ export function html(literals: TemplateStringsArray, ...contents: Content[]): Ma
   return new Markup(String.raw({ raw: literals }, ...contents.map(textOf)));
 }
 
-/** For text that this project wrote itself (a script, a style sheet) or that was made safe otherwise. */
+/** Marks text as safe HTML. Use it only for this project's own script and style, or for text that is already escaped. */
 export function trusted(text: string): Markup {
   return new Markup(text);
 }

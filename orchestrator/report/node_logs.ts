@@ -1,20 +1,20 @@
-/** The last lines that a node logged, of those nodes that a failing criterion points to. */
+/** Reads the last log lines of the nodes that a failing criterion points to. */
 import { open } from 'node:fs/promises';
 import path from 'node:path';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { endOf, type NodeLog, sortedCriteria } from './input.ts';
 
-/** What fits beside each other, and is read. */
+/** The most nodes, and lines for each node, that a report shows. */
 const NODES_MAX = 3;
 const LINES_MAX = 8;
-/** Of the end of a log, in bytes: some nodes log every request. */
+/** The bytes read from the end of a log. Some nodes log every request. */
 const TAIL_MAX = 256 * 1024;
 const LINE_LENGTH_MAX = 400;
 
 /**
- * Nodes by what an alert says of itself, else by what a checker found: the nodes of the operations that prove it, or those whose state differs;
- * else by the faults that were in force.
+ * The nodes that a criterion points to: by the alert's labels, else by a checker's finding (the violating operations, or the states that
+ * differ), else by the faults in force.
  */
 function nodesOf(criterion: CriterionResult, { nodes, faults, checkers }: RunRecord): readonly number[] {
   const { firing, provenBy, faultsActive, expr } = criterion;
@@ -31,7 +31,7 @@ function nodesOf(criterion: CriterionResult, { nodes, faults, checkers }: RunRec
 export async function readNodeLogs(record: RunRecord, runDirectory: string): Promise<NodeLog[]> {
   const failed = sortedCriteria(record).filter(({ result }) => result === 'fail');
   const wanted = [...new Set(failed.flatMap((criterion) => nodesOf(criterion, record)))].slice(0, NODES_MAX);
-  // What a node says when the run stops it explains nothing.
+  // Lines logged during the shutdown explain nothing.
   const until = record.phases.find(({ name }) => name === 'stopping')?.from ?? endOf(record);
   const logs = wanted.map(async (node) => {
     const file = record.nodes.find(({ index }) => index === node)?.log;
@@ -42,7 +42,7 @@ export async function readNodeLogs(record: RunRecord, runDirectory: string): Pro
   return (await Promise.all(logs)).filter(({ lines }) => lines.length > 0);
 }
 
-/** Empty where there is no such file. */
+/** The end of a file; empty if it cannot be opened. */
 async function readTail(file: string): Promise<string> {
   const handle = await open(file).catch(() => null);
   if (handle === null) return '';
@@ -68,7 +68,7 @@ function fieldsOf(line: string): Fields | null {
   }
 }
 
-/** Epoch milliseconds; NaN where the line does not say. */
+/** The time of a log line in epoch milliseconds; NaN if it has none. */
 function timeOf(line: string): number {
   const { time, timestamp, ts } = fieldsOf(line) ?? {};
   const said =
@@ -77,17 +77,17 @@ function timeOf(line: string): number {
   return typeof said === 'string' ? Date.parse(said.replace(',', '.')) : Number.NaN;
 }
 
-/** The same in every line of one node. */
-const OF_THE_NODE = new Set(['level', 'time', 'msg', 'message', 'node', 'system', 'pid', 'hostname']);
+/** Fields that are shown separately, or are the same in every line of a node. */
+const COMMON_FIELDS = new Set(['level', 'time', 'msg', 'message', 'node', 'system', 'pid', 'hostname']);
 
-/** A line of JSON as a person writes one: `08:26:57.389 error the state differs  peer=2`. Others stay as they are. */
+/** Formats a JSON log line as `08:26:57.389 error the state differs  peer=2`. Other lines are only shortened. */
 function readable(line: string): string {
   const fields = fieldsOf(line);
   const message = fields?.msg ?? fields?.message;
   if (fields === null || typeof message !== 'string') return shortened(line);
   const time = timeOf(line);
   const rest = Object.entries(fields)
-    .filter(([name]) => !OF_THE_NODE.has(name))
+    .filter(([name]) => !COMMON_FIELDS.has(name))
     .map(([name, value]) => `${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`);
   const clock = Number.isNaN(time) ? [] : [new Date(time).toISOString().slice(11, 23)];
   const level = typeof fields.level === 'string' ? [fields.level] : [];

@@ -24,7 +24,7 @@ export interface StoredData {
 }
 
 export interface OpenOptions {
-  /** On 127.0.0.1; a free one unless given. */
+  /** The port on 127.0.0.1. The default is a free one. */
   readonly port?: number;
   /** Aborting closes everything. */
   readonly signal: AbortSignal;
@@ -39,9 +39,9 @@ export interface OpenedRun {
   readonly prometheusUrl: string | null;
   /** The overview dashboard at the run's window. */
   readonly grafanaUrl: string | null;
-  /** What to print: only addresses that answer, and why others are missing. */
+  /** The lines to print: the addresses that answer, and why others are missing. */
   readonly lines: readonly string[];
-  /** Harmless when called again. */
+  /** Stops all servers. It may be called more than once. */
   close(): Promise<void>;
 }
 
@@ -84,7 +84,7 @@ function exampleQuery(prometheusUrl: string, record: RunRecord): string {
   return `curl -s '${prometheusUrl}/api/v1/query_range?query=up&start=${from / 1000}&end=${to / 1000}&step=5'`;
 }
 
-/** Rejects when the directory holds no run or the port is taken; what else does not start is said in `lines`. */
+/** Serves a run. Rejects if the directory holds no run or the port is taken; `lines` reports a Prometheus or Grafana that does not start. */
 export async function openRun(runDirectory: string, options: OpenOptions): Promise<OpenedRun> {
   const record = JSON.parse(await readFile(path.join(runDirectory, RUN_FILES.record), 'utf8')) as RunRecord;
   const app = server(runDirectory);

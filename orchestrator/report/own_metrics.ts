@@ -7,11 +7,11 @@ import { promDuration, type QueryWindow } from './interpolate.ts';
 import type { RangeQueries } from './panels.ts';
 import { type DashboardData, gridOf, inTurns, onGrid, type PanelData, promGrid, QUERIES_AT_ONCE } from './panels.ts';
 
-/** Of Gameday itself, and of a program's runtime: the overview shows processor and memory. */
-const NOT_ITS_OWN =
+/** Metrics of Gameday and of language runtimes, which get no panel. The overview already shows processor and memory. */
+const GENERIC_METRICS =
   /^(ALERTS|up$|scrape_|gameday_|k6_|judged:|process_|nodejs_|go_|promhttp_|jvm_|python_|http_requests_total$|http_requests_in_flight$|http_request_duration_seconds)|_(created|info)$/;
 const PANELS_MAX = 60;
-/** Lines that can be told apart; of more series the sum for each node is drawn. */
+/** The most lines that a reader can tell apart. More series are summed by node. */
 const LINES_MAX = 12;
 const UNITS: readonly (readonly [suffix: RegExp, unit: string, rate: string])[] = [
   [/_seconds(_total)?$/, 's', 'none'],
@@ -24,11 +24,11 @@ interface Plan {
   readonly kind: 'value' | 'rate' | 'p99';
 }
 
-/** A histogram is one panel, and so is a summary. */
+/** Plans one panel for each metric. All series of a histogram or summary share a panel. */
 export function planOf(names: readonly string[]): Plan[] {
   const all = new Set(names);
   return [...all].sort().flatMap((name): Plan[] => {
-    if (NOT_ITS_OWN.test(name)) return [];
+    if (GENERIC_METRICS.test(name)) return [];
     const base = name.replace(/_(bucket|sum|count)$/, '');
     if (name.endsWith('_bucket')) return [{ name: base, kind: 'p99' }];
     if (base !== name && (all.has(`${base}_bucket`) || all.has(base))) return [];
@@ -43,9 +43,12 @@ export async function collectOwnMetrics(
   job: string,
 ): Promise<DashboardData | null> {
   const matcher = `job=${JSON.stringify(job)}`;
-  // A few looks at the whole window find what was there for long enough to be drawn.
-  const looks = { ...promGrid(window), stepMs: Math.max(window.stepMs, Math.ceil((window.to - window.from) / 10)) };
-  const found = await api.queryRange(`count by (__name__) ({${matcher}})`, looks);
+  // Ten steps over the window find every metric that existed long enough to be drawn.
+  const coarseGrid = {
+    ...promGrid(window),
+    stepMs: Math.max(window.stepMs, Math.ceil((window.to - window.from) / 10)),
+  };
+  const found = await api.queryRange(`count by (__name__) ({${matcher}})`, coarseGrid);
   const plans = planOf(found.map(({ labels }) => labels.__name__ ?? ''));
   const panels = await inTurns(plans, QUERIES_AT_ONCE, (plan) => panelOf(plan, api, window, matcher));
   const moving = panels.filter(({ series }) => series.some(({ values }) => changes(values)));
@@ -106,14 +109,14 @@ async function panelOf(
   };
 }
 
-/** By the labels in which they differ: `node 1, outcome ok`. */
+/** Names each series by the labels in which the series differ, such as `node 1, outcome ok`. */
 function named(matrices: readonly MatrixSeries[]): (readonly [string, MatrixSeries])[] {
   const names = [...new Set(matrices.flatMap(({ labels }) => Object.keys(labels)))].filter(
     (name) => name !== '__name__' && new Set(matrices.map(({ labels }) => labels[name])).size > 1,
   );
-  const telling = names.includes('node') ? names.filter((name) => name !== 'instance') : names;
+  const shownLabels = names.includes('node') ? names.filter((name) => name !== 'instance') : names;
   const nameOf = ({ labels }: MatrixSeries) =>
-    telling
+    shownLabels
       .sort()
       .map((name) => `${name} ${labels[name] ?? '–'}`)
       .join(', ');

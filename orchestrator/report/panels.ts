@@ -5,14 +5,14 @@ import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import type { DashboardModel, PanelModel, Target } from './dashboards.ts';
 import { interpolate, legendLabels, legendOf, type QueryWindow } from './interpolate.ts';
 
-/** More points than a chart has pixels show nothing new. */
+/** The most points in a series. A chart has no pixels for more. */
 const POINTS_MAX = 600;
 /** A query with more lines than this is drawn as the highest and the lowest of them. */
 const LINES_MAX = 100;
-/** Prometheus answers a few queries at once faster than all of them. */
+/** The number of concurrent queries. Prometheus answers a few at a time faster than all at once. */
 export const QUERIES_AT_ONCE = 4;
 
-/** The one thing that the report asks of Prometheus; rejects with what Prometheus said. */
+/** The part of Prometheus' API that the report uses. It rejects with Prometheus' error. */
 export type RangeQueries = Pick<PromApi, 'queryRange'>;
 
 export interface Series {
@@ -22,11 +22,11 @@ export interface Series {
 }
 
 export interface PanelData extends Omit<PanelModel, 'targets'> {
-  /** Of a heatmap: one for each bucket, named by its upper bound, lowest first, not cumulative. */
+  /** A heatmap has one series for each bucket, named by its upper bound, lowest first, not cumulative. */
   readonly series: readonly Series[];
-  /** As they were sent. */
+  /** The queries as sent, with variables replaced. */
   readonly queries: readonly string[];
-  /** What went wrong with a query. */
+  /** The errors of the queries that failed. */
   readonly errors: readonly string[];
 }
 
@@ -92,7 +92,7 @@ function bucketsOf(cumulative: readonly Series[]): Series[] {
       value === null ? null : Math.max(0, value - (sorted[row - 1]?.values[index] ?? 0)),
     ),
   }));
-  // Empty rows above and below the data only make it small; one on each side says that nothing was cut off.
+  // Drop the empty rows above and below the data, except one on each side, which shows that nothing was cut off.
   const filled = buckets.map((bucket) => bucket.values.some((value) => (value ?? 0) > 0));
   const first = filled.indexOf(true);
   return first === -1 ? buckets : buckets.slice(Math.max(0, first - 1), filled.lastIndexOf(true) + 2);
@@ -102,7 +102,7 @@ export function hasData({ series }: PanelData): boolean {
   return series.some(({ values }) => values.some((value) => value !== null));
 }
 
-/** Nobody learns anything from an empty panel; its title says what was not there. A query that failed is shown. */
+/** Moves panels without data to `omitted`. A panel whose query failed stays. */
 export function withoutEmptyPanels(dashboard: DashboardData): DashboardData {
   const all = dashboard.rows.flatMap(({ panels }) => panels);
   const drawn = new Set(all.filter((panel) => hasData(panel) || panel.errors.length > 0));
@@ -114,7 +114,7 @@ export function withoutEmptyPanels(dashboard: DashboardData): DashboardData {
   };
 }
 
-/** In the order of their names: a node has the same colour in every chart. */
+/** The series of one query, sorted by name so that a node has the same colour in every chart. */
 async function seriesOf(
   target: Target,
   expr: string,
@@ -123,7 +123,7 @@ async function seriesOf(
   points: number,
 ): Promise<Series[]> {
   const matrices = await api.queryRange(expr, promGrid(window));
-  // A 0 in the place of nothing has none of the labels in the legend. Beside series that have them it is one too many.
+  // A fallback such as `or vector(0)` has none of the legend's labels. Drop it if other series have them.
   const named = matrices.filter(({ labels }) => legendLabels(target.legend).some((label) => label in labels));
   const series = (named.length > 0 ? named : matrices)
     .map((matrix) => ({ name: legendOf(target.legend, matrix.labels), values: onGrid(matrix, window, points) }))

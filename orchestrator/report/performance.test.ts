@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { bendOf } from './performance.ts';
+import { describeSaturation } from './performance.ts';
 
 const ramp = (served: number[], used = {}) =>
   served.map((each, i) => ({
@@ -15,7 +15,7 @@ const ramp = (served: number[], used = {}) =>
   }));
 
 test('a ramp that never saturates says what to do; a slow start is no bend', () => {
-  expect(bendOf(ramp([60, 200, 295]))).toBe(
+  expect(describeSaturation(ramp([60, 200, 295]))).toBe(
     'The system kept up to the end, at 295/s. Raise the rate to find its limit.',
   );
 });
@@ -26,12 +26,14 @@ test.each([
   [{ cores: 1 }, 'One process'],
   [{}, 'Neither'],
 ])('the bend names the resource: %j', (used, resource) => {
-  expect(bendOf(ramp([100, 200, 230, 210], used))).toContain(`at an offered 300/s; its peak is 230/s. ${resource}`);
+  expect(describeSaturation(ramp([100, 200, 230, 210], used))).toContain(
+    `at an offered 300/s; its peak is 230/s. ${resource}`,
+  );
 });
 
 test('processors that run out just after the bend are the limit', () => {
   const periods = ramp([100, 200, 230, 210]).map((period, index) => ({ ...period, processors: 0.7 + index / 11 }));
-  expect(bendOf(periods)).toContain('The processors were the limit: 97 %');
+  expect(describeSaturation(periods)).toContain('The processors were the limit: 97 %');
 });
 
 test('a slow disk at the bend is the limit, whatever follows', () => {
@@ -39,5 +41,5 @@ test('a slow disk at the bend is the limit, whatever follows', () => {
     ...period,
     ...(index === 3 ? { processors: 1 } : { fsync: 0.2 }),
   }));
-  expect(bendOf(periods)).toContain('The disk');
+  expect(describeSaturation(periods)).toContain('The disk');
 });

@@ -1,4 +1,4 @@
-/** What clients got in each part of a run: during each fault, and at each step of a rising load. */
+/** Throughput and latency in each part of a run: during each fault, or at each step of a rising load. */
 import { rateAt } from '../../loadtests/profiles.ts';
 import { injectionName, type RunRecord } from '../model/record.ts';
 import type { Span } from '../model/verdict.ts';
@@ -60,7 +60,10 @@ export async function collectPerformance(api: RangeQueries, record: RunRecord): 
     periods.push({ name, offered, ...Object.fromEntries(await Promise.all(figures)) });
   }
   if (periods.length < 2 || !periods.some(({ served }) => served > 0)) return null;
-  return { periods, sentence: isRising ? bendOf(periods) : 'Operations of clients, by the time at which they ended.' };
+  return {
+    periods,
+    sentence: isRising ? describeSaturation(periods) : 'Operations of clients, by the time at which they ended.',
+  };
 }
 
 type Named = Span & { readonly name: string };
@@ -87,15 +90,16 @@ function faults(record: RunRecord, begin: number): Named[] {
 
 const rate = (perSecond: number) => (Number.isNaN(perSecond) ? '–' : `${Math.round(perSecond)}/s`);
 
-/** Where throughput stops following the load, and what was used up there. */
-export function bendOf(periods: readonly Period[]): string {
+/** Describes the rate at which throughput stops following the load, and the resource that ran out there. */
+export function describeSaturation(periods: readonly Period[]): string {
   const peak = Math.max(...periods.map(({ served }) => served || 0));
   // At a rate that was served later, the system was only warming up.
-  const bend = periods.find(({ offered, served }) => offered > peak && served < KEPT_UP * offered);
-  if (bend === undefined) return `The system kept up to the end, at ${rate(peak)}. Raise the rate to find its limit.`;
+  const saturated = periods.find(({ offered, served }) => offered > peak && served < KEPT_UP * offered);
+  if (saturated === undefined)
+    return `The system kept up to the end, at ${rate(peak)}. Raise the rate to find its limit.`;
   // A resource may run out only at the end of that period.
-  const limit = limitOf(bend) ?? limitOf(periods[periods.indexOf(bend) + 1] ?? bend) ?? NO_LIMIT;
-  return `Throughput falls behind at an offered ${rate(bend.offered)}; its peak is ${rate(peak)}. ${limit}`;
+  const limit = limitOf(saturated) ?? limitOf(periods[periods.indexOf(saturated) + 1] ?? saturated) ?? NO_LIMIT;
+  return `Throughput falls behind at an offered ${rate(saturated.offered)}; its peak is ${rate(peak)}. ${limit}`;
 }
 
 function limitOf({ processors, cores, fsync }: Period): string | undefined {

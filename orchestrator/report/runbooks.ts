@@ -1,4 +1,4 @@
-/** Runbooks, put into the report as text: whoever reads it at night may not have the repository at hand. */
+/** Embeds runbooks in the report, since its reader may not have the repository at hand. */
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Marked } from 'marked';
@@ -18,8 +18,8 @@ export async function loadRunbooks(directory: string): Promise<Map<string, strin
 }
 
 /**
- * Markdown as HTML. HTML inside it is shown and not obeyed, images are left out, and a link stays one only when it leads to
- * the web: a relative path leads nowhere from a report that was moved.
+ * Renders Markdown as HTML. Embedded HTML is escaped and images are left out. Only web links stay links, since a relative path breaks when
+ * the report is moved.
  */
 export function renderRunbook(markdown: string): Markup {
   const marked = new Marked({
@@ -38,6 +38,6 @@ export function renderRunbook(markdown: string): Markup {
       },
     },
   });
-  // The first heading is the alert's name, beside which the runbook stands.
+  // Drop the first heading: the page already shows the alert's name.
   return trusted(marked.parse(markdown.replace(/^\s*# .*\n/, '')) as string);
 }

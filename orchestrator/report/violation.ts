@@ -1,8 +1,8 @@
-/** A violation of linearizability as text; what a drawing of it needs, too. */
+/** Describes a violation of linearizability as text. The drawing uses the same labels and moments. */
 import type { Operation, Violation } from '../model/checkers.ts';
 import { FINAL_READER } from '../model/record.ts';
 
-/** Values come from a load script and have no bound. */
+/** Longer values are shortened. A load script may write values of any length. */
 const VALUE_LENGTH_MAX = 24;
 const TICK_WIDTH = 3;
 
@@ -29,7 +29,7 @@ export function momentsOf(window: readonly Operation[]): number[] {
   return [...new Set(times)].sort((a, b) => a - b);
 }
 
-/** What the register held before, in words. */
+/** Describes the entry's state before the operations. */
 export function beforeText({ before }: Violation): string {
   return before === 'absent' ? 'Before them there was no entry.' : 'Before them the entry may have held anything.';
 }

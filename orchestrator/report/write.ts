@@ -36,7 +36,7 @@ export interface ReportOptions {
   readonly ownMetricsOf?: string;
   /** Folders with the runbooks, `<Alert>.md` each; of two for one alert the last one counts. */
   readonly runbooks: readonly string[];
-  /** A file with what the system is compared with. */
+  /** The path of the file with published figures; see `reference.ts`. */
   readonly reference?: string;
   /** Milliseconds; 1 s unless given. */
   readonly scrapeIntervalMs?: number;
@@ -49,7 +49,7 @@ export interface WrittenReports {
   readonly html: string;
   readonly markdown: string;
   readonly junit: string;
-  /** What the reports had to do without, each a sentence for a person. */
+  /** A sentence for each thing that could not be included in the reports. */
   readonly problems: readonly string[];
 }
 
@@ -89,7 +89,7 @@ async function panelsOf(options: ReportOptions, problems: string[]): Promise<Pan
   const all = panels.dashboards.flatMap((dashboard) => dashboard.rows.flatMap((row) => row.panels));
   for (const panel of all)
     problems.push(...panel.errors.map((error) => `The panel "${panel.title}" has a query that failed: ${error}`));
-  // After the overview, where the dashboard of a system stands that has one.
+  // The system's own metrics follow the overview, in the place of a system's dashboard.
   return own ? { ...panels, dashboards: panels.dashboards.toSpliced(1, 0, own) } : panels;
 }
 
@@ -111,7 +111,7 @@ async function referenceOf(file: string | undefined, problems: string[]): Promis
   }
 }
 
-/** Everything that a report says of a run. Never rejects: what cannot be had is left out, and named in `problems`. */
+/** Collects the input of a report. Never rejects: whatever cannot be read is left out, and named in `problems`. */
 export async function collectInput(options: ReportOptions, problems: string[] = []): Promise<ReportInput> {
   const { record, runDirectory, program } = options;
   const { summaryPath = RUN_FILES.k6Summary, earlierSummaryPaths = [] } = record.load ?? {};
@@ -127,12 +127,12 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
     program,
     panels,
     logs: await readNodeLogs(record, runDirectory),
-    // A Prometheus that has ended by now has said so in the panels.
+    // If Prometheus has ended by now, the panels already report the error.
     attempts: panels === null ? [] : await collectFailedAttempts(options.prometheus!, panels.window).catch(() => []),
     performance: panels && (await collectPerformance(options.prometheus!, record).catch(() => null)),
     load: mergeLoadSummaries(summaries.filter((summary) => summary !== null)),
     reference: await referenceOf(options.reference, problems),
-    // Who reads it in a report has an alert, and needs no drill.
+    // Leave out the section "Drill": the reader of a report already has the alert.
     runbooks: new Map(
       (await Promise.all(options.runbooks.map(loadRunbooks)))
         .flatMap((books) => [...books])

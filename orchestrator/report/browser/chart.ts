@@ -2,7 +2,7 @@
 import type uPlotType from 'uplot';
 import { formatOffset, formatValue } from '../format.ts';
 import type { ChartData, PageData } from '../page/data.ts';
-import { bucketLabel, drawCells, mostOf } from './heatmap.ts';
+import { bucketLabel, drawCells, largestCell } from './heatmap.ts';
 import { createLegend, type Legend } from './legend.ts';
 import { drawFaults, drawPhasesAndAlerts } from './marks.ts';
 import { color } from './theme.ts';
@@ -11,16 +11,16 @@ import { color } from './theme.ts';
 declare const uPlot: typeof uPlotType;
 
 export interface Chart {
-  /** To the width of its frame, in CSS pixels; made at the first time. */
+  /** Sets the width in CSS pixels. The first call creates the chart. */
   fit(width: number): void;
-  /** With the colours of the page as they are now. */
+  /** Redraws the chart in the current theme. */
   repaint(): void;
   zoom(from: number, to: number): void;
 }
 
 const HEIGHT = 190;
 const PALETTE = ['series-1', 'series-2', 'series-3', 'series-4', 'series-5', 'series-6', 'series-7', 'series-8'];
-/** A line named so is a limit and no measurement: dashed, and in no colour of its own. */
+/** A series with such a name is a limit, not a measurement. It is drawn dashed and muted. */
 const OBJECTIVE = /^objective/;
 const SYNC = 'gameday';
 const POWERS_OF_TWO = Array.from({ length: 52 }, (_, power) => 2 ** power);
@@ -51,12 +51,12 @@ function valuesOf(panel: ChartData, data: PageData, hidden: ReadonlySet<number>)
   return [[...data.times], ...rows];
 }
 
-/** Between a stacked series and the one below it; without, each fill would reach down to zero and cover the others. */
+/** Fills the area between each stacked series and the one below. Otherwise each fill would reach down to zero and cover the others. */
 function bandsOf(panel: ChartData): uPlotType.Band[] {
   return panel.series.slice(1).map((_, index) => ({ series: [index + 2, index + 1] }));
 }
 
-/** The panel's own limits where it has any; else the data's, with a little room, and never a range of nothing. */
+/** The range of the y axis: the panel's limits, or else those of the data with a margin. It is never empty. */
 function yRange(panel: ChartData): uPlotType.Scale.Range {
   if (panel.kind === 'heatmap') return [0, panel.series.length];
   return (_, low, high) => {
@@ -89,7 +89,7 @@ function seriesOf(panel: ChartData, colors: readonly string[]): uPlotType.Series
       ...(panel.steps && stepped !== undefined ? { paths: stepped } : {}),
       // A sample between two gaps has no line that would show it.
       points: {
-        show: (_, series, first, last) => isLonely(panel.series[series - 1]?.values ?? [], first, last),
+        show: (_, series, first, last) => hasIsolatedSample(panel.series[series - 1]?.values ?? [], first, last),
         size: 4,
       },
       spanGaps: false,
@@ -98,14 +98,14 @@ function seriesOf(panel: ChartData, colors: readonly string[]): uPlotType.Series
   return [{}, ...lines];
 }
 
-function isLonely(values: readonly (number | null)[], first: number, last: number): boolean {
+function hasIsolatedSample(values: readonly (number | null)[], first: number, last: number): boolean {
   for (let index = first; index <= last; index += 1) {
     if (values[index] != null && values[index - 1] == null && values[index + 1] == null) return true;
   }
   return false;
 }
 
-/** Half a node cannot be up, and mebibytes are round in powers of two. */
+/** The tick increments: whole numbers for counts, and powers of two for bytes. */
 function incrementsOf(panel: ChartData): { incrs?: number[] } {
   if (panel.steps) return { incrs: WHOLE_NUMBERS };
   return panel.unit === 'bytes' || panel.unit === 'Bps' ? { incrs: POWERS_OF_TWO } : {};
@@ -128,7 +128,7 @@ function axesOf(panel: ChartData, data: PageData): uPlotType.Axis[] {
           ...increments,
         };
   return [
-    // Round distances from the start of the load, not from the hour.
+    // Ticks are at round offsets from the start of the load, not from the hour.
     { ...line, grid, ticks, values: x, splits: (_, __, from, to) => timeSplits(from, to, data.origin), size: 24 },
     { ...line, grid, ticks, ...y, size: 66, gap: 4 },
   ];
@@ -142,7 +142,7 @@ function timeSplits(from: number, to: number, origin: number): number[] {
   return splits;
 }
 
-/** At most eight labels, each in the middle of its row. */
+/** The positions of at most eight bucket labels, each in the middle of its row. */
 function bucketSplits(panel: ChartData): number[] {
   const every = Math.ceil(panel.series.length / 8);
   return panel.series.map((_, row) => row + 0.5).filter((_, row) => row % every === 0);
@@ -160,7 +160,7 @@ export function createChart(
   let plot: uPlotType | null = null;
   let legend: Legend | null = null;
 
-  const seeEverything = () => {
+  const resetZoom = () => {
     zoomed(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
     return null;
   };
@@ -177,7 +177,7 @@ export function createChart(
           drag: { x: true, y: false, setScale: false },
           points: { show: panel.kind !== 'heatmap', size: 5 },
           y: false,
-          bind: { dblclick: () => seeEverything },
+          bind: { dblclick: () => resetZoom },
         },
         scales: { x: { time: false }, y: { range: yRange(panel) } },
         series: seriesOf(panel, colors),
@@ -223,7 +223,7 @@ export function createChart(
       if (plot !== null) return plot.setSize({ width, height: HEIGHT });
       plot = make(width);
       if (legendHost === null) return;
-      if (panel.kind === 'heatmap') legendHost.textContent = `Darkest cell: ${formatValue(mostOf(panel), 'ops')}`;
+      if (panel.kind === 'heatmap') legendHost.textContent = `Darkest cell: ${formatValue(largestCell(panel), 'ops')}`;
       else legend = createLegend(legendHost, panel, data.origin, colors, toggle);
     },
     repaint() {

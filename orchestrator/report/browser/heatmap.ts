@@ -1,11 +1,11 @@
-/** Cells of a histogram over time: a row for each bucket, the darker the more. */
+/** Draws a histogram over time: one row for each bucket, with darker cells for higher rates. */
 import type uPlot from 'uplot';
 import { formatValue } from '../format.ts';
 import type { ChartData, PageData } from '../page/data.ts';
 import { color } from './theme.ts';
 
 /** The largest value of all cells. */
-export function mostOf(panel: ChartData): number {
+export function largestCell(panel: ChartData): number {
   return panel.series.reduce(
     (max, row) => row.values.reduce<number>((top, value) => Math.max(top, value ?? 0), max),
     0,
@@ -18,7 +18,7 @@ const FAINTEST = 0.0005;
 export function drawCells(chart: uPlot, panel: ChartData, data: PageData): void {
   const { ctx, bbox } = chart;
   const step = (data.times[1] ?? 1) - (data.times[0] ?? 0);
-  const most = mostOf(panel);
+  const most = largestCell(panel);
   if (most === 0) return;
   ctx.save();
   ctx.beginPath();
@@ -32,7 +32,7 @@ export function drawCells(chart: uPlot, panel: ChartData, data: PageData): void 
       if (value === null || value <= most * FAINTEST) continue;
       const time = data.times[index] ?? 0;
       const left = chart.valToPos(time - step, 'x', true);
-      // The root brings out the few slow ones, for which the chart is looked at.
+      // The square root keeps the few slow requests visible.
       ctx.globalAlpha = 0.08 + 0.92 * Math.sqrt(value / most);
       ctx.fillRect(left, top + 1, Math.max(1, chart.valToPos(time, 'x', true) - left), Math.max(1, height - 1));
     }

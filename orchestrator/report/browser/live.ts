@@ -1,4 +1,4 @@
-/** Keeps the page of a run that is under way up to date: it is loaded again when the server has a newer one. */
+/** Reloads the page of a running test whenever the server has a newer version. */
 
 const OPENED = 'gameday-opened';
 const ASK_EVERY_MS = 1000;

@@ -1,4 +1,4 @@
-/** Brings the page to life: charts where they are visible, one zoom for all, the theme's button. */
+/** The entry point of the page's script: creates the visible charts, their shared zoom, and the theme button. */
 import type { PageData } from '../page/data.ts';
 import { type Chart, createChart } from './chart.ts';
 import { followRun } from './live.ts';

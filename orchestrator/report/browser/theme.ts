@@ -18,7 +18,7 @@ function storeTheme(theme: Theme): void {
   try {
     localStorage.setItem(STORED, theme);
   } catch {
-    // It holds until the page is closed.
+    // Without storage, the choice lasts until the page is closed.
   }
 }
 
@@ -44,7 +44,7 @@ export function color(name: string): string {
   return value;
 }
 
-/** `changed` is called whenever the colours of the page have become others. */
+/** Sets up the theme button. `changed` is called whenever the page's colours change. */
 export function startTheme(button: HTMLElement, changed: () => void): void {
   const root = document.documentElement;
   const show = () => {

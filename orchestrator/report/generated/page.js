@@ -5,7 +5,7 @@
 const SI = ['', ' K', ' M', ' G', ' T', ' P'];
 const IEC = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
 
-/** Three significant digits at least, never an exponent, no digits that mean nothing. */
+/** Formats a number with about three significant digits or all whole digits, and never with an exponent. */
 function plain(value        , decimals         )         {
   if (Math.abs(value) >= 1000) return Math.round(value).toLocaleString('en-US');
   if (decimals !== undefined) return value.toFixed(decimals);
@@ -57,7 +57,7 @@ const UNITS                                      = {
       IEC.map((unit) => ` ${unit}/s`),
       decimals,
     ),
-  // Decimals say how far it is from a round number; from all or nothing it is nothing away.
+  // Exactly 0 % and 100 % need no decimals.
   percentunit: (value, decimals) => `${plain(value * 100, value === 1 || value === 0 ? 0 : decimals)} %`,
   ops: (value, decimals) => `${scaled(value, 1000, SI, decimals)}/s`,
   short: (value, decimals) => scaled(value, 1000, SI, decimals),
@@ -113,7 +113,7 @@ function storeTheme(theme       )       {
   try {
     localStorage.setItem(STORED, theme);
   } catch {
-    // It holds until the page is closed.
+    // Without storage, the choice lasts until the page is closed.
   }
 }
 
@@ -139,7 +139,7 @@ function color(name        )         {
   return value;
 }
 
-/** `changed` is called whenever the colours of the page have become others. */
+/** Sets up the theme button. `changed` is called whenever the page's colours change. */
 function startTheme(button             , changed            )       {
   const root = document.documentElement;
   const show = () => {
@@ -171,7 +171,7 @@ function startTheme(button             , changed            )       {
   button.setAttribute('aria-pressed', String(currentTheme() === 'dark'));
 }
 
-/** Keeps the page of a run that is under way up to date: it is loaded again when the server has a newer one. */
+/** Reloads the page of a running test whenever the server has a newer version. */
 
 const OPENED = 'gameday-opened';
 const ASK_EVERY_MS = 1000;
@@ -317,10 +317,10 @@ function createLegend(
   };
 }
 
-/** Cells of a histogram over time: a row for each bucket, the darker the more. */
+/** Draws a histogram over time: one row for each bucket, with darker cells for higher rates. */
 
 /** The largest value of all cells. */
-function mostOf(panel           )         {
+function largestCell(panel           )         {
   return panel.series.reduce(
     (max, row) => row.values.reduce        ((top, value) => Math.max(top, value ?? 0), max),
     0,
@@ -333,7 +333,7 @@ const FAINTEST = 0.0005;
 function drawCells(chart       , panel           , data          )       {
   const { ctx, bbox } = chart;
   const step = (data.times[1] ?? 1) - (data.times[0] ?? 0);
-  const most = mostOf(panel);
+  const most = largestCell(panel);
   if (most === 0) return;
   ctx.save();
   ctx.beginPath();
@@ -347,7 +347,7 @@ function drawCells(chart       , panel           , data          )       {
       if (value === null || value <= most * FAINTEST) continue;
       const time = data.times[index] ?? 0;
       const left = chart.valToPos(time - step, 'x', true);
-      // The root brings out the few slow ones, for which the chart is looked at.
+      // The square root keeps the few slow requests visible.
       ctx.globalAlpha = 0.08 + 0.92 * Math.sqrt(value / most);
       ctx.fillRect(left, top + 1, Math.max(1, chart.valToPos(time, 'x', true) - left), Math.max(1, height - 1));
     }
@@ -370,7 +370,7 @@ function bucketLabel(panel           , row        )         {
 
 const HEIGHT = 190;
 const PALETTE = ['series-1', 'series-2', 'series-3', 'series-4', 'series-5', 'series-6', 'series-7', 'series-8'];
-/** A line named so is a limit and no measurement: dashed, and in no colour of its own. */
+/** A series with such a name is a limit, not a measurement. It is drawn dashed and muted. */
 const OBJECTIVE = /^objective/;
 const SYNC = 'gameday';
 const POWERS_OF_TWO = Array.from({ length: 52 }, (_, power) => 2 ** power);
@@ -401,12 +401,12 @@ function valuesOf(panel           , data          , hidden                     )
   return [[...data.times], ...rows];
 }
 
-/** Between a stacked series and the one below it; without, each fill would reach down to zero and cover the others. */
+/** Fills the area between each stacked series and the one below. Otherwise each fill would reach down to zero and cover the others. */
 function bandsOf(panel           )                   {
   return panel.series.slice(1).map((_, index) => ({ series: [index + 2, index + 1] }));
 }
 
-/** The panel's own limits where it has any; else the data's, with a little room, and never a range of nothing. */
+/** The range of the y axis: the panel's limits, or else those of the data with a margin. It is never empty. */
 function yRange(panel           )                        {
   if (panel.kind === 'heatmap') return [0, panel.series.length];
   return (_, low, high) => {
@@ -439,7 +439,7 @@ function seriesOf(panel           , colors                   )                  
       ...(panel.steps && stepped !== undefined ? { paths: stepped } : {}),
       // A sample between two gaps has no line that would show it.
       points: {
-        show: (_, series, first, last) => isLonely(panel.series[series - 1]?.values ?? [], first, last),
+        show: (_, series, first, last) => hasIsolatedSample(panel.series[series - 1]?.values ?? [], first, last),
         size: 4,
       },
       spanGaps: false,
@@ -448,14 +448,14 @@ function seriesOf(panel           , colors                   )                  
   return [{}, ...lines];
 }
 
-function isLonely(values                            , first        , last        )          {
+function hasIsolatedSample(values                            , first        , last        )          {
   for (let index = first; index <= last; index += 1) {
     if (values[index] != null && values[index - 1] == null && values[index + 1] == null) return true;
   }
   return false;
 }
 
-/** Half a node cannot be up, and mebibytes are round in powers of two. */
+/** The tick increments: whole numbers for counts, and powers of two for bytes. */
 function incrementsOf(panel           )                       {
   if (panel.steps) return { incrs: WHOLE_NUMBERS };
   return panel.unit === 'bytes' || panel.unit === 'Bps' ? { incrs: POWERS_OF_TWO } : {};
@@ -478,7 +478,7 @@ function axesOf(panel           , data          )                   {
           ...increments,
         };
   return [
-    // Round distances from the start of the load, not from the hour.
+    // Ticks are at round offsets from the start of the load, not from the hour.
     { ...line, grid, ticks, values: x, splits: (_, __, from, to) => timeSplits(from, to, data.origin), size: 24 },
     { ...line, grid, ticks, ...y, size: 66, gap: 4 },
   ];
@@ -492,7 +492,7 @@ function timeSplits(from        , to        , origin        )           {
   return splits;
 }
 
-/** At most eight labels, each in the middle of its row. */
+/** The positions of at most eight bucket labels, each in the middle of its row. */
 function bucketSplits(panel           )           {
   const every = Math.ceil(panel.series.length / 8);
   return panel.series.map((_, row) => row + 0.5).filter((_, row) => row % every === 0);
@@ -510,7 +510,7 @@ function createChart(
   let plot                   = null;
   let legend                = null;
 
-  const seeEverything = () => {
+  const resetZoom = () => {
     zoomed(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
     return null;
   };
@@ -527,7 +527,7 @@ function createChart(
           drag: { x: true, y: false, setScale: false },
           points: { show: panel.kind !== 'heatmap', size: 5 },
           y: false,
-          bind: { dblclick: () => seeEverything },
+          bind: { dblclick: () => resetZoom },
         },
         scales: { x: { time: false }, y: { range: yRange(panel) } },
         series: seriesOf(panel, colors),
@@ -573,7 +573,7 @@ function createChart(
       if (plot !== null) return plot.setSize({ width, height: HEIGHT });
       plot = make(width);
       if (legendHost === null) return;
-      if (panel.kind === 'heatmap') legendHost.textContent = `Darkest cell: ${formatValue(mostOf(panel), 'ops')}`;
+      if (panel.kind === 'heatmap') legendHost.textContent = `Darkest cell: ${formatValue(largestCell(panel), 'ops')}`;
       else legend = createLegend(legendHost, panel, data.origin, colors, toggle);
     },
     repaint() {
@@ -585,7 +585,7 @@ function createChart(
   };
 }
 
-/** Brings the page to life: charts where they are visible, one zoom for all, the theme's button. */
+/** The entry point of the page's script: creates the visible charts, their shared zoom, and the theme button. */
 
 function start()       {
   const charts = new Map                ();

@@ -1,4 +1,4 @@
-/** The page's style and script as text: uPlot from node_modules, and what `generate.ts` made of `browser/`. */
+/** Loads the page's style and script: uPlot from node_modules, `style.css`, and the script generated from `browser/`. */
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import path from 'node:path';

@@ -6,7 +6,7 @@ import { type DashboardData, hasData, type PanelData, type Panels } from '../pan
 import type { ChartData, PageData } from './data.ts';
 import { renderTile } from './header.ts';
 
-/** Six digits are more than a chart can show, and much shorter than what Prometheus sends. */
+/** Rounds to six digits, which is more than a chart can show and much shorter than Prometheus' values. */
 function short(value: number | null): number | null {
   return value === null || !Number.isFinite(value) ? null : Number(value.toPrecision(6));
 }
@@ -24,7 +24,7 @@ function chartOf(panel: PanelData): ChartData {
   };
 }
 
-/** The chart's own text: a reader without the script, or with a screen reader, has the queries and the title. */
+/** The frame of a chart. Its title and queries are readable without the script, and with a screen reader. */
 function renderChart(panel: PanelData, id: string): Markup {
   const errors = panel.errors.map((error) => html`<p class="error">${error}</p>`);
   const body =

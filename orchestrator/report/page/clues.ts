@@ -1,17 +1,17 @@
-/** Where to look first when a run has failed: what the nodes concerned logged last, and what became of requests. */
+/** The first clues to a failure: the last log lines of the affected nodes, and the failed requests. */
 import { type FailedAttempts, OUTCOME_TEXTS } from '../attempts.ts';
 import { type NodeLog, originOf, type ReportInput, spanText } from '../input.ts';
 import { html, type Markup } from '../markup.ts';
 import { renderTable } from './table.ts';
 
-/** Nothing when no node is concerned and no request failed. */
+/** Renders nothing if there are neither log lines nor failed requests. */
 export function renderClues({ record, logs = [], attempts = [] }: ReportInput): Markup | false {
   if (logs.length === 0 && attempts.length === 0) return false;
   const origin = originOf(record);
   return html`<section id="clues"><h2>${cluesTitle(logs)}</h2>${logs.map(nodeLog)}${attempts.length > 0 && failedAttempts(attempts, origin)}</section>`;
 }
 
-/** A run that passed needs no clues. */
+/** The section's title. There are logs only if a criterion failed. */
 export function cluesTitle(logs: ReportInput['logs'] = []): string {
   return logs.length > 0 ? 'First clues' : 'Failed requests';
 }
@@ -23,7 +23,9 @@ function nodeLog({ node, file, lines }: NodeLog): Markup {
 function failedAttempts(attempts: readonly FailedAttempts[], origin: number): Markup {
   const rows = attempts.map(({ outcome, count, nodes, from, to }) => [
     html`${outcome}<p class="summary">${OUTCOME_TEXTS[outcome]}</p>`,
-    ...[count, spanText({ from, to }, origin), nodesText(nodes)],
+    count,
+    spanText({ from, to }, origin),
+    nodesText(nodes),
   ]);
   return renderTable(['Outcome', 'Requests', 'When', 'At'], rows, 'Requests that failed, retries included');
 }

@@ -71,7 +71,7 @@ function figure({ name, a, b, difference, trend }: ComparedFigure): Content[] {
   return [name, a, b, told];
 }
 
-/** What clients see is in the first rows of a dashboard; more would be twice as long as the reports themselves. */
+/** The number of rows drawn of each dashboard. The first rows show what clients see; all rows would make the page too long. */
 const ROWS = 2;
 
 function overlaid(a: Panels | null, b: Panels | null): Panels | null {
@@ -83,7 +83,7 @@ function overlaid(a: Panels | null, b: Panels | null): Panels | null {
       rows.flatMap(({ panels }) => panels.map((panel) => [`${uid} ${panel.title}`, panel] as const)),
     ),
   );
-  /** The values at the times of the page, each as long after the start of its load. */
+  /** Resamples a run's values to the page's times, aligned at the start of the load. */
   const moved = ({ window }: Panels, values: readonly (number | null)[]) =>
     times.map((time) => values[Math.round((time - a.window.from) / window.stepMs)] ?? null);
   const both = (uid: string, panel: PanelData): PanelData => ({

@@ -34,7 +34,10 @@ function intervals(title: string, all: readonly Interval[], criterion: Criterion
   })}${all.length > shown.length && html`<li>and ${all.length - shown.length} more</li>`}</ul></div>`;
 }
 
-/** A checker finds after the load what happened in it: when its alert fired says nothing. */
+/**
+ * The times at which the alert fired. A checker's alert fires only after the load, so the times of the violating operations are shown
+ * instead.
+ */
 function times(criterion: CriterionResult, origin: number): Content {
   const { provenBy, firing, pending } = criterion;
   if (provenBy === undefined)
@@ -76,7 +79,7 @@ function table(criteria: readonly CriterionResult[], input: ReportInput): Markup
 <tbody>${criteria.map((criterion, place) => row(criterion, input, place === 0))}</tbody></table>`;
 }
 
-/** What was met can be folded away, and is where something else was not: that is what the page was opened for. */
+/** The tables of criteria. Those that were met are folded away if any other was not. */
 function tables(input: ReportInput): Markup {
   const criteria = sortedCriteria(input.record);
   const met = criteria.filter(({ result }) => result === 'pass');

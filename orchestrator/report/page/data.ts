@@ -1,4 +1,4 @@
-/** What the page hands to its own script. Times are epoch seconds, as uPlot wants them. */
+/** The data that the page passes to its script. Times are epoch seconds, as uPlot expects. */
 
 export interface ChartSeries {
   readonly name: string;
@@ -13,7 +13,7 @@ export interface ChartData {
   readonly max?: number;
   readonly stacked: boolean;
   readonly steps: boolean;
-  /** Of a heatmap: one for each bucket, lowest first. */
+  /** A heatmap has one series for each bucket, lowest first. */
   readonly series: readonly ChartSeries[];
 }
 

@@ -5,7 +5,7 @@ import { html, type Markup } from '../markup.ts';
 import { renderSentence } from './sentence.ts';
 import { renderBadge, renderTable } from './table.ts';
 
-/** Nothing for a run that was not judged, or was judged by an older version. */
+/** Renders nothing for a run that was not judged, or was judged by a version that recorded no evidence. */
 export function renderEvidence({ record }: ReportInput): Markup | false {
   const evidence = record.verdict?.evidence;
   if (evidence === undefined) return false;

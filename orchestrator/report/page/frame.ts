@@ -1,4 +1,4 @@
-/** What all pages share: one file that needs nothing else, neither network nor server. */
+/** The frame that all pages share. A page is one file that needs neither network nor server. */
 import { createHash } from 'node:crypto';
 import { html, type Markup, trusted } from '../markup.ts';
 import type { PageAssets } from './assets.ts';
@@ -7,15 +7,15 @@ function source(text: string): string {
   return `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 }
 
-/** Only the two texts of this file may run or style anything; nothing may be fetched or sent. */
+/** Allows only the page's own script and style, by hash, and no requests. */
 function contentSecurityPolicy(assets: PageAssets): string {
   return `default-src 'none'; script-src ${source(assets.script)}; style-src ${source(assets.style)}; base-uri 'none'; form-action 'none'`;
 }
 
-/** For the end of a page's navigation: the script looks for them. */
+/** The zoom and theme buttons at the end of the navigation. The script finds them by id. */
 export const TOOLS = html`<div class="tools"><button type="button" id="reset" hidden>Reset zoom</button><button type="button" id="theme" aria-pressed="false" aria-label="Dark theme">◐ Theme</button></div>`;
 
-/** @param isLive the page may ask its own server for news */
+/** Renders a whole page. With `isLive`, it may poll its own server. */
 export function renderFrame(title: string, body: Markup, assets: PageAssets, isLive = false): string {
   return html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8">

@@ -1,4 +1,4 @@
-/** The top of the page: what came out, in one glance and one sentence. */
+/** The top of the page: the verdict, its reason, and the main figures. */
 
 import { counted } from '../../../kit/counted.ts';
 import { errorText } from '../../model/error.ts';
@@ -39,13 +39,13 @@ function objectivesText(objectives: Readonly<Record<string, Objective | null>>):
 }
 
 function objectives({ scenario }: RunRecord): string {
-  const ofFaults = scenario.faults.flatMap(({ name, objectives: own }) =>
+  const faultObjectives = scenario.faults.flatMap(({ name, objectives: own }) =>
     own ? [`during ${name}: ${objectivesText(own)}`] : [],
   );
-  return [objectivesText(scenario.objectives), ...ofFaults].join('; ');
+  return [objectivesText(scenario.objectives), ...faultObjectives].join('; ');
 }
 
-/** The timeline is to be seen without scrolling, whatever there is to say. */
+/** The number of further reasons that are not folded away, so that the timeline is visible without scrolling. */
 const FURTHER_OPEN = 3;
 
 function list(reasons: readonly string[]): Markup | false {
@@ -86,7 +86,7 @@ function isWorse(value: number | null, objective: Objective): boolean {
   return objective.unit === 'seconds' ? value > objective.value : value < objective.value;
 }
 
-/** One of the numbers at the top. Without a verdict nothing of it is good yet: the run had not shown all that it was to show. */
+/** A tile at the top of the page. Without a verdict no tile is green, since the run is incomplete. */
 function renderVerdictTile(panel: PanelData, record: RunRecord): Markup {
   const { value, state } = tileValue(panel);
   const objective = isLatencyUnderFault(panel, record) ? undefined : objectiveOf(panel, record);
@@ -103,7 +103,7 @@ export function renderTile(panel: PanelData): Markup {
   return tile({ panel, text, name: panel.title }, state);
 }
 
-/** The value, what it is, and its colour only together with words that say the same. */
+/** A tile with its value and name. A red tile also says so in words. */
 function tile(
   { panel, text, name }: { readonly panel: PanelData; readonly text: string; readonly name: string },
   state: TileValue['state'],

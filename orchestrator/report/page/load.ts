@@ -1,11 +1,11 @@
-/** k6's own summary. */
+/** The section with k6's own summary. */
 
 import type { LoadMetric } from '../../programs/k6/summary.ts';
 import { formatSeconds, formatValue } from '../format.ts';
 import type { ReportInput } from '../input.ts';
 import { html, type Markup } from '../markup.ts';
 
-/** In the order in which a person compares them. */
+/** The statistics of a trend, in the order of the table's columns. */
 const TREND_COLUMNS = ['min', 'avg', 'med', 'p(90)', 'p(95)', 'p(99)', 'p(99.9)', 'max', 'count'] as const;
 
 function cell(metric: LoadMetric, column: string): string {

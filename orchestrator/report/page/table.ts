@@ -1,8 +1,8 @@
-/** What the page's tables share. */
+/** Tables and badges that the page's sections share. */
 import { OUTCOMES, type Outcome } from '../input.ts';
 import { type Content, html, type Markup } from '../markup.ts';
 
-/** The first cell of a row names it. On a narrow screen each row is a block, and its other cells say what they are. */
+/** Renders a table whose first column names the rows. On a narrow screen each row becomes a block of labelled cells. */
 export function renderTable(
   columns: readonly string[],
   rows: readonly (readonly Content[])[],

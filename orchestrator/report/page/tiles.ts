@@ -1,4 +1,4 @@
-/** What a stat panel says. */
+/** The value, name and objective of a tile, which is the report's form of a stat panel. */
 import type { RunRecord } from '../../model/record.ts';
 import type { Objective } from '../../model/scenario.ts';
 import { formatValue } from '../format.ts';
@@ -8,11 +8,11 @@ import { hasData, type PanelData, type Panels } from '../panels.ts';
 export interface TileValue {
   readonly text: string;
   readonly value: number | null;
-  /** By the panel's thresholds: `bad` where they are red. */
+  /** The colour of the panel's thresholds at this value: `bad` for red, `good` for green. */
   readonly state: 'good' | 'bad' | 'plain';
 }
 
-/** The numbers of a run: the first row of the first dashboard is the verdict's. Without a fault there is no recovery. */
+/** The tiles at the top of a report: the first row of the first dashboard. "Recovery" is left out if the run has no faults. */
 export function tilesOf(panels: Panels | null, { faults }: RunRecord): readonly PanelData[] {
   return (panels?.dashboards[0]?.rows[0]?.panels ?? []).filter(
     (panel) => panel.kind === 'stat' && hasData(panel) && (faults.length > 0 || panel.title !== 'Recovery'),
@@ -37,19 +37,16 @@ export function tileValue(panel: PanelData): TileValue {
 export function objectiveOf(tile: PanelData, record: RunRecord): Objective | undefined {
   const name = tile.title.toLowerCase().replaceAll(' ', '_');
   const { objectives, faults } = record.scenario;
-  // A tile is about the whole run.
+  // A tile covers the whole run, so it has no objective if a fault overrides that objective.
   return faults.some((fault) => fault.objectives?.[name] !== undefined) ? undefined : objectives[name];
 }
 
-/** A latency over the whole load contains what the faults cost, which a criterion may leave out: not comparable with its objective. */
+/** Whether the tile is a latency that includes faults. A criterion may leave those out, so the objective does not apply. */
 export function isLatencyUnderFault(panel: PanelData, record: RunRecord): boolean {
   return / p\d+$/.test(panel.title) && record.faults.some((fault) => fault.injectedAt !== undefined);
 }
 
-/**
- * The value in words. The metrics of a recovery begin with it: where none was seen to end and none had begun to be counted, their
- * 0 would be the best of all recoveries.
- */
+/** The tile's value as text. A recovery that was never observed has the metric 0, which would look perfect, so it is "not seen". */
 export function tileText(panel: PanelData, record: RunRecord): string {
   const { text, value } = tileValue(panel);
   const unseen = record.faults.some(
@@ -58,7 +55,7 @@ export function tileText(panel: PanelData, record: RunRecord): string {
   return panel.title === 'Recovery' && unseen && !value ? 'not seen' : text;
 }
 
-/** The title, and what the number must not be taken for: a latency without the faults, or the result of a whole run. */
+/** The tile's title, with a note if a latency includes faults, or the run is incomplete. */
 export function tileName(panel: PanelData, record: RunRecord): string {
   const faults = isLatencyUnderFault(panel, record) ? ', faults included' : '';
   return `${panel.title}${faults}${outcomeOf(record) === 'none' ? ', so far' : ''}`;

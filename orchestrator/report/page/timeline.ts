@@ -1,4 +1,4 @@
-/** What happened when: phases, load, faults and alerts on one axis, and how long each recovery took. */
+/** The timeline of phases, faults and alerts, and the table of recoveries. */
 import { groupBy } from '../../../kit/group_by.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
@@ -50,10 +50,12 @@ function lanes({ record, panels }: ReportInput): Lane[] {
   return [{ name: 'phase', bars: phases }, ...faults, ...alertLanes(record, panels?.firing ?? [])];
 }
 
-/** What the verdict looked at, the gravest first, and what Prometheus recorded before and after it or without any criterion. */
+/**
+ * A lane for each alert: criteria first, gravest first. It also shows firing outside a criterion's window, and alerts without a criterion.
+ */
 function alertLanes(record: RunRecord, recorded: readonly FiringInterval[]): Lane[] {
   const criteria = new Map(sortedCriteria(record).map((criterion) => [criterion.alert, criterion]));
-  // A run that was never judged has criteria all the same.
+  // Use the scenario's criteria, which exist even if the run was never judged.
   const asked = new Set(record.scenario.criteria.map(({ alert }) => alert));
   const alerts = [...new Set([...criteria.keys(), ...recorded.map((span) => span.alert)])];
   return alerts
@@ -72,10 +74,10 @@ function alertLanes(record: RunRecord, recorded: readonly FiringInterval[]): Lan
     .filter((entry) => entry.bars.length > 0);
 }
 
-/** Red is what nobody wanted. A checker finds after the load what happened in it; its rule waits for it. */
+/** The bars of a criterion, red if it failed. For a checker they show both when the violation happened and when it was found. */
 function criterionBars({ result, firing, pending, provenBy, expr }: CriterionResult): Bar[] {
   const kind = result === 'fail' ? 'firing' : 'noted';
-  // What was about to fire and did not is no news where that was asked for.
+  // Hide the pending spans of a criterion that passed without firing.
   const waiting = result === 'pass' && firing.length === 0 ? [] : firingBars(pending, 'pending', 'pending');
   const text = expr.includes('gameday_checker_pending') ? 'found' : 'firing';
   if (provenBy === undefined) return [...waiting, ...firingBars(firing, kind, text)];
@@ -86,7 +88,7 @@ function firingBars(spans: readonly Span[], kind: string, text: string): Bar[] {
   return spans.map(({ from, to }) => ({ from, to, kind, text }));
 }
 
-/** Percent of the window's width; SVG takes it without knowing its own size. */
+/** The position of a time in percent of the window's width, so that the SVG needs no fixed size. */
 function position(time: number, window: { from: number; to: number }): number {
   return Number(Math.min(100, Math.max(0, ((time - window.from) / (window.to - window.from)) * 100)).toFixed(3));
 }
@@ -113,7 +115,7 @@ function lane(
       const x = position(bar.from, window);
       const width = Math.max(0.4, position(bar.to, window) - x);
       const label = `${bar.text} ${formatOffset(bar.from - origin)} to ${formatOffset(bar.to - origin)}`;
-      // About the width of its letters; on a narrow screen only the widest bars have room for a name.
+      // Label a bar only if its text fits. On a narrow screen only the widest bars have room.
       const text =
         width > Math.max(6, bar.text.length * 0.9) &&
         html`<text class="${width > bar.text.length * 2.2 ? 'roomy' : 'tight'}" x="${x + width / 2}%" y="15" text-anchor="middle">${bar.text}</text>`;
@@ -127,7 +129,7 @@ function lane(
   )}${drawn}</svg></div>`;
 }
 
-/** Two lines of figures: since the start of the load, as the scenario counts, and by the clock, as logs do. */
+/** Two time axes: offsets from the start of the load, as in the scenario, and the time of day, as in logs. */
 function axis(window: { from: number; to: number }, origin: number, marks: readonly number[]): Markup {
   const line = (name: string, textOf: (mark: number) => string) =>
     html`<div class="lane axis" aria-hidden="true"><span class="lane-name">${name}</span><svg height="15">${marks.map(
@@ -141,8 +143,13 @@ function axis(window: { from: number; to: number }, origin: number, marks: reado
 }
 
 const FAULT_COLUMNS = [
-  ...['Fault', 'What', 'Injected', 'Healed'],
-  ...['Service back after', 'All nodes ready after the heal', 'Nodes ready before / after'],
+  'Fault',
+  'What',
+  'Injected',
+  'Healed',
+  'Service back after',
+  'All nodes ready after the heal',
+  'Nodes ready before / after',
 ];
 
 function faultRow(fault: FaultRecord, origin: number, end: number, zoomable: boolean): Content[] {
@@ -165,7 +172,6 @@ function faultRow(fault: FaultRecord, origin: number, end: number, zoomable: boo
   ];
 }
 
-/** What happened when, in one look. */
 export function renderTimeline(input: ReportInput): Markup {
   const window = shownWindowOf(input.record);
   const origin = originOf(input.record);
@@ -173,7 +179,7 @@ export function renderTimeline(input: ReportInput): Markup {
   return html`<section id="timeline" aria-label="Timeline"><div class="timeline">${lanes(input).map((entry) => lane(entry, window, origin, marks))}${axis(window, origin, marks)}</div></section>`;
 }
 
-/** Nothing when the scenario has no faults. */
+/** Renders the table of faults and recoveries, or nothing if the run has no faults. */
 export function renderFaults({ record, panels }: ReportInput): Markup | false {
   if (record.faults.length === 0) return false;
   const origin = originOf(record);

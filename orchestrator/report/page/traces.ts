@@ -4,7 +4,7 @@ import { originOf, type ReportInput } from '../input.ts';
 import { html, type Markup } from '../markup.ts';
 import { activeFaultsText, rowsOf, slowTitle, traceTitle } from '../waterfall.ts';
 
-/** Per cent of the width, so that the shortest span can be seen. */
+/** The narrowest bar in percent of the width, so that the shortest span is visible. */
 const BAR_MIN = 0.3;
 
 export function renderTraces({ record }: ReportInput): Markup | false {

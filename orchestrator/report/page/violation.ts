@@ -5,12 +5,12 @@ import { formatSeconds } from '../format.ts';
 import { html, type Markup } from '../markup.ts';
 import { beforeText, momentsOf, operationLabel } from '../violation.ts';
 
-/** In pixels. A drawing is as wide as its labels need: short ones fit on a phone. */
+/** The widest drawing in pixels. A drawing is only as wide as its labels need, so short ones fit on a phone. */
 const WIDTH_MAX = 960;
 const NAME_WIDTH = 80;
 const LANE_HEIGHT = 48;
 const AXIS_HEIGHT = 24;
-/** Operations that took no time are still seen. */
+/** The narrowest bar, so that an operation that took no time is visible. */
 const BAR_WIDTH_MIN = 4;
 const CHARACTER_WIDTH = 6.8;
 const TICK_LABEL_WIDTH = 60;
@@ -45,13 +45,13 @@ function drawing({ window, impossible, reason }: Violation): Markup {
   return html`<svg role="img" aria-label="${reason}. ${spoken}" width="${scale.width}" height="${height}">${scale.ticks(height)}${lanes}</svg>`;
 }
 
-/** Where a moment is drawn. */
+/** Maps moments to x coordinates. */
 class Scale {
   readonly width: number;
   readonly #moments: readonly number[];
   readonly #step: number;
 
-  /** Steps are as wide as labels need that others follow; the last ones go on into the margin. */
+  /** A step is wide enough for each label to end before the next operation of its process. The last labels extend into the margin. */
   constructor(window: readonly Operation[]) {
     this.#moments = momentsOf(window);
     const steps = Math.max(1, this.#moments.length - 1);
@@ -68,7 +68,7 @@ class Scale {
     this.width = Math.round(NAME_WIDTH + margin + steps * this.#step);
   }
 
-  /** @param time null: never, so the right edge */
+  /** The x coordinate of a moment. Null, for an operation that never ended, is the right edge. */
   x(time: number | null): number {
     return time === null ? this.width : Math.round(NAME_WIDTH + this.#moments.indexOf(time) * this.#step);
   }
@@ -89,7 +89,7 @@ class Scale {
 interface Place {
   readonly scale: Scale;
   readonly y: number;
-  /** Until the next operation of the same process. */
+  /** The width in pixels up to the next operation of the same process. */
   readonly room: number;
 }
 
@@ -104,6 +104,7 @@ function bar(operation: Operation, { scale, y, room }: Place, isImpossible: bool
   const endsRight = from + text.length * CHARACTER_WIDTH > scale.width;
   const characters = Math.max(3, Math.floor(room / CHARACTER_WIDTH));
   const shown = endsRight || text.length <= characters ? text : `${text.slice(0, characters - 1)}…`;
-  const [x, anchor] = endsRight ? [from + width, 'end'] : [from, 'start'];
+  const x = endsRight ? from + width : from;
+  const anchor = endsRight ? 'end' : 'start';
   return html`<rect class="${kind}${operation.end === null && ' open'}" x="${from}" y="${y + 22}" width="${width}" height="18" rx="3"><title>${said}, by ${processName(operation.process)} at node ${operation.node}</title></rect><text class="said${isImpossible && ' impossible'}" x="${x}" y="${y + 16}" text-anchor="${anchor}">${shown}</text>`;
 }
