@@ -14,7 +14,7 @@ export function integerFrom(min: number, max = Number.MAX_SAFE_INTEGER): (text: 
   };
 }
 
-/** Milliseconds, more than 0. */
+/** Parses a duration above 0 into milliseconds. */
 export function duration(text: string): number {
   const milliseconds = parseDuration(text) ?? 0;
   if (milliseconds === 0) throw new InvalidArgumentError('Expected a duration such as 10s or 1m30s.');

@@ -9,7 +9,7 @@ import { LIVE_FEATURES, liveSource } from '../../run/live_run.ts';
 import { elsewhere, hookDriver } from '../elsewhere/backend.ts';
 import { COMPOSE_FILE, composeOf, inContainers, REMOVE_BY_HAND } from './containers.ts';
 
-/** In the run directory while the run has containers: their ids. It is empty until all have started. */
+/** A file in the run directory with the ids of the run's containers, for as long as they exist. It is empty until all have started. */
 const CONTAINERS = 'containers.txt';
 
 export const compose: Backend = {

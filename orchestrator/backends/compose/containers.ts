@@ -1,4 +1,4 @@
-/** Nodes in containers: a Compose file says which there are, and Docker does to them what the hooks of `elsewhere` say. */
+/** Nodes in containers. A Compose file lists them, and Docker commands implement the hooks of `elsewhere`. */
 
 import { spawn } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
@@ -9,10 +9,10 @@ import { GamedayError } from '../../model/error.ts';
 import { stopTimeoutMs } from '../../model/stop_timeout.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';
 
-/** In the home of the systems. */
+/** The Compose file, relative to the home of the systems. */
 export const COMPOSE_FILE = 'docker-compose.scale-test.yml';
 
-/** A run removes its containers and their data, so it keeps them apart from those of `docker compose up`. */
+/** The Compose project of runs. A run deletes its containers and data, so it does not share the project of `docker compose up`. */
 const PROJECT = 'gameday-run';
 export const REMOVE_BY_HAND = `docker compose -p ${PROJECT} down --volumes`;
 
@@ -21,7 +21,7 @@ const KILLED = '137';
 
 type Labels = Readonly<Record<string, string>>;
 
-/** What is read of `docker compose config --format json`. */
+/** The fields that are read from `docker compose config --format json`. */
 interface ComposeConfig {
   readonly services?: Readonly<Record<string, ComposeService>>;
   readonly networks?: Readonly<Record<string, { readonly name: string; readonly labels?: Labels }>>;
@@ -88,7 +88,7 @@ export async function inContainers(manifest: SystemManifest, home: string): Prom
     resume: onContainer('unpause'),
     disconnect: onNetworks('disconnect'),
     connect: onNetworks('connect'),
-    ...lifeOf(
+    ...lifecycleHooks(
       Object.keys(services).filter((name) => services[name]!.labels?.['gameday.observer'] !== 'true'),
       compose,
     ),
@@ -105,7 +105,7 @@ export function composeOf(system: string, home: string): Compose {
   return (words, signal) => docker([...project, ...words], home, signal);
 }
 
-function lifeOf(services: readonly string[], compose: Compose): Pick<Elsewhere, 'up' | 'down'> {
+function lifecycleHooks(services: readonly string[], compose: Compose): Pick<Elsewhere, 'up' | 'down'> {
   let isOwn = false;
   return {
     async up(signal) {
@@ -132,13 +132,13 @@ function lifeOf(services: readonly string[], compose: Compose): Pick<Elsewhere, 
       if (!isOwn) return;
       isOwn = false;
       await writeFile(join(logDirectory, 'containers.log'), await compose(['logs', '--no-color']).catch(String));
-      // The data go anyway, and an interrupted run has only seconds.
+      // No grace period: the data are deleted anyway, and an interrupted run has only seconds.
       await compose(['down', '--volumes', '--timeout', '0']);
     },
   };
 }
 
-/** What to do, by what Docker says. */
+/** Advice for known error messages of Docker. */
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [
     /permission denied while trying to connect/i,
@@ -158,7 +158,7 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** The first published port is the one for clients. */
+/** The base URL of a service. Its first published port is the one for clients. */
 function targetOf([name, { ports = [] }]: readonly [string, ComposeService]): ElsewhereTarget {
   const [first] = ports;
   if (first?.published === undefined)
@@ -169,7 +169,7 @@ function targetOf([name, { ports = [] }]: readonly [string, ComposeService]): El
   return `http://${first.host_ip ?? '127.0.0.1'}:${first.published}`;
 }
 
-/** @returns what it wrote to stdout */
+/** Runs `docker`, and resolves with its stdout. Throws COMPOSE. */
 async function docker(words: readonly string[], workingDirectory: string, signal?: AbortSignal): Promise<string> {
   // No collector runs next to the nodes of a run.
   const env = { OTLP_ENDPOINT: '', ...process.env };

@@ -12,13 +12,13 @@ import { waitUntilReady } from '../../run/cluster/readiness.ts';
 import type { Cluster, ClusterNode, ClusterOptions, NodeState } from '../../run/cluster/types.ts';
 import { manifestOfServers } from '../processes/node.ts';
 
-/** A hook may reach the node by ssh or an orchestrator's API, and has to come back. */
+/** The timeout of a hook, which may have to reach its node by ssh or through an API. */
 const HOOK_MS = 30_000;
-/** Once for the hook that strikes and once for the one that heals: with the end of the children they have to fit into seven seconds. */
+/** The timeout of a hook after an interruption. One injection, one heal and the end of all children must fit into seven seconds. */
 const HOOK_INTERRUPTED_MS = 1500;
 const ADVICE = ': start them, or correct their addresses (--targets, or `elsewhere.targets` in the manifest)';
 
-/** The nodes of `SystemManifest.elsewhere`, once all are ready. */
+/** Connects to the nodes of `SystemManifest.elsewhere`, and resolves when all are ready. */
 export async function connectElsewhere(
   options: Pick<ClusterOptions, 'manifest' | 'readyTimeoutMs' | 'signal' | 'onReady' | 'logDirectory'>,
 ): Promise<Cluster> {
@@ -54,7 +54,7 @@ interface ElsewhereNodeOptions {
   readonly target: ElsewhereTarget;
   /** Aborted when the run is interrupted. */
   readonly signal: AbortSignal;
-  /** The name of the backing service whose server it is. */
+  /** The name of the backing service, if this is one of its servers. */
   readonly service?: string;
 }
 
@@ -85,13 +85,13 @@ class ElsewhereNode implements ClusterNode {
     this.#client = new NodeClient(manifest, this.url);
   }
 
-  /** What the hooks made of it; whether it really runs is for `isReady` to say. */
+  /** The state after the last hook. Only `isReady` asks the node itself. */
   get state(): NodeState {
     return this.#state;
   }
 
   start(): Promise<void> {
-    return this.#bringBack('start');
+    return this.#restore('start');
   }
 
   async kill(): Promise<void> {
@@ -107,11 +107,11 @@ class ElsewhereNode implements ClusterNode {
   }
 
   resume(): Promise<void> {
-    return this.#bringBack('resume');
+    return this.#restore('resume');
   }
 
-  /** Throws, with the node running, when it was back before: what watches over it may have started it at once, and the fault was shorter than it should be. */
-  async #bringBack(hook: 'start' | 'resume'): Promise<void> {
+  /** Starts or resumes the node. Then throws if it was ready before: a supervisor has restarted it, so the fault was too short. */
+  async #restore(hook: 'start' | 'resume'): Promise<void> {
     const wasBack = !this.#signal.aborted && this.#state !== 'running' && (await this.#client.isReady());
     await this.#hook(hook, 'running');
     if (wasBack)
@@ -136,7 +136,7 @@ class ElsewhereNode implements ClusterNode {
     return this.#client.readiness();
   }
 
-  /** A hook may resolve and do nothing. */
+  /** Waits until the node stops answering, since a hook may resolve without any effect. */
   outOfService(signal: AbortSignal): Promise<void> {
     const node = { name: `${this.name} (${this.url})`, readiness: () => this.readiness() };
     return untilOutOfService(node, `the hook of the manifest reported it as ${this.#state}`, signal);
@@ -151,7 +151,7 @@ class ElsewhereNode implements ClusterNode {
   }
 
   async hasRole(role: string): Promise<boolean> {
-    // A backing service that is not known here has no server to be found.
+    // The manifest of a backing server has no roles.
     const isKnown = this.#manifest.roles?.[role] !== undefined;
     return isKnown && this.#state === 'running' && (await this.#client.hasRole(role));
   }
@@ -162,19 +162,19 @@ class ElsewhereNode implements ClusterNode {
   }
 
   upgrade(): never {
-    throw this.#notOurs('upgraded');
+    throw this.#unsupported('upgraded');
   }
 
   async endsWithin(): Promise<never> {
-    throw this.#notOurs('watched until it ends');
+    throw this.#unsupported('watched until it ends');
   }
 
   async rejoin(): Promise<never> {
-    throw this.#notOurs('replaced');
+    throw this.#unsupported('replaced');
   }
 
   async applyFaults(): Promise<NodeFaultSet> {
-    throw this.#notOurs('told to misbehave');
+    throw this.#unsupported('told to misbehave');
   }
 
   async #hook(name: Hook, state: NodeState): Promise<unknown> {
@@ -183,30 +183,30 @@ class ElsewhereNode implements ClusterNode {
       throw new Error(`the manifest of ${this.#manifest.name} has no \`elsewhere.${name}\``);
     const work = () => elsewhere[name]!(this.index);
     const limitMs = HOOK_MS + (name === 'stop' ? stopTimeoutMs(this.#manifest) : 0);
-    const result = await this.#limited(`elsewhere.${name}(${this.index})`, limitMs, work);
+    const result = await this.#withTimeout(`elsewhere.${name}(${this.index})`, limitMs, work);
     this.#state = state;
     return result;
   }
 
-  /** A run that was interrupted has seconds left, of which a hook that hangs may not take all; one that is about to come back is waited for. */
-  async #limited(what: string, limitMs: number, work: () => Promise<unknown>): Promise<unknown> {
-    const given = new AbortController();
+  /** Runs a hook within `limitMs`. After an interruption the hook has only `HOOK_INTERRUPTED_MS` more. */
+  async #withTimeout(what: string, limitMs: number, work: () => Promise<unknown>): Promise<unknown> {
+    const aborter = new AbortController();
     let timer: NodeJS.Timeout | undefined;
-    const hurry = (): void => {
+    const shortenTimeout = (): void => {
       const late = new Error(`${what} has not finished ${HOOK_INTERRUPTED_MS / 1000} s after the run was interrupted`);
-      timer = setTimeout(() => given.abort(late), HOOK_INTERRUPTED_MS);
+      timer = setTimeout(() => aborter.abort(late), HOOK_INTERRUPTED_MS);
     };
-    if (this.#signal.aborted) hurry();
-    else this.#signal.addEventListener('abort', hurry, { once: true });
+    if (this.#signal.aborted) shortenTimeout();
+    else this.#signal.addEventListener('abort', shortenTimeout, { once: true });
     try {
-      return await within(limitMs, what, work, given.signal);
+      return await within(limitMs, what, work, aborter.signal);
     } finally {
       clearTimeout(timer);
-      this.#signal.removeEventListener('abort', hurry);
+      this.#signal.removeEventListener('abort', shortenTimeout);
     }
   }
 
-  #notOurs(what: string): Error {
+  #unsupported(what: string): Error {
     return new Error(`node ${this.index} (${this.url}) was not started by Gameday and cannot be ${what}`);
   }
 }

@@ -16,7 +16,7 @@ export const disconnection: Fault = {
     }),
 };
 
-/** Nodes that are taken off the network do not reach each other either. */
+/** The nodes to disconnect. Throws for a group of several, since disconnected nodes cannot reach each other either. */
 function cutOff({ nodes, groups, parameters }: Strike): readonly ClusterNode[] {
   const { direction = 'both' } = parameters;
   // The largest group stays on the network.

@@ -1,4 +1,4 @@
-/** What is asked of a cluster before anything is made in it: whether it answers, has what the scenario needs, and lets this user do it. */
+/** Checks before a run creates anything: the cluster answers, has what the scenario needs, and grants this user the rights. */
 
 import semver from 'semver';
 import { messageOf } from '../../../kit/errors.ts';
@@ -10,11 +10,11 @@ import { CHAOS_MESH } from './network_chaos.ts';
 import { RESOURCES } from './objects.ts';
 import type { KubernetesObject, Role } from './types.ts';
 
-/** Scheduling gates, by which a killed node is kept away, are stable from here on. */
+/** The first version with stable scheduling gates, which keep a killed node from starting again. */
 const VERSION_MIN = '1.30';
 const ANSWER_MS = 20_000;
 
-/** The current context is never taken: it may be production. @throws USAGE */
+/** Throws USAGE unless a known context was named. The current context is never used: it may be production. */
 export async function requireContext(kubectl: Kubectl, signal: AbortSignal): Promise<void> {
   // Without a context, the kubectl of Google's SDK would ask the current one's cluster for its version.
   const names = (await kubectl.run(['--context=no context', 'config', 'get-contexts', '--output=name'], { signal }))
@@ -67,10 +67,10 @@ export async function requireChaosMesh(kubectl: Kubectl, signal: AbortSignal): P
     );
 }
 
-/** `resource.group`, or `resource/subresource`. */
+/** A verb, and a resource written as `resource.group` or `resource/subresource`. */
 type Right = readonly [verb: string, resource: string];
 
-/** To make the objects, to remove them, to watch them, and to give the runner its rights. */
+/** The rights needed to create, watch and delete the objects, and to grant the runner its own rights. */
 function rightsFor(objects: readonly KubernetesObject[], makesNamespace: boolean): Right[] {
   const each = (verbs: readonly string[], resources: readonly string[]) =>
     verbs.flatMap((verb) => resources.map((resource): Right => [verb, resource]));
@@ -93,7 +93,7 @@ function rightsFor(objects: readonly KubernetesObject[], makesNamespace: boolean
   return [...new Map(rights.map((right) => [right.join(), right])).values()];
 }
 
-/** All at once, so that a run neither stops half way nor makes what it cannot remove. @throws KUBERNETES */
+/** Checks all rights in advance, so that a run neither stops halfway nor creates what it cannot delete. Throws KUBERNETES. */
 export async function requireRights(
   kubectl: Kubectl,
   objects: readonly KubernetesObject[],

@@ -1,4 +1,4 @@
-/** A namespace for the time of one run: taken only if nothing runs in it, and left as it was found. */
+/** Reserves a namespace for one run. The namespace must be unused, and is left as it was found. */
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../kit/errors.ts';
@@ -10,7 +10,7 @@ import { CHAOS_MESH } from './network_chaos.ts';
 import { RESOURCES } from './objects.ts';
 import { type KubernetesObject, RUN_LABEL } from './types.ts';
 
-/** A ConfigMap. Only one run can create it. */
+/** The name of the ConfigMap that locks the namespace. Only one run can create it. */
 const LOCK = 'gameday-run';
 const RUN_ID = 'gameday/run-id';
 const CLEAN_UP = 'gameday/clean-up';
@@ -23,14 +23,14 @@ export interface ClaimOptions {
   readonly runId: string;
   /** The value of `RUN_LABEL`. */
   readonly mark: string;
-  /** What the run is going to make. */
+  /** The objects that the run will create. */
   readonly objects: readonly KubernetesObject[];
   readonly withChaosMesh: boolean;
-  /** Whether the run makes the namespace, and so removes it. */
+  /** Whether the run creates the namespace, and therefore deletes it. */
   readonly isNew: boolean;
 }
 
-/** Whether the namespace is still to be made. One that may not be looked at is taken to exist. */
+/** Whether the namespace has yet to be created. A namespace that the user may not read is assumed to exist. */
 export async function isNewNamespace(kubectl: Kubectl, signal: AbortSignal): Promise<boolean> {
   try {
     const found = await kubectl.get('namespace', kubectl.namespace, { signal });
@@ -46,7 +46,7 @@ export async function isNewNamespace(kubectl: Kubectl, signal: AbortSignal): Pro
   }
 }
 
-/** Namespaces that other runs have made, as sentences. None if they may not be listed. */
+/** A warning for each namespace that another run has created. Empty if namespaces may not be listed. */
 export async function otherRuns(kubectl: Kubectl, signal: AbortSignal): Promise<string[]> {
   const found = await kubectl.list(['namespaces', `--selector=${RUN_LABEL}`], { signal }).catch(() => []);
   return found
@@ -73,11 +73,11 @@ export class Claim {
       this.#kubectl,
       this.#options.isNew
         ? `delete namespace ${namespace}`
-        : `--namespace ${namespace} delete ${this.#own().join(' ')}`,
+        : `--namespace ${namespace} delete ${this.#selection().join(' ')}`,
     );
   }
 
-  /** Makes nothing. @throws KUBERNETES when something else is in the namespace */
+  /** Throws KUBERNETES if the namespace is in use. Creates nothing. */
   async requireFree(signal: AbortSignal): Promise<void> {
     if (this.#options.isNew) return;
     const kubectl = this.#kubectl;
@@ -95,11 +95,14 @@ export class Claim {
     if (found.length > 0)
       throw new GamedayError(
         'KUBERNETES',
-        `${inUse} by ${some(found)}: name an empty one, or leave out --namespace to get a new one`,
+        `${inUse} by ${shortList(found)}: name an empty one, or leave out --namespace to get a new one`,
       );
   }
 
-  /** Not to be aborted: afterwards it has to be known whether it is ours. @throws KUBERNETES when another run was first */
+  /**
+   * Creates the lock, and the namespace if it is new. Takes no signal, because the outcome must be known.
+   * @throws KUBERNETES if another run was first
+   */
   async take(): Promise<void> {
     const { runId, mark, isNew } = this.#options;
     const { namespace } = this.#kubectl;
@@ -120,10 +123,10 @@ export class Claim {
     }
   }
 
-  /** The objects that the run makes: those of these resources that bear its mark. */
+  /** Identifies the run's objects by their resource types and the value of `RUN_LABEL`. */
   get owned(): Owned {
     const { isNew, mark } = this.#options;
-    return { mark, resources: isNew ? 'namespaces' : this.#own()[0]! };
+    return { mark, resources: isNew ? 'namespaces' : this.#selection()[0]! };
   }
 
   /** See `removeOwned`. */
@@ -131,8 +134,8 @@ export class Claim {
     return removeOwned(this.#kubectl, this.owned, this.cleanUp, signal);
   }
 
-  /** For `kubectl get` and `kubectl delete`. */
-  #own(): string[] {
+  /** The arguments of `kubectl get` and `kubectl delete` that select the run's objects. */
+  #selection(): string[] {
     const { objects, withChaosMesh, mark } = this.#options;
     const kinds = [...objects.map(({ kind }) => kind).reverse(), 'PersistentVolumeClaim', 'ConfigMap'];
     const resources = new Set([
@@ -170,9 +173,9 @@ export async function removeOwned(
       }
       const found = await kubectl.list(own, { signal });
       if (found.length === 0) return undefined;
-      // A StatefulSet may have made one more while it was deleted.
+      // A StatefulSet may have created another pod during its own deletion.
       isDeleted = found.every(({ metadata }) => metadata.deletionTimestamp !== undefined);
-      left = goes(some(found.map(({ kind, metadata }) => `${kind.toLowerCase()}/${metadata.name}`)));
+      left = goes(shortList(found.map(({ kind, metadata }) => `${kind.toLowerCase()}/${metadata.name}`)));
     } catch (error) {
       if (!signal.aborted && !isDeleted) left = stays(messageOf(error));
     }
@@ -185,6 +188,6 @@ export function command({ context = '' }: Kubectl, words: string): string {
   return `kubectl --context ${shellWord(context)} ${words}`;
 }
 
-function some(names: readonly string[]): string {
+function shortList(names: readonly string[]): string {
   return `${names.slice(0, NAMES_SHOWN).join(', ')}${names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : ''}`;
 }

@@ -7,7 +7,7 @@ import { GamedayError } from '../../model/error.ts';
 import type { KubernetesObject } from './types.ts';
 
 export interface CallOptions {
-  /** For its stdin. */
+  /** Written to kubectl's stdin. */
   readonly input?: string | AsyncIterable<Buffer>;
   readonly signal?: AbortSignal;
   readonly timeoutMs?: number;
@@ -27,20 +27,20 @@ export class Kubectl {
     this.namespace = namespace;
   }
 
-  /** In a process group of its own: Ctrl-C must not end a call that cleans up. */
+  /** Starts kubectl in its own process group, so that Ctrl-C does not end a call that cleans up. */
   spawn(words: readonly string[], signal?: AbortSignal): ChildProcessWithoutNullStreams {
     const where = [
       ...(this.context === undefined ? [] : [`--context=${this.context}`]),
       `--namespace=${this.namespace}`,
     ];
     const child = spawn(this.binary, [...where, ...words], { signal, detached: true, killSignal: 'SIGKILL' });
-    // Both show in how it ends.
+    // `succeeded` reports both failures when kubectl ends.
     child.on('error', () => undefined);
     child.stdin.on('error', () => undefined);
     return child;
   }
 
-  /** @returns what it wrote to stdout @throws KUBERNETES, or the reason of the signal */
+  /** Resolves with kubectl's stdout. Throws KUBERNETES, or the reason of the signal. */
   async run(
     words: readonly string[],
     { input = '', signal, timeoutMs = TIMEOUT_MS }: CallOptions = {},
@@ -63,18 +63,18 @@ export class Kubectl {
     return stdout;
   }
 
-  /** @param words what follows `kubectl get`, for a list */
+  /** Lists objects. `words` are the arguments of `kubectl get`. */
   async list<T = KubernetesObject>(words: readonly string[], options?: CallOptions): Promise<T[]> {
     return (JSON.parse(await this.run(['get', ...words, '--output=json'], options)) as { items: T[] }).items;
   }
 
-  /** Undefined when there is none. */
+  /** Undefined if the object does not exist. */
   async get<T = KubernetesObject>(kind: string, name: string, options?: CallOptions): Promise<T | undefined> {
     const answer = await this.run(['get', kind, name, '--ignore-not-found', '--output=json'], options);
     return answer.trim() === '' ? undefined : (JSON.parse(answer) as T);
   }
 
-  /** In this order. Never changes an object that exists. */
+  /** Creates the objects in the given order. Never changes an object that exists. */
   async create(items: readonly object[], options?: CallOptions): Promise<void> {
     await this.run(['create', '--filename=-'], { ...options, input: listOf(items) });
   }
@@ -88,7 +88,7 @@ export function listOf(items: readonly object[]): string {
   return JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
 }
 
-/** Resolves when kubectl has ended well. @throws KUBERNETES with what it complained about */
+/** Resolves when kubectl exits with 0. Otherwise throws KUBERNETES with its error message. */
 export async function succeeded(child: ChildProcessWithoutNullStreams): Promise<void> {
   const [stderr, code] = await Promise.all([
     text(child.stderr).catch(String),
@@ -97,7 +97,7 @@ export async function succeeded(child: ChildProcessWithoutNullStreams): Promise<
     }),
   ]);
   if (code === 0) return;
-  // Lines of its log repeat the error.
+  // kubectl's log lines only repeat the error.
   const lines = stderr.split('\n').filter((line) => line.trim() !== '' && !/^([EWI]\d{4} |Warning: )/.test(line));
   const message = [...new Set(lines.slice(0, 5))].map((line) =>
     line.replace(/^(error|Error from server( \(\w+\))?): (error when creating "STDIN": )?/, ''),

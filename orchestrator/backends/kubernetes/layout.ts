@@ -1,4 +1,4 @@
-/** Which pods a system has, and where they are found. Each StatefulSet and its headless service bear the name of what they run. */
+/** The names and addresses of a system's pods. A StatefulSet and its headless Service are named after the system or backing service. */
 import type { NodePlace, PortPlan, SystemManifest } from '../../../kit/system.ts';
 import { processesOf } from '../../model/hosting.ts';
 import type { Scenario } from '../../model/scenario.ts';
@@ -26,7 +26,7 @@ export function sizeOf(scenario: Scenario, { backing }: SystemManifest): Size {
   };
 }
 
-/** As the ConfigMap `gameday` has it. */
+/** The size as variables of the ConfigMap `gameday`. */
 export function sizeVariables({ processes, hostNodes = 1, backing }: Size): Record<string, string> {
   return {
     GAMEDAY_PROCESSES: String(processes),
@@ -35,7 +35,7 @@ export function sizeVariables({ processes, hostNodes = 1, backing }: Size): Reco
   };
 }
 
-/** @param domain of the namespace's services, such as `gameday.svc.cluster.local` */
+/** The pods of the nodes and of the backing servers. `domain` is that of the namespace's services, such as `gameday.svc.cluster.local`. */
 export function podsOf(
   manifest: SystemManifest,
   size: Size,

@@ -4,7 +4,7 @@ import type { FaultParameters } from '../../model/scenario.ts';
 
 export const CHAOS_MESH = 'chaos-mesh.org';
 
-/** Bytes that may pass at once, and that may wait: a large packet, and what a router buffers. */
+/** The burst and the queue of a bandwidth limit: one large packet, and about the buffer of a router. */
 const BURST_BYTES = 10_000;
 const QUEUE_BYTES = 1_000_000;
 
@@ -32,24 +32,24 @@ export function isNetworkChaos(kind: FaultKind): kind is NetworkChaosKind {
   return kind in ACTIONS;
 }
 
-/** By the names of pods. */
-export interface Aim {
+/** The pods that a network fault concerns, by name. */
+export interface PodSelection {
   readonly namespace: string;
   readonly all: readonly string[];
   readonly targets: readonly string[];
-  /** In the place of targets: who stays together. */
+  /** Groups of pods that still reach each other. Used in place of `targets`. */
   readonly groups?: readonly (readonly string[])[];
 }
 
-/** The `spec` of each NetworkChaos. Each disturbs what some pods send to others, and no way is in two of them. */
-export function networkChaos(kind: NetworkChaosKind, parameters: FaultParameters, aim: Aim): object[] {
-  return waysOf(aim, parameters)
-    .filter((way) => way.every((pods) => pods.length > 0))
+/** The `spec` of each NetworkChaos. Each disturbs the traffic from some pods to others, and no two of them overlap. */
+export function networkChaos(kind: NetworkChaosKind, parameters: FaultParameters, scope: PodSelection): object[] {
+  return routesOf(scope, parameters)
+    .filter((route) => route.every((pods) => pods.length > 0))
     .map(([from, to]) => ({
       ...ACTIONS[kind](parameters),
-      ...selection(aim.namespace, from),
+      ...selection(scope.namespace, from),
       direction: 'to',
-      target: selection(aim.namespace, to),
+      target: selection(scope.namespace, to),
     }));
 }
 
@@ -57,9 +57,9 @@ export function selection(namespace: string, pods: readonly string[]): object {
   return { mode: 'all', selector: { namespaces: [namespace], pods: { [namespace]: pods } } };
 }
 
-type Way = readonly [from: readonly string[], to: readonly string[]];
+type Route = readonly [from: readonly string[], to: readonly string[]];
 
-function waysOf({ all, targets, groups }: Aim, { direction = 'both' }: FaultParameters): Way[] {
+function routesOf({ all, targets, groups }: PodSelection, { direction = 'both' }: FaultParameters): Route[] {
   const without = (pods: readonly string[]) => all.filter((pod) => !pods.includes(pod));
   if (groups !== undefined) return groups.map((group) => [group, without(group)]);
   if (direction === 'in') return [[all, targets]];

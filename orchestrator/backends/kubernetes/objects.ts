@@ -1,4 +1,4 @@
-/** What a run makes: the objects of an overlay, with the scenario's size, in the run's namespace, and with its label. */
+/** Adapts the objects of an overlay to a run: the scenario's size, the run's namespace and its label. */
 
 import type { SystemManifest } from '../../../kit/system.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -41,19 +41,19 @@ const BYTES_PER_OPERATION = 'gameday/bytes-per-operation';
 export interface RunSettings {
   readonly manifest: SystemManifest;
   readonly size: Size;
-  /** That the load starts in all. */
+  /** The total number of operations that the load starts. */
   readonly operations: number;
   readonly namespace: string;
   /** The value of `RUN_LABEL`. */
   readonly mark: string;
-  /** In the place of the image `gameday`. */
+  /** Replaces the placeholder image `gameday`. */
   readonly image: string | undefined;
   /** Variables of the Secret `gameday`. */
   readonly secrets: Readonly<Record<string, string>>;
   readonly withChaosMesh: boolean;
 }
 
-/** In the order in which they are made. @throws USAGE */
+/** The objects of a run, in the order in which to create them. Throws USAGE if the overlay does not fit. */
 export function runObjects(overlay: readonly KubernetesObject[], settings: RunSettings): KubernetesObject[] {
   const kept = structuredClone(overlay).filter(
     ({ kind, metadata }) => !LEFT_OUT.includes(kind) && metadata.labels?.grafana_dashboard === undefined,
@@ -135,7 +135,7 @@ function adopt(object: KubernetesObject, { namespace, mark, image, withChaosMesh
   }
   for (const subject of (object as { subjects?: { kind: string; namespace?: string }[] }).subjects ?? [])
     if (subject.kind === 'ServiceAccount') subject.namespace = namespace;
-  // Nobody can grant a right that they lack.
+  // Kubernetes lets users grant only rights that they have themselves.
   if (object.kind === 'Role' && !withChaosMesh)
     (object as Role).rules = (object as Role).rules.filter(({ apiGroups }) => !apiGroups.includes(CHAOS_MESH));
 }
@@ -144,7 +144,7 @@ export function templateOf(object: KubernetesObject): PodTemplate | undefined {
   return object.kind === 'Pod' ? (object as unknown as PodTemplate) : (object as Partial<StatefulSet>).spec?.template;
 }
 
-/** How many pods the objects make. */
+/** The number of pods that the objects create. */
 export function podCount(objects: readonly KubernetesObject[]): number {
   return objects.reduce(
     (sum, object) => sum + (templateOf(object) ? ((object as StatefulSet).spec.replicas ?? 1) : 0),

@@ -1,29 +1,29 @@
-/** What keeps pods from running, in plain words, from their status and the cluster's events. */
+/** Explains why pods do not run, from their status and the cluster's events. */
 import { causeIn } from '../../programs/process/log_cause.ts';
 import { type ClusterEvent, type ContainerStatus, type Ending, isReady, type Machine, type Pod } from './types.ts';
 
 export interface Obstacle {
-  /** What is wrong and what to do. The same for all pods that it holds up. */
+  /** The problem and its remedy. The text is the same for all affected pods. */
   readonly text: string;
-  /** The cluster's own words, for one of them. */
+  /** The cluster's own message for one affected pod. */
   readonly detail: string;
-  /** Waiting does not help. */
+  /** Whether the problem stays however long the run waits. */
   readonly isFinal: boolean;
 }
 
-/** A node that ends once may have started before what it needs. */
+/** The restarts after which a container counts as broken. A node may exit once because it started before a service that it needs. */
 const RESTARTS_MAX = 2;
 const REGISTRY_BUSY =
   /QPS exceeded|toomanyrequests|Too Many Requests|Service Unavailable|Bad Gateway|connection reset|unexpected EOF/i;
 
-/** By the condition of a machine. */
+/** The resource that a machine lacks, by its condition. */
 const PRESSURES: Readonly<Record<string, string>> = {
   DiskPressure: 'disk space',
   MemoryPressure: 'memory',
   PIDPressure: 'process ids',
 };
 
-/** By what the scheduler says; the first that matches. */
+/** Advice for the scheduler's messages. The first match counts. */
 const UNSCHEDULABLE: readonly (readonly [RegExp, string])[] = [
   [
     /Insufficient (cpu|memory)|Too many pods/,
@@ -44,7 +44,7 @@ const UNSCHEDULABLE: readonly (readonly [RegExp, string])[] = [
   [/./, 'no machine takes a pod'],
 ];
 
-/** One of each kind. @param events about the run's objects */
+/** The distinct obstacles. `events` are those about the run's objects. */
 export function obstaclesOf(
   pods: readonly Pod[],
   events: readonly ClusterEvent[],
@@ -55,14 +55,14 @@ export function obstaclesOf(
     pods.flatMap(({ spec, status }) => (status.phase === 'Running' ? spec.containers.map(({ image }) => image) : [])),
   );
   const all = [
-    ...machines.flatMap(ofMachine),
-    ...waiting.flatMap((pod) => ofPod(pod, pulled) ?? []),
-    ...events.flatMap((event) => ofEvent(event, waiting) ?? []),
+    ...machines.flatMap(machineObstacles),
+    ...waiting.flatMap((pod) => podObstacle(pod, pulled) ?? []),
+    ...events.flatMap((event) => eventObstacle(event, waiting) ?? []),
   ];
   return all.filter((obstacle, place) => all.findIndex(({ text }) => text === obstacle.text) === place);
 }
 
-/** Why the API server has refused a pod; undefined when it is nothing that is known here. */
+/** Explains why the API server refused a pod. Undefined for an unknown message. */
 export function refusal(message: string): Obstacle | undefined {
   const final = (text: string) => ({ text, detail: message, isFinal: true });
   if (/exceeded quota/.test(message)) return final("the namespace's quota is too small: raise it, or run fewer nodes");
@@ -75,7 +75,7 @@ export function refusal(message: string): Obstacle | undefined {
   return undefined;
 }
 
-function ofMachine({ metadata, status }: Machine): Obstacle[] {
+function machineObstacles({ metadata, status }: Machine): Obstacle[] {
   return status.conditions
     .filter(({ type, status }) => status === 'True' && type in PRESSURES)
     .map(({ type, message }) => ({
@@ -85,8 +85,8 @@ function ofMachine({ metadata, status }: Machine): Obstacle[] {
     }));
 }
 
-/** @param pulled images that some pod runs */
-function ofPod({ metadata: { name }, status }: Pod, pulled: ReadonlySet<string>): Obstacle | undefined {
+/** The obstacle of one pod, if any. `pulled` has the images that some pod already runs. */
+function podObstacle({ metadata: { name }, status }: Pod, pulled: ReadonlySet<string>): Obstacle | undefined {
   if (status.reason === 'Evicted')
     return {
       text: 'a machine is under pressure, and has evicted a pod: add memory or disk space',
@@ -103,10 +103,10 @@ function ofPod({ metadata: { name }, status }: Pod, pulled: ReadonlySet<string>)
     };
   }
   const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
-  return containers.map((container) => ofContainer(name, container, status.phase, pulled)).find(Boolean);
+  return containers.map((container) => containerObstacle(name, container, status.phase, pulled)).find(Boolean);
 }
 
-function ofContainer(
+function containerObstacle(
   pod: string,
   { image, state, lastState, restartCount }: ContainerStatus,
   phase: string,
@@ -129,14 +129,17 @@ function ofContainer(
   return { text: `a container of ${image} ends at its start`, detail: `${pod} ${endingText(ending)}`, isFinal: true };
 }
 
-/** `exited with code 1: …` */
+/** Describes how a container ended, such as `exited with code 1: …`. */
 export function endingText({ exitCode, reason, message = '' }: Ending): string {
   if (reason === 'OOMKilled') return 'ran out of memory: raise its limit in an overlay';
   const cause = causeIn(message);
   return `exited with code ${exitCode}${cause === undefined ? '' : `: ${cause}`}`;
 }
 
-function ofEvent({ reason, message, involvedObject }: ClusterEvent, waiting: readonly Pod[]): Obstacle | undefined {
+function eventObstacle(
+  { reason, message, involvedObject }: ClusterEvent,
+  waiting: readonly Pod[],
+): Obstacle | undefined {
   const detail = `${involvedObject.name}: ${message}`;
   if (reason === 'FailedBinding' && /no storage class is set/.test(message))
     return {

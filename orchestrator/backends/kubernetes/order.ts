@@ -1,22 +1,22 @@
-/** What the command and the runner's pod tell each other. */
+/** The messages between the command and the runner's pod. */
 import type { RunRecord } from '../../model/record.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
 import type { RunEvent } from '../../run/events.ts';
 
-/** In the runner's `/work`. */
+/** Paths below the runner's `/work`. */
 export const WORK = {
-  /** Gameday's rules and load scripts, as the command has them. */
+  /** Gameday's rules and load scripts, copied from the machine of the command. */
   root: 'root',
-  /** That of a user's system. */
+  /** The home of a user's system. */
   home: 'home',
-  /** Arrives last. */
+  /** The order. It is sent last, and the runner starts when it exists. */
   order: 'order.json',
   /** The run directory. */
   run: 'run',
 } as const;
 
 export interface Order {
-  /** So far. */
+  /** The run's record up to the deployment. */
   readonly record: RunRecord;
   /** The value of `RUN_LABEL`. */
   readonly mark: string;
@@ -24,14 +24,14 @@ export interface Order {
   readonly remoteWrite?: Endpoint;
 }
 
-/** A line of the runner's log. One with neither `event` nor `isDone` says that it lives. */
+/** A line of the runner's log. A line with neither `event` nor `isDone` is a heartbeat. */
 export interface Message {
-  /** From 1. */
+  /** The sequence number, from 1. */
   readonly number: number;
   readonly event?: RunEvent;
   /** The run directory is complete. */
   readonly isDone?: true;
 }
 
-/** The runner writes at least so often. */
+/** The longest time between two messages of the runner. */
 export const HEARTBEAT_MS = 10_000;

@@ -12,8 +12,8 @@ import { type KubernetesObject, RUNNER } from './types.ts';
 const FOLDER = 'deploy/kubernetes';
 
 /**
- * The folder that a word names; without one, the overlay for the most nodes that the scenario reaches, or else the system's own folder.
- * @param word a path, or a name in the home's `overlays/`
+ * The folder of the kustomization. The default is the largest overlay that the scenario has the nodes for, or else the system's own folder.
+ * @param word the value of `--overlay`: a path, or a name in the home's `overlays/`
  */
 export function chooseOverlay(
   { home, scenario, manifest }: LoadedScenario,
@@ -42,7 +42,7 @@ export function chooseOverlay(
   );
 }
 
-/** Its objects, and Gameday's runner if it has none. @throws USAGE */
+/** Builds the overlay's objects, and adds Gameday's runner if it has none. Throws USAGE. */
 export async function buildOverlay(
   kubectl: Kubectl,
   root: string,

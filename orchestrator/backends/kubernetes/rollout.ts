@@ -1,4 +1,4 @@
-/** Waits until the pods of a run are ready, and says what is in their way. */
+/** Waits until the pods of a run are ready, and reports why they are not. */
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../kit/errors.ts';
@@ -17,14 +17,14 @@ export interface RolloutOptions {
   readonly emit: (event: RunEvent) => void;
 }
 
-/** A long start is looked at less often. */
+/** The polling interval, which grows as the start takes longer. */
 const POLL_MS = { min: 1000, max: 5000 };
-/** What is over sooner is part of every start, or has mended itself. */
-const PATIENCE_MS = 15_000;
-/** A line for a log, in which a passing one is not shown. */
+/** An obstacle is reported only after this time. Shorter ones are part of a normal start. */
+const REPORT_AFTER_MS = 15_000;
+/** The interval of progress lines that stay. A log does not show the passing ones. */
 const LINE_MS = 30_000;
 
-/** @throws KUBERNETES */
+/** Resolves when all pods are ready. Throws KUBERNETES at a permanent obstacle, or at the timeout. */
 export async function untilReady(
   kubectl: Kubectl,
   { mark, pods: total, timeoutMs, signal, emit }: RolloutOptions,
@@ -32,17 +32,17 @@ export async function untilReady(
   const startedAt = performance.now();
   let since = new Map<string, number>();
   let lineAt = startedAt;
-  const said = new Set<string>();
+  const reported = new Set<string>();
   const pauseMs = () => Math.min(POLL_MS.max, POLL_MS.min + (performance.now() - startedAt) / 15);
   for (; ; await delay(pauseMs(), undefined, { signal })) {
-    const { pods, obstacles } = await look(kubectl, mark, total, signal);
+    const { pods, obstacles } = await poll(kubectl, mark, total, signal);
     const progress = `${pods.filter(isReady).length} of ${total} pods are ready`;
     if (pods.filter(isReady).length >= total) return;
     const now = performance.now();
     emit({ type: 'backend', label: 'kubernetes', text: progress, isPassing: now - lineAt < LINE_MS });
     if (now - lineAt >= LINE_MS) lineAt = now;
     since = new Map(obstacles.map(({ text }) => [text, since.get(text) ?? now]));
-    const lasting = obstacles.filter(({ text }) => now - since.get(text)! >= PATIENCE_MS);
+    const lasting = obstacles.filter(({ text }) => now - since.get(text)! >= REPORT_AFTER_MS);
     const final = lasting.find(({ isFinal }) => isFinal);
     if (final !== undefined) throw new GamedayError('KUBERNETES', obstacleText(final));
     if (now - startedAt > timeoutMs) {
@@ -56,15 +56,15 @@ export async function untilReady(
         [`${progress} after ${formatDuration(timeoutMs)}; --start-timeout waits longer`, ...why].join('\n'),
       );
     }
-    for (const obstacle of lasting.filter(({ text }) => !said.has(text))) {
-      said.add(obstacle.text);
+    for (const obstacle of lasting.filter(({ text }) => !reported.has(text))) {
+      reported.add(obstacle.text);
       emit({ type: 'warning', message: obstacleText(obstacle) });
     }
   }
 }
 
-/** An API server may be away for minutes while a cloud enlarges it. */
-async function look(
+/** Lists pods and obstacles. A failed request is only an obstacle: an API server may be away for minutes while a cloud resizes it. */
+async function poll(
   kubectl: Kubectl,
   mark: string,
   total: number,
@@ -73,7 +73,7 @@ async function look(
   try {
     const pods = await kubectl.list<Pod>(['pods', `--selector=${RUN_LABEL}=${mark}`], { signal });
     if (pods.filter(isReady).length >= total) return { pods, obstacles: [] };
-    // Somebody with rights in one namespace cannot see the machines.
+    // A user with rights in one namespace cannot list the machines.
     const machines = pods.some(({ spec }) => spec.nodeName === undefined)
       ? await kubectl.list<Machine>(['nodes'], { signal }).catch(() => [])
       : [];
@@ -91,7 +91,7 @@ export function obstacleText({ text, detail }: Obstacle): string {
   return `${text}\n  ${detail}`;
 }
 
-/** Events stay for an hour: those of an earlier run in the namespace, and refusals of pods that exist by now, say nothing. */
+/** The events about the run's objects. Events stay for an hour, so those of earlier runs and refusals of pods that now exist are left out. */
 async function eventsOf(
   kubectl: Kubectl,
   mark: string,

@@ -1,4 +1,4 @@
-/** A run on Kubernetes: deploys, hands the run to a pod, fetches what it has stored, and removes everything. It is judged here as any other. */
+/** A run on Kubernetes: deploys the pods, hands the run to the runner, fetches its results, and removes everything. The verdict is local. */
 
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
@@ -33,10 +33,10 @@ export interface Destination {
   /** kubectl's path. */
   readonly binary: string;
   readonly context: string;
-  /** A new one unless given. */
+  /** The default is a new namespace. */
   readonly namespace?: string;
   readonly image?: string;
-  /** Of the API server. */
+  /** The version of the API server. */
   readonly version: string;
   readonly startTimeoutMs: number;
 }
@@ -47,7 +47,7 @@ export interface Overlay {
   readonly objects: readonly KubernetesObject[];
 }
 
-/** How long a run waits until its objects are gone: in peace, and when it was interrupted and has seven seconds in all. */
+/** How long a run waits until its objects are gone. An interrupted run has seven seconds in all. */
 const REMOVAL_MS = { normal: 300_000, interrupted: 3500 };
 const LOGS_MS = 60_000;
 
@@ -64,7 +64,7 @@ class KubernetesRun {
   readonly #kubectl: Kubectl;
   readonly #faultToken: string | undefined;
   readonly #objects: readonly KubernetesObject[];
-  /** From when the runner has the order until its results are here. */
+  /** True from when the runner gets the order until its results are fetched. */
   #holdsResults = false;
 
   constructor({ scenario, manifest }: LoadedScenario, destination: Destination, overlay: Overlay) {
@@ -122,7 +122,7 @@ class KubernetesRun {
     }
   }
 
-  /** Makes nothing. */
+  /** Checks the cluster, the rights and the namespace. Creates nothing. */
   async #check({ loaded, signal, emit }: RunOptions, runId: string): Promise<Claim> {
     const kubectl = this.#kubectl;
     const objects = this.#objects;
@@ -148,7 +148,7 @@ class KubernetesRun {
     try {
       await untilReady(this.#kubectl, { mark: this.#mark, pods: podCount(this.#objects), timeoutMs, signal, emit });
     } catch (error) {
-      // The pods are about to be removed.
+      // Save the logs now, since the pods are about to be removed.
       const words = ['logs', `--selector=${RUN_LABEL}=${this.#mark}`, '--prefix', '--tail=100', '--ignore-errors'];
       const logs = await this.#kubectl.run(words, { signal, timeoutMs: LOGS_MS }).catch(messageOf);
       writeFileSync(join(journal.directory.path, RUN_FILES.logs, 'pods.log'), logs);
@@ -165,7 +165,7 @@ class KubernetesRun {
       { record: journal.record, mark: this.#mark, faultToken: this.#faultToken, remoteWrite },
       signal,
     );
-    // So that the record of an interrupted run says how far it came.
+    // Record phases and faults here too, so that the record of an interrupted run shows its progress.
     const note = (event: RunEvent) => {
       if (event.type === 'phase' && event.phase !== 'starting') journal.enter(event.phase);
       if (event.type === 'fault') journal.fault(event.outcome);
@@ -182,7 +182,7 @@ class KubernetesRun {
     if (error !== undefined) throw recordedError(error);
   }
 
-  /** An interruption cuts the waiting short, but what is to be deleted is deleted. */
+  /** Deletes the run's objects. An interruption shortens the wait, but does not skip the deletion. */
   async #remove(claim: Claim, { signal, emit }: RunOptions): Promise<string | undefined> {
     emit({
       type: 'backend',

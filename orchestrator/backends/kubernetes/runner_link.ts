@@ -18,11 +18,11 @@ import { endingText } from './obstacles.ts';
 import { HEARTBEAT_MS, type Message, type Order, WORK } from './order.ts';
 import { type Pod, RUNNER } from './types.ts';
 
-/** The run goes on without us: a connection that broke is tried again for so long. */
-const AWAY_MS_MAX = 600_000;
+/** How long to retry a broken connection. The run continues in the cluster meanwhile. */
+const RECONNECT_MS_MAX = 600_000;
 const RETRY_MS = 2000;
 const FETCH_ATTEMPTS = 3;
-/** They are about the processes of this machine. */
+/** Files that describe the processes of this machine. The runner's copies must not replace them. */
 const LOCAL_FILES: readonly string[] = [RUN_FILES.record, RUN_FILES.processes, RUN_FILES.lock];
 
 export async function sendOrder(
@@ -42,7 +42,7 @@ export async function sendOrder(
     );
   };
   await send(WORK.root, root, ['alerts/*.yml', 'prometheus/**/*.yml', 'loadtests/**']);
-  // Code, and what the manifest names; not hidden files, and not whatever else lies in a project.
+  // Send only code and the files that the manifest names: a project may also hold hidden or unrelated files.
   if (order.record.manifestFile !== undefined)
     await send(WORK.home, home, [
       '**/*.{ts,mts,cts,js,mjs,cjs}',
@@ -55,8 +55,8 @@ export async function sendOrder(
 }
 
 /**
- * Resolves when the runner is done; with how its pod has ended, if it has before.
- * @throws KUBERNETES when it cannot be reached any more
+ * Forwards the runner's events. Resolves with undefined when the runner is done, or with how its pod ended early.
+ * @throws KUBERNETES if the runner can no longer be reached
  */
 export async function followRunner(
   kubectl: Kubectl,
@@ -64,26 +64,27 @@ export async function followRunner(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   let seen = 0;
-  let awaySince: number | undefined;
+  let disconnectedAt: number | undefined;
   for (; ; await delay(RETRY_MS, undefined, { signal })) {
     for await (const { number, event, isDone } of messagesOf(kubectl, signal)) {
       if (number <= seen) continue;
-      [seen, awaySince] = [number, undefined];
+      seen = number;
+      disconnectedAt = undefined;
       if (event !== undefined) emit(event);
       if (isDone) return undefined;
     }
     signal.throwIfAborted();
     const ending = await kubectl.get<Pod>('pod', RUNNER, { signal }).then(endingOf, () => undefined);
     if (ending !== undefined) return ending;
-    if (awaySince === undefined)
+    if (disconnectedAt === undefined)
       emit({ type: 'warning', message: 'lost the connection to the cluster; the run goes on there. Connecting again' });
-    awaySince ??= performance.now();
-    if (performance.now() - awaySince > AWAY_MS_MAX)
-      throw new GamedayError('KUBERNETES', `the runner could not be reached for ${AWAY_MS_MAX / 60_000} minutes`);
+    disconnectedAt ??= performance.now();
+    if (performance.now() - disconnectedAt > RECONNECT_MS_MAX)
+      throw new GamedayError('KUBERNETES', `the runner could not be reached for ${RECONNECT_MS_MAX / 60_000} minutes`);
   }
 }
 
-/** Until the connection ends, or is silent. */
+/** Yields the runner's messages until the connection ends or falls silent. */
 async function* messagesOf(kubectl: Kubectl, signal: AbortSignal): AsyncIterable<Message> {
   const child = kubectl.spawn(['logs', '--follow', RUNNER], signal);
   child.stderr.resume();
@@ -100,7 +101,7 @@ async function* messagesOf(kubectl: Kubectl, signal: AbortSignal): AsyncIterable
   }
 }
 
-/** A manifest may write to the same log, and a connection may end in the middle of a line. */
+/** Parses a log line. Undefined for other output, such as a manifest's, and for a line that a broken connection cut off. */
 function messageIn(line: string): Message | undefined {
   try {
     return line.startsWith('{"number":') ? (JSON.parse(line) as Message) : undefined;

@@ -1,10 +1,10 @@
-/** What Gameday reads of Kubernetes' objects, and the names that it agrees on with deploy/kubernetes. */
+/** The fields of Kubernetes objects that Gameday reads, and the names that it shares with deploy/kubernetes. */
 
-/** The ConfigMap with the numbers of pods, the Secret of the cluster, and the placeholder of the image. */
+/** The name of the ConfigMap with the pod counts, of the Secret, and of the placeholder image. */
 export const GAMEDAY = 'gameday';
-/** The PodTemplate, the pod, and its Role. */
+/** The name of the runner's PodTemplate, pod and Role. */
 export const RUNNER = 'runner';
-/** On all that a run makes; its value is that run's alone. */
+/** The label on every object that a run creates. Its value is unique to the run. */
 export const RUN_LABEL = 'gameday/run';
 export const ROLE_LABEL = 'gameday/role';
 
@@ -88,7 +88,7 @@ export interface Pod extends KubernetesObject {
   };
 }
 
-/** A Node of Kubernetes; a node is one of the system under test. */
+/** A Kubernetes Node. Gameday keeps the word "node" for the system under test. */
 export interface Machine extends KubernetesObject {
   readonly status: { readonly conditions: readonly Condition[] };
 }

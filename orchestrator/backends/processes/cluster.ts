@@ -10,7 +10,7 @@ import { waitUntilReady } from '../../run/cluster/readiness.ts';
 import type { Cluster, ClusterOptions } from '../../run/cluster/types.ts';
 import { ProcessNode } from './node.ts';
 
-/** What every process of a cluster needs, also one that was started before. */
+/** The options that new and adopted clusters share. */
 type NodesOptions = Omit<ClusterOptions, 'readyTimeoutMs' | 'signal' | 'onReady' | 'onMissing' | 'ports' | 'openLinks'>;
 
 const HOST = '127.0.0.1';
@@ -40,13 +40,13 @@ export class ProcessCluster implements Cluster {
         const retry =
           hasCode(error, 'CLUSTER_START') && error.details.reason === 'EADDRINUSE' && options.ports === undefined;
         if (!retry || attempt === STARTS_MAX) throw error;
-        // Somebody took a port between its release and the node's bind. Peers know each other by port, so all start afresh.
+        // Another process took a port before the node could bind it. Peers know each other by port, so all start afresh.
         rmSync(options.dataDirectory, { recursive: true, force: true });
       }
     }
   }
 
-  /** Of a cluster that was started before. The caller hands over the processes that run, by `adopt`. */
+  /** A cluster on the ports of an earlier start. The caller adds the running processes with `adopt`. */
   static of(
     options: NodesOptions & Pick<ClusterPlan, 'links'>,
     ports: readonly Readonly<Record<string, number>>[],
@@ -63,14 +63,14 @@ export class ProcessCluster implements Cluster {
     return ready.filter(Boolean).length;
   }
 
-  /** Leaves them running when the orchestrator ends. */
+  /** Lets the nodes keep running after the orchestrator ends. */
   release(): void {
     for (const node of this.all) node.release();
   }
 
   /**
-   * Ends every node within that time; resolves when all are gone. One after the other, as an operator does: a leader that is told to end
-   * hands over to somebody, and where all end at once it waits for nobody until its patience ends (etcd: 7 s).
+   * Ends all nodes within `graceMs` in total. They stop one by one: a leader hands over to a peer when it is told to stop, and if all stop
+   * at once it waits for a timeout (etcd: 7 s).
    */
   async stop(graceMs: number): Promise<void> {
     const deadline = performance.now() + graceMs;
@@ -86,7 +86,7 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
   const names = portNames(options);
   const reservation = options.ports ? undefined : await reservePorts(names.flat().length);
   let up = false;
-  // A node that ends before all are ready is this function's business; `waitUntilReady` sees it.
+  // `waitUntilReady` reports a node that exits during the start, so the callback does not.
   const onUnexpectedExit: ClusterOptions['onUnexpectedExit'] = (...ended) => up && options.onUnexpectedExit(...ended);
   const ports = options.ports ?? portsByNode(reservation!, names);
   const places = planOf(options, ports, undefined);
@@ -104,7 +104,7 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
     await waitUntilReady(cluster.backing, silent);
     await Promise.all(cluster.nodes.map((node) => node.start()));
     await waitUntilReady(cluster.nodes, options);
-    // What the nodes made there is being copied from server to server now.
+    // The backing servers are now replicating what the nodes created on them.
     await waitUntilReady(cluster.backing, silent);
     up = true;
     return cluster;
@@ -114,7 +114,7 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
   }
 }
 
-/** Of each node, then of each backing server. */
+/** The port names of each node, then of each backing server. */
 function portNames({ manifest, count, backing = manifest.backing?.count.default ?? 0 }: ClusterOptions): string[][] {
   const named = (ports: readonly PortPlan[], times: number) =>
     Array.from({ length: times }, () => ports.map(({ name }) => name));

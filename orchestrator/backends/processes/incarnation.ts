@@ -1,10 +1,10 @@
-/** One life of a node: the process of its command, and all processes that descend from it. */
+/** One incarnation of a node: the process of its command, and all descendants of that process. */
 import type { NodeProcess } from '../../programs/process/adopted.ts';
 import { isStopped, type ProcessRow, type ProcessTable, readProcess } from '../../programs/process/process_table.ts';
 import { anyAwake, type Ending, ProcessTree } from '../../programs/process/process_tree.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
 
-/** How often a pause is checked. Outside Linux each look starts `ps`. */
+/** How often a pause is checked. Outside Linux each check starts `ps`. */
 const PAUSE_CHECK_MS = process.platform === 'linux' ? 100 : 1000;
 
 interface Pause {
@@ -13,12 +13,12 @@ interface Pause {
   wasBroken: boolean;
 }
 
-export class NodeLife {
+export class Incarnation {
   readonly command: NodeProcess;
   readonly #tree: ProcessTree;
   readonly #registry: ProcessRegistry;
   #isPaused: boolean;
-  /** Undefined also when an earlier command has paused the node. */
+  /** The pause in progress. Undefined if an earlier Gameday command paused the node. */
   #pause: Pause | undefined;
 
   constructor(command: NodeProcess, registry: ProcessRegistry) {
@@ -37,13 +37,13 @@ export class NodeLife {
     return this.#tree.members(table);
   }
 
-  /** Call the moment that the command has ended. The registry keeps a node of which anything is left. */
+  /** Call as soon as the command has exited. The node stays in the registry while any of its processes runs. */
   commandEnded(): void {
     this.#tree.noteOrphans();
     if (this.processes().length === 0) this.#unregister();
   }
 
-  /** Resolves with the number of processes when all stand still. */
+  /** Resolves with the number of processes when all are stopped. */
   async pause(): Promise<number> {
     this.#isPaused = true;
     try {
@@ -73,7 +73,7 @@ export class NodeLife {
   async kill(): Promise<number> {
     this.#forgetPause();
     const count = await this.#tree.kill();
-    await this.#leave();
+    await this.#unregisterOnExit();
     return count;
   }
 
@@ -81,7 +81,7 @@ export class NodeLife {
   async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
     this.#forgetPause();
     const ending = await this.#tree.terminate(graceMs, interruption);
-    await this.#leave();
+    await this.#unregisterOnExit();
     return ending;
   }
 
@@ -91,7 +91,7 @@ export class NodeLife {
     this.#isPaused = false;
   }
 
-  async #leave(): Promise<void> {
+  async #unregisterOnExit(): Promise<void> {
     await this.command.exited;
     this.#unregister();
   }

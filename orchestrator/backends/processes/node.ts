@@ -1,4 +1,4 @@
-/** One node of a cluster as processes of this machine: what a fault does to it and what can be asked of it. */
+/** A node that runs as processes of this machine. */
 
 import { mkdirSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -17,14 +17,14 @@ import type { ProcessRegistry } from '../../programs/process/registry.ts';
 import { NodeClient } from '../../run/cluster/node_client.ts';
 import { untilOutOfService } from '../../run/cluster/out_of_service.ts';
 import type { ClusterNode, ClusterOptions, NodeState } from '../../run/cluster/types.ts';
-import { NodeLife } from './node_life.ts';
+import { Incarnation } from './incarnation.ts';
 import { moveDataAside } from './replacement.ts';
 
 export interface NodeOptions {
   readonly manifest: SystemManifest;
-  /** Set for a server of the manifest's backing service. `position`: behind all nodes. */
+  /** Set for a server of the manifest's backing service. Its `position` in the cluster comes after all nodes. */
   readonly backing?: { readonly service: BackingService; readonly position: number };
-  /** Of an earlier version, which starts the node until `upgrade`. */
+  /** The manifest of an earlier version, which starts the node until `upgrade` is called. */
   readonly earlier?: SystemManifest;
   readonly place: NodePlace;
   readonly plan: ClusterPlan;
@@ -34,7 +34,7 @@ export interface NodeOptions {
   readonly onUnexpectedExit: ClusterOptions['onUnexpectedExit'];
 }
 
-/** A node that goes on answers sooner, and one that stands still is not waited for. */
+/** A running node answers within this time, so a paused one is not waited for longer. */
 const ANSWER_MS = 300;
 
 export class ProcessNode implements ClusterNode {
@@ -46,16 +46,16 @@ export class ProcessNode implements ClusterNode {
   readonly logFile: string;
   readonly #options: NodeOptions;
   readonly #client: NodeClient;
-  /** Kept until its last process is gone, which may be long after its command has ended. */
-  #life: NodeLife | undefined;
+  /** The current incarnation. It is kept until its last process is gone, which may be long after its command has ended. */
+  #incarnation: Incarnation | undefined;
   #processCount: number | undefined;
   #upgraded = false;
-  /** The life that is being ended on purpose. */
-  #ending: NodeLife | undefined;
-  /** The life that is about to end by itself, as a fault wants it. */
-  #endExpected: NodeLife | undefined;
+  /** The incarnation that Gameday is stopping. */
+  #ending: Incarnation | undefined;
+  /** The incarnation that a fault expects to exit by itself. */
+  #endExpected: Incarnation | undefined;
   #lastStarted: Child | undefined;
-  /** The id under which it joined after its data were lost; undefined for a node that is what it was at first. */
+  /** The id under which the node rejoined after losing its data. Undefined if it never did. */
   #rejoinedAs: number | undefined;
 
   constructor(options: NodeOptions) {
@@ -74,18 +74,19 @@ export class ProcessNode implements ClusterNode {
 
   /** A node runs as long as its command does. */
   get state(): NodeState {
-    const life = this.#life;
-    if (life === undefined || life === this.#ending || life.command.status !== undefined) return 'stopped';
-    return life.isPaused ? 'paused' : 'running';
+    const incarnation = this.#incarnation;
+    if (incarnation === undefined || incarnation === this.#ending || incarnation.command.status !== undefined)
+      return 'stopped';
+    return incarnation.isPaused ? 'paused' : 'running';
   }
 
-  /** Of the command; 0 before the first start, and after it was ended. */
+  /** The process id of the node's command. 0 before the first start, and after Gameday has ended it. */
   get pid(): number {
-    return this.#life?.command.pid ?? 0;
+    return this.#incarnation?.command.pid ?? 0;
   }
 
   get exitStatus(): ExitStatus | undefined {
-    return this.#life?.command.status;
+    return this.#incarnation?.command.status;
   }
 
   get processCount(): number | undefined {
@@ -93,18 +94,18 @@ export class ProcessNode implements ClusterNode {
   }
 
   processIds(table?: ProcessTable): number[] {
-    return this.#life?.processes(table).map(({ pid }) => pid) ?? [];
+    return this.#incarnation?.processes(table).map(({ pid }) => pid) ?? [];
   }
 
   get isInBackground(): boolean {
-    const isOnPurpose = this.#life === this.#ending || this.#life === this.#endExpected;
+    const isOnPurpose = this.#incarnation === this.#ending || this.#incarnation === this.#endExpected;
     return !isOnPurpose && this.exitStatus?.code === 0 && this.processIds().length > 0;
   }
 
-  /** Starts the command once nothing is left of an earlier life; the node is ready only later. */
+  /** Starts the command once all processes of the previous incarnation are gone. Does not wait for readiness. */
   async start(): Promise<void> {
     if (this.state !== 'stopped') throw new Error(`${this.name} is ${this.state} and cannot be started`);
-    await this.#endRemains();
+    await this.#endLeftovers();
     await untilPidFilesAreStale(this.place.dataDirectory);
     const startedMeanwhile = this.#options.registry.sharedAs(this.name).find(isRunning);
     if (startedMeanwhile !== undefined) return this.adopt(new AdoptedProcess(startedMeanwhile));
@@ -122,24 +123,25 @@ export class ProcessNode implements ClusterNode {
       { name: this.name, command, arguments: words, environment, workingDirectory, logFile, mark: newMark() },
       registry,
     );
-    const life = new NodeLife(child, registry);
-    this.#life = life;
+    const incarnation = new Incarnation(child, registry);
+    this.#incarnation = incarnation;
     this.#lastStarted = child;
     void child.exited.then((status) => {
-      life.commandEnded();
-      if (life !== this.#ending && life !== this.#endExpected) this.#options.onUnexpectedExit(this, status);
+      incarnation.commandEnded();
+      if (incarnation !== this.#ending && incarnation !== this.#endExpected)
+        this.#options.onUnexpectedExit(this, status);
     });
   }
 
   /** Ends the processes that have outlived the node's command: no two servers may work on the same data. */
-  async #endRemains(): Promise<void> {
+  async #endLeftovers(): Promise<void> {
     const { registry } = this.#options;
     await this.terminate(REMAINS_GRACE_MS);
     for (const entry of registry.sharedAs(this.name))
-      if (!isRunning(entry)) await new NodeLife(new AdoptedProcess(entry), registry).terminate(REMAINS_GRACE_MS);
+      if (!isRunning(entry)) await new Incarnation(new AdoptedProcess(entry), registry).terminate(REMAINS_GRACE_MS);
   }
 
-  /** The version under test is what starts from now on, not the one before. */
+  /** Makes later starts use the version under test instead of the earlier one. */
   upgrade(): void {
     this.#upgraded = true;
   }
@@ -156,56 +158,56 @@ export class ProcessNode implements ClusterNode {
   /** Takes over a process that an earlier command started. */
   adopt(process: NodeProcess): void {
     if (this.state !== 'stopped') throw new Error(`${this.name} is ${this.state} and has a process`);
-    this.#life = new NodeLife(process, this.#options.registry);
+    this.#incarnation = new Incarnation(process, this.#options.registry);
   }
 
   /** SIGKILL; resolves when all processes are gone. */
   async kill(): Promise<void> {
-    const life = this.#lifeTo('be killed');
-    this.#ending = life;
-    this.#processCount = await life.kill();
-    this.#life = undefined;
+    const incarnation = this.#requireIncarnation('be killed');
+    this.#ending = incarnation;
+    this.#processCount = await incarnation.kill();
+    this.#incarnation = undefined;
   }
 
-  /** SIGTERM, SIGKILL after `graceMs`; resolves when all processes are gone. Of a stopped node it ends what is left. */
+  /** Sends SIGTERM, and SIGKILL after `graceMs`. Resolves when all processes are gone, including those that a stopped node left behind. */
   async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
-    const life = this.#life;
-    if (life === undefined) return 'in order';
-    this.#ending = life;
-    this.#processCount = life.processes().length;
-    const ending = await life.terminate(graceMs, interruption);
-    if (this.#life === life) this.#life = undefined;
+    const incarnation = this.#incarnation;
+    if (incarnation === undefined) return 'in order';
+    this.#ending = incarnation;
+    this.#processCount = incarnation.processes().length;
+    const ending = await incarnation.terminate(graceMs, interruption);
+    if (this.#incarnation === incarnation) this.#incarnation = undefined;
     return ending;
   }
 
-  /** The orchestrator may end while the node goes on. */
+  /** Lets the node keep running after the orchestrator ends. */
   release(): void {
-    this.#life?.command.release();
+    this.#incarnation?.command.release();
   }
 
-  /** SIGSTOP; resolves when all processes stand still. */
+  /** Sends SIGSTOP, and resolves when all processes are stopped. */
   async pause(): Promise<void> {
     if (this.state === 'paused') throw new Error(`${this.name} is paused and cannot be paused`);
-    this.#processCount = await this.#lifeTo('be paused').pause();
+    this.#processCount = await this.#requireIncarnation('be paused').pause();
   }
 
-  /** SIGCONT. Throws, with the node awake, when somebody else had woken a process before: then it has not stood still all the time. */
+  /** Sends SIGCONT. Then throws if something else had resumed a process earlier, since the pause was incomplete. */
   resume(): void {
-    const hasHeld = this.#life?.resume();
-    this.#lifeTo('be resumed');
+    const hasHeld = this.#incarnation?.resume();
+    this.#requireIncarnation('be resumed');
     if (!hasHeld) throw new Error(`${this.name} was resumed too early, by something other than Gameday`);
   }
 
-  /** The running process is about to end by itself: resolves with how, or undefined when it has not in time. */
+  /** Waits for an expected exit, and describes it. Undefined if the node still runs after `timeoutMs`. */
   async endsWithin(timeoutMs: number, signal: AbortSignal): Promise<string | undefined> {
-    const life = this.#life;
-    if (life === undefined) throw new Error(`${this.name} is stopped and cannot end`);
-    this.#endExpected = life;
+    const incarnation = this.#incarnation;
+    if (incarnation === undefined) throw new Error(`${this.name} is stopped and cannot end`);
+    this.#endExpected = incarnation;
     const aborter = new AbortController();
     const late = delay(timeoutMs, undefined, { signal: AbortSignal.any([aborter.signal, signal]) }).catch(
       () => undefined,
     );
-    const status = await Promise.race([life.command.exited, late]);
+    const status = await Promise.race([incarnation.command.exited, late]);
     aborter.abort();
     if (status === undefined) this.#endExpected = undefined;
     return status && (status.signal ? `ended by ${status.signal}` : `exit code ${status.code}`);
@@ -216,7 +218,7 @@ export class ProcessNode implements ClusterNode {
     const { manifest, place, plan } = this.#options;
     if (manifest.rejoin === undefined)
       throw new Error(`${manifest.name} cannot replace a damaged node: its manifest has no \`rejoin\``);
-    await this.#endRemains();
+    await this.#endLeftovers();
     this.#rejoinedAs = moveDataAside(place, plan.nodes.length);
     await this.start();
   }
@@ -233,12 +235,12 @@ export class ProcessNode implements ClusterNode {
     return this.state === 'running' && (await this.#client.isReady());
   }
 
-  /** True, or what the node did instead of being ready, in words. */
+  /** True if the node is ready, otherwise the reason why it is not. */
   readiness(): Promise<true | string> {
     return this.#client.readiness();
   }
 
-  /** The server may be no descendant of the manifest's command, as in a container. */
+  /** Waits until the node stops answering. A signal misses a server that does not descend from the command, as in a container. */
   async outOfService(signal: AbortSignal): Promise<void> {
     if (this.state === 'paused' && this.#isPortPaused()) return;
     const readiness = () => Promise.race([this.readiness(), delay(ANSWER_MS, 'no answer')]);
@@ -254,7 +256,7 @@ export class ProcessNode implements ClusterNode {
     return owner !== undefined && this.processIds().includes(owner.pid);
   }
 
-  /** A client's request, which only a working cluster can answer. */
+  /** Whether a client's request through this node succeeds, which needs a working cluster. */
   serves(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
     return this.#client.serves(timeoutMs, signal);
   }
@@ -263,20 +265,20 @@ export class ProcessNode implements ClusterNode {
     return this.state === 'running' && (await this.#client.hasRole(role));
   }
 
-  /** Of the last start by this command. */
+  /** The last lines logged since this orchestrator last started the node. */
   logTail(lines: number): string {
     return this.#lastStarted?.logTail(lines) ?? '';
   }
 
-  #lifeTo(what: string): NodeLife {
-    if (this.#life === undefined || this.state === 'stopped')
+  #requireIncarnation(what: string): Incarnation {
+    if (this.#incarnation === undefined || this.state === 'stopped')
       throw new Error(`${this.name} is stopped and cannot ${what}`);
-    return this.#life;
+    return this.#incarnation;
   }
 }
 
-/** As a node is: with the ports, the start and the paths of the service, and without what only nodes can do. */
+/** A manifest for the servers of a backing service: their ports, start and paths, without the features that only nodes have. */
 export function manifestOfServers(manifest: SystemManifest, { ports, start, paths }: BackingService): SystemManifest {
   const { rejoin: _, nodeFaults: __, operations: ___, roles: ____, ...rest } = manifest;
-  return { ...rest, ports, start, ...(paths === undefined ? { paths: {} } : { paths }) };
+  return { ...rest, ports, start, paths: paths ?? {} };
 }

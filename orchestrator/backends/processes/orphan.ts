@@ -26,10 +26,10 @@ import { ProcessCluster } from './cluster.ts';
 
 export class Orphan implements KilledRun {
   readonly path: string;
-  /** As the killed orchestrator left it. */
+  /** The record as the killed orchestrator left it. */
   readonly record: RunRecord;
   readonly state: ResumeState;
-  /** Those that still run, and nodes of which any process does. */
+  /** The registered processes that still run. A node counts if any of its processes does. */
   readonly processes: readonly RegisteredProcess[];
   #lastSeen: Promise<number> | undefined;
 
@@ -40,7 +40,7 @@ export class Orphan implements KilledRun {
     this.processes = (readRegistry(join(path, RUN_FILES.processes))?.processes ?? []).filter(isAlive);
   }
 
-  /** @returns the reason when the run cannot be resumed */
+  /** The orphaned run, or the reason why it cannot be resumed. */
   static find(path: string, record: RunRecord): Orphan | string {
     if (record.interrupted !== undefined)
       return `it was stopped by ${record.interrupted.signal}, and its nodes with it`;
@@ -50,10 +50,10 @@ export class Orphan implements KilledRun {
     if (state === undefined) return 'another version of Gameday started it';
     if (state.plan === undefined) return 'its nodes are not processes of this machine';
     const orphan = new Orphan(path, record, state);
-    return whyNotResumable(record.scenario) ?? orphan.#lost() ?? orphan;
+    return whyNotResumable(record.scenario) ?? orphan.#whyNotAdoptable() ?? orphan;
   }
 
-  #lost(): string | undefined {
+  #whyNotAdoptable(): string | undefined {
     if (this.#process('alertmanager') !== undefined) return 'it is a drill with --page';
     const needed = ['prometheus', ...(this.state.toxiproxyUrl === undefined ? [] : ['toxiproxy'])];
     const gone = needed.find((name) => this.#process(name) === undefined);
@@ -103,7 +103,7 @@ export class Orphan implements KilledRun {
     for (const node of [...cluster.backing, ...cluster.nodes]) {
       const child = this.#process(node.name);
       if (child !== undefined) node.adopt(child);
-      // Also where its command is not stopped: the orchestrator may have been killed halfway through a signal for all.
+      // Resume even if the command is not paused: the orchestrator may have died after pausing only some of the processes.
       if (node.state !== 'stopped') node.resume();
       if (!this.#wasEnded(node)) continue;
       // A node that still runs may be in the middle of its shutdown.
@@ -119,7 +119,7 @@ export class Orphan implements KilledRun {
     return cluster;
   }
 
-  /** Of a fault on backing servers only the target says which: `nats`, `nats:0`. */
+  /** Whether an unhealed fault ended this node. A fault names backing servers only in its target: `nats`, `nats:0`. */
   #wasEnded({ index, service, place }: ClusterNode): boolean {
     const isTarget = ({ target, node, nodes = [] }: FaultRecord) =>
       service === undefined
@@ -134,7 +134,7 @@ export class Orphan implements KilledRun {
     );
   }
 
-  /** Ends what was not taken over, and deletes the credentials of `--remote-write`. */
+  /** Ends the processes that were not taken over, and deletes the credentials of `--remote-write`. */
   async clearAway(processes: readonly RegisteredProcess[], graceMs: number): Promise<void> {
     await endLeftovers(
       processes.map((each) => ({ ...each, runId: this.record.id })),
@@ -153,7 +153,7 @@ export class Orphan implements KilledRun {
   k6(): K6 {
     const { number, apiPort } = this.state.segment;
     const child = this.#process('k6');
-    // The fault `silence` may have stopped it.
+    // The fault `silence` may have paused k6.
     child?.signal('SIGCONT');
     const exited = Promise.resolve(child?.exited).then(() => this.#loadStatus());
     const stop = async (graceMs: number) => child?.stop(graceMs) ?? exited;
@@ -161,7 +161,7 @@ export class Orphan implements KilledRun {
     return new K6({ status: undefined, exited, stop, signal }, apiPort, join(this.path, loadFiles(number).logPath));
   }
 
-  /** Only its parent learns the exit code of a process, so it is read from what k6 left. The judge finds crossed thresholds in the summary. */
+  /** Infers k6's exit status from its files, since only a parent learns an exit code. The judge finds crossed thresholds in the summary. */
   #loadStatus(): ExitStatus {
     const { summaryPath, logPath } = loadFiles(this.state.segment.number);
     if (!existsSync(join(this.path, summaryPath))) return { code: null, signal: 'SIGKILL' };

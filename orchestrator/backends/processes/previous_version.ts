@@ -1,4 +1,4 @@
-/** The release before the working tree: what a rolling upgrade starts from. */
+/** Obtains the release before the working tree, from which a rolling upgrade starts. */
 
 import { execFile, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
@@ -11,11 +11,11 @@ import type { SystemManifest } from '../../../kit/system.ts';
 import { GamedayError } from '../../model/error.ts';
 
 export interface PreviousVersion {
-  /** As in its package.json. */
+  /** The version in the release's package.json. */
   readonly version: string;
   /** Tag or commit. */
   readonly ref: string;
-  /** Its tree, complete with dependencies. */
+  /** The folder of the release's source tree, with its dependencies. */
   readonly root: string;
 }
 
@@ -35,10 +35,7 @@ export async function obtainPreviousVersion(root: string, base: string): Promise
   return obtainVersion(root, base, await previousRef(root, presentPackage(root).version));
 }
 
-/**
- * The version at a tag or commit, kept as the previous one is.
- * @throws PREVIOUS_VERSION
- */
+/** Extracts the version at a tag or commit into `base`/versions, unless it is there. Throws PREVIOUS_VERSION. */
 export async function obtainVersion(root: string, base: string, ref: string): Promise<PreviousVersion> {
   const commit = await git(root, 'rev-parse', `${ref}^{commit}`);
   const tree = join(base, 'versions', commit.slice(0, 12));
@@ -46,7 +43,7 @@ export async function obtainVersion(root: string, base: string, ref: string): Pr
   return { version: readPackage(readFileSync(join(tree, 'package.json'), 'utf8')).version, ref, root: tree };
 }
 
-/** The manifest that a version has of a system: it knows how to start its own nodes. */
+/** The earlier version's own manifest of a system, which says how to start its nodes. */
 export async function manifestOf(previous: PreviousVersion, system: string): Promise<SystemManifest> {
   const index = pathToFileURL(join(previous.root, 'services/index.ts')).href;
   const { systems } = (await import(index)) as typeof import('../../../services/index.ts');
@@ -91,12 +88,12 @@ async function extractTree(root: string, commit: string, tree: string, present: 
     renameSync(unfinished, tree);
   } catch (error) {
     rmSync(unfinished, { recursive: true, force: true });
-    // Somebody else was faster: theirs is as good.
+    // If the tree exists, another process extracted the same commit first.
     if (!existsSync(tree)) throw error;
   }
 }
 
-/** The working tree's own, where they are the same; else what its lock file says. */
+/** Links the working tree's dependencies if they are the same. Otherwise installs those of the release's lock file. */
 async function provideDependencies(root: string, tree: string, present: Package): Promise<void> {
   const { dependencies = {} } = readPackage(readFileSync(join(tree, 'package.json'), 'utf8'));
   const same = Object.entries(dependencies).every(([name, version]) => present.dependencies?.[name] === version);

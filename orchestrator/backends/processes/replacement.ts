@@ -5,8 +5,8 @@ import type { NodePlace } from '../../../kit/system.ts';
 
 /**
  * Moves the data of a node aside, for examination.
- * @param count of places in the cluster
- * @returns the id of the node that takes its place: a whole number of cluster sizes more each time
+ * @param count the number of nodes in the cluster
+ * @returns the id of the replacement: the node's index, plus `count` for each time that it was replaced
  */
 export function moveDataAside({ index, dataDirectory }: NodePlace, count: number): number {
   const prefix = `${basename(dataDirectory)}.damaged-`;

@@ -20,7 +20,7 @@ import { LOG_LINES, readyTimeoutMs, staysInForeground } from '../../run/cluster/
 import type { ClusterNode, ClusterOptions } from '../../run/cluster/types.ts';
 import { ProcessCluster } from './cluster.ts';
 
-/** `cluster.json`: what the data on disk belongs to. */
+/** The content of `cluster.json`: the cluster to which the data on disk belong. */
 export interface StandingCluster {
   readonly version: 1;
   readonly system: string;
@@ -33,11 +33,11 @@ export interface StandingCluster {
   readonly hostNodes?: number;
   /** Servers of the manifest's backing service. */
   readonly backing?: StandingCluster['nodes'];
-  /** What stands between the nodes, when they were started so. */
+  /** The proxies between the nodes, if the cluster has any. */
   readonly links?: StandingLinks;
-  /** What `up --observe` started. */
+  /** The programs that `up --observe` started. */
   readonly observers?: readonly StandingObserver[];
-  /** The file of the manifest, absolute, when it is none of the project's own systems. */
+  /** The absolute path of the manifest, for a user's system. */
   readonly manifestFile?: string;
   /** As in `ClusterPlan`. */
   readonly tools?: Readonly<Record<string, string>>;
@@ -46,7 +46,7 @@ export interface StandingCluster {
 export interface StandingObserver {
   readonly name: string;
   readonly url: string;
-  /** Answers 2xx while it works. */
+  /** A URL that answers 2xx while the observer works. */
   readonly readyUrl: string;
 }
 
@@ -60,30 +60,30 @@ export interface StandingLinks {
 
 export interface UpOptions {
   readonly manifest: SystemManifest;
-  /** See `NodesOptions`. */
+  /** The home of the system, and the working directory of its nodes. */
   readonly home: string;
   readonly manifestFile?: string;
   readonly tools?: Readonly<Record<string, string>>;
-  /** Of processes. */
+  /** The number of processes. */
   readonly count: number;
   /** See `ClusterPlan.hostNodes`. */
   readonly hostNodes?: number;
-  /** Of node 0's first port; the others follow as in the manifest. */
+  /** The first port of node 0. The other ports follow as in the manifest. */
   readonly firstPort?: number;
   readonly signal: AbortSignal;
   readonly onReady: (ready: number, total: number) => void;
   /** See `ClusterOptions`. */
   readonly onMissing?: ClusterOptions['onMissing'];
-  /** Starts what stands between the nodes, by `spawn`. */
+  /** Starts the proxies between the nodes, with `spawn`. */
   readonly openLinks?: (dialled: readonly DialledLink[], logDirectory: string, spawn: Spawn) => Promise<StandingLinks>;
-  /** Starts what watches the nodes, before them. */
+  /** Starts the observers. It is called before the nodes start. */
   readonly observe?: (nodes: StandingCluster['nodes'], directory: string, spawn: Spawn) => Promise<StandingObserver[]>;
   readonly faultToken?: string;
-  /** A command about this system, for messages: how it is typed depends on where. */
+  /** Formats a Gameday command for messages. Its words depend on the working directory. */
   readonly commandFor?: (command: string, rest?: string) => string;
 }
 
-/** A cluster that an earlier command started, in this process's hands. */
+/** A cluster that an earlier command started, and that this process now controls. */
 export interface AttachedCluster {
   readonly cluster: ProcessCluster;
   readonly standing: StandingCluster;
@@ -96,7 +96,7 @@ export class StandingClusters {
 
   /**
    * @param base the `.gameday` directory
-   * @param earlier another one, in which clusters of this manifest were started by an earlier version: they stay there
+   * @param earlier the directory in which an earlier version started clusters of this manifest; they stay there
    */
   constructor(base: string, earlier?: { readonly base: string; readonly manifestFile: string }) {
     this.#base = base;
@@ -110,7 +110,7 @@ export class StandingClusters {
     return readCluster(base, system)?.manifestFile === manifestFile ? base : this.#base;
   }
 
-  /** Undefined when there is none, running or with data kept. */
+  /** Undefined if the system has neither a running cluster nor kept data. */
   read(system: string): StandingCluster | undefined {
     return readCluster(this.baseOf(system), system);
   }
@@ -142,7 +142,7 @@ export class StandingClusters {
       );
     }
     this.#refuseOtherData(manifest, ports, hostNodes, commandFor('down', '--delete-data'));
-    await this.#endRemains(manifest.name);
+    await this.#endLeftovers(manifest.name);
     await refuseTakenPorts(manifest, count, ports, (port) => commandFor('up', `--port ${port}`));
     const directory = this.#folder(manifest.name);
     makeFolder(directory);
@@ -216,7 +216,7 @@ export class StandingClusters {
     return standing;
   }
 
-  /** Undefined when nothing of it runs. A process that is started from here on stays, like those that `up` started. */
+  /** Takes over the running cluster; undefined if none runs. Processes started through it outlive this command, like those of `up`. */
   attach(manifest: SystemManifest, home: string): AttachedCluster | undefined {
     const running = this.running(manifest.name);
     const standing = this.read(manifest.name);
@@ -256,18 +256,18 @@ export class StandingClusters {
     return { cluster, standing, faultToken: token.faultToken };
   }
 
-  /** The nodes must have ended. */
+  /** Deletes the cluster's folder. The nodes must have ended. */
   deleteData(system: string): void {
     rmSync(this.#folder(system), { recursive: true, force: true });
   }
 
   /** Ends the processes that have outlived the commands of their nodes: they hold the ports and the data. */
-  async #endRemains(system: string): Promise<void> {
-    const remains = readRegistry(this.#registryFile(system))?.processes ?? [];
-    if (remains.length > 0) await new ProcessTree(remains).terminate(REMAINS_GRACE_MS);
+  async #endLeftovers(system: string): Promise<void> {
+    const leftovers = readRegistry(this.#registryFile(system))?.processes ?? [];
+    if (leftovers.length > 0) await new ProcessTree(leftovers).terminate(REMAINS_GRACE_MS);
   }
 
-  /** Members know each other by their ports: data of another set of nodes cannot be continued, and must not be lost by accident. */
+  /** Throws if the stored data belong to other nodes. Members know each other by port, so such data cannot be used, and must not be lost. */
   #refuseOtherData(
     manifest: SystemManifest,
     ports: readonly Readonly<Record<string, number>>[],
@@ -298,7 +298,7 @@ export class StandingClusters {
   }
 }
 
-/** Undefined also when the file is damaged, as after a full disk: what runs can still be ended. */
+/** Undefined if the file is missing or damaged, as after a full disk, so that running processes can still be ended. */
 function readCluster(base: string, system: string): StandingCluster | undefined {
   try {
     return JSON.parse(readFileSync(join(base, 'up', system, 'cluster.json'), 'utf8')) as StandingCluster;
@@ -344,7 +344,7 @@ async function refuseTakenPorts(
   throw new GamedayError('PORT_IN_USE', `${taken.join('\n')}\n${remedy}`);
 }
 
-/** A sentence for each port that is in use, with who holds it. `ports` by node and name; a node that is left out is not asked for. */
+/** A sentence for each port that is in use, naming its process. `ports` is by node and name; undefined entries are skipped. */
 export async function takenPorts(
   ports: readonly (Readonly<Record<string, number>> | undefined)[],
   nameOf = (place: number) => `node ${place}`,
@@ -363,7 +363,7 @@ export async function takenPorts(
   return taken;
 }
 
-/** A first port from which all are free, in steps that keep the documented digits: 18080, 28080 … */
+/** Finds a first port at which all of the cluster's ports are free, in steps that keep the documented digits: 18080, 28080 … */
 export async function firstFreePort(
   manifest: SystemManifest,
   count: number,

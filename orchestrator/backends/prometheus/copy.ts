@@ -1,6 +1,6 @@
 /**
- * Copies the raw series that rules read out of a Prometheus that is not ours, so that they can be judged as those of a run are: from a store
- * of our own, by the one evaluator. Everything goes through its query API, which Prometheus and what is compatible with it have.
+ * Copies the raw series that rules read from a user's Prometheus into a local store, where they are judged like those of a run. It uses
+ * only the query API, which compatible servers have too.
  */
 
 import type { LabelMatcher, Selector } from '../../home/rules/expression.ts';
@@ -14,18 +14,18 @@ import { cadenceMs } from '../../verdict/cadence.ts';
 import { SCRAPES } from '../../verdict/existing_queries.ts';
 import { type ForeignSelector, foreignSelector } from '../../verdict/foreign.ts';
 
-/** About 100 bytes each while they are copied. */
+/** The most samples to copy. Each takes about 100 bytes of memory. */
 export const SAMPLES_MAX = 2_000_000;
-/** In one answer; of native histograms each may be some kilobytes. */
+/** The samples in one answer. A sample of a native histogram may take several kilobytes. */
 const SAMPLES_PER_REQUEST = 50_000;
 
 export interface CopyOptions {
   readonly source: PromApi;
   readonly selectors: readonly Selector[];
   readonly matchers: readonly LabelMatcher[];
-  /** The name of the system, which is the job of its nodes where nobody says another one. */
+  /** The name of the system. It is the job of the nodes unless a rule or `--match` names another. */
   readonly system: string;
-  /** What is copied; both ends included. */
+  /** The time range to copy, both ends included. */
   readonly data: Span;
   readonly samplesMax?: number;
   readonly onProgress?: (line: string) => void;
@@ -33,12 +33,12 @@ export interface CopyOptions {
 
 export interface Copy {
   readonly series: readonly WrittenSeries[];
-  /** Names of metrics of which there was any series. */
+  /** The names of the metrics that had any series. */
   readonly found: ReadonlySet<string>;
   readonly samples: number;
   /** The shortest time between two samples of one series; null when nothing was found. */
   readonly intervalMs: number | null;
-  /** `job="kv-prod" is job="kv" here`, and which job is meant where a rule names none. */
+  /** Sentences on the mapping of labels, such as `job="kv-prod" is job="kv" here`, and on the job used where a rule names none. */
   readonly renamed: readonly string[];
 }
 
@@ -51,31 +51,31 @@ export async function copySeries(options: CopyOptions): Promise<Copy> {
 }
 
 interface Copied {
-  /** As they are there. */
+  /** The labels in the source. */
   readonly foreign: Readonly<Record<string, string>>;
-  /** As they are here. */
+  /** The labels in the copy. */
   readonly labels: Readonly<Record<string, string>>;
   readonly points: (readonly [number, number])[];
   readonly histograms: MatrixSeries['histograms'][number][];
 }
 
 class Copier {
-  readonly #o: CopyOptions;
-  /** By the labels that it has here. */
+  readonly #options: CopyOptions;
+  /** The copied series, by their labels in the copy. */
   readonly #series = new Map<string, Copied>();
-  /** What was asked for, and the series that it found. */
+  /** The selectors queried so far, each with the keys of the series that it found. */
   readonly #asked = new Map<string, { readonly selector: ForeignSelector; readonly keys: Set<string> }>();
   #samples = 0;
 
   constructor(options: CopyOptions) {
-    this.#o = options;
+    this.#options = options;
   }
 
   async add(selector: Selector): Promise<void> {
-    await this.#copy(foreignSelector(selector, this.#o.matchers, this.#o.system), selector.text);
+    await this.#copy(foreignSelector(selector, this.#options.matchers, this.#options.system), selector.text);
   }
 
-  /** When the targets of what was copied were scraped, whatever came of it: silence means something only then. */
+  /** Copies `up` of the targets of the copied series. A silent alert is evidence only while its targets were scraped. */
   async addScrapes(): Promise<void> {
     const targets = new Map<string, Copied>();
     for (const series of this.#series.values()) {
@@ -85,7 +85,7 @@ class Copier {
     const jobs = [...new Set([...targets.values()].map(({ foreign }) => foreign.job!))];
     if (jobs.length === 0) return;
     const wanted = `job=~${JSON.stringify(jobs.map(escapedRegex).join('|'))}`;
-    const text = `{__name__="up", ${[wanted, ...this.#o.matchers.map((matcher) => matcher.text)].join(', ')}}`;
+    const text = `{__name__="up", ${[wanted, ...this.#options.matchers.map((matcher) => matcher.text)].join(', ')}}`;
     const present = (foreign: Readonly<Record<string, string>>) =>
       targets.get(JSON.stringify([foreign.job, foreign.instance]));
     await this.#copy({ text, labels: {}, ofSystem: false }, text, (foreign) => {
@@ -118,7 +118,7 @@ class Copier {
       ...selector.labels,
     }),
   ): Promise<void> {
-    const { source, data } = this.#o;
+    const { source, data } = this.#options;
     const id = JSON.stringify(selector);
     if (this.#asked.has(id)) return;
     const keys = new Set<string>();
@@ -134,18 +134,18 @@ class Copier {
         if (labels === null) continue;
         const key = keyOf(labels);
         keys.add(key);
-        // Another selector has found it already, all of it.
+        // A known series was already copied in full by another selector.
         if (!known.has(key)) this.#append(key, labels, part);
         else this.#checkSame(key, part.labels);
       }
     }
   }
 
-  /** How many samples the selector stands for. Throws rather than begin what the memory of this process, or of that one, cannot hold. */
+  /** Counts the selector's samples. Throws SAMPLES_TOO_MANY if this process or the source could not hold them in memory. */
   async #count(selector: ForeignSelector, shown: string): Promise<number> {
-    const { source, data, samplesMax = SAMPLES_MAX } = this.#o;
+    const { source, data, samplesMax = SAMPLES_MAX } = this.#options;
     const rangeMs = data.to - data.from + 1;
-    this.#o.onProgress?.(`copying ${shown}`);
+    this.#options.onProgress?.(`copying ${shown}`);
     const narrow =
       'narrow it with --match, such as --match \'cluster="prod"\', or judge a shorter time with --since or --from and --to';
     try {
@@ -192,28 +192,28 @@ class Copier {
   }
 
   /**
-   * Where series ended: the query API does not show stale markers, and without them the last value would be seen for five minutes more. So
-   * the source is asked at which of the moments of evaluation it sees the series; where it does not, it has ended before.
+   * Reconstructs stale markers, which the query API hides. Without them the last value of a series would count for five more minutes. A
+   * marker goes at the first evaluation time in a gap at which the source no longer returns the series.
    */
   async #staleMarkers(intervalMs: number): Promise<Map<string, number[]>> {
-    const { source, data } = this.#o;
+    const { source, data } = this.#options;
     const grid = { fromMs: Math.ceil(data.from / intervalMs) * intervalMs, toMs: data.to, stepMs: intervalMs };
     const markers = new Map<string, number[]>();
     for (const { selector, keys } of this.#asked.values()) {
-      const holes = [...keys].flatMap((key) =>
-        holesOf(this.#series.get(key)!, data.to, 1.5 * intervalMs).map((hole) => ({ key, hole })),
+      const gaps = [...keys].flatMap((key) =>
+        gapsOf(this.#series.get(key)!, data.to, 1.5 * intervalMs).map((gap) => ({ key, gap })),
       );
-      if (holes.length === 0) continue;
+      if (gaps.length === 0) continue;
       const seen = new Map(
         (await source.queryRange(selector.text, grid)).map((series) => [
           keyOf(series.labels),
           new Set(timesOf(series.points, series.histograms)),
         ]),
       );
-      for (const { key, hole } of holes) {
+      for (const { key, gap } of gaps) {
         const present = seen.get(keyOf(this.#series.get(key)!.foreign));
-        const first = Math.max(grid.fromMs, Math.floor(hole.from / intervalMs + 1) * intervalMs);
-        for (let moment = first; moment < hole.to; moment += intervalMs) {
+        const first = Math.max(grid.fromMs, Math.floor(gap.from / intervalMs + 1) * intervalMs);
+        for (let moment = first; moment < gap.to; moment += intervalMs) {
           if (present?.has(moment)) continue;
           markers.set(key, [...new Set([...(markers.get(key) ?? []), moment])]);
           break;
@@ -226,11 +226,13 @@ class Copier {
   #renamed(): string[] {
     const sentences = [...this.#asked.values()].flatMap(({ selector }) =>
       Object.entries(selector.labels).map(([label, value]) => {
-        const there = this.#o.matchers.filter((matcher) => matcher.label === label).map((matcher) => matcher.text);
+        const there = this.#options.matchers
+          .filter((matcher) => matcher.label === label)
+          .map((matcher) => matcher.text);
         return `${there.join(', ')} is ${label}=${JSON.stringify(value)} here`;
       }),
     );
-    const { system } = this.#o;
+    const { system } = this.#options;
     const restricted = [...this.#asked.values()].some(({ selector }) => selector.ofSystem);
     const own = `where a rule names no job, job="${system}" is meant; --match 'job="…"' says another one`;
     return [...new Set(sentences), ...(restricted ? [own] : [])];
@@ -263,8 +265,8 @@ function timesOf(points: MatrixSeries['points'], histograms: MatrixSeries['histo
   return [...points, ...histograms].map(([time]) => time).sort((a, b) => a - b);
 }
 
-/** Between two samples, or after the last, where they are further apart than `apartMs`. */
-function holesOf({ points, histograms }: Copied, endMs: number, apartMs: number): Span[] {
+/** The gaps longer than `apartMs` between two samples, or after the last sample. */
+function gapsOf({ points, histograms }: Copied, endMs: number, apartMs: number): Span[] {
   const times = [...timesOf(points, histograms), endMs + 1];
   return times.slice(1).flatMap((to, i) => (to - times[i]! > apartMs ? [{ from: times[i]!, to }] : []));
 }

@@ -1,6 +1,6 @@
 /**
- * An existing system takes the place of a run: what its own Prometheus has stored of it is copied into the run directory, with the rules and
- * the objectives of the scenario, and judged from there as every run is. Nothing is started, loaded or broken.
+ * Judges an existing system in place of a run. Its series are copied from its own Prometheus into the run directory, with the scenario's
+ * rules and objectives. Nothing is started, loaded or broken.
  */
 
 import { rulesOf } from '../../home/project.ts';
@@ -25,17 +25,17 @@ import { isObjective, type StandIn, standIns } from './stand_ins.ts';
 export interface ExistingSystem {
   readonly prometheus: Endpoint;
   readonly match: readonly LabelMatcher[];
-  /** What is judged; its end is not in the future. */
+  /** The time range to judge. Its end is not in the future. */
   readonly window: Span;
-  /** For one answer of that Prometheus; 30 s unless given. */
+  /** The timeout of one query. The default is 30 s. */
   readonly timeoutMs?: number;
-  /** 2 million unless given. */
+  /** The most samples to copy. The default is 2 million. */
   readonly samplesMax?: number;
 }
 
-/** How far a lookup at a moment reaches back. */
+/** The lookback delta of Prometheus: how far an instant query looks back for a sample. */
 const LOOKBACK_MS = 300_000;
-/** Where no series tells how often there is a sample, there is nothing to evaluate either. */
+/** The evaluation interval if no series shows a scrape interval. There is nothing to evaluate then. */
 const INTERVAL_MS = 15_000;
 
 export function existingSystem(existing: ExistingSystem): Source {
@@ -55,11 +55,18 @@ async function copyExisting(
   const changes = await changesOfFiles(loaded.home, loaded.manifest.files.rules);
   if (changes.length > 0) journal.update({ changes });
   const data = { from: window.from - warmUpMs(criteriaRules(scenario, rules), rules), to: window.to };
-  const copy = await copied(existing, scenario, rules, data, (what) => emit({ type: 'judging', what }), options.signal);
+  const copy = await copyFromSource(
+    existing,
+    scenario,
+    rules,
+    data,
+    (what) => emit({ type: 'judging', what }),
+    options.signal,
+  );
   const intervalMs = copy.intervalMs ?? INTERVAL_MS;
   const substitutes = standIns(scenario, copy.found);
   writeRules(options, journal.directory.path, intervalMs);
-  const series = [...copy.series, ...substitutes.map((standIn) => written(standIn, data, intervalMs))];
+  const series = [...copy.series, ...substitutes.map((standIn) => standInSeries(standIn, data, intervalMs))];
   await backfill(journal.directory.path, { signal: options.signal, registry, tools }, (write) => write(series));
   const observed: ObservedRecord = {
     prometheus: prometheus.shown,
@@ -83,16 +90,16 @@ async function copyExisting(
   for (const text of observedText(observed, window)) emit({ type: 'backend', label: 'observed', text });
 }
 
-/** Nobody breaks what is only looked at: what is asked about a fault is not judged, and the rest as if there were none. */
+/** Removes the faults from a scenario, since none is injected. Criteria that need a fault are returned as `notJudged`. */
 export function withoutFaults(scenario: Scenario): { readonly scenario: Scenario; readonly notJudged: string[] } {
   const criteria = scenario.criteria
     .filter(({ during }) => during === undefined)
-    // Real time has passed here.
+    // `stretch` does not apply: the system ran in real time.
     .map(({ stretch: _, ...criterion }) => criterion);
   const notJudged = scenario.criteria
     .filter(({ during }) => during !== undefined)
     .map(({ alert, expect, during }) => `${alert} ${expect} during ${during}`);
-  // Where nothing is broken, what a fault would make fire is an alert as any other.
+  // Without faults, an alert that a fault should have fired is treated like any other alert.
   const all = scenario.criteria.map(({ alert }) => alert);
   return { scenario: withOthers({ ...scenario, faults: [], criteria }, all), notJudged };
 }
@@ -101,14 +108,14 @@ function criteriaRules({ criteria }: Scenario, rules: RuleSet): AlertingRule[] {
   return [...new Set(criteria.flatMap(({ alert }) => rules.alerts.get(alert) ?? []))];
 }
 
-/** From where on rules must be evaluated, so that what they say in the window is what they would have said had they always been there. */
+/** How long before the window the rules must start, so that they are in the same state as if they had always run. */
 function warmUpMs(alerts: readonly AlertingRule[], rules: RuleSet): number {
-  const reactions = alerts.map((rule) => judgeable(() => reactionTime(rule, rules) + rule.keepFiringForMs) ?? 0);
+  const reactions = alerts.map((rule) => unlessRefused(() => reactionTime(rule, rules) + rule.keepFiringForMs) ?? 0);
   return Math.max(0, ...reactions) + LOOKBACK_MS;
 }
 
-/** Undefined for a rule that the judge will refuse, with a reason. */
-function judgeable<T>(work: () => T): T | undefined {
+/** Undefined if `work` throws a GamedayError. The judge later refuses such a rule, with the reason. */
+function unlessRefused<T>(work: () => T): T | undefined {
   try {
     return work();
   } catch (error) {
@@ -117,7 +124,7 @@ function judgeable<T>(work: () => T): T | undefined {
   }
 }
 
-async function copied(
+async function copyFromSource(
   { prometheus, match, timeoutMs = 30_000, samplesMax }: ExistingSystem,
   scenario: Scenario,
   rules: RuleSet,
@@ -129,10 +136,10 @@ async function copied(
   const abort = (): void => void source.close();
   signal.addEventListener('abort', abort, { once: true });
   try {
-    // First of all: is that a Prometheus, and may we ask it?
+    // Check first that the address is a Prometheus, and that it accepts the credentials.
     await source.query('vector(1)');
     const selectors = criteriaRules(scenario, rules).flatMap(
-      (rule) => judgeable(() => rawSelectors(rule, rules)) ?? [],
+      (rule) => unlessRefused(() => rawSelectors(rule, rules)) ?? [],
     );
     return await copySeries({
       source,
@@ -170,8 +177,8 @@ function withAdvice(error: unknown): unknown {
   return hint === undefined ? error : new GamedayError(error.code, error.message, { hint, cause: error.cause });
 }
 
-/** Visibly no series of the system: `instance="stand-in"`. */
-function written({ name, labels, value }: StandIn, data: Span, intervalMs: number): WrittenSeries {
+/** A constant series. Its label `instance="stand-in"` shows that it does not come from the system. */
+function standInSeries({ name, labels, value }: StandIn, data: Span, intervalMs: number): WrittenSeries {
   const count = Math.floor((data.to - data.from) / intervalMs) + 1;
   return {
     labels: { __name__: name, job: 'gameday', instance: 'stand-in', ...labels },

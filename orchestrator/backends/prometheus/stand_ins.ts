@@ -1,4 +1,4 @@
-/** What a run exports about itself and a system that is only looked at has not: written into the copy of its series by what the scenario says. */
+/** Stand-ins for the series that a run exports about itself. An existing system lacks them, so they are derived from the scenario. */
 import { processesOf } from '../../model/hosting.ts';
 import { objectiveMetricName, type Scenario } from '../../model/scenario.ts';
 
@@ -8,12 +8,12 @@ export interface StandIn {
   readonly value: number;
 }
 
-/** Objectives are always the scenario's: what another run, say, had exported there is not what is asked now. */
+/** Whether the metric is an objective. Objectives always come from the scenario, even if the source has those of another run. */
 export function isObjective(name: string): boolean {
   return name.startsWith('gameday_objective_');
 }
 
-/** @param found names of metrics that the system's own Prometheus has (the copy of a run, sent there by `--remote-write`): they stand for themselves */
+/** The stand-ins to write. Apart from objectives, metrics in `found` need none: the source has them, as after a run with `--remote-write`. */
 export function standIns(scenario: Scenario, found: ReadonlySet<string>): StandIn[] {
   const all: StandIn[] = [
     ...Object.entries(scenario.objectives).map(([name, objective]) => ({

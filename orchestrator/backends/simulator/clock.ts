@@ -21,7 +21,7 @@ export class VirtualClock implements Clock {
     signal?.throwIfAborted();
   }
 
-  /** Runs the simulation. It stops for each sleeper, until that one sleeps again. */
+  /** Runs the simulation until `to`, in epoch milliseconds. It pauses at each wake-up until the woken code waits again. */
   async advance(to: number): Promise<void> {
     for (await turn(); this.now() < to; await turn()) {
       const next = Math.min(to, ...this.#sleepers.map(({ at }) => at));

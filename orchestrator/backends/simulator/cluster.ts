@@ -1,4 +1,4 @@
-/** The simulator as a place where nodes run. */
+/** A `Cluster` of simulated nodes. */
 
 import type { NodeFaultSet, NodePlace, SystemCheckers, SystemManifest } from '../../../kit/system.ts';
 import type { Machines } from '../../../simulator/cluster/machines.ts';
@@ -22,11 +22,12 @@ export class SimulatedCluster implements Cluster {
   readonly faults: Faults;
   readonly checkers: SystemCheckers;
 
-  /** @param startUs how long a process takes to start, at least */
+  /** @param startUs the shortest time that a process takes to start */
   constructor(manifest: SystemManifest, machines: Machines, processes: readonly ModelProcess[], startUs: number) {
     const random = machines.fork('starts');
     const delayUs = () => startUs + random.integer(0, START_SPREAD_US);
-    this.nodes = this.all = processes.map((model, index) => new SimulatedNode(index, machines, model, delayUs));
+    this.nodes = processes.map((model, index) => new SimulatedNode(index, machines, model, delayUs));
+    this.all = this.nodes;
     this.faults = {
       ...createFaults({ manifest, hasFaultEndpoints: true, remedy: { links: NOT_SIMULATED, nodes: NOT_SIMULATED } }),
       partition: this.#linkFault('partition', ({ from, to }) => machines.links.disturb(from, to, { cuts: 1 })),
@@ -104,7 +105,7 @@ class SimulatedNode implements ClusterNode {
     this.#machines.at(this.index, this.#machines.now + this.#delayUs(), () => {
       this.#machines.start(this.index);
       this.#model.start();
-      this.#obey();
+      this.#activateFaults();
     });
   }
 
@@ -132,11 +133,11 @@ class SimulatedNode implements ClusterNode {
 
   async applyFaults(set: NodeFaultSet): Promise<NodeFaultSet> {
     this.#faults = set;
-    if (this.#machines.isUp(this.index)) this.#obey();
+    if (this.#machines.isUp(this.index)) this.#activateFaults();
     return set;
   }
 
-  #obey(): void {
+  #activateFaults(): void {
     this.#machines.links.messageFaults[this.index] = this.#faults.messages;
     this.#model.obey(this.#faults);
   }

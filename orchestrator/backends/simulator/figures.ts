@@ -15,25 +15,26 @@ export class Figures {
   readonly #beganMs = performance.now();
   readonly #first: Counts;
   #last: Counts;
-  /** Heals after which not all processes have caught up: when each was, and how far the first process had come. */
+  /** The heals after which some process still lags: the time of each, and the progress of the most advanced process then. */
   #heals: { readonly atUs: number; readonly progress: number }[] = [];
   #recoveryUs: number | null = null;
 
-  /** At the beginning of the load. */
+  /** Construct it when the load begins. */
   constructor(machines: Machines, system: ModelSystem) {
     this.#machines = machines;
     this.#system = system;
-    this.#first = this.#last = countsOf(machines);
+    this.#first = countsOf(machines);
+    this.#last = this.#first;
   }
 
-  /** In the last second of the load: the share in use of the main threads, the further ones or the cores, whichever is most. */
+  /** The highest utilisation among main threads, signature threads and cores in the last second of the load, from 0 to 1. */
   get processors(): number {
     const { 'main thread': main = 0, 'signature threads': further = 0, cores = 0 } = this.#timeline.at(-1)?.used ?? {};
     return Math.min(1, Math.max(main, further, cores));
   }
 
-  /** After each second of the load. */
-  loaded(load: SimulatedLoad): void {
+  /** Call after each second of the load. */
+  recordSecond(load: SimulatedLoad): void {
     const before = this.#last;
     const now = countsOf(this.#machines);
     const us = 1e6 * this.#machines.count;
@@ -58,8 +59,8 @@ export class Figures {
     this.#heals.push({ atUs: this.#machines.now, progress: Math.max(...progress) });
   }
 
-  /** After each second of the run. */
-  look(): void {
+  /** Updates the recovery time. Call after each second of the run. */
+  trackRecovery(): void {
     if (this.#heals.length === 0) return;
     const least = Math.min(...this.#progress());
     this.#recoveryUs = Math.max(this.#recoveryUs ?? 0, this.#machines.now - this.#heals[0]!.atUs);
@@ -95,7 +96,7 @@ export class Figures {
     };
   }
 
-  /** A process that is down has none. */
+  /** The progress of each process; -1 for a process that is down. */
   #progress(): number[] {
     return this.#system.processes.map((each, index) => (this.#machines.isUp(index) ? each.progress() : -1));
   }

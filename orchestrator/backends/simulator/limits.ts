@@ -22,7 +22,7 @@ const MEMORY_BYTES_MAX = Math.max(3, Math.floor((0.75 * getHeapStatistics().heap
 /** Prometheus needs room for its next segment and for the judge's copy. */
 const FREE_BYTES_MIN = 64 * 2 ** 20;
 
-/** The reason, with what to do; undefined when it can. */
+/** The reason why the simulator cannot run the scenario, with advice. Undefined if it can. */
 export function whyNotSimulated(loaded: LoadedScenario): string | undefined {
   const { scenario } = loaded;
   const { system, load, faults } = scenario;
@@ -38,15 +38,15 @@ export function whyNotSimulated(loaded: LoadedScenario): string | undefined {
     if (kind !== 'misbehave') continue;
     if (!model.misbehaviours.includes(parameters.as!))
       return `fault "${name}" is ${parameters.as}, and it has ${listText(model.misbehaviours)}`;
-    const refusal = model.refusal(mode, parameters.as!, hostileShare(scenario, fault));
+    const refusal = model.refusal(mode, parameters.as!, byzantineShare(scenario, fault));
     if (refusal !== undefined) return `fault "${name}": ${refusal}`;
   }
   const profile = networkOf(loaded);
   return typeof profile === 'string' ? profile : whyTooLarge(scenario);
 }
 
-/** Of all nodes, at most, while this fault is in force. Faults on one target share their nodes. */
-function hostileShare(scenario: Scenario, fault: FaultPlan): number {
+/** The largest share of nodes that misbehave while this fault is in force. Faults on one target share their nodes. */
+function byzantineShare(scenario: Scenario, fault: FaultPlan): number {
   const processes = processesOf(scenario);
   const shares = new Map<string, number>();
   for (const other of scenario.faults) {
@@ -75,15 +75,15 @@ function whyTooLarge(scenario: Scenario): string | undefined {
   return `${count(operations)} operations on ${count(processes)} processes would need ${memory}, and it has ${formatValue(MEMORY_BYTES_MAX, 'bytes')}: lower the rate, use --sample, or give Node more with NODE_OPTIONS=--max-old-space-size=MB`;
 }
 
-/** Roughly. In the exact mode each process keeps its archive; in the scaled one each has a list of signers for each round. */
+/** Estimates the memory in bytes. In the exact mode each process keeps its archive; in the scaled mode, a list of signers for each round. */
 function memoryOf(scenario: Scenario): number {
   const { nodes, load, simulator } = scenario;
   const processes = processesOf(scenario);
   const operations = plannedOperations(sizeOf(load));
-  const ofRun = 2e8 + operations * 600;
+  const baseBytes = 2e8 + operations * 600;
   if (simulator!.mode === 'exact')
-    return ofRun + processes * (200 * operations + 100 * nodes + 4000 * load.ratePerSecond);
-  return ofRun + processes * (60 * nodes + 500 * processes + 300 * load.ratePerSecond);
+    return baseBytes + processes * (200 * operations + 100 * nodes + 4000 * load.ratePerSecond);
+  return baseBytes + processes * (60 * nodes + 500 * processes + 300 * load.ratePerSecond);
 }
 
 /** @throws GamedayError before the samples fill the disk */

@@ -13,9 +13,9 @@ import type { ExponentialHistogram } from '../../programs/prometheus/histogram.t
 import type { RunDirectory } from '../../run/directory.ts';
 import type { Page } from './scraper.ts';
 
-/** As k6: each bucket is 9 % wider than the one before. */
+/** The schema of k6's native histograms: each bucket is 9 % wider than the one before. */
 const SCHEMA = 3;
-/** About 0.1 ms. It also holds what is faster. */
+/** The index of the lowest bucket, at about 0.1 ms. It also counts faster operations. */
 const BUCKET_MIN = -106;
 
 export function sizeOf({ profile, ratePerSecond, durationMs }: LoadPlan): LoadSize {
@@ -44,7 +44,7 @@ export class SimulatedLoad {
   ended = 0;
   failed = 0;
 
-  /** Begins at once. */
+  /** The load starts at once. */
   constructor(parts: LoadParts) {
     this.#parts = parts;
     this.#beginUs = parts.machines.now;
@@ -61,7 +61,7 @@ export class SimulatedLoad {
     return this.#begun - this.ended;
   }
 
-  /** What has ended since the last call. */
+  /** The operations that have ended since the last call. */
   takeSecond(): Pick<Second, 'served' | 'durations'> {
     const { served, durations } = this.#second;
     this.#second = { served: 0, durations: [] };
@@ -99,7 +99,7 @@ export class SimulatedLoad {
     return { ...iterations, operations_succeeded: ended - failed, ...this.#parts.clients.counts };
   }
 
-  /** Each millisecond. @param due the area under the rate so far */
+  /** Starts the iterations that are due, and runs again a millisecond later. `due` is the integral of the rate so far. */
   #pace(atMs: number, due: number): void {
     const { plan, machines } = this.#parts;
     while (this.#begun < Math.min(Math.round(due), this.planned)) this.#iterate();

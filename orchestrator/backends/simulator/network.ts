@@ -9,7 +9,7 @@ import { YAML_LIMITS } from '../../files/yaml_limits.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { suggestion } from '../../model/problems.ts';
 
-/** By its name, or from a file beside the scenario. @returns the profile, or why there is none */
+/** The profile that the scenario names, or that of a file beside the scenario. Returns a message if there is none. */
 export function networkOf(loaded: LoadedScenario): NetworkProfile | string {
   const word = loaded.scenario.simulator!.network;
   const known = PROFILES.get(word);
@@ -26,7 +26,7 @@ export function networkOf(loaded: LoadedScenario): NetworkProfile | string {
   }
 }
 
-/** `region (round trips of 0.09 to 2.2 ms)`, as far as so many machines reach. */
+/** Describes the part of the network that this many machines use, such as `region (round trips of 0.09 to 2.2 ms)`. */
 export function describeNetwork({ name, places, roundTripMs }: NetworkProfile, machines: number): string {
   const all = roundTripMs.slice(0, machines).flatMap((row) => row.slice(0, machines));
   const where = machines < places.length ? `only ${listText(places.slice(0, machines))}; ` : '';

@@ -33,16 +33,16 @@ import { pageOf, Target } from './scraper.ts';
 
 const SCRAPE_MS = 1000;
 const SCRAPES_PER_WRITE = 30;
-/** Before the load, and after the checkers: rules need a few samples. */
+/** The idle time before the load and after the checkers. Rules need a few samples. */
 const MARGIN_MS = 4000;
-/** For nodes to catch up after the load, as in a real run. */
+/** The longest wait for nodes to catch up after the load, as in a real run. */
 const EQUAL_MS_MAX = 30_000;
 /** Real time between two reports of progress. */
 const PROGRESS_MS = 2000;
 
 type Write = (series: readonly WrittenSeries[]) => Promise<void>;
 
-/** For scenarios that `whyNotSimulated` accepts. */
+/** The source of a simulated run, for scenarios that `whyNotSimulated` accepts. */
 export const simulation: Source = {
   tools: [],
   async gather({ options, journal, registry, tools }) {
@@ -91,7 +91,7 @@ class SimulatedRun {
       deadlineUs: 1000 * load.deadlineMs,
       misbehaviours: scenario.faults.flatMap(({ parameters }) => parameters.as ?? []),
     });
-    // Prometheus takes no samples of the future.
+    // Virtual time starts in the past, because Prometheus refuses samples from the future.
     const longestMs = load.durationMs + load.deadlineMs + settleMs + EQUAL_MS_MAX + 5 * MARGIN_MS;
     this.#clock = new VirtualClock(this.#machines, Math.floor((Date.now() - longestMs) / 60_000) * 60_000);
     this.#cluster = new SimulatedCluster(manifest, this.#machines, this.#system.processes, this.#model.startUs);
@@ -155,7 +155,7 @@ class SimulatedRun {
     const scheduler = new FaultScheduler({ plans, nodes, faults, clock, random, onChange, probed: true });
     const loadEndsAt = loadStartedAt + load.durationMs;
     const running = scheduler.run({ loadStartedAt, loadEndsAt, giveUpAt: loadEndsAt + settleMs }, signal);
-    // Thrown when the run has settled.
+    // A rejection is thrown later, when the run has settled.
     running.catch(() => undefined);
     return running;
   }
@@ -172,7 +172,7 @@ class SimulatedRun {
     this.#figures = new Figures(this.#machines, this.#system);
     for (let ms = 0; ms < plan.durationMs; ms += SCRAPE_MS) {
       await this.#pass(SCRAPE_MS);
-      this.#figures.loaded(load);
+      this.#figures.recordSecond(load);
     }
     await this.#pass(plan.deadlineMs + SCRAPE_MS, () => load.isOver);
     load.save();
@@ -228,7 +228,7 @@ class SimulatedRun {
     for (const end = now() + durationMs; now() < end && !isOver(); ) {
       await this.#clock.advance(now() + SCRAPE_MS);
       this.#options.signal.throwIfAborted();
-      this.#figures?.look();
+      this.#figures?.trackRecovery();
       await this.#scrape(now());
       this.#showProgress();
       if (++this.#scrapes % SCRAPES_PER_WRITE === 0) await this.#flush();

@@ -5,13 +5,13 @@ import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/rem
 import { labelsOf, samplesOf } from '../../programs/prometheus/text_format.ts';
 
 type Labels = Readonly<Record<string, string>>;
-/** Values by series, which is written as on a page: `name{label="value"}`. */
+/** Values by series. A series is written as in the text format: `name{label="value"}`. */
 export type Page = ReadonlyMap<string, number | ExponentialHistogram>;
 
-/** Of a target with `isSparse`: a value that has not changed is written only so often. Rules see the same. */
+/** A sparse target repeats an unchanged value only at this interval. Rules give the same results. */
 const REPEAT_MS = 5000;
 
-/** @param text as prom-client writes it */
+/** Parses prom-client's text format, without the metrics whose names match `leftOut`. */
 export function pageOf(text: string, leftOut?: RegExp): Map<string, number> {
   const page = new Map<string, number>();
   for (const { name, series, value } of samplesOf(text)) if (!leftOut?.test(name)) page.set(series, value);

@@ -10,10 +10,10 @@ export interface TestRunOptions {
   readonly name: string;
   readonly namespace: string;
   readonly image: string;
-  /** Of k6; they share the rate. */
+  /** The number of k6 pods. They share the rate. */
   readonly pods: number;
   readonly seed: number;
-  /** As pods reach it. */
+  /** The address at which pods reach Prometheus. */
   readonly prometheus: Endpoint;
 }
 

@@ -13,7 +13,7 @@ import { ROLE_LABEL } from '../types.ts';
 export interface WorkflowOptions {
   readonly name: string;
   readonly namespace: string;
-  /** Chooses the same pods as a run with this seed. */
+  /** The workflow targets the same pods as a run with this seed. */
   readonly seed: number;
 }
 
@@ -24,7 +24,7 @@ function notExportable({ name }: FaultPlan, reason: string): GamedayError {
   });
 }
 
-/** @throws USAGE */
+/** Throws USAGE for a fault that a Workflow cannot express. */
 export async function workflow(loaded: LoadedScenario, options: WorkflowOptions): Promise<object> {
   const templates: object[] = [];
   const children: string[] = [];

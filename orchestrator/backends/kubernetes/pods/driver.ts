@@ -22,7 +22,7 @@ export interface PodOptions {
   readonly emit: (event: RunEvent) => void;
 }
 
-/** How often the pods are looked at, for those that the cluster has ended. */
+/** The interval at which pods are polled, to find those that the cluster has ended. */
 const WATCH_MS = 5000;
 const LOGS_AT_ONCE = 8;
 
@@ -58,7 +58,7 @@ async function connect(
     });
   });
   const sets = [...new Set(all.map(({ place }) => place.set))];
-  const look = async () => {
+  const poll = async () => {
     const seen = all.map((node) => node.watch());
     const pods = await kubectl.list<Pod>(['pods', `--selector=${RUN_LABEL}=${mark},${ROLE_LABEL}=node`]);
     const byName = new Map(pods.map((pod) => [pod.metadata.name, pod]));
@@ -72,12 +72,12 @@ async function connect(
   const stop = async () => {
     ended.abort();
     await watching;
-    await look().catch((error: unknown) =>
+    await poll().catch((error: unknown) =>
       emit({ type: 'warning', message: `could not look at the pods: ${messageOf(error)}` }),
     );
     for (let first = 0; first < all.length; first += LOGS_AT_ONCE)
       await Promise.all(all.slice(first, first + LOGS_AT_ONCE).map((node) => node.saveLog()));
-    // Machines cost money, also when the command that would remove the run was killed.
+    // Scale to 0 here: machines cost money, and the command that removes the run may have been killed.
     for (const set of sets)
       await kubectl
         .patch('statefulset', set, { spec: { replicas: 0 } })
@@ -87,13 +87,13 @@ async function connect(
   };
   try {
     for (const set of sets) await holdNewPods(kubectl, set);
-    await look();
+    await poll();
     await waitUntilReady(all, options, ': their pods are ready, so check DNS and network policies');
   } catch (error) {
     await stop();
     throw error;
   }
-  watching = repeat(look, ended.signal);
+  watching = repeat(poll, ended.signal);
   return { nodes: all.slice(0, count), all, stop };
 }
 
@@ -106,7 +106,7 @@ async function holdNewPods(kubectl: Kubectl, set: string): Promise<void> {
   await kubectl.run(['wait', `statefulset/${set}`, `--for=jsonpath={.status.observedGeneration}=${generation}`]);
 }
 
-/** A look that fails is made up for by the next one. */
-async function repeat(look: () => Promise<void>, signal: AbortSignal): Promise<void> {
-  while (await delay(WATCH_MS, true, { signal }).catch(() => false)) await look().catch(() => undefined);
+/** Polls until the signal aborts. A failed poll is ignored, since the next one sees the same changes. */
+async function repeat(poll: () => Promise<void>, signal: AbortSignal): Promise<void> {
+  while (await delay(WATCH_MS, true, { signal }).catch(() => false)) await poll().catch(() => undefined);
 }

@@ -16,7 +16,7 @@ const prepared = await manifest.prepareLoad?.({
   operations: plannedOperations(input),
   seed: input.seed,
 });
-// The operator numbers its pods from 1. Each counts its users from 1, so they need other names and choices.
+// The operator numbers its pods from 1. Each pod counts its users from 1, so it needs its own instance number and seed.
 const instance = Number(hostname().split('-').at(-1));
 const variables = { ...prepared, GAMEDAY_LOAD: JSON.stringify({ ...input, instance, seed: input.seed + instance }) };
 const path = JSON.stringify(join(import.meta.dirname, '../../../../loadtests', script));

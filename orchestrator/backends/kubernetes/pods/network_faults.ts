@@ -29,7 +29,7 @@ export function networkFaults(kubectl: Kubectl, mark: string, nodes: readonly Po
   return Object.fromEntries(NETWORK_CHAOS_KINDS.map((kind) => [kind, fault(kind)]));
 }
 
-/** A pod that waits to be started has no network. */
+/** The NetworkChaos specs of a fault. They leave out stopped nodes, whose pods have no network yet. */
 function specsOf(
   kind: NetworkChaosKind,
   { nodes: targets, groups, parameters }: Strike,
@@ -56,7 +56,7 @@ async function inject(
   const id = randomBytes(4).toString('hex');
   const labels = { [RUN_LABEL]: mark, 'gameday/fault': id };
   const these = [`networkchaos.${CHAOS_MESH}`, `--selector=gameday/fault=${id}`];
-  // Chaos Mesh lets go of an object once it has undone its fault.
+  // Chaos Mesh lets the deletion finish only after it has undone the fault.
   const heal = async () => void (await kubectl.run(['delete', ...these]));
   try {
     await kubectl.create(

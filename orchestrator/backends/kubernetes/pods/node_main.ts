@@ -1,4 +1,4 @@
-/** `node_main.ts SYSTEM`: becomes the node or the backing server that this pod is by its name, started as the manifest says. */
+/** `node_main.ts SYSTEM`: finds the node or backing server by this pod's host name, and executes the manifest's command for it. */
 import { mkdirSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { messageOf } from '../../../../kit/errors.ts';

@@ -1,4 +1,4 @@
-/** One node of a cluster as a pod of a StatefulSet: what a fault does to it and what can be asked of it. */
+/** A node that runs as a pod of a StatefulSet. */
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import type { NodeFaultSet, SystemManifest } from '../../../../kit/system.ts';
@@ -18,15 +18,15 @@ export interface PodNodeOptions {
   readonly place: PodPlace;
   /** Position in the cluster. */
   readonly index: number;
-  /** The name of the backing service whose server it is. */
+  /** The name of the backing service, if this is one of its servers. */
   readonly service: string | undefined;
   readonly nodeUrls: readonly string[];
   readonly faultToken: string | undefined;
   readonly logFile: string;
 }
 
-/** One pod of that name. */
-interface Life {
+/** Identifies one run of a node's container: a new pod or a restart changes it. */
+interface Incarnation {
   readonly uid: string | undefined;
   readonly restarts: number;
 }
@@ -46,8 +46,8 @@ export class PodNode implements ClusterNode {
   readonly #kubectl: Kubectl;
   readonly #client: NodeClient;
   #state: NodeState = 'running';
-  #life: Life | undefined;
-  /** After a deletion: the pod that waits in its place. */
+  #incarnation: Incarnation | undefined;
+  /** The pod that replaces a deleted one, and waits at its scheduling gate. */
   #replaced: Promise<Pod> | undefined;
 
   constructor(options: PodNodeOptions) {
@@ -67,13 +67,13 @@ export class PodNode implements ClusterNode {
     return this.#state;
   }
 
-  /** Deleting a pod sends SIGTERM first, so its processes are stopped before: they cannot say goodbye, as when a machine fails. */
+  /** Deleting a pod sends SIGTERM first. SIGSTOP before it prevents a graceful shutdown, as when a machine fails. */
   async kill(): Promise<void> {
     await this.#signal('STOP');
     this.#delete(1);
   }
 
-  /** A deleted pod leaves no exit code. The kubelet has killed one that was there until its grace period was over. */
+  /** Deletes the pod. It leaves no exit code, so a pod that outlasts its grace period counts as killed. */
   async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
     const started = performance.now();
     const interrupted = new Promise((resolve) => interruption?.addEventListener('abort', resolve, { once: true }));
@@ -85,7 +85,7 @@ export class PodNode implements ClusterNode {
   async start(): Promise<void> {
     const pod = await this.#replaced!;
     await this.#release();
-    this.#life = lifeOf(pod);
+    this.#incarnation = incarnationOf(pod);
     this.#state = 'running';
   }
 
@@ -105,16 +105,16 @@ export class PodNode implements ClusterNode {
   }
 
   /**
-   * To be called before the pods are listed, so that a fault in between is not taken for the cluster's doing.
-   * @returns what takes this one's pod from the list, lets it start if it waits, and says how the node has ended unexpectedly
+   * Call before listing the pods, so that a fault injected in between is not taken for an unexpected end.
+   * @returns a function that takes the listed pod, releases it if it is gated, and describes an unexpected end of the node
    */
   watch(): (pod: Pod | undefined) => Promise<string | undefined> {
-    const before = this.#life;
+    const before = this.#incarnation;
     return async (pod) => {
-      if (pod === undefined || this.#state === 'stopped' || this.#life !== before) return undefined;
+      if (pod === undefined || this.#state === 'stopped' || this.#incarnation !== before) return undefined;
       if (pod.spec.schedulingGates?.length) await this.#release();
-      const now = lifeOf(pod);
-      this.#life = now;
+      const now = incarnationOf(pod);
+      this.#incarnation = now;
       if (before === undefined) return undefined;
       if (now.uid !== before.uid) return 'unexpectedly lost its pod, as when a spot machine is taken back';
       if (now.restarts === before.restarts) return undefined;
@@ -124,7 +124,7 @@ export class PodNode implements ClusterNode {
     };
   }
 
-  /** Adds the log of the present pod to the file; one that cannot be had is left out. @param words for `kubectl logs` */
+  /** Appends the current pod's log to the log file, and ignores failures. `words` are more arguments of `kubectl logs`. */
   saveLog(...words: readonly string[]): Promise<void> {
     return this.#saveLog(words, LOG_MS_MAX);
   }
@@ -177,7 +177,7 @@ export class PodNode implements ClusterNode {
     throw new Error(`${this.name} is a pod and cannot be replaced`);
   }
 
-  /** To every process of the pod but the one that holds its namespaces. */
+  /** Signals every process of the pod except process 1, which holds its namespaces. */
   async #signal(name: 'STOP' | 'CONT'): Promise<void> {
     await this.#kubectl.run(['exec', this.place.pod, '--', 'sh', '-c', `kill -${name} -1`]);
   }
@@ -194,7 +194,7 @@ export class PodNode implements ClusterNode {
     ]);
     const ended = Promise.all([this.#saveLog(['--follow'], graceSeconds * 1000 + LOG_MS_MAX), deletion]);
     this.#replaced = ended.then(() => this.#replacement());
-    // `outOfService` and `start` report it.
+    // `outOfService` and `start` report a failure.
     this.#replaced.catch(() => undefined);
     return ended;
   }
@@ -213,6 +213,6 @@ export class PodNode implements ClusterNode {
   }
 }
 
-function lifeOf({ metadata, status }: Pod): Life {
+function incarnationOf({ metadata, status }: Pod): Incarnation {
   return { uid: metadata.uid, restarts: status.containerStatuses?.[0]?.restartCount ?? 0 };
 }

@@ -24,21 +24,21 @@ import { podDriver } from './driver.ts';
 const work = process.argv[2]!;
 let number = 0;
 
-// Process 1 has no default action for it.
+// Process 1 has no default action for SIGTERM.
 process.on('SIGTERM', () => process.exit(143));
-setInterval(() => say({}), HEARTBEAT_MS);
+setInterval(() => send({}), HEARTBEAT_MS);
 await until(() => existsSync(join(work, WORK.order)), { withinMs: Number.POSITIVE_INFINITY, everyMs: 100 });
-await carryOut(JSON.parse(readFileSync(join(work, WORK.order), 'utf8')) as Order);
-// Again and again: the cluster keeps only the end of a log.
-say({ isDone: true });
-setInterval(() => say({ isDone: true }), HEARTBEAT_MS);
+await runOrder(JSON.parse(readFileSync(join(work, WORK.order), 'utf8')) as Order);
+// The message is repeated because the cluster keeps only the end of a log.
+send({ isDone: true });
+setInterval(() => send({ isDone: true }), HEARTBEAT_MS);
 
-function say(message: Omit<Message, 'number'>): void {
+function send(message: Omit<Message, 'number'>): void {
   number += 1;
   console.log(JSON.stringify({ number, ...message }));
 }
 
-async function carryOut(order: Order): Promise<void> {
+async function runOrder(order: Order): Promise<void> {
   const path = join(work, WORK.run);
   for (const folder of [RUN_FILES.logs, RUN_FILES.history]) mkdirSync(join(path, folder), { recursive: true });
   const runtime = {
@@ -73,10 +73,10 @@ async function runOnPods({ record, mark, faultToken, remoteWrite }: Order, journ
   journal.update({ tools: { k6: tools.get('k6')!.version, prometheus: tools.get('prometheus')!.version } });
   const kubectl = new Kubectl(tools.get('kubectl')!.path, undefined, record.kubernetes!.namespace);
   const emit = (event: RunEvent) => {
-    // Kubernetes starts it again, perhaps before any alert fires.
+    // Kubernetes restarts the node, perhaps before any alert fires.
     if (event.type === 'nodeEnded')
       journal.update({ inconclusive: [...journal.record.inconclusive, `${event.name} ${event.how}`] });
-    say({ event: event.type === 'fault' ? { ...event, at: Date.now() } : event });
+    send({ event: event.type === 'fault' ? { ...event, at: Date.now() } : event });
   };
   const loaded = { scenario, manifest, home: systems.home, file: record.scenarioPath, warnings: [] };
   const options = {

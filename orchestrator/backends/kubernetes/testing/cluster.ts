@@ -9,7 +9,7 @@ import { RUN_LABEL } from '../types.ts';
 export const context = process.env.GAMEDAY_TEST_CONTEXT!;
 
 export class ClusterPlayground extends Playground {
-  /** Of a namespace that is this test's own, and exists once `makeNamespace` was called. */
+  /** Bound to this test's own namespace, which `makeNamespace` creates. */
   readonly kubectl = new Kubectl('kubectl', context, `gameday-test-${randomBytes(3).toString('hex')}`);
 
   async makeNamespace(...objects: readonly object[]): Promise<string> {
@@ -24,13 +24,13 @@ export class ClusterPlayground extends Playground {
     return this.start('run', ...words, '--backend', 'kubernetes', '--context', context);
   }
 
-  /** @returns its path */
+  /** Writes a file, and returns its path. */
   file(name: string, text: string): string {
     writeFileSync(join(this.directory, name), text);
     return join(this.directory, name);
   }
 
-  /** What is left of the last run, as `kind/name`. */
+  /** The objects that the last run left behind, as `kind/name`. */
   async left(): Promise<string[]> {
     const { namespace } = this.record().kubernetes!;
     const kinds =
