@@ -1,26 +1,29 @@
 import type { SystemCheckers } from '../../kit/system.ts';
 
-/** What clients saw, and what the checkers say about it. Times are epoch milliseconds unless a name says otherwise. */
+/** The operations of a history and the checkers' results. Times are epoch milliseconds unless a name says otherwise. */
 
-/** `add` is of counters: its value is a signed whole number. */
+/** `add` applies to counters; its value is a signed integer. */
 export const OPERATION_KINDS = ['create', 'update', 'delete', 'read', 'add'] as const;
 export type OperationKind = (typeof OPERATION_KINDS)[number];
 
-/** `absent`: the entry was not there, which is an observation. `unknown`: nobody knows whether it happened, or ever will. */
+/**
+ * `absent`: the operation completed and found no entry. `unknown`: the operation may have taken effect, or may do so
+ * later.
+ */
 export const OPERATION_OUTCOMES = ['ok', 'absent', 'unknown'] as const;
 export type OperationOutcome = (typeof OPERATION_OUTCOMES)[number];
 
 /**
- * One client operation on one register or counter, as a line of `history/*.ndjson`. A definite failure is no operation. Intervals are
- * closed: an operation that ends at `t` and one that starts at `t` are concurrent.
+ * One client operation on one register or counter, as a line of `history/*.ndjson`. Definite failures are not recorded.
+ * Intervals are closed: an operation that ends at `t` and one that starts at `t` are concurrent.
  */
 export interface Operation {
-  /** Number of the sequential client that did it. */
+  /** The number of the sequential client that issued the operation. */
   readonly process: number;
   readonly operation: OperationKind;
-  /** Id of the entry; null for a create whose answer, and so whose id, nobody saw. */
+  /** The id of the entry; null for a create that got no response, and therefore no id. */
   readonly key: string | null;
-  /** What a create or an update wrote, or what a read saw; null with `delete`, `absent` and an unknown read. */
+  /** The value that was written or read; null for `delete`, for the outcome `absent`, and for an unknown read. */
   readonly value: string | null;
   readonly start: number;
   /** Null exactly when the outcome is unknown: such an operation stays open for ever. */
@@ -30,49 +33,49 @@ export interface Operation {
   readonly node: number;
 }
 
-/** A wall clock that jumped while operations were timed with it: no order can be told from such a history. */
+/** A jump of the wall clock that timed the operations. The order of operations in such a history is unknown. */
 export interface ClockStep {
   readonly file: string;
   readonly line: number;
-  /** What was recorded of it, as JSON. */
+  /** The history line that reports the jump, as JSON. */
   readonly detail: string;
 }
 
-/** Operations that cannot all have happened one after the other. */
+/** A set of operations on one key that has no valid sequential order. */
 export interface Violation {
   readonly key: string;
   /** One sentence that names the operations and why they are not possible in any order. */
   readonly reason: string;
-  /** The smallest set found: with any one of them left out the rest could be explained. By start. */
+  /** The smallest violating set found, ordered by start time. Without any one operation the rest is linearizable. */
   readonly window: readonly Operation[];
   /** Index in `window` of the operation that cannot be explained, given the others. */
   readonly impossible: number;
-  /** What the register held before the window: nothing, or whatever earlier operations, which are left out, had put there. */
+  /** The register's state before the window: empty, or any value that the omitted earlier operations wrote. */
   readonly before: 'absent' | 'anything';
 }
 
 export interface LinearizabilityResult {
-  /** `unknown`: the time or the memory ran out, or the history says too little. Never a guess. */
+  /** `unknown` if the checker ran out of time or memory, or the history has too little information. */
   readonly linearizable: boolean | 'unknown';
-  /** Why nothing could be concluded; null when something was. */
+  /** Why the result is `unknown`; otherwise null. */
   readonly reason: string | null;
   readonly operations: number;
   readonly keys: number;
-  /** Of checking, without reading the file. */
+  /** The duration of the check, without reading the history. */
   readonly seconds: number;
-  /** Keys that are not linearizable; `violations` describes the first of them. */
+  /** The number of keys that are not linearizable; `violations` describes the first of them. */
   readonly violatingKeys: number;
   readonly violations: readonly Violation[];
 }
 
-/** A value that the node cannot have had. */
+/** A read that returned a value which the node cannot have held. */
 export interface ImpossibleRead {
   readonly operation: Operation;
-  /** One sentence. */
+  /** One sentence that explains why the value is impossible. */
   readonly reason: string;
 }
 
-/** In place of linearizability, where reads may be behind. */
+/** The result of the check that replaces linearizability for systems whose reads may be stale. */
 export interface ReadsResult {
   readonly possible: boolean | 'unknown';
   readonly reason: string | null;
@@ -80,27 +83,27 @@ export interface ReadsResult {
   readonly keys: number;
   readonly reads: number;
   readonly seconds: number;
-  /** `impossible` describes the first of them. */
+  /** The number of impossible reads; `impossible` describes the first of them. */
   readonly impossibleReads: number;
   readonly impossible: readonly ImpossibleRead[];
 }
 
 export interface LostWrite {
   readonly operation: Operation;
-  /** What is there instead: a value, or null for no entry. */
+  /** The value in the final state, or null if the entry is missing. */
   readonly found: string | null;
-  /** One sentence: what was acknowledged when, and what is there. */
+  /** One sentence that names the acknowledged write, its time, and the final value. */
   readonly reason: string;
 }
 
 export interface DurabilityResult {
   readonly durable: boolean | 'unknown';
   readonly reason: string | null;
-  /** Acknowledged creates, updates and deletes. */
+  /** The number of acknowledged creates, updates and deletes. */
   readonly writes: number;
   readonly keys: number;
   readonly seconds: number;
-  /** At least so many writes are lost: of several to one entry, only the last may be counted. `lost` describes the first of them. */
+  /** A lower bound, because several lost writes to one entry may count as one. `lost` describes the first of them. */
   readonly lostWrites: number;
   readonly lost: readonly LostWrite[];
 }
@@ -115,25 +118,25 @@ export interface NodeState {
 
 export interface StateComparison {
   readonly result: 'equal' | 'different' | 'not comparable';
-  /** Null when the nodes are not at one index. */
+  /** The log index at which all nodes were compared; null if their indices differ. */
   readonly index: number | null;
   /** Number of different hashes at that index; null when they are not comparable. */
   readonly distinct: number | null;
   /** Nodes that differ from the most common hash; all of them when no hash is the most common. */
   readonly odd: readonly number[];
   readonly states: readonly NodeState[];
-  /** One sentence. */
+  /** One sentence that explains the result. */
   readonly reason: string;
 }
 
 /** `record.checkers` in run.json: null for a checker that did not run. */
 export interface CheckersRecord {
-  /** Of the system's manifest: what was judged, and how. */
+  /** The consistency model from the system's manifest, which selects the checkers. */
   readonly model: SystemCheckers['model'];
   readonly history: {
     readonly operations: number;
     readonly files: number;
-    /** Last lines that were cut off when their writer was killed. */
+    /** The number of files whose last line was cut off because the writer was killed. */
     readonly truncatedLines: number;
     readonly clockSteps: readonly ClockStep[];
   };

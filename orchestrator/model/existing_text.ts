@@ -1,10 +1,10 @@
-/** What an existing system was judged from, in sentences for people: the command line and the report use them. */
+/** Describes the data from which an existing system was judged, for the terminal and the report. */
 
 import { formatDuration } from './duration.ts';
 import type { ObservedRecord } from './record.ts';
 import type { Span } from './verdict.ts';
 
-/** The first is where and when; the others only where there is something to say. */
+/** Returns the Prometheus and the window, the amount of data, and then any renamings and omissions. */
 export function observedText(observed: ObservedRecord, window: Span): string[] {
   const { prometheus, match, series, samples, intervalMs, renamed, standIns, notJudged } = observed;
   const [from, to] = [window.from, window.to].map((ms) => new Date(ms).toISOString());

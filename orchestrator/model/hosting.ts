@@ -1,18 +1,18 @@
-/** Systems whose processes host many nodes each: how many processes that makes, and which numbers go together. */
+/** Process counts and size limits for systems whose processes host several nodes each. */
 import type { SystemManifest } from '../../kit/system.ts';
 import type { Scenario } from './scenario.ts';
 
 type Size = Pick<Scenario, 'nodes' | 'hostNodes' | 'simulator'>;
 
-/** More than one machine can start. */
+/** The default limit on the number of processes, chosen so that one machine can start them. */
 const PROCESSES_MAX = 100;
 
-/** What is started, scraped and struck by faults. */
+/** The number of processes. Processes, not nodes, are started, scraped and targeted by faults. */
 export function processesOf({ nodes, hostNodes = 1 }: Size): number {
   return Math.ceil(nodes / hostNodes);
 }
 
-/** Why the system cannot be started so, in words; undefined when it can. */
+/** The reason why the system cannot be started at this size; undefined if it can. */
 export function hostingMistake(
   { nodes, hostNodes, simulator }: Size,
   manifest: SystemManifest,
@@ -30,7 +30,7 @@ export function hostingMistake(
   return undefined;
 }
 
-/** For people: `150 nodes in 5 processes`. */
+/** Formats the size for display: `150 nodes in 5 processes`. */
 export function describeNodes(size: Size): string {
   const processes = processesOf(size);
   const nodes = `${size.nodes} node${size.nodes === 1 ? '' : 's'}`;

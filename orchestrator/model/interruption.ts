@@ -1,7 +1,7 @@
 import { GamedayError, hasCode } from './error.ts';
 import { EXIT } from './exit_code.ts';
 
-/** Signals that end a run in order; SIGHUP says that the terminal is gone. */
+/** The signals that end a run gracefully. SIGHUP means that the terminal was closed. */
 export const INTERRUPTIONS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 export type InterruptionSignal = (typeof INTERRUPTIONS)[number];
 

@@ -1,16 +1,16 @@
-/** Who dials whom in a cluster, by its manifest. */
+/** Derives from a manifest which members of a cluster connect to which. */
 import type { ClusterPlan, LinkPlan, NodePlace, SystemManifest } from '../../kit/system.ts';
 
-/** From one position in the cluster to another: nodes first, then backing servers. */
+/** A directed pair of positions in the cluster. Positions number the nodes first, then the backing servers. */
 export type Link = Pick<LinkPlan, 'from' | 'to'>;
 
 /** A link on which `from` opens the connection. */
 export interface DialledLink extends Link {
-  /** Where the one at `to` listens for it. */
+  /** The `host:port` on which `to` accepts the connection. */
   readonly address: string;
 }
 
-/** One for each ordered pair of which the first dials the second. */
+/** Returns a link for each ordered pair in which the first member dials the second. */
 export function dialledLinks(
   { links, backing }: SystemManifest,
   plan: Pick<ClusterPlan, 'nodes' | 'backing'>,
@@ -38,7 +38,7 @@ function between(dialling: readonly Placed[], listening: readonly Placed[], port
   );
 }
 
-/** Whether proxies can stand between the parts of the system. */
+/** Whether the manifest declares links on which proxies can be placed. */
 export function hasLinks({ links, backing }: SystemManifest): boolean {
   return links !== undefined || backing?.links !== undefined;
 }

@@ -1,7 +1,10 @@
 /** The address of a node, in the one form in which it is shown, stored and compared. */
 import type { ElsewhereTarget, SystemManifest } from '../../kit/system.ts';
 
-/** Scheme and host in lower case, without a default port, credentials and a slash at the end: `http://[::1]:8080/shop`. */
+/**
+ * Normalises a URL: lower-case scheme and host; no default port, credentials or trailing slash. For example,
+ * `http://[::1]:8080/shop`.
+ */
 export function baseUrl(text: string): string {
   const { origin, pathname } = new URL(text);
   return origin + pathname.replace(/\/+$/, '');
@@ -12,7 +15,7 @@ export function instanceOf(url: string): string {
   return baseUrl(url).replace(/^\w+:\/\//, '');
 }
 
-/** The base URL with the user and password that the manifest gives for it, for requests only: it is never shown or stored. */
+/** Adds the manifest's user and password to a base URL. Use the result only for requests; never show or store it. */
 export function withCredentials({ elsewhere }: Pick<SystemManifest, 'elsewhere'>, url: string): string {
   const targets = [...(elsewhere?.targets ?? []), ...(elsewhere?.backing ?? [])];
   const written = targets.map(urlOf).find((each) => baseUrl(each) === url);

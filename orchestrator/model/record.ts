@@ -1,4 +1,4 @@
-/** `run.json`: everything that is known of one run. Written again, atomically, whenever the run enters another phase. */
+/** `run.json`: the record of one run. The file is replaced atomically whenever the record changes. */
 
 import type { SystemManifest } from '../../kit/system.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
@@ -17,9 +17,9 @@ export const RUN_FILES = {
   /** The TSDB that the run's Prometheus wrote and the judge opens. */
   tsdb: 'tsdb',
   k6Summary: 'k6-summary.json',
-  /** What the clients saw, one file for each k6 process, and the final state that was read. */
+  /** The clients' operations, in one file for each k6 process, and the final reads. */
   history: 'history',
-  /** The nodes' spans. Those of k6 are in the history. */
+  /** The nodes' spans. k6's spans are in the history. */
   spans: 'spans.ndjson',
   logs: 'logs',
   /** Prometheus' configuration, its targets and copies of the rules that judged the run. */
@@ -27,11 +27,11 @@ export const RUN_FILES = {
   /** Configuration and data of the Alertmanager of `drill --page`. */
   alertmanager: 'alertmanager',
   nodes: 'nodes',
-  /** What the manifest's `prepareLoad` made for the load scripts. */
+  /** The files that the manifest's `prepareLoad` creates for the load script. */
   load: 'load',
   /** The figures of a run in virtual time. */
   simulation: 'simulation.json',
-  /** What a run made in a Kubernetes cluster, without its secrets. */
+  /** The objects that the run created in a Kubernetes cluster, without secrets. */
   kubernetes: 'kubernetes.yaml',
   processes: 'processes.json',
   lock: 'lock',
@@ -40,10 +40,10 @@ export const RUN_FILES = {
   junit: 'junit.xml',
 } as const;
 
-/** The process of the reads that the orchestrator itself makes after the load; clients have no negative number. */
+/** The process number of the orchestrator's final reads after the load. Clients' numbers are never negative. */
 export const FINAL_READER = -1;
 
-/** Who did an operation, in a sentence. */
+/** The name of a history's process, for use in a sentence. */
 export function processName(process: number): string {
   return process === FINAL_READER ? 'the final reader' : `process ${process}`;
 }
@@ -51,36 +51,36 @@ export function processName(process: number): string {
 export type PhaseName = 'starting' | 'loading' | 'settling' | 'stopping' | 'judging' | 'done';
 
 /**
- * A system that was there before: judged by what a Prometheus of its own has stored, of which the run directory holds a copy. Nothing was
- * started, loaded or broken. The judged window is the phase `loading`.
+ * The source of the data when an existing system is judged from its own Prometheus. The run directory holds a copy of
+ * the series. Nothing is started, loaded or broken. The judged window is the phase `loading`.
  */
 export interface ObservedRecord {
-  /** Without credentials. */
+  /** The URL of that Prometheus, without credentials. */
   readonly prometheus: string;
   /** Label matchers that every series had to meet, such as `cluster="prod"`. */
   readonly match: readonly string[];
-  /** What the rules look back to from the beginning of the window; the copy begins here. Epoch milliseconds. */
+  /** The start of the copy in epoch milliseconds: the start of the window minus the time that rules look back. */
   readonly dataFrom: number;
   readonly series: number;
   readonly samples: number;
-  /** Between two samples of the series that has most; the rules are evaluated as often. */
+  /** The sample interval of the series with the most samples. Rules are evaluated at the same interval. */
   readonly intervalMs: number;
-  /** Metrics that only a run exports, written here by what the scenario says. */
+  /** The names of metrics that only a run exports. Their values were taken from the scenario. */
   readonly standIns: readonly string[];
-  /** Labels that are called otherwise there: `job="kv-prod" is job="kv" here`. */
+  /** A sentence for each label value that was replaced in the copy: `job="kv-prod" is job="kv" here`. */
   readonly renamed: readonly string[];
-  /** Criteria about a fault: none was injected. */
+  /** The criteria that were skipped because they depend on a fault, and none was injected. */
   readonly notJudged: readonly string[];
 }
 
-/** What became of the copy that `--remote-write` sends elsewhere. Samples, native histograms included. */
+/** The outcome of `--remote-write`. The counts are samples, native histograms included. */
 export interface RemoteWriteRecord {
-  /** Without credentials and query. */
+  /** The receiver's URL, without credentials and query. */
   readonly url: string;
   readonly sent: number;
-  /** Refused, dropped, or not out when the run had to end. */
+  /** Samples that were refused, dropped, or still queued when the run ended. */
   readonly missing: number;
-  /** What the receiver, or the network, said last; absent when nothing is missing. */
+  /** The last error from the receiver or the network; absent if no sample is missing. */
   readonly reason?: string;
 }
 
@@ -90,19 +90,19 @@ export interface KubernetesRecord {
   readonly image: string;
   /** The folder of the kustomization, absolute. */
   readonly overlay: string;
-  /** Of the API server. */
+  /** The version of the API server. */
   readonly version: string;
-  /** The command that removes what the run made; absent once all of it is gone. */
+  /** The command that deletes the run's objects; absent once they are all gone. */
   readonly cleanUp?: string;
-  /** The value of the run's label, and the resources that bear it. Present while `down --all` may remove them. */
+  /** The value of the run's label, and the resources that carry it. Present while `down --all` may remove them. */
   readonly owned?: { readonly mark: string; readonly resources: string };
 }
 
-/** Something that Gameday changed or left out. */
+/** A change that Gameday made to the system's rules or series, or an omission. */
 export interface Change {
   /** One sentence, with the next step where there is one. */
   readonly text: string;
-  /** The alerts whose meaning it spoils: they must not pass. */
+  /** The alerts whose meaning the change alters. They must not pass. */
   readonly alerts?: readonly string[];
 }
 
@@ -128,15 +128,15 @@ export interface RunRecord {
   readonly arguments?: readonly string[];
   /** Rows that the backend adds to the report's environment, in place of the list of nodes. */
   readonly backendFacts?: readonly (readonly [label: string, text: string])[];
-  /** From one scrape of a node to the next; absent where nodes are not scraped, and in the records of older versions. */
+  /** The nodes' scrape interval; absent if nodes are not scraped, and in older records. */
   readonly scrapeIntervalMs?: number;
-  /** A sentence for each node whose metrics took too long, outside faults; absent when none did. */
+  /** A sentence for each node whose scrapes timed out outside faults; absent if there is none. */
   readonly slowPages?: readonly string[];
-  /** The one version of all nodes, where the manifest has `release`. */
+  /** The version that all nodes reported, if the manifest has `release`. */
   readonly release?: string;
-  /** What the manifest leaves out, and what is therefore not judged; absent when nothing. */
+  /** Sentences that say what is not judged because the manifest omits a field; absent if there are none. */
   readonly limits?: readonly string[];
-  /** What Gameday changed or left out of the system's rules and series; absent when nothing. */
+  /** Gameday's changes to the system's rules and series; absent if there are none. */
   readonly changes?: readonly Change[];
   readonly seed: number;
   readonly gamedayVersion: string;
@@ -152,35 +152,35 @@ export interface RunRecord {
   /** The release that the nodes started from, when the scenario upgrades them; `ref` is a tag or a commit. */
   readonly startedFrom?: { readonly version: string; readonly ref: string };
   readonly phases: readonly Phase[];
-  /** Of a run that was resumed: times that are not judged, and by which the load is longer. */
+  /** The pauses of a resumed run. They are not judged, and they extend the load by their length. */
   readonly pauses?: readonly Pause[];
   readonly nodes: readonly NodeRecord[];
   readonly faults: readonly FaultRecord[];
-  /** Of a load with `of_peak`; the scenario then has the rate that follows from it. */
+  /** The measured peak, for a load with `of_peak`. `scenario.load` then has the rate derived from the peak. */
   readonly peak?: PeakRecord;
-  /** Null before the load has started, and where there is none. */
+  /** Null until the load starts, and for a run without a load. */
   readonly load: LoadRecord | null;
   /** Present when an existing system was judged; then `startedAt` is the beginning of the window. */
   readonly observed?: ObservedRecord;
   /** Present when the nodes were pods. */
   readonly kubernetes?: KubernetesRecord;
-  /** Of a run in virtual time: what its figures assume. Its times are moved into the past. */
+  /** The assumptions behind the figures of a run in virtual time. The times of such a run are shifted into the past. */
   readonly simulated?: string;
-  /** Of such a run: equal for equal seeds. */
+  /** The hash of the simulator's event trace. Equal seeds give equal hashes. */
   readonly traceHash?: string;
   readonly remoteWrite?: RemoteWriteRecord;
   /** Present when the alerts were sent through Alertmanager. */
   readonly paging?: PagingRecord;
-  /** Reasons for which nothing can be concluded, found while the run went on: a fault that was promised and not seen … */
+  /** Reasons found during the run that make it inconclusive, such as a jump of the clock. */
   readonly inconclusive: readonly string[];
-  /** What the checkers found once the load was over; absent when they did not run. */
+  /** The checkers' results; absent if the checkers did not run. */
   readonly checkers?: CheckersRecord & {
     /** Why a checker has no result, by its name. */
     readonly problems: Readonly<Partial<Record<CheckerName, string>>>;
   };
   /** Set when a signal ended the run early. */
   readonly interrupted?: { readonly signal: InterruptionSignal; readonly at: number };
-  /** Set when the run failed. */
+  /** Set if an error ended the run. A failed criterion is no error; see `verdict`. */
   readonly error?: ErrorRecord;
   readonly verdict?: Verdict;
 }
@@ -191,13 +191,16 @@ export function sampledText({ simulator, load }: Scenario): string | undefined {
   return `sampled ${Number(((100 * load.durationMs) / simulator.sampled.fullMs).toPrecision(2))} %`;
 }
 
-/** How much of the scenario's load was over at that time. */
+/** The milliseconds of load that had elapsed at time `at`, without pauses. */
 export function loadedMs({ load, pauses = [] }: RunRecord, at: number): number {
   return pauses.reduce((left, { from, to }) => left - Math.max(0, Math.min(to, at) - from), at - (load?.from ?? at));
 }
 
 export interface Pause extends Span {
-  /** Later than `from` when a fault was under way: the pause begins with that fault, which is injected again. */
+  /**
+   * When the orchestrator was killed. If a fault was in progress, the pause starts earlier, at that fault's injection,
+   * and the fault is injected again.
+   */
   readonly killedAt: number;
 }
 
@@ -213,47 +216,47 @@ export interface NodeRecord {
   /** Base URL of the first port, e.g. `http://127.0.0.1:40123`. */
   readonly url: string;
   readonly ports: Readonly<Record<string, number>>;
-  /** Process id of the last start; absent, like `log`, of a node that runs elsewhere. */
+  /** The process id at the last start. Absent, like `log`, for a node that runs elsewhere. */
   readonly pid?: number;
-  /** Relative to the run directory. */
+  /** The log file, relative to the run directory. */
   readonly log?: string;
-  /** Absent when Prometheus looked at it. */
+  /** False if Prometheus did not scrape the node; otherwise absent. */
   readonly scraped?: false;
 }
 
 /** One injection of a fault. */
 export interface FaultRecord {
-  /** Of the fault in the scenario; all its injections have the same. */
+  /** The fault's name in the scenario. All injections of a fault share it. */
   readonly name: string;
-  /** 1-based, of a fault that is injected more than once. */
+  /** The number of the injection, from 1; present only for a fault that repeats. */
   readonly injection?: number;
   readonly kind: FaultKind;
-  /** As in the scenario: `leader`. */
+  /** The target as the scenario writes it, such as `leader`. */
   readonly target: string;
-  /** Which node that was, when it was one. */
+  /** The index of the targeted node, if there was exactly one. */
   readonly node?: number;
-  /** Which nodes they were, when they were several. */
+  /** The indices of the targeted nodes, if there were several. */
   readonly nodes?: readonly number[];
-  /** Who stayed with whom, when the target was groups. */
+  /** The node indices in each group, if the target was groups. */
   readonly groups?: readonly (readonly number[])[];
   readonly parameters?: FaultParameters;
-  /** How much later than planned, because the injection before had not been recovered from; absent when in time. */
+  /** The delay caused by waiting for the recovery from the previous injection; absent if the injection was on time. */
   readonly lateMs?: number;
   readonly injectedAt?: number;
   readonly healedAt?: number;
-  /** A client-visible request succeeds again, through any node. */
+  /** When a client's request first succeeded again, through any node. */
   readonly serviceRecoveredAt?: number;
-  /** Every node is ready again. */
+  /** When all nodes were ready again after the heal. */
   readonly recoveredAt?: number;
-  /** Nodes that were ready right before, e.g. `3/3`. */
+  /** The number of ready nodes just before the injection, such as `3/3`. */
   readonly healthBefore?: string;
   readonly healthAfter?: string;
   readonly error?: string;
   /** The effect that was seen: `its 7 processes stayed stopped`. Absent in the records of older versions. */
   readonly effect?: string;
-  /** Why the fault was injected and still had no effect while it lasted, and the next step. */
+  /** Why the injected fault had no effect, and the next step. */
   readonly noEffect?: string;
-  /** What was done otherwise than the scenario says, such as a kill in place of an orderly stop. */
+  /** How the injection differed from the scenario, such as a kill instead of a graceful stop. */
   readonly deviation?: string;
 }
 
@@ -265,7 +268,7 @@ export function injectionName({ name, injection }: Pick<FaultRecord, 'name' | 'i
 /** More nodes than this are counted instead of listed. */
 const LISTED_MAX = 16;
 
-/** `partition leader, in only (node 1)`: what was done to whom. */
+/** Describes an injection and its nodes: `partition leader, in only (node 1)`. */
 export function describeFaultRecord({ kind, target, parameters, node, nodes, groups }: FaultRecord): string {
   const how = parameters === undefined ? '' : describeParameters(parameters);
   const lists = groups ?? (nodes === undefined ? [] : [nodes]);
@@ -276,7 +279,7 @@ export function describeFaultRecord({ kind, target, parameters, node, nodes, gro
   return `${kind} ${target}${how && `, ${how}`}${whom === undefined ? '' : ` (${whom})`}`;
 }
 
-/** What a plan promises: one record for each injection. */
+/** Returns an initial record for each planned injection of a fault. */
 export function plannedInjections({ name, kind, target, parameters, repeat }: FaultPlan): FaultRecord[] {
   const common = { kind, target, ...(Object.keys(parameters).length > 0 ? { parameters } : {}) };
   if (repeat === undefined) return [{ name, ...common }];
@@ -293,13 +296,13 @@ export interface LoadRecord {
   readonly namedStatuses?: readonly number[];
   /** Indices of the nodes to which k6 was seen connected in the first seconds of the load. */
   readonly connectedNodes?: readonly number[];
-  /** Operations that the scenario asks for; absent in the records of older versions. */
+  /** The number of operations that the scenario asks for; absent in the records of older versions. */
   readonly planned?: number;
-  /** k6's own; 99 means that a threshold was crossed. */
+  /** k6's exit code, the highest among its processes; 99 means that a threshold was crossed. */
   readonly exitCode?: number;
-  /** Relative to the run directory. */
+  /** The summary of the last k6 process, relative to the run directory. */
   readonly summaryPath: string;
-  /** Of the k6 processes before, when the load is a chain of them. */
+  /** The summaries of the earlier k6 processes, if the load has several segments. */
   readonly earlierSummaryPaths?: readonly string[];
   readonly logPath: string;
 }

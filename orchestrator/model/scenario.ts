@@ -5,39 +5,41 @@
 import type { FaultKind } from './fault_kinds.ts';
 
 export interface Scenario {
-  /** Of the file. */
+  /** The version of the scenario file's format. */
   readonly version: 1 | 2;
   /** Unique, without slashes: it is part of the run's id, e.g. `kv-leader-kill`. */
   readonly id: string;
   readonly title: string;
   readonly system: string;
-  /** How many nodes. */
+  /** The number of nodes. */
   readonly nodes: number;
-  /** How many of them each process hosts; faults then target processes. Absent: each is a process of its own. */
+  /** The number of nodes in each process; faults then target processes. If absent, each node has its own process. */
   readonly hostNodes?: number;
-  /** How many servers of the manifest's backing service; its default when absent. */
+  /** The number of servers of the manifest's backing service. If absent, the manifest's default applies. */
   readonly backing?: number;
-  /** Which version the nodes start from, when it is not the working tree's; the fault `upgrade` brings them to that. */
+  /** Set if the nodes start from the previous release. The fault `upgrade` moves them to the version under test. */
   readonly startFrom?: 'previous';
-  /** Present when it runs in virtual time. */
+  /** Present if the scenario runs in virtual time. */
   readonly simulator?: SimulatorPlan;
   /** Set in the record of a run on Kubernetes, for programs that read `run.json`. */
   readonly inPods?: true;
   readonly load: LoadPlan;
-  /** By the name in the file, e.g. `availability`, `write_p99`, `recovery`. */
+  /** The objectives by their names in the file, such as `availability`, `write_p99` or `recovery`. */
   readonly objectives: Readonly<Record<string, Objective>>;
-  /** For each objective that a fault states: how long after the recovery a fault still shows in what is compared with it. */
+  /**
+   * For each objective that a fault overrides: how long after the recovery the rules that use it still see the fault.
+   */
   readonly lookBackMs?: Readonly<Record<string, number>>;
   readonly faults: readonly FaultPlan[];
-  /** Those that the file names, then those of all other alerts. */
+  /** The criteria from the file, followed by the default criteria for all other alerts. */
   readonly criteria: readonly Criterion[];
-  /** What alerts without a criterion of their own must do; absent when they are not judged. */
+  /** The expectation for alerts without their own criterion; absent if they are not judged. */
   readonly others?: OtherAlerts;
   /** Alerts that the file leaves out, and why; `others` stands for all without a criterion. */
   readonly notJudged?: readonly AlertNotJudged[];
-  /** Wait after the load, so that the last scrape and the slowest checker are in. */
+  /** The wait after the load, which lets the last scrape and the slowest checker finish. */
   readonly settleMs: number;
-  /** Which schedule this is: the file's own, or shrunk by its `ci` overlay or by `--time-scale`. */
+  /** `ci` if the file's `ci` overlay was applied. */
   readonly overlay: 'none' | 'ci';
   readonly timeScale: number;
 }
@@ -46,13 +48,16 @@ export interface SimulatorPlan {
   /** The name of a profile, or the path of a table of round trips. */
   readonly network: string;
   readonly mode: 'exact' | 'scaled';
-  /** Where they are not the simulator's usual ones: see `simulator/cluster/hardware.ts`. */
+  /** This and the next two fields override the simulator's default hardware: see `simulator/cluster/hardware.ts`. */
   readonly cores?: number;
   readonly isShared?: boolean;
   readonly costFactor?: number;
-  /** Clients talk to so many processes; to all unless given. */
+  /** The number of processes that clients connect to; all if absent. */
   readonly entries?: number;
-  /** Of the time without faults, so much is simulated; the load and the faults are the shortened ones. `fullMs` is the length of the whole load. */
+  /**
+   * Set if only `share` of the time without faults is simulated. `load` and `faults` then hold the shortened schedule,
+   * and `fullMs` is the duration of the whole load.
+   */
   readonly sampled?: { readonly share: number; readonly fullMs: number };
 }
 
@@ -61,42 +66,56 @@ export interface LoadPlan {
   readonly script: string;
   /** Name of a load profile in `loadtests/`. */
   readonly profile: string;
-  /** Operations started a second, whatever the system answers (open model). With `count`: the mean, 0 when nothing sets a pace. */
+  /**
+   * Operations started per second, regardless of responses (open model). With the profile `count` this is the mean
+   * rate, or 0 if the load is not paced.
+   */
   readonly ratePerSecond: number;
-  /** The highest rate of the profile is this multiple of the peak that the run measures first. The search begins at the written rate. */
+  /**
+   * The profile's highest rate, as a multiple of the peak that the run measures first. The search for the peak starts
+   * at `ratePerSecond`.
+   */
   readonly ofPeak?: number;
-  /** k6 runs on the last core, and all else that the run has started on the others. */
+  /** Whether k6 runs on the last core, and the run's other processes on the remaining cores. */
   readonly hasOwnCore?: boolean;
-  /** With `count`: the time over which the operations are spread; 0 lets each client begin the next one as soon as it has an answer. */
+  /**
+   * The duration of the load. With the profile `count` the operations are spread over this time; 0 means that each
+   * client sends its next operation as soon as it has a response.
+   */
   readonly durationMs: number;
-  /** A k6 process ends after this time and the next one takes over, so that its memory and its files stay small; absent when one does it all. */
+  /**
+   * The duration of each k6 process, which bounds its memory and file sizes. If absent, one process runs the whole
+   * load.
+   */
   readonly segmentMs?: number;
-  /** An operation that has not succeeded by then, retries included, has failed. */
+  /** The time within which an operation must succeed, retries included. */
   readonly deadlineMs: number;
-  /** Set with the profile `count`: so many operations by so many clients, of which each waits for its answer (closed model). */
+  /** The size of a closed load, in which each client waits for its response. Set with the profile `count`. */
   readonly closed?: ClosedLoad;
-  /** In [0, 1]; the script's own when absent. */
+  /** The share of reads, in [0, 1]. If absent, the script's default applies. */
   readonly readShare?: number;
   /** Base URLs that lead to the nodes, such as that of a load balancer: requests to them count as requests to the nodes. */
   readonly via?: readonly string[];
   /** Whether every operation is recorded, so that the checkers can judge. */
   readonly history: boolean;
-  /** Set where the manifest's model lets a node be behind what another one has acknowledged. */
+  /**
+   * Set if the manifest's model allows stale reads: a node may lag behind a write that another node has acknowledged.
+   */
   readonly readsMayLag?: true;
 }
 
 export interface ClosedLoad {
-  /** Operations in all. */
+  /** The total number of operations. */
   readonly count: number;
-  /** Clients, each with one operation at a time. */
+  /** The number of clients. Each has one operation in flight at a time. */
   readonly concurrency: number;
-  /** In bursts: the next one begins `pauseMs` after the last operation of the one before has ended. */
+  /** Sends the operations in bursts of `size`. Each burst starts `pauseMs` after the previous one has finished. */
   readonly burst?: { readonly size: number; readonly pauseMs: number };
 }
 
 /**
- * One objective with its unit. Durations are in seconds, percentages are ratios, rates are a second: the unit that the exported
- * `gameday_objective_<name>_<unit>` has.
+ * An objective in the unit of its metric, `gameday_objective_<name>_<unit>`: durations in seconds, percentages as
+ * ratios, and rates per second.
  */
 export interface Objective {
   readonly unit: 'seconds' | 'ratio' | 'per_second';
@@ -109,7 +128,7 @@ export function objectiveMetricName(name: string, objective: Objective): string 
 }
 
 export interface FaultPlan {
-  /** Unique in the scenario; what `during` refers to. */
+  /** Unique in the scenario. A criterion's `during` and `outside` refer to this name. */
   readonly name: string;
   readonly kind: FaultKind;
   /**
@@ -117,22 +136,22 @@ export interface FaultPlan {
    * `node:N`, or a share of the processes (`30%`). With groups, their text: `node:0 | node:1, node:2`.
    */
   readonly target: string;
-  /** Of a partition or a latency: who stays together. Each node, and each backing server, is in one group. */
+  /** The groups that a partition or a latency separates. Each node and each backing server is in exactly one group. */
   readonly groups?: readonly FaultGroup[];
   readonly parameters: FaultParameters;
-  /** What holds in place of the scenario's objectives during this fault; null: nothing. */
+  /** The objectives that replace the scenario's during this fault. Null suspends an objective. */
   readonly objectives?: Readonly<Record<string, Objective | null>>;
-  /** Of the first injection. */
+  /** The time of the first injection. */
   readonly atMs: number;
   readonly healAfterMs: number;
-  /** When it is injected more than once: from the start of one injection to that of the next, and how often in all. */
+  /** For a repeated fault: the time between the starts of two injections, and the total number of injections. */
   readonly repeat?: { readonly everyMs: number; readonly count: number };
 }
 
-/** A share of the nodes, in [0, 1], and how many those are, chosen by the seed; or these nodes. */
+/** Either a share of the nodes in [0, 1] with the resulting count (the seed picks the nodes), or a list of nodes. */
 export type FaultGroup = { readonly share: number; readonly size: number } | { readonly nodes: readonly number[] };
 
-/** Which of them a kind takes, and which it needs, is in `fault_kinds.ts`. */
+/** The parameters of a fault. `fault_kinds.ts` says which ones each kind requires and accepts. */
 export interface FaultParameters {
   readonly direction?: 'both' | 'in' | 'out';
   readonly delayMs?: number;
@@ -140,13 +159,13 @@ export interface FaultParameters {
   readonly bytesPerSecond?: number;
   /** In (0, 1]. */
   readonly probability?: number;
-  /** Of a clock, either way. */
+  /** The jump of a skewed clock; negative means backwards. */
   readonly offsetMs?: number;
-  /** Of a clock; 1 is true time. */
+  /** The speed of a skewed clock; 1 is true time. */
   readonly rate?: number;
-  /** A misbehaviour of the manifest. */
+  /** The variant: a misbehaviour or an operation from the manifest, or the kind of lie for `lying_fsync`. */
   readonly as?: string;
-  /** Of the nodes that a process hosts, in (0, 1]: those that misbehave. */
+  /** The share of a process's nodes that misbehave, in (0, 1]. */
   readonly share?: number;
 }
 
@@ -164,19 +183,22 @@ export interface Criterion {
   /** Name of an alerting rule of this system or of the rules that all systems share. */
   readonly alert: string;
   readonly expect: 'silent' | 'firing';
-  /** With `firing`: must fire inside this fault's window and be silent elsewhere. With `silent`: only that window counts. */
+  /**
+   * The name of a fault. With `firing`, the alert must fire in that fault's window and be silent elsewhere. With
+   * `silent`, only that window counts.
+   */
   readonly during?: string;
-  /** With `silent`: firing inside the window of a fault is allowed, of any (`faults`), or of the one with this name. */
+  /** With `silent`: allows the alert to fire during the fault of this name, or during any fault if it is `faults`. */
   readonly outside?: string;
-  /** With `firing`: how long after the injection it may fire at the latest. */
+  /** With `firing`: the longest allowed time from the injection until the alert fires. */
   readonly withinMs?: number;
-  /** Judged as if the run had lasted so many times as long; see `orchestrator/verdict/stretch.ts`. */
+  /** The factor by which the run's time is stretched for this criterion; see `orchestrator/verdict/stretch.ts`. */
   readonly stretch?: number;
-  /** The file does not name the alert: a rule that cannot fire in the run leaves it open, and the run may pass. */
+  /** Set if the file does not name the alert. If its rule cannot fire in the run, the run may still pass. */
   readonly byDefault?: true;
 }
 
-/** For people: `5%, 200ms`; empty when there are none. */
+/** Formats the parameters for display, such as `5%, 200 ms`; empty if there are none. */
 export function describeParameters(parameters: FaultParameters): string {
   const { direction, delayMs, jitterMs, bytesPerSecond, probability, offsetMs, rate, as, share } = parameters;
   return [

@@ -1,9 +1,9 @@
 /** How long the processes of a node may take to end after SIGTERM. */
 import type { SystemManifest } from '../../kit/system.ts';
 
-/** For processes that have outlived their node's command, before the node starts again. */
+/** The grace period for processes that outlive their node's command, before the node is started again. */
 export const REMAINS_GRACE_MS = 5000;
-/** As in Kubernetes. */
+/** The default for `stopWithinSeconds`, which is also Kubernetes' default grace period. */
 const STOP_SECONDS = 30;
 
 /** How long a node may take to end after SIGTERM, before a fault kills it. */

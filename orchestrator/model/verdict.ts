@@ -6,7 +6,8 @@ import type { SlowTraces } from './traces.ts';
 export type Result = 'pass' | 'fail' | 'inconclusive';
 
 /**
- * `from` is the first evaluation in the state, `to` the first one no longer in it (or the end of the judged window).
+ * A time span. For the state of an alert, `from` is the first evaluation in that state, and `to` is the first one after
+ * it, or the end of the judged window.
  */
 export interface Span {
   readonly from: number;

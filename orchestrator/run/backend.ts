@@ -28,7 +28,7 @@ export const FEATURES = {
 } as const;
 export type Feature = keyof typeof FEATURES;
 
-/** `Flags` are the values of the backend's own flags. */
+/** A place for a run's nodes and a way to gather its series. `Flags` is the type of the backend's own flag values. */
 export interface Backend<Flags = object> {
   /** The value of `--backend`, and of `backend` in `run.json`. */
   readonly name: string;
@@ -45,7 +45,7 @@ export interface Backend<Flags = object> {
 
   /** Whether it runs the scenario when the command line chooses no backend. */
   isDefaultFor?(loaded: LoadedScenario): boolean;
-  /** The manifest as it holds on this backend. Scenarios are checked against the result. */
+  /** Adapts the manifest to this backend. Scenarios are checked against the result. */
   manifest?(manifest: SystemManifest, flags: Flags, home: string): SystemManifest | Promise<SystemManifest>;
   /** Changes how scenarios are read. */
   scenarioOptions?(flags: Flags, host: Host): Partial<ScenarioOptions>;
@@ -56,15 +56,14 @@ export interface Backend<Flags = object> {
   /** Finds the remains of a killed run for `gameday resume`, or says why it cannot be resumed. */
   findKilledRun?(run: StoredRun): KilledRun | string;
   /**
-   * For `gameday down --all`: removes what a run that is no longer in progress has left, other than processes of this
-   * machine.
-   * @returns a sentence on what was removed, or left on purpose; undefined if nothing was left
+   * For `gameday down --all`: removes the leftovers of a run that is no longer in progress, other than local processes.
+   * @returns a sentence on what was removed or deliberately kept; undefined if there were no leftovers
    */
   cleanUp?(run: StoredRun, host: Host): Promise<string | undefined>;
 }
 
 export interface BackendFlags<Flags> {
-  /** Their heading in the help. */
+  /** The heading of these flags in the help. */
   readonly heading: string;
   options(): Option[];
   /** The flags that choose the backend without `--backend`, such as `--targets`. */
@@ -91,13 +90,13 @@ export interface StoredRun {
 
 /** Gathers the data of one run. */
 export interface Source {
-  /** The tools that are obtained before `gather`. Prometheus always is, for the judge. */
+  /** The tools to obtain before `gather`. Prometheus is always obtained, for the judge. */
   readonly tools: readonly ToolName[];
-  /** Leaves rules, series and `run.json` in the run directory, and removes all else that it has made. */
+  /** Writes rules, series and `run.json` to the run directory, and removes everything else that it created. */
   gather(run: RunContext): Promise<void>;
 }
 
-/** One run, as its source sees it. */
+/** The state of one run that a `Source` works with. */
 export interface RunContext {
   readonly options: RunOptions;
   readonly journal: Journal;

@@ -36,7 +36,7 @@ export interface PlannedRun {
 
 export interface ConductOptions extends RunOptions, PlannedRun {
   readonly systems: Systems;
-  /** Never delete this run. */
+  /** Exempts the run from pruning. */
   readonly keep: boolean;
   readonly judge: (input: StageInput) => Promise<Verdict>;
   readonly report: (input: StageInput) => Promise<void>;
@@ -107,7 +107,7 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
   journal.enter('done');
 }
 
-/** Says what the manifest leaves unjudged. This comes first, so that nobody waits for a result that cannot come. */
+/** Reports what the manifest leaves unjudged. This comes first, so that users do not wait for an impossible result. */
 async function sayLimits({ options, journal }: RunContext): Promise<void> {
   const { root, loaded, emit } = options;
   const limits = limitsOfSystem(loaded.manifest, await rulesOf(root, loaded.home, loaded.manifest));
@@ -128,7 +128,7 @@ async function obtainRunTools({ options, journal }: ConductedRun): Promise<Tools
 
 async function judgeRun(run: ConductedRun): Promise<void> {
   const { options, journal } = run;
-  // The phases of other runs lie in the past.
+  // Without the feature `live`, the run's phases have past times, and a phase at the current time would not fit.
   if (options.backend.features.includes('live')) journal.enter('judging');
   options.emit({ type: 'phase', phase: 'judging', expectedMs: 0 });
   journal.update({ verdict: await options.judge(stageInput(run, options.signal)) });

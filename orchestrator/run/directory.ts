@@ -1,4 +1,4 @@
-/** Run directories: `.gameday/runs/<id>/`, one for each run, kept until there are too many. */
+/** Creates, finds, locks and prunes run directories, `.gameday/runs/<id>/`. */
 
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -32,14 +32,14 @@ export class RunDirectories {
   readonly base: string;
   readonly #runs: string;
 
-  /** @param place an absolute path is one that `GAMEDAY_DIRECTORY` names */
+  /** @param place a data directory, or an absolute path that is treated like the value of `GAMEDAY_DIRECTORY` */
   constructor(place: DataDirectory | string) {
     this.data = typeof place === 'string' ? DataDirectory.named(place) : place;
     this.base = this.data.base;
     this.#runs = join(this.base, 'runs');
   }
 
-  /** A new directory that no other run has. */
+  /** Creates a directory with a unique id for a new run. */
   create(scenarioId: string, startedAt: Date, keep: boolean): RunDirectory {
     return whereThereIsRoom(this.#runs, () => this.#create(scenarioId, startedAt, keep));
   }
@@ -59,7 +59,7 @@ export class RunDirectories {
     }
   }
 
-  /** As if it had been started with `--keep`. Does nothing to a run that lies elsewhere. */
+  /** Exempts a run from pruning, as `--keep` does. Ignores runs in other data directories. */
   keep(id: string): void {
     if (this.list().includes(id)) writeFileSync(join(this.#runs, id, KEEP_FILE), '');
   }
@@ -69,7 +69,10 @@ export class RunDirectories {
     return runsIn(this.base).map(({ id }) => id);
   }
 
-  /** Runs of this system, or of those that were used from here, the newest first; then what an earlier version left elsewhere. */
+  /**
+   * The runs of this system, or of the systems used from this directory, newest first. They are followed by the runs
+   * that an earlier version stored elsewhere.
+   */
   ofProject(): RunDirectory[] {
     const here = newestFirst(this.#bases()).filter((run) => !this.data.isForeign(manifestOf(run)));
     const known = new Set(here.map(({ path }) => path));
@@ -87,7 +90,9 @@ export class RunDirectories {
     return [this.base, ...this.data.others().map(({ data }) => data.base)];
   }
 
-  /** The directory that a word on the command line means: an id, the unique start of one, a path, or the last run when absent. */
+  /**
+   * Resolves a command-line argument to a run: an id, a unique prefix of one, or a path. The default is the last run.
+   */
   find(word: string | undefined, workingDirectory: string): RunDirectory {
     if (word === undefined) {
       const last = this.last();
@@ -122,7 +127,7 @@ export class RunDirectories {
   }
 }
 
-/** Of several `.gameday`, each of which may be named twice. */
+/** The runs in several data directories, newest first. Duplicates in `bases` are ignored. */
 function newestFirst(bases: readonly string[]): RunDirectory[] {
   const runs = [...new Set(bases)].flatMap(runsIn);
   return runs.sort((a, b) => (a.id < b.id ? 1 : -1));
@@ -138,7 +143,7 @@ export function runsIn(base: string): RunDirectory[] {
     .map((id) => ({ id, path: join(folder, id) }));
 }
 
-/** Undefined for Gameday's own systems, and for a run that cannot be read. */
+/** The run's manifest file; undefined for Gameday's own systems and for an unreadable record. */
 function manifestOf({ path }: RunDirectory): string | undefined {
   try {
     return (JSON.parse(readFileSync(join(path, RUN_FILES.record), 'utf8')) as RunRecord).manifestFile;
@@ -147,7 +152,10 @@ function manifestOf({ path }: RunDirectory): string | undefined {
   }
 }
 
-/** Reads `run.json`; throws `GamedayError` with what is wrong and what to do. */
+/**
+ * Reads `run.json`.
+ * @throws RUN_FOREIGN if the file is missing or invalid, or has another version
+ */
 export function readRecord(directory: RunDirectory): RunRecord {
   const file = join(directory.path, RUN_FILES.record);
   if (!existsSync(file)) {
@@ -176,7 +184,7 @@ export function readRecord(directory: RunDirectory): RunRecord {
   return record;
 }
 
-/** What every stage reads without looking whether it is there. */
+/** The missing fields among those that later stages use without checking. */
 function missingParts(record: Partial<RunRecord>): string[] {
   const { id, scenario, startedAt, load, phases, nodes, faults, inconclusive } = record;
   const parts: readonly [string, boolean][] = [
@@ -202,7 +210,7 @@ export function writeRecord(path: string, record: RunRecord): void {
   whereThereIsRoom(path, () => replaceFile(join(path, RUN_FILES.record), `${JSON.stringify(record, null, 2)}\n`));
 }
 
-/** The system says that a disk is full, and not which. */
+/** Runs `write`, and turns a full disk into an error that names the path, which the system's error may not. */
 function whereThereIsRoom<T>(path: string, write: () => T): T {
   try {
     return write();
@@ -216,12 +224,12 @@ function whereThereIsRoom<T>(path: string, write: () => T): T {
   }
 }
 
-/** Whether a process works in the directory. */
+/** Whether a running process holds the directory's lock. */
 export function isLocked(path: string): boolean {
   return lockHolder(path) !== undefined;
 }
 
-/** Takes the directory for this process until the returned function is called. A holder that is gone holds nothing. */
+/** Locks the directory for this process, and returns the function that unlocks it. A dead holder's lock is replaced. */
 export function lockDirectory(path: string): () => void {
   const file = join(path, RUN_FILES.lock);
   const self = JSON.stringify(identify(process.pid));

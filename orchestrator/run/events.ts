@@ -1,16 +1,16 @@
-/** What a run tells whoever shows it. */
+/** The progress events that a run emits for display. */
 import type { ToolProgress } from '../../tools/obtain.ts';
 import type { Notification } from '../model/paging.ts';
 import type { FaultRecord, PhaseName, RunRecord } from '../model/record.ts';
 
 export type RunEvent =
   | { readonly type: 'created'; readonly record: RunRecord; readonly directory: string }
-  /** What the manifest leaves out. */
+  /** A check that is skipped because the manifest omits a field. */
   | { readonly type: 'limit'; readonly text: string }
   | { readonly type: 'tool'; readonly progress: ToolProgress }
   | { readonly type: 'phase'; readonly phase: PhaseName; readonly expectedMs: number }
   | { readonly type: 'nodes'; readonly ready: number; readonly total: number }
-  /** A line of the backend's own. With `isPassing`, the next event replaces it. */
+  /** A status line from the backend. With `isPassing`, the next event replaces it. */
   | { readonly type: 'backend'; readonly label: string; readonly text: string; readonly isPassing?: boolean }
   | { readonly type: 'prometheus'; readonly url: string }
   | { readonly type: 'live'; readonly url: string }
@@ -32,7 +32,7 @@ export type RunEvent =
       readonly step: FaultStep;
       readonly outcome: FaultRecord;
       readonly loadStartedAt: number;
-      /** Now, unless the run has a clock of its own. */
+      /** The time of the step, if the run has a virtual clock. The default is now. */
       readonly at?: number;
     }
   | { readonly type: 'notified'; readonly notification: Notification }
@@ -44,7 +44,7 @@ export type RunEvent =
 
 export type FaultStep = 'injected' | 'service-recovered' | 'healed' | 'recovered' | 'failed';
 
-/** Which step a change of an outcome is; undefined when it is none that a person has to see. */
+/** The step that lies between two states of a fault's record; undefined if the change is not worth showing. */
 export function faultStep(before: FaultRecord | undefined, after: FaultRecord): FaultStep | undefined {
   if (after.error !== before?.error) return 'failed';
   if (after.recoveredAt !== before?.recoveredAt) return 'recovered';

@@ -24,7 +24,10 @@ export class Journal {
     writeRecord(this.directory.path, this.#record);
   }
 
-  /** @returns what was known of this injection before */
+  /**
+   * Replaces the record of one injection.
+   * @returns the previous record
+   */
   fault(outcome: FaultRecord): FaultRecord | undefined {
     const { faults } = this.#record;
     const before = faults.find((fault) => injectionName(fault) === injectionName(outcome));
@@ -32,7 +35,7 @@ export class Journal {
     return before;
   }
 
-  /** Ends the current phase and begins the next at one moment. `done` only ends. */
+  /** Ends the current phase and starts the next one at the same time. `done` starts no phase. */
   enter(name: PhaseName, now = Date.now()): void {
     const phases = this.#record.phases.map((phase) => (phase.to === undefined ? { ...phase, to: now } : phase));
     this.update({ phases: name === 'done' ? phases : [...phases, { name, from: now }] });

@@ -1,6 +1,6 @@
 /**
  * A run in real time: nodes and Prometheus start, k6 makes the load, faults are injected, the last scrapes settle, and
- * everything stops. It leaves the run directory.
+ * everything stops. The results are in the run directory.
  */
 
 import { join, relative } from 'node:path';
@@ -48,11 +48,11 @@ import type { KilledRun } from './resume/killed_run.ts';
 import { WARM_UP_MS, withPause } from './resume/pause.ts';
 import { removeResumeState, writeResumeState } from './resume/state.ts';
 
-/** How long a run waits at its end for the copy that goes elsewhere: in peace, and when it was interrupted. */
+/** How long the end of a run waits for the remote-write queue to drain. */
 const COPY_MS = { normal: 30_000, interrupted: 1000 };
-/** Operations. Checking so many can keep this thread from answering scrapes, which would make the run inconclusive. */
+/** Checking this many operations can block scrapes of the orchestrator, which would make the run inconclusive. */
 const LONG_HISTORY = 100_000;
-/** How long children may take to end by themselves: in peace, and when an interrupted run has seven seconds in all. */
+/** How long child processes get to exit before they are killed. An interrupted run has seven seconds in total. */
 const GRACE_MS = { normal: 8000, interrupted: 1500 };
 
 /** The features of a backend whose source is a `liveSource`. */
@@ -88,7 +88,7 @@ class LiveRun {
   readonly #faults: RunFaults;
   readonly #clock = new ClockWatch();
   readonly #machine: MachineWatch;
-  /** Where everything is sent as well. */
+  /** Set with `--remote-write`. */
   readonly #copy: RemoteCopy | undefined;
   readonly #rehearsal: Rehearsal | undefined;
   #server: MetricsServer | undefined;
@@ -96,7 +96,7 @@ class LiveRun {
   #prometheus: Prometheus | undefined;
   #spans: SpanReceiver | undefined;
   #load: LoadChain | undefined;
-  /** Faults count from here. A pause moves it. */
+  /** The time from which faults are scheduled. A pause moves it forward. */
   #loadStartedAt = 0;
 
   constructor(context: RunContext, driver: ClusterDriver) {
@@ -154,7 +154,7 @@ class LiveRun {
     this.#options.emit({ type: 'phase', phase, expectedMs });
   }
 
-  /** Nodes and Prometheus at once; then waits until Prometheus has seen every node. */
+  /** Starts the nodes and Prometheus concurrently, then waits until Prometheus has scraped every node. */
   async start(): Promise<void> {
     const options = this.#options;
     const { path } = this.#journal.directory;
@@ -237,7 +237,10 @@ class LiveRun {
     }
   }
 
-  /** Resolves when k6 runs. @returns how much of the load is left when that process has ended */
+  /**
+   * Starts the first k6 process.
+   * @returns a function for the milliseconds of load that remain after that process
+   */
   async #beginLoad(chain: LoadChain): Promise<() => number> {
     const { script, durationMs } = this.#options.loaded.scenario.load;
     const statuses = namedStatuses(join(this.#options.loaded.home, 'loadtests', script));
@@ -249,7 +252,7 @@ class LiveRun {
     return () => leftMs;
   }
 
-  /** The same after a pause, by which the rest of the load and its faults come later. */
+  /** Like `#beginLoad`, for a resumed run. The remaining load and faults are shifted by the pause. */
   async #resumeLoad(chain: LoadChain, killedRun: KilledRun): Promise<() => number> {
     const endsAt = await chain.resume(killedRun);
     const leftMs = () => Math.floor((endsAt - Date.now()) / 1000) * 1000;
@@ -331,7 +334,7 @@ class LiveRun {
   }
 
   async #noteSlowPages(times: ScrapeTimes): Promise<void> {
-    // A hint: without it the run is judged all the same.
+    // Both queries only produce warnings, so their errors are ignored.
     const found = await slowPages(this.#prometheus!.api, this.#loadStartedAt, times).catch((): string[] => []);
     if (found.length > 0) this.#journal.update({ slowPages: found });
     const growth = await unboundedSeries(this.#prometheus!.api, this.#journal.record.load!.from).catch(() => undefined);
@@ -359,9 +362,9 @@ class LiveRun {
     emit({ type: 'checked', checkers });
   }
 
-  /** Heals what is in force, ends every child. May be called whenever, however far `start` came. */
+  /** Heals all faults and stops every child process. Safe to call at any time, even after a failed `start`. */
   async stop(graceMs: number): Promise<void> {
-    // One after the other and each in any case: a full disk, say, must not leave a process behind.
+    // Every step runs even if an earlier one fails: a full disk, for example, must not leave a process behind.
     const errors: unknown[] = [];
     for (const step of [
       () => this.#faults.heal(),
@@ -390,7 +393,7 @@ class LiveRun {
     if (errors.length > 0) throw errors[0];
   }
 
-  /** What is not out by then is missing elsewhere, and nothing else: a warning. */
+  /** Waits for the remote-write queue. Unsent samples cause a warning, and do not affect the verdict. */
   async #drain(): Promise<void> {
     const { signal, emit } = this.#options;
     if (this.#copy === undefined || this.#prometheus === undefined || this.#prometheus.hasEnded()) return;
@@ -467,7 +470,7 @@ class LiveRun {
     if (step) this.#options.emit({ type: 'fault', step, outcome, loadStartedAt: this.#loadStartedAt });
   }
 
-  /** Nodes that are not scraped make every rule about them silent: better no run than a blind one. */
+  /** Fails the run unless every node is scraped, because the rules about an unscraped node would all be silent. */
   #untilScraped(): Promise<void> {
     const { metrics } = this.#options.loaded.manifest;
     const nodes = metrics === undefined ? [] : this.#cluster!.nodes;

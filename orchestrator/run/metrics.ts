@@ -1,4 +1,6 @@
-/** What the orchestrator itself exports: phase, objectives, faults and recoveries. Rules join it with the system's metrics. */
+/**
+ * The orchestrator's own metrics: phase, objectives, faults and recoveries. Rules join them with the system's metrics.
+ */
 
 import { createMetrics, type Metrics } from '../../kit/metrics.ts';
 import type { CheckerName } from '../model/checkers.ts';
@@ -8,7 +10,7 @@ import { type FaultRecord, injectionName, plannedInjections } from '../model/rec
 import { objectiveMetricName, type Scenario } from '../model/scenario.ts';
 import { type CheckerMetrics, createCheckerMetrics } from './checkers/metrics.ts';
 
-/** As long as the range in which rules take the goodput. */
+/** The window for the machine's speed. It equals the range over which rules compute the goodput. */
 const SPEED_SECONDS = 10;
 
 export const METRIC_PHASES = ['starting', 'loading', 'settling'] as const;
@@ -18,7 +20,7 @@ export interface RunMetrics {
   phase(phase: MetricPhase): void;
   fault(outcome: FaultRecord): void;
   readonly checkers: CheckerMetrics;
-  /** For what exports more. */
+  /** The registry, for components that add their own metrics. */
   readonly metrics: Metrics;
   exposition: Metrics['exposition'];
 }
@@ -27,17 +29,17 @@ export interface RunMetricsOptions {
   readonly runId: string;
   readonly version: string;
   readonly scenario: Scenario;
-  /** Undefined when Prometheus is to scrape none: then how many answer says nothing. */
+  /** The number of targets to expect; undefined if the nodes are not scraped. */
   readonly nodes: number | undefined;
-  /** Those that will run. */
+  /** The checkers that will run. */
   readonly checkers: readonly CheckerName[];
   /** Whether the service's recoveries are measured; see `SchedulerOptions`. */
   readonly probed: boolean;
   /** Epoch milliseconds. */
   readonly now: () => number;
-  /** Undefined until it is measured. */
+  /** Returns the peak, or undefined until it is measured. */
   readonly peak?: () => PeakRecord | undefined;
-  /** Of the machine in the last so many seconds. */
+  /** Returns the machine's mean speed over the last `seconds`. */
   readonly speed?: (seconds: number) => number | undefined;
 }
 
@@ -69,7 +71,7 @@ export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
     const gauge = metrics.gauge({
       name: objectiveMetricName(name, objective),
       help: `The scenario's objective "${name}".`,
-      // No comparison with NaN is true.
+      // NaN suspends the objective, because no `<` or `>` comparison with it is true.
       collect: () =>
         gauge.set(objectivesAt(scenario, [...outcomes.values()], options.now())[name]?.value ?? Number.NaN),
     });
@@ -111,7 +113,7 @@ function createFaultMetrics(
     help: 'Faults injected.',
     labels: ['fault', 'kind'],
   });
-  // `injection` is 1 to 100 (the schema's bound), so that a recovery that goes on is not hidden by one that has ended.
+  // The label `injection` keeps a finished recovery from hiding an ongoing one. The schema limits it to 100 values.
   const labels = ['fault', 'injection'];
   const service = metrics.gauge({
     name: 'gameday_recovery_service_seconds',
@@ -156,7 +158,7 @@ function isInForce({ injectedAt, healedAt }: FaultRecord): boolean {
   return injectedAt !== undefined && healedAt === undefined;
 }
 
-/** The older of the two recoveries that are going on. */
+/** The age of the older ongoing recovery, that of the service or that of the system; 0 if neither is ongoing. */
 export function recoveringSeconds(outcome: FaultRecord, now: number, probed = true): number {
   const { injectedAt, healedAt, serviceRecoveredAt, recoveredAt } = outcome;
   const service = probed && injectedAt !== undefined && serviceRecoveredAt === undefined ? now - injectedAt : 0;

@@ -7,7 +7,7 @@ import type { Metrics } from '../../kit/metrics.ts';
 
 const HOST = '127.0.0.1';
 
-/** A thread that answers with one page, from when it is told the port. */
+/** The source of a worker thread that serves a fixed page. It starts listening when it is sent the port. */
 const STAND_IN = `
 const { parentPort, workerData: { contentType, body } } = require('node:worker_threads');
 const server = require('node:http').createServer((_, response) => response.writeHead(200, { 'content-type': contentType }).end(body));
@@ -50,7 +50,7 @@ export class MetricsServer {
     };
   }
 
-  /** For work that blocks this thread for seconds: another one answers meanwhile, with the values from before it. */
+  /** Runs work that blocks this thread for seconds. Meanwhile a worker thread serves a snapshot of the metrics. */
   async whileBlocked<T>(work: () => Promise<T>): Promise<T> {
     const standIn = new Worker(STAND_IN, { eval: true, workerData: await this.#metrics.exposition() });
     await once(standIn, 'message');

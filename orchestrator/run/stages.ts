@@ -1,4 +1,7 @@
-/** The last two stages of a run, on what is in its directory: judgement and report. `recheck` and `report` begin here. */
+/**
+ * The last two stages of a run, judging and reporting, which read only the run directory. `recheck` and `report` start
+ * here.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { RUNBOOKS } from '../home/project.ts';
@@ -22,7 +25,7 @@ import { eachSpan } from '../verdict/traces/stored.ts';
 import type { StageInput } from './options.ts';
 import { livePrometheus } from './prometheus/current_state.ts';
 
-/** @param input `rulesFiles`, absolute, to judge by other rules than those that the run had */
+/** Judges a run. `input.rulesFiles` (absolute paths) replaces the rules that the run stored. */
 export async function judgeStage(input: StageInput & { readonly rulesFiles?: readonly string[] }): Promise<Verdict> {
   const { record, directory, tools, signal, onProgress, registry, rulesFiles } = input;
   const prometheus = tools.get('prometheus');
@@ -40,13 +43,16 @@ export async function judgeStage(input: StageInput & { readonly rulesFiles?: rea
   return { ...inOrder({ ...record, verdict }).verdict!, slowTraces: slow.length > 0 ? slow : undefined };
 }
 
-/** Writes the reports; without charts where there are no stored series, or when the signal says that there is no time. */
+/** Writes the reports. They have no charts if the stored series cannot be opened or the signal aborts. */
 export async function reportStage(input: StageInput): Promise<void> {
   input.onProgress('writing the report');
   await withSeries(input, writeReports);
 }
 
-/** Two runs side by side. @returns what differs, and the page that shows it, which is in the directory of `a` */
+/**
+ * Compares two runs.
+ * @returns the differences, and the path of the comparison page in the directory of `a`
+ */
 export async function compareStage(a: StageInput, b: StageInput): Promise<Comparison & { readonly page: string }> {
   a.onProgress('comparing the stored series');
   const collect = (options: ReportOptions) => collectInput(options);
@@ -56,7 +62,7 @@ export async function compareStage(a: StageInput, b: StageInput): Promise<Compar
 
 type Shown = Pick<StageInput, 'root' | 'directory' | 'record' | 'program'>;
 
-/** The report's page of a run that is under way; nothing once its Prometheus has stopped. */
+/** Renders the report page of a run in progress; undefined once its Prometheus has stopped. */
 export async function liveStage(input: Shown, version: number): Promise<string | undefined> {
   const url = livePrometheus(input.directory);
   if (url === undefined && input.record.load !== null) return undefined;
@@ -91,12 +97,13 @@ async function withSeries<T>(input: StageInput, work: (options: ReportOptions) =
   try {
     return await withStoredSeries(storedOptions(input), on);
   } catch {
-    // No series, damaged ones, no Prometheus, no time: a report without charts is still worth having, and says so.
+    // The series are missing or damaged, Prometheus is unavailable, or time ran out. A report without charts is still
+    // useful.
     return on();
   }
 }
 
-/** A Prometheus on a copy of what the run has stored. */
+/** Starts a Prometheus on a copy of the run's stored series. */
 export function openSeries(
   input: Pick<StageInput, 'directory' | 'tools' | 'signal' | 'registry'>,
 ): Promise<StoredSeries> {
@@ -119,25 +126,28 @@ function storedOptions({
   };
 }
 
-/** In a shorter run, what grows is mostly the start. */
+/** The shortest load that gets the soak dashboard. In a shorter run, growth is mostly warm-up. */
 const SOAK_MS_MIN = 30 * 60_000;
 
-/** Overview first, then the system's own, then the faults. A record of an older version has no home: its system was the project's. */
+/**
+ * The report's dashboards in order: overview, the system's own, soak, faults. An older record has no home, because its
+ * system was one of Gameday's own.
+ */
 function dashboards(root: string, { system, home = root, files, observed, scenario }: RunRecord): string[] {
   const shared = (name: string) => join(root, 'grafana/dashboards', `${name}.json`);
   const own = files?.dashboards?.map((file) => join(home, file)) ?? (files === undefined ? [shared(system)] : []);
-  // Of an existing system only what the rules read was copied: most panels would be empty, and some would show a 0 that means nothing.
+  // For an existing system, only the series that rules read were copied. Most panels would be empty or show a false 0.
   if (observed !== undefined) return [];
   const soak = scenario.load.durationMs >= SOAK_MS_MIN ? [shared('soak')] : [];
   return [shared('overview'), ...own, ...soak, shared('faults')].filter((file) => existsSync(file));
 }
 
-/** What has none gets a panel for each of its metrics. */
+/** Whether the system has a dashboard. Without one, the report draws a panel for each metric. */
 function hasOwnDashboard({ files, observed }: RunRecord): boolean {
   return observed === undefined && (files === undefined || (files.dashboards ?? []).length > 0);
 }
 
-/** Of the shared alerts, and of the system's own, which win. */
+/** The folders with the shared runbooks and the system's own. The system's take precedence. */
 function runbookFolders(root: string, { home = root, files }: RunRecord): string[] {
   return [...new Set([join(root, RUNBOOKS), join(home, files?.runbooks ?? RUNBOOKS)])];
 }

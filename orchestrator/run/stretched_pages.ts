@@ -1,4 +1,7 @@
-/** An alert in stretched time fires for the judge only. With `--page` it is sent to Alertmanager after the verdict, so that its route is tried. */
+/**
+ * An alert with `stretch` fires only in the judge. With `--page` it is sent to Alertmanager after the verdict, to test
+ * its route.
+ */
 
 import { rulesOf } from '../home/project.ts';
 import { expandTemplate } from '../home/rules/text.ts';

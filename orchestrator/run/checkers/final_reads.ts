@@ -1,6 +1,6 @@
 /**
- * Everything that is stored once the load is over and all faults are healed. Where nothing else says that the nodes hold the same, each of them is
- * read: one that has lost a write may stand beside one that has it.
+ * Reads all stored entries after the load has ended and all faults are healed. Unless the nodes report a state to
+ * compare, every node is read, because one may have lost a write that another still has.
  */
 
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -35,23 +35,23 @@ export interface FinalState extends NodeEntries {
 interface FinalReadsOptions {
   readonly checkers: SystemCheckers;
   readonly nodes: readonly ReadNode[];
-  /** Nodes may be behind for so long. */
+  /** How long to wait for lagging nodes to catch up. */
   readonly equalWithinMs: number;
-  /** Number of entries that the load knew. */
+  /** The number of keys in the clients' history. */
   readonly known: number;
-  /** What of all that is stored counts. */
+  /** Selects the stored entries that are checked. */
   readonly select: (entries: FinalState['entries']) => FinalState['entries'];
   readonly signal: AbortSignal;
 }
 
 const READ_MS_MAX = 30_000;
-/** Added for each entry that the load knew, and each node that is read at once: the nodes may share a machine. */
+/** The extra timeout per known key and per node that is read concurrently, since nodes may share a machine. */
 const ENTRY_MS = 0.2;
-/** All of them may be longer than a string can be. */
+/** Lines are written in batches, because the whole file may exceed the maximum length of a string. */
 const LINES_AT_ONCE = 1000;
 const POLL_MS = 200;
 
-/** One state when the nodes hold the same, otherwise each that differs. Rejects when no node can be read. */
+/** Returns the distinct final states: exactly one if the nodes agree. Rejects if no node can be read. */
 export async function readFinalStates(options: FinalReadsOptions): Promise<FinalState[]> {
   const deadline = performance.now() + options.equalWithinMs;
   for (;;) {
@@ -72,7 +72,7 @@ async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
   for (const node of nodes) {
     if (await node.isReady()) ready.push(node);
     else if (needsEveryNode(checkers)) throw new Error(`node ${node.index} is not ready`);
-    // The nodes say themselves whether they hold the same.
+    // One node is enough if the nodes' states are compared by their hashes.
     if (ready.length > 0 && checkers.state !== undefined && !needsEveryNode(checkers)) break;
   }
   if (ready.length === 0) throw new Error('no node is ready');
@@ -118,7 +118,10 @@ function isSame(one: FinalState['entries'], other: FinalState['entries']): boole
   return one.size === other.size && [...one].every(([key, value]) => other.get(key) === value);
 }
 
-/** As operations: a read of each entry that there is, and of each that a client knew and that is gone. The history must explain them. */
+/**
+ * Writes the final states as a history: a read of each stored entry, and of each known key that is missing. The
+ * clients' operations must explain these reads.
+ */
 export function writeFinalReads(file: string, runId: string, states: readonly FinalState[], known: readonly string[]) {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, `${JSON.stringify({ header: { version: 1, segment: 0, runId } })}\n`);
@@ -149,7 +152,7 @@ export function writeFinalReads(file: string, runId: string, states: readonly Fi
   }
 }
 
-/** What was written there. */
+/** Reads the final states back from a file that `writeFinalReads` wrote. */
 export async function storedFinalStates(file: string, signal: AbortSignal): Promise<NodeEntries[]> {
   const history = await readHistory(file, signal);
   const states = new Map<number, Map<string, string>>();
@@ -158,7 +161,7 @@ export async function storedFinalStates(file: string, signal: AbortSignal): Prom
     if (!states.has(node)) states.set(node, new Map());
     if (key !== null && value !== null) states.get(node)!.set(key, value);
   }
-  // Without a read there was nothing to find.
+  // A file without reads means that the final state was empty.
   return states.size === 0
     ? [{ node: 0, entries: new Map() }]
     : [...states].map(([node, entries]) => ({ node, entries }));

@@ -1,4 +1,4 @@
-/** Judges the history of a run again, from its directory: does it still give the result that was recorded, and exported as metrics? */
+/** Checks the stored history of a run again, and compares the results with those that the run recorded. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
@@ -10,15 +10,15 @@ import type { Verdict } from '../../model/verdict.ts';
 import { FINAL_FILE, storedFinalStates } from './final_reads.ts';
 
 export interface StoredHistoryResult {
-  /** One sentence. */
+  /** One sentence that describes the result. */
   readonly text: string;
-  /** Whether it is what the record says. */
+  /** Whether the result equals the recorded one. */
   readonly same: boolean;
-  /** What it makes of the run: the rules judge what was exported then, and that is refuted. */
+  /** The effect on the verdict. Set if the new result contradicts the metrics by which the rules judged the run. */
   readonly result?: 'fail' | 'inconclusive';
 }
 
-/** The verdict, as far as the stored history does not refute it. An interrupted run stays what it is. */
+/** Worsens the verdict where the new results contradict the recorded ones. An interrupted run keeps its verdict. */
 export function withStoredHistory(
   verdict: Verdict,
   results: readonly StoredHistoryResult[],
@@ -32,7 +32,7 @@ export function withStoredHistory(
   if (failing.length + open.length === 0) return verdict;
   const fails = verdict.result === 'fail' || failing.length > 0;
   const failures = (verdict.failures ?? 0) + failing.length;
-  // Those that make it fail are the first ones.
+  // Failures come first in `reasons`.
   return {
     ...verdict,
     result: fails ? 'fail' : 'inconclusive',

@@ -2,8 +2,8 @@ import { get } from 'node:http';
 import { get as getSecurely } from 'node:https';
 
 /**
- * Status of a GET, or why there was no answer. No connection is kept and no proxy is used: what is asked is
- * whether this node, now, answers a client that knows nothing of it.
+ * Returns the status of a GET, or the error. It uses a new connection and no proxy, to test whether the node answers a
+ * new client right now.
  */
 export async function httpAnswer(url: string, timeoutMs: number, signal?: AbortSignal): Promise<number | Error> {
   const deadline = AbortSignal.timeout(timeoutMs);

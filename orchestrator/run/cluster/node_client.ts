@@ -1,4 +1,4 @@
-/** What can be asked of a node by its address, whoever started it. */
+/** Queries a node by its URL, regardless of who started the node. */
 import { connect } from 'node:net';
 import type { SystemManifest } from '../../../kit/system.ts';
 import { within } from '../../../kit/within.ts';
@@ -7,14 +7,14 @@ import { tlsMistake } from '../../programs/trust.ts';
 import { httpAnswer, isSuccess } from './http_answer.ts';
 
 const READY_TIMEOUT_MS = 1000;
-/** A node that does not say its role by then has none at the moment. */
+/** A node that does not report its role within this time counts as not having it. */
 const ROLE_MS = 2000;
 const OPERATION_MS = 60_000;
 
 export class NodeClient {
   readonly #manifest: SystemManifest;
   readonly #url: string;
-  /** With the node's credentials, for requests. */
+  /** The base URL with the node's credentials, for requests only. */
   readonly #secretUrl: string;
 
   /** @param url base URL of the node's first port */
@@ -28,7 +28,7 @@ export class NodeClient {
     return (await this.readiness()) === true;
   }
 
-  /** True, or what the node did instead of being ready, in words. */
+  /** Returns true, or the reason why the node is not ready. */
   async readiness(): Promise<true | string> {
     const { ready, health } = this.#manifest.paths ?? {};
     const path = ready ?? health;
@@ -42,7 +42,7 @@ export class NodeClient {
     return `${asked}: ${tlsMistake(answer) ?? describeSilence(answer)}`;
   }
 
-  /** A client's request, which only a working cluster can answer; without a `probe` nobody can say, and it is false. */
+  /** Whether the manifest's `probe`, a request that needs a working cluster, succeeds. False without a `probe`. */
   async serves(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
     const probe = this.#manifest.paths?.probe;
     return probe !== undefined && isSuccess(await httpAnswer(this.#secretUrl + probe, timeoutMs, signal));
@@ -67,7 +67,7 @@ function describeSilence({ code, message }: NodeJS.ErrnoException): string {
   return code === 'ECONNREFUSED' ? 'connection refused' : message || `${code}`;
 }
 
-/** Whether somebody accepts a TCP connection at the URL's host and port. */
+/** Whether the URL's host and port accept a TCP connection. */
 function accepts({ hostname, port, protocol }: URL): Promise<boolean> {
   return new Promise((resolve) => {
     // A URL has an IPv6 address in brackets.

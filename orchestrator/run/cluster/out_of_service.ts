@@ -1,10 +1,10 @@
-/** Was a node really ended or paused? Otherwise a run would pass because nothing was broken. */
+/** Verifies that a node really stopped or paused. Otherwise a run could pass because nothing was broken. */
 import { setTimeout as delay } from 'node:timers/promises';
 
-/** So long may it take until it shows. */
+/** How long a node may keep answering after it was stopped or paused. */
 const OUT_OF_SERVICE_MS = 5000;
 const POLL_MS = 100;
-/** If Gameday itself stands still for longer, a probe can time out although the node answers. */
+/** If Gameday's own event loop stalls for longer, a probe can time out although the node answers. */
 const STALL_MS = 500;
 
 interface Probed {
@@ -12,7 +12,10 @@ interface Probed {
   readiness(): Promise<true | string>;
 }
 
-/** Resolves when the node is not ready any more; rejects when it goes on: `node 1 still answers 5 s after ` and `what`. */
+/**
+ * Resolves when the node is no longer ready, and rejects if it stays ready.
+ * @param what completes the error message `node 1 still answers 5 s after …`
+ */
 export async function untilOutOfService(node: Probed, what: string, signal: AbortSignal): Promise<void> {
   const deadline = performance.now() + OUT_OF_SERVICE_MS;
   for (;;) {

@@ -8,11 +8,11 @@ import type { ClusterNode, ReadyOptions } from './types.ts';
 
 const READY_SECONDS = 30;
 const POLL_MS = 50;
-/** From a server's readiness to the end of a command that has only waited for it. */
+/** How long a launcher such as `pg_ctl` may take to exit after its server is ready. */
 const LAUNCHER_EXIT_MS = 500;
 const FOREGROUND_ADVICE =
   'Let `start` run the server in the foreground: `daemonize no` for Redis, `daemon off;` for nginx, `postgres` instead of `pg_ctl`, no `&` in a script';
-/** Of the end of a log, in which the cause of a failed start is looked for. */
+/** The number of lines at the end of a log that are searched for the cause of a failed start. */
 export const LOG_LINES = 40;
 
 /** How long the system's nodes may take until all are ready. */
@@ -21,7 +21,7 @@ export function readyTimeoutMs({ readyWithinSeconds = READY_SECONDS }: SystemMan
 }
 
 /**
- * @param advice on what to do about nodes that do not answer in time
+ * @param advice added to the error message if nodes are not ready in time
  * @throws CLUSTER_START
  */
 export async function waitUntilReady(
@@ -57,7 +57,10 @@ export function assertInForeground(nodes: readonly ClusterNode[]): void {
   );
 }
 
-/** For nodes that nobody watches from here on: a command such as `pg_ctl` exits only once its server is ready. */
+/**
+ * Like `assertInForeground`, for nodes that are not checked again later. It waits first, because a command such as
+ * `pg_ctl` exits only once its server is ready.
+ */
 export async function staysInForeground(nodes: readonly ClusterNode[]): Promise<void> {
   if (nodes.some((node) => node.processIds?.().some((pid) => pid !== node.pid))) await delay(LAUNCHER_EXIT_MS);
   assertInForeground(nodes);
@@ -85,7 +88,7 @@ async function notReady(nodes: readonly ClusterNode[], timeoutMs: number, advice
   );
 }
 
-/** In words, and where to read more. */
+/** The end of an error message: the cause found in the node's log, and the log's path. */
 function causeOf(node: ClusterNode): string {
   const cause = causeIn(node.logTail(LOG_LINES));
   const log = node.logFile === undefined ? '' : `\n  log: ${node.logFile}`;

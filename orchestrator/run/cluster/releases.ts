@@ -1,4 +1,4 @@
-/** Which version each node says it is, and whether those may be tested together. */
+/** Checks that all nodes report the same version, and that the manifest accepts it. */
 
 import { satisfies, valid } from 'semver';
 import { messageOf } from '../../../kit/errors.ts';
@@ -8,7 +8,10 @@ import { GamedayError } from '../../model/error.ts';
 
 const RELEASE_MS = 10_000;
 
-/** The one version of all nodes. @throws RELEASE_MISMATCH, which names each node's */
+/**
+ * Returns the version that all nodes share.
+ * @throws RELEASE_MISMATCH with each node's version
+ */
 export async function releaseOf(
   nodes: readonly { readonly index: number; readonly url: string }[],
   release: SystemRelease,

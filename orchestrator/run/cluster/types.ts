@@ -1,4 +1,4 @@
-/** What a run needs of a cluster, wherever its nodes run. `places.ts` lists the places. */
+/** The interfaces of a cluster and its nodes, which each backend with real nodes implements. */
 
 import type { ClusterPlan, LinkPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../../kit/system.ts';
 import type { DialledLink } from '../../model/links.ts';
@@ -9,102 +9,102 @@ import type { ProcessRegistry } from '../../programs/process/registry.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
 
-/** A node, or a server of the backing service. Faults that its place cannot do reject, with the reason. */
+/** A node, or a server of the backing service. Methods that the backend does not support reject with the reason. */
 export interface ClusterNode {
   /** Position in the cluster: nodes first, then backing servers. */
   readonly index: number;
-  /** The name of the backing service whose server it is; undefined for a node. */
+  /** The name of the backing service that this server belongs to; undefined for a node. */
   readonly service?: string | undefined;
-  /** For people: `node 0`, `nats 0`. */
+  /** The display name: `node 0`, `nats 0`. */
   readonly name: string;
   /** Base URL of the first port. */
   readonly url: string;
   readonly place: NodePlace;
   readonly state: NodeState;
-  /** Of a process of this machine. */
+  /** The process id, if the node runs on this machine. */
   readonly pid?: number;
-  /** All its processes, where they are processes of this machine. */
+  /** The ids of all the node's processes, if it runs on this machine. */
   processIds?(table?: ProcessTable): readonly number[];
-  /** How many processes were struck when it was last paused or ended, where that can be seen. */
+  /** The number of processes that the last pause or stop affected, if known. */
   readonly processCount?: number | undefined;
-  /** Its command has ended with code 0, and processes that it started go on. */
+  /** Whether the node's command exited with code 0 and left processes running. */
   readonly isInBackground?: boolean;
-  /** How it has ended, where that can be seen. */
+  /** How the node's process ended, if known. */
   readonly exitStatus?: ExitStatus | undefined;
-  /** Where its output is kept; undefined when it is not. */
+  /** The file with the node's output; undefined if the output is not stored. */
   readonly logFile?: string;
-  /** The end of what it wrote since its last start. */
+  /** The last lines of the node's output since its last start. */
   logTail(lines: number): string;
 
   isReady(): Promise<boolean>;
-  /** True, or what the node did instead of being ready, in words. */
+  /** Returns true, or the reason why the node is not ready. */
   readiness(): Promise<true | string>;
-  /** Whether it answers a client's request, which only a working cluster can. */
+  /** Whether the manifest's `probe`, a request that needs a working cluster, succeeds through this node. */
   serves(timeoutMs: number, signal?: AbortSignal): Promise<boolean>;
   hasRole(role: string): Promise<boolean>;
 
-  /** Resolves when the node exists; it is ready later. */
+  /** Resolves when the node has started, which is before it is ready. */
   start(): Promise<void>;
-  /** Resolves when it is gone. */
+  /** Resolves when the node has exited. */
   kill(): Promise<void>;
-  /** Ends it in order, and kills it after `graceMs`. An interruption may shorten the wait. */
+  /** Stops the node gracefully, and kills it after `graceMs`. An interruption may shorten the wait. */
   terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending>;
-  /** Resolves when it stands still. */
+  /** Resolves when the node is suspended. */
   pause(): Promise<void>;
   resume(): void | Promise<void>;
   /** Cuts the node off from all others. Absent where only proxies between the nodes can. */
   disconnect?(): Promise<void>;
   connect?(): Promise<void>;
-  /** Resolves when it no longer answers, after it was ended or paused; rejects when it still does. */
+  /** Verifies a stop or a pause: resolves when the node no longer answers, and rejects if it keeps answering. */
   outOfService(signal: AbortSignal): Promise<void>;
-  /** The running node is about to end by itself: resolves with how, or undefined when it has not in time. */
+  /** Waits for the node to exit by itself. Resolves with a description of the exit, or undefined on timeout. */
   endsWithin(timeoutMs: number, signal: AbortSignal): Promise<string | undefined>;
-  /** The next start is that of the version under test, not of the one before. */
+  /** Makes the next start use the version under test instead of the previous release. */
   upgrade(): void;
   /** Runs the manifest's operation of that name. */
   operate(name: string): Promise<void>;
   /** Moves the node's data aside and starts it as a new member in its own place. */
   rejoin(): Promise<void>;
-  /** Tells the node which faults to commit from now on, and asks it back. */
+  /** Replaces the node's active faults, and returns the set that the node then reports. */
   applyFaults(set: NodeFaultSet): Promise<NodeFaultSet>;
 }
 
 export interface Cluster {
   readonly nodes: readonly ClusterNode[];
-  /** The nodes, then the servers of the backing service: by position. */
+  /** The nodes followed by the backing servers, indexed by position. */
   readonly all: readonly ClusterNode[];
   /** How the nodes were started, where they are processes of this machine. */
   readonly plan?: ClusterPlan;
-  /** Ends what was started here. */
+  /** Stops everything that was started for this cluster. */
   stop(graceMs: number): Promise<void>;
 }
 
-/** How long to wait for nodes, and who is told. */
+/** The timeout and the callbacks for waiting until nodes are ready. */
 export interface ReadyOptions {
   readonly readyTimeoutMs: number;
   readonly signal: AbortSignal;
   readonly onReady: (ready: number, total: number) => void;
-  /** Told of each node that has ended, once all others are ready. Without it the start fails as soon as one ends. */
+  /** Called for each node that has exited, once all others are ready. Without it, the first exit fails the start. */
   readonly onMissing?: (node: number, reason: string) => void;
 }
 
 export interface ClusterOptions extends ReadyOptions, Pick<ClusterPlan, 'otlpEndpoint' | 'traceRatio'> {
   readonly manifest: SystemManifest;
-  /** Of the version that the nodes start from, when they are to be upgraded. */
+  /** The manifest of the previous release, if the nodes start from that release. */
   readonly earlier?: SystemManifest;
   readonly registry: ProcessRegistry;
   /** The system's home: manifests' commands are relative to it. */
   readonly home: string;
-  /** Has a folder for each node, `node_0`, `node_1` …, and what they share. */
+  /** Holds a folder for each node (`node_0`, `node_1` …) and the nodes' shared files. */
   readonly dataDirectory: string;
   readonly logDirectory: string;
   /** Paths of the manifest's `tools`. */
   readonly tools?: ClusterPlan['tools'];
   /** See `ClusterPlan.hostNodes`. */
   readonly hostNodes?: number;
-  /** Called when a node ends that nobody has told to, after all were ready. */
+  /** Called when a node exits on its own after all nodes were ready. */
   readonly onUnexpectedExit: (node: ClusterNode, status: ExitStatus) => void;
-  /** Of processes. */
+  /** The number of processes. */
   readonly count: number;
   /** Number of servers of the manifest's backing service; its default when absent. */
   readonly backing?: number;

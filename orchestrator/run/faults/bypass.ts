@@ -1,6 +1,6 @@
 /**
- * Finds nodes that talk to each other past the proxies while a fault strikes the link between them. Many systems meet at the address
- * that they were given, and then tell each other their real ones.
+ * Detects nodes that bypass the proxies while a fault affects the link between them. Many systems make first contact at
+ * the configured address, and then advertise their real addresses.
  */
 import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
 import type { Link } from '../../model/links.ts';
@@ -15,13 +15,13 @@ export interface Bypass {
   readonly port: number;
 }
 
-/** The wait between two looks. It grows with the time that a look takes: the run is not to feel them. */
+/** The pause between two scans. It grows with the duration of a scan, so that scanning does not slow the run down. */
 const REST_MS = { min: 250, max: 1000 };
 const REST_FACTOR = 30;
-/** A connection for a single request lives a millisecond. A hunt watches the nodes without rest for so long, to catch one. */
+/** The duration of a busy poll. It catches connections for a single request, which last about a millisecond. */
 const HUNT_MS = 1000;
 const HUNTS_MAX = 5;
-/** A hunt begins when so many more connections were closed at the ports behind the proxies than at the proxies. */
+/** A busy poll starts when the peer ports have closed this many more connections than the proxies. */
 const HUNT_FROM = 4;
 
 export class BypassWatch {
@@ -33,18 +33,18 @@ export class BypassWatch {
   readonly #nodeByPort: ReadonlyMap<number, ClusterNode>;
   readonly #end = new AbortController();
   readonly #watching: Promise<void>;
-  /** The sockets of the first look. */
+  /** The sockets found by the first scan. */
   #first: ReadonlyMap<string, Socket> | undefined;
-  /** Bytes that each direct connection had carried at the first look: one that is left over and idle bypasses nothing. */
+  /** The byte count of each direct connection when it was first seen. An idle leftover connection is no bypass. */
   readonly #bytesAtFirst = new Map<string, number>();
   #hunts = 0;
-  /** The sockets at the start of the last hunt. */
+  /** The sockets at the start of the last busy poll. */
   #hunted: ReadonlyMap<string, Socket> | undefined;
   #found: Bypass | undefined;
 
   /**
-   * Begins to watch. It does not keep the program from ending.
-   * @param peerPorts the ports to which the proxies lead
+   * Starts watching. The timers do not keep the process alive.
+   * @param peerPorts the ports to which the proxies forward
    */
   constructor(
     { nodes, dialled, readProcessTable }: LinkOptions,
@@ -60,16 +60,16 @@ export class BypassWatch {
       nodes.flatMap((node) => Object.values(node.place.ports).map((port) => [port, node] as const)),
     );
     this.#watching = this.#watch();
-    // `finish` reports it.
+    // `finish` reports a rejection.
     this.#watching.catch(() => undefined);
   }
 
-  /** Looks no more. Call before the fault is removed. */
+  /** Stops scanning. Call before the fault is removed. */
   stop(): void {
     this.#end.abort();
   }
 
-  /** The first bypass that was seen. */
+  /** Stops scanning, and returns the first bypass that was found. */
   async finish(): Promise<Bypass | undefined> {
     this.stop();
     await this.#watching;
@@ -91,7 +91,7 @@ export class BypassWatch {
     }
   }
 
-  /** Looks the moment that a node has a new socket. */
+  /** Polls the nodes' file descriptors without pause, and scans as soon as a node has a new socket. */
   async #hunt(nodeByPid: ReadonlyMap<number, ClusterNode>, sockets: ReadonlyMap<string, Socket>): Promise<void> {
     this.#hunts += 1;
     this.#hunted = sockets;
@@ -119,13 +119,13 @@ export class BypassWatch {
     return sockets;
   }
 
-  /** The sockets by which a node is connected to one on the other side of a struck link. */
+  /** The sockets that connect two nodes directly across a link that the fault affects. */
   #directAmong(sockets: ReadonlyMap<string, Socket>, nodeByPid: ReadonlyMap<number, ClusterNode>): Map<Socket, Bypass> {
     const holderOf = (socket: Socket) => (socket.pid === undefined ? undefined : nodeByPid.get(socket.pid));
     const direct = new Map<Socket, Bypass>();
     for (const socket of sockets.values()) {
       const from = holderOf(socket);
-      // The end that has accepted a connection is left out: the other end stands for both.
+      // Skip the accepting end of a connection: the dialling end represents both.
       if (from === undefined || this.#nodeByPort.has(socket.port)) continue;
       const peer = sockets.get(peerName(socket));
       const to = this.#nodeByPort.get(socket.peerPort) ?? (peer && holderOf(peer));
@@ -135,7 +135,7 @@ export class BypassWatch {
     return direct;
   }
 
-  /** One that has carried bytes since the first look. Where bytes cannot be counted, any that is open. */
+  /** Finds a direct connection that has carried bytes since it was first seen; without byte counts, any open one. */
   async #usedAmong(direct: ReadonlyMap<Socket, Bypass>): Promise<Bypass | undefined> {
     const open = [...direct].filter(([socket]) => socket.isOpen);
     const carried = await readCarried(open.map(([socket]) => socket.port));
@@ -151,7 +151,10 @@ export class BypassWatch {
     return undefined;
   }
 
-  /** See `HUNT_FROM`; since the last hunt. It proves nothing: who held a closed connection is not known. */
+  /**
+   * How many more connections the peer ports have closed than the proxies since the last busy poll. This is only a
+   * hint, because the owner of a closed connection is unknown.
+   */
   #closedDirectly(sockets: ReadonlyMap<string, Socket>): number {
     const earlier = this.#hunted ?? this.#first;
     const closed = [...sockets.values()].filter((socket) => !socket.isOpen && !earlier?.has(socketName(socket)));

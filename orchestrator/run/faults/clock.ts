@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 
-/** Injected, so that a test can play an hour in a millisecond. */
+/** The scheduler's clock. Tests replace it to run an hour's schedule in a millisecond. */
 export interface Clock {
   /** Epoch milliseconds. */
   now(): number;

@@ -1,17 +1,17 @@
-/** The TCP connections within this machine: which there are, who holds them, and how much they have carried. */
+/** Lists this machine's TCP connections, with their processes and byte counts. */
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { promisify } from 'node:util';
 
-/** One end of a connection. Where both ends are on this machine, the ports name it. */
+/** One end of a connection. If both ends are on this machine, the two ports identify it. */
 export interface Socket {
   readonly port: number;
   readonly peerPort: number;
   /** An IP address. */
   readonly peerHost: string;
-  /** False once it is being closed. Linux lists such a socket for a minute. */
+  /** False once the socket is closing. Linux lists such a socket for another minute. */
   readonly isOpen: boolean;
-  /** Its process, when that is among those that were asked for. */
+  /** The owning process, if it is among the requested ones. */
   readonly pid: number | undefined;
 }
 
@@ -36,13 +36,16 @@ export function peerName({ port, peerPort }: Socket): string {
   return socketName({ port: peerPort, peerPort: port });
 }
 
-/** By `socketName`. @param pids the processes whose sockets are to be recognised */
+/**
+ * Returns the machine's TCP sockets by `socketName`.
+ * @param pids the processes whose sockets get a `pid`
+ */
 export async function readSockets(pids: readonly number[]): Promise<ReadonlyMap<string, Socket>> {
   const sockets = process.platform === 'linux' ? socketsFromProc(pids) : await socketsFromLsof(pids);
   return new Map(sockets.map((socket) => [socketName(socket), socket]));
 }
 
-/** Linux only: the process of each socket that these processes hold, by its inode. Far quicker than `readSockets`. */
+/** Maps the inode of each socket of these processes to its process id. Linux only; much faster than `readSockets`. */
 export function socketHolders(pids: readonly number[]): ReadonlyMap<string, number> {
   return new Map(pids.flatMap((pid) => socketInodes(pid).map((inode) => [inode, pid] as const)));
 }
@@ -100,7 +103,10 @@ export async function socketsFromLsof(pids: readonly number[]): Promise<Socket[]
   return sockets;
 }
 
-/** Of the open sockets on these ports, by `socketName`. Undefined without `ss` (iproute2): `/proc` has no such counts. */
+/**
+ * Returns the byte counts of the open sockets on these ports, by `socketName`. Undefined without `ss` (iproute2),
+ * because `/proc` has no such counts.
+ */
 export async function readCarried(ports: readonly number[]): Promise<ReadonlyMap<string, Carried> | undefined> {
   const output = await outputOf('ss', ['-tinH', 'state', 'established']);
   if (output === undefined) return undefined;
@@ -118,7 +124,7 @@ export async function readCarried(ports: readonly number[]): Promise<ReadonlyMap
   return carried;
 }
 
-/** Undefined when the program is missing or has failed. */
+/** The program's standard output; undefined if the program is missing or fails. */
 async function outputOf(program: string, words: readonly string[]): Promise<string | undefined> {
   const ended = await promisify(execFile)(program, words, PROGRAM).catch(() => undefined);
   return ended?.stdout;

@@ -17,13 +17,13 @@ export interface FaultsOptions {
   /** Undefined when the nodes dial each other directly. */
   readonly links?: LinkOptions;
   readonly netem?: NetemOptions;
-  /** Undefined where nothing observes. */
+  /** Undefined if the cluster is not part of a run. */
   readonly silencers?: Silencers;
   /** Whether the nodes were started with a token for their fault endpoints. */
   readonly hasFaultEndpoints: boolean;
   /** The faults that earlier commands left in force on the nodes. */
   readonly nodeState?: NodeFaultState;
-  /** What to do when links or nodes were not prepared for faults. */
+  /** The advice to show if the links or the nodes were not set up for faults. */
   readonly remedy: { readonly links: string; readonly nodes: string };
 }
 

@@ -1,4 +1,4 @@
-/** The effect of a fault of links, in words: traffic has met it while it lasted, and no traffic went past it. */
+/** Verifies the effect of a link fault: traffic must hit the fault while it lasts, and none may bypass it. */
 
 import type { Stream } from '../../programs/toxiproxy.ts';
 import { type Bypass, BypassWatch } from './bypass.ts';
@@ -7,13 +7,13 @@ import { struckLinks } from './struck_links.ts';
 import { meterDropped, meterPassed, type Traffic } from './traffic.ts';
 import type { Finding, Heal, Strike } from './types.ts';
 
-/** What a fault does to the bytes that meet it. */
+/** How a fault treats the bytes on its links. */
 export type Treatment = 'dropped' | 'delayed';
 
 const ADVICE =
   'nodes have to use the addresses in `plan.links` for all that they send each other, and must not announce their own';
 
-/** Applies a fault, and watches it until its heal, which notes what was seen. */
+/** Applies a fault and watches its links. The returned heal records the effect. */
 export async function withLinkEffect(
   links: LinkOptions,
   strike: Strike,
@@ -28,7 +28,7 @@ export async function withLinkEffect(
   return async () => {
     watch.stop();
     await heal();
-    // Who is interrupted waits for no evidence.
+    // An interrupted run does not wait for evidence.
     if (strike.signal.aborted) return;
     const [traffic, bypass] = await Promise.all([meter(), watch.finish()]);
     strike.note(findingOf(traffic, bypass, treatment));

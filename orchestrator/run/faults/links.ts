@@ -1,6 +1,6 @@
 /**
- * Faults of links: what the proxies between the nodes do to the bytes. A link from A to B is two streams: what A sends on the connections
- * that it dialled, and what it answers on those that B dialled.
+ * Link faults, injected as toxics in the proxies between the nodes. A link from A to B has two streams: the bytes that
+ * A sends on connections that it dialled, and those that it sends on connections that B dialled.
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
@@ -21,14 +21,17 @@ const STALL_MS = 200;
 
 export interface LinkOptions {
   readonly api: ToxiproxyApi;
-  /** Who dials whom: a proxy stands on each of these links. */
+  /** The links between the nodes. Each has a proxy. */
   readonly dialled: readonly LinkPlan[];
-  /** The nodes and the backing servers, whose connections past the proxies are looked for. */
+  /** The nodes and the backing servers. They are watched for connections that bypass the proxies. */
   readonly nodes: readonly ClusterNode[];
   readonly readProcessTable: () => ProcessTable;
 }
 
-/** `links` is undefined in a cluster whose nodes dial each other directly; `why` says what to do about it. */
+/**
+ * @param links undefined if the nodes dial each other directly
+ * @param why the advice to show in that case
+ */
 export function linkFaults(links: LinkOptions | undefined, why: string): Readonly<Record<LinkFaultKind, Fault>> {
   const fault = (
     kind: LinkFaultKind,
@@ -44,7 +47,8 @@ export function linkFaults(links: LinkOptions | undefined, why: string): Readonl
     },
   });
   return {
-    // Bytes vanish and the connection stays, as when a cable is cut; at the heal it is closed, since its stream has a hole.
+    // Bytes are dropped and connections stay open, as if a cable were cut. Healing closes the connections, because
+    // their streams have gaps.
     partition: fault('partition', 'dropped', (at, strike) => poison(at, strike, 'timeout', { timeout: 0 })),
     latency: fault('latency', 'delayed', (at, strike) => {
       const { delayMs = 0, jitterMs = 0 } = strike.parameters;
@@ -70,7 +74,7 @@ function struckStreams({ dialled }: LinkOptions, strike: Strike): Stream[] {
   return struckLinks(strike, dialled).flatMap((link) => streamsOf(link, dialled));
 }
 
-/** The same toxic on every stream that the strike is about, read back before it counts. */
+/** Adds the same toxic to every stream that the fault affects, and verifies it by reading the proxies back. */
 async function poison(
   links: LinkOptions,
   strike: Strike,
@@ -102,7 +106,7 @@ function lostFault(type: Toxic['type'], lost: readonly Stream[]): GamedayError {
   );
 }
 
-/** Streams of different proxies at once, those of one proxy one after the other. */
+/** Applies `act` to all streams: concurrently across proxies, and sequentially within one proxy. */
 async function inOrder(streams: readonly Stream[], act: (stream: Stream) => Promise<void>): Promise<void> {
   const byProxy = groupBy(streams, ({ proxy }) => proxy);
   await Promise.all(
@@ -122,7 +126,10 @@ async function verify(api: ToxiproxyApi, streams: readonly Stream[], toxic: (str
   }
 }
 
-/** @returns the streams on which there was nothing to remove */
+/**
+ * Removes the fault's toxics.
+ * @returns the streams that had no such toxic
+ */
 async function clear(api: ToxiproxyApi, strike: Strike, streams: readonly Stream[]): Promise<readonly Stream[]> {
   const proxies = await api.proxies();
   const isPoisoned = (stream: Stream) =>
@@ -138,10 +145,10 @@ function nameOn({ name }: Strike, { stream }: Stream): string {
 }
 
 /**
- * A TCP proxy cannot lose a packet, but it can do what a lost packet does to a connection: everything waits, in order, until the
- * retransmission. Time is cut into pieces of one retransmission time-out. For each piece and each link between two nodes the seed
- * decides, with the probability, whether the link holds back whatever comes until the piece is over. So that share of evenly sent data
- * meets a connection at a standstill, and two pieces in a row (probability squared) are a time-out that was doubled.
+ * Imitates packet loss. A TCP proxy cannot drop a packet, but it can hold all data back in order, as a connection does
+ * until the retransmission. Time is divided into slots of one retransmission timeout. For each slot and link, the seed
+ * decides with `probability` whether data is held until the slot ends. That share of evenly sent data is therefore
+ * stalled, and two stalled slots in a row resemble a doubled timeout.
  */
 class Stalls {
   readonly #links: LinkOptions;
@@ -186,7 +193,7 @@ class Stalls {
         return;
       }
       this.#count += 1;
-      // Longer than any hold: what is held is let go all at once when the toxic is removed.
+      // The latency exceeds any stall. Removing the toxic releases all held data at once.
       const attributes = { latency: 60_000, jitter: 0 };
       await inOrder(streams, (stream) =>
         api.addToxic(stream.proxy, { name: nameOn(this.#strike, stream), type: 'latency', ...stream, attributes }),

@@ -1,14 +1,15 @@
 /**
- * Faults of the observers, not of the system: an alert that is silent because nobody measures proves nothing. `orchestrator`: its /metrics
- * answers 500, so the rules have no objectives and phases. `load`: k6 is paused and sends nothing.
+ * The fault `silence`, which breaks the monitoring and not the system. It tests that missing data does not pass as a
+ * silent alert. With the target `orchestrator`, /metrics answers 500, so rules have no objectives or phases. With the
+ * target `load`, k6 is paused and sends nothing.
  */
 import type { Observer } from '../../../kit/system.ts';
 import type { Fault, Heal } from './types.ts';
 
-/** How each observer is silenced. */
+/** For each source of metrics, a function that silences it. */
 export type Silencers = Readonly<Record<Observer, () => Heal>>;
 
-/** @param silencers undefined where nothing observes, such as in a cluster that `up` started */
+/** @param silencers undefined outside a run, such as for a cluster that `up` started */
 export function silence(silencers: Silencers | undefined): Fault {
   return {
     kind: 'silence',

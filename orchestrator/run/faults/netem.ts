@@ -1,11 +1,13 @@
-/** Loss of packets by the kernel (netem) on loopback, only of those to the peers' ports of the targets. Needs root and sch_netem. */
+/**
+ * Packet loss in the kernel (netem), on loopback and only towards the targets' peer ports. Needs root and sch_netem.
+ */
 import { spawnSync } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Child, ChildOptions } from '../../programs/process/child.ts';
 import type { Fault, Finding, Strike } from './types.ts';
 
 export interface NetemOptions {
-  /** The peers' port of each node. */
+  /** The peer port of each node. */
   readonly ports: readonly number[];
   readonly spawn: (child: ChildOptions) => Promise<Child>;
   readonly workingDirectory: string;
@@ -21,7 +23,7 @@ const run: Probe = (command, words) => {
   return status === 0 ? undefined : stderr.trim().split('\n').at(-1) || `exit code ${status}`;
 };
 
-/** Tries it in a network namespace of its own, which ends with the command: nothing else is touched. */
+/** Tests netem in a temporary network namespace, so that the machine's own network is not touched. */
 export function netemAvailable(
   probe: Probe = run,
   machine: { readonly platform: string; readonly root: boolean } = {
@@ -38,8 +40,9 @@ export function netemAvailable(
 }
 
 /**
- * A shell that sets the loss up, and takes it away when it ends: the registry of processes ends it also when the orchestrator was
- * killed. A first band of `prio` for everything, a second one with netem for what goes to the ports.
+ * A shell script that sets up the loss and removes it on exit. The process registry can end the shell even after the
+ * orchestrator was killed. The first `prio` band carries all other traffic; the second has netem and carries the
+ * packets to the ports.
  */
 export function netemScript(ports: readonly number[], probability: number): string {
   const percent = Number((probability * 100).toPrecision(6));
@@ -56,7 +59,10 @@ export function netemScript(ports: readonly number[], probability: number): stri
   ].join('\n');
 }
 
-/** @param statistics the output of `tc -s qdisc show` */
+/**
+ * Reports whether netem dropped any packet.
+ * @param statistics the output of `tc -s qdisc show`
+ */
 export function lossIn(statistics: string): Finding {
   const dropped = Number(/^qdisc netem .*\n.*\(dropped (\d+)/m.exec(statistics)?.[1] ?? 0);
   if (dropped > 0) return { effect: `the kernel dropped ${dropped} ${dropped === 1 ? 'packet' : 'packets'}` };

@@ -1,6 +1,6 @@
 /**
- * Faults that a node commits itself, because it was told to: its disk, its clock, its messages, its protocol. Each fault asks for a
- * part; a node is told the sum of the parts that are in force on it, so that faults may overlap and be healed in any order.
+ * Faults that a node injects into its own disk, clock, messages or protocol. Each fault contributes a part, and the
+ * node is sent the merge of all active parts. Faults can therefore overlap and be healed in any order.
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
@@ -11,19 +11,19 @@ import type { ClusterNode } from '../cluster/types.ts';
 import { injectWithEffect } from './process.ts';
 import type { Fault, Strike } from './types.ts';
 
-/** A node that was started again answers by then, also on a busy machine, or the fault is not in force. */
+/** How long a restarted node may take to accept its faults again, even on a busy machine. */
 const RESTARTED_MS_MAX = 30_000;
 const POLL_MS = 50;
-/** A torn write needs a write: under load there are many a second. */
+/** How long to wait for a write to tear. Under load there are many writes per second. */
 const TORN_MS_MAX = 5000;
-/** A damaged log is read, and found damaged, at the start. */
+/** How long a node may take to detect its damaged log, which it reads at startup. */
 const REFUSED_MS_MAX = 10_000;
 
-/** Each an object of numbers and switches. */
+/** The fields of a `NodeFaultSet` that are objects of numbers and flags. */
 const SETTINGS = ['disk', 'clock', 'messages', 'hosting'] as const;
 type Setting = (typeof SETTINGS)[number] | 'misbehaviour';
 
-/** The part of the set that a fault asks for. Those of one blow (`torn_write`, `flipped_bit`) are not here. */
+/** The settings that one fault contributes to a node's fault set. */
 export function partOf(kind: NodeFaultKind, parameters: FaultParameters): NodeFaultSet {
   const { probability = 1, delayMs = 0, offsetMs, rate, as, share } = parameters;
   switch (kind) {
@@ -55,7 +55,7 @@ export function partOf(kind: NodeFaultKind, parameters: FaultParameters): NodeFa
   }
 }
 
-/** Shares and delays: the worst of all; skews add, rates multiply. */
+/** Merges the parts: shares and delays take the maximum, clock skews add, and clock rates multiply. */
 export function mergeParts(parts: Iterable<NodeFaultSet>): NodeFaultSet {
   const merged: { -readonly [S in Setting]?: Record<string, unknown> | string[] } = {};
   for (const part of parts) {
@@ -79,19 +79,19 @@ function mergeSetting(into: Record<string, unknown>, part: object): Record<strin
   return into;
 }
 
-/** Keeps what is in force on each node, and sees to it that the node knows. */
+/** Tracks the active faults of each node, and sends every change to the node. */
 export class NodeFaultState {
-  /** By node and by the name of the strike. */
+  /** The active parts, by node index and then by the name of the injection. */
   readonly #parts = new Map<number, Map<string, NodeFaultSet>>();
-  /** What a node is being told now. */
+  /** The request that is in flight to each node. */
   readonly #telling = new Map<number, Promise<void>>();
 
-  /** What a node was told by somebody else stays in force beside what it is told from here. */
+  /** Registers faults that an earlier command left on the node, so that later changes keep them. */
   assume(node: ClusterNode, part: NodeFaultSet): void {
     this.#parts.set(node.index, new Map([['before', part]]));
   }
 
-  /** Rejects when the node did not take it; then it is not in force. */
+  /** Adds a fault. Rejects, and forgets the fault, if the node does not apply it. */
   async add(node: ClusterNode, name: string, part: NodeFaultSet): Promise<void> {
     const parts = this.#parts.get(node.index) ?? new Map<string, NodeFaultSet>();
     this.#parts.set(node.index, parts.set(name, part));
@@ -103,20 +103,20 @@ export class NodeFaultState {
     }
   }
 
-  /** A node that is down or stands still is told when it is back. */
+  /** Removes a fault. A stopped or paused node is updated later, by `restarted`. */
   async remove(node: ClusterNode, name: string): Promise<void> {
     this.forget(node, name);
     if (node.state === 'running') await this.#tell(node);
   }
 
-  /** Without telling the node: its next life will know nothing of it. */
+  /** Removes a fault without contacting the node, for a process that is about to be replaced. */
   forget(node: ClusterNode, name: string): void {
     this.#parts.get(node.index)?.delete(name);
   }
 
-  /** A process that was started or woken again is told what is in force on its node. */
+  /** Sends the active faults again to a node that was restarted or resumed. */
   async restarted(node: ClusterNode): Promise<void> {
-    // One that was never told anything need not answer.
+    // A node that never had such a fault may have no fault endpoint.
     if (!this.#parts.has(node.index)) return;
     const deadline = performance.now() + RESTARTED_MS_MAX;
     for (;;) {
@@ -129,7 +129,7 @@ export class NodeFaultState {
     }
   }
 
-  /** One telling after the other: of two at once, one would read back what the other has said. */
+  /** Sends the node its faults. Requests are serialised, because concurrent ones would read back each other's sets. */
   async #tell(node: ClusterNode): Promise<void> {
     for (let other = this.#telling.get(node.index); other !== undefined; other = this.#telling.get(node.index))
       await other.catch(() => undefined);
@@ -154,7 +154,10 @@ export class NodeFaultState {
   }
 }
 
-/** What is in force instead of what was wanted, as JSON; undefined when they agree. One that was healed has nothing in force. */
+/**
+ * The first setting that differs from the wanted set, as JSON; undefined if none does. A setting that is not wanted
+ * must be idle.
+ */
 function difference(wanted: NodeFaultSet, inForce: NodeFaultSet): string | undefined {
   for (const setting of [...SETTINGS, 'misbehaviour'] as const) {
     const has = inForce[setting];
@@ -170,7 +173,7 @@ function difference(wanted: NodeFaultSet, inForce: NodeFaultSet): string | undef
   return undefined;
 }
 
-/** Nothing, or a healthy node's values spelt out. */
+/** Whether a setting is absent or has only the values of a healthy node. */
 function isIdle(setting: unknown): boolean {
   if (setting === undefined || setting === null) return true;
   if (Array.isArray(setting)) return setting.length === 0;
@@ -187,7 +190,7 @@ function isIdle(setting: unknown): boolean {
 
 export interface NodeFaultsOptions {
   readonly nodeState: NodeFaultState;
-  /** True, or why these nodes cannot be told to misbehave. */
+  /** Returns true, or the reason why these nodes cannot inject the kind. */
   readonly available: (kind: NodeFaultKind) => true | string;
 }
 
@@ -227,10 +230,10 @@ export function nodeFaults({ nodeState, available }: NodeFaultsOptions): Readonl
   };
 }
 
-/** In force when the process has died of it. */
+/** Injects `torn_write`. Resolves once the torn write has killed the process. */
 async function tearWrite(nodeState: NodeFaultState, strike: Strike, node: ClusterNode) {
   const ended = node.endsWithin(TORN_MS_MAX, strike.signal);
-  // It may die before it has answered.
+  // The node may die before it responds.
   const told = nodeState.add(node, strike.name, partOf('torn_write', {})).catch((error: unknown) => error);
   const how = await ended;
   const error = await told;
@@ -251,7 +254,7 @@ async function tearWrite(nodeState: NodeFaultState, strike: Strike, node: Cluste
   };
 }
 
-/** In force when the node, started on the damaged data, has refused to go on with them. */
+/** Injects `flipped_bit`. Resolves once the node has refused to start on the damaged data. */
 async function flipBit(nodeState: NodeFaultState, strike: Strike, node: ClusterNode) {
   await nodeState.add(node, strike.name, partOf('flipped_bit', {}));
   nodeState.forget(node, strike.name);

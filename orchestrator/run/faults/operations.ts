@@ -1,4 +1,4 @@
-/** What an operator has a serving node go through: nothing has to be healed, and the service must not feel it. */
+/** The fault `operate` runs an operator's procedure on a serving node. There is nothing to heal. */
 import { injectWithEffect } from './process.ts';
 import type { Fault } from './types.ts';
 

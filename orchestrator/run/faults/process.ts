@@ -1,4 +1,4 @@
-/** Faults of processes: they work wherever the nodes are processes of this machine. */
+/** Faults that kill, pause, restart or upgrade the process of a node. */
 import { listText } from '../../../kit/list_text.ts';
 import type { ProcessFaultKind } from '../../../kit/system.ts';
 import type { ClusterNode } from '../cluster/types.ts';
@@ -7,7 +7,7 @@ import type { Fault, Heal, Strike } from './types.ts';
 
 /**
  * A node's own faults outlive its process: `nodeState` applies them again after a start or a resume.
- * @param stopTimeoutMs a node that has not ended so long after SIGTERM is killed: a restart must end
+ * @param stopTimeoutMs the time after SIGTERM at which a node is killed, so that a restart always finishes
  */
 export function processFaults(
   nodeState: NodeFaultState,
@@ -69,7 +69,10 @@ export function processFaults(
   };
 }
 
-/** `its 7 processes stayed stopped`. Of nodes whose processes cannot be seen, only that they answered no more. */
+/**
+ * Describes the effect: `its 7 processes stayed stopped`. If the processes are not visible, says only that the nodes
+ * stopped answering.
+ */
 function effectOn({ nodes }: Strike, what: string): string {
   const count = nodes.reduce((sum, { processCount = 0 }) => sum + processCount, 0);
   if (count === 0) return `${nodes.length === 1 ? 'the node' : `the ${nodes.length} nodes`} answered no more`;
@@ -85,14 +88,14 @@ function describeKills(nodes: readonly ClusterNode[], waitedMs: number | undefin
   return `${names} did not end within ${waitedMs / 1000} s of SIGTERM and ${killed}: \`stopWithinSeconds\` in the manifest sets that time`;
 }
 
-/** Strikes each node, and verifies that it answers no more. */
+/** Applies the fault to each node, and verifies that each stops answering. */
 async function takeOutOfService(strike: Strike, strikeOne: (node: ClusterNode) => Promise<Heal>): Promise<Heal> {
   const heal = await injectIntoEach(strike, strikeOne);
   strike.struck();
   const verified = await Promise.allSettled(strike.nodes.map((node) => node.outOfService?.(strike.signal)));
   const failed = verified.find((result) => result.status === 'rejected');
   if (failed === undefined) return heal;
-  // It may yet take effect, and nobody would undo it then.
+  // Heal anyway: the fault may still take effect later, and nothing else would undo it.
   await heal().catch(() => undefined);
   throw failed.reason;
 }
@@ -108,7 +111,7 @@ export async function injectWithEffect(
   return heal;
 }
 
-/** All targets at once. When one cannot be struck, those that were are healed again. */
+/** Applies the fault to all targets concurrently. If it fails on one, the others are healed. */
 async function injectIntoEach({ nodes }: Strike, strikeOne: (node: ClusterNode) => Promise<Heal>): Promise<Heal> {
   const struck = await Promise.allSettled(nodes.map(strikeOne));
   const heals = struck.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
@@ -118,7 +121,7 @@ async function injectIntoEach({ nodes }: Strike, strikeOne: (node: ClusterNode) 
   throw failed.reason;
 }
 
-/** Each in any case; rejects with the first reason. */
+/** Runs every heal, even if some fail, and rejects with the first error. */
 async function healEach(heals: readonly Heal[]): Promise<void> {
   const healed = await Promise.allSettled(heals.map((heal) => heal()));
   const failed = healed.find((result) => result.status === 'rejected');

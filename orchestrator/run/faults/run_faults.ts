@@ -1,4 +1,4 @@
-/** The faults of one run: what must stand ready before the nodes start, the schedule, and the end of it all. */
+/** Sets up the proxies and the token that a run's faults need, runs the schedule, and cleans up. */
 
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
@@ -31,7 +31,7 @@ export interface RunFaultsOptions {
   readonly registry: ProcessRegistry;
   readonly tools: Tools;
   readonly seed: number;
-  /** Undefined where nothing observes. */
+  /** Undefined if the orchestrator and k6 cannot be silenced. */
   readonly silencers?: Silencers;
   /** Replaces the injectors that work differently on the run's backend. */
   readonly overrides?: ClusterDriver['faults'];
@@ -46,7 +46,7 @@ export function needsFaultEndpoints({ faults }: Scenario): boolean {
   return hasFamily(faults, 'node');
 }
 
-/** A secret of one cluster, in the environment of its nodes and nowhere else. */
+/** Creates the bearer token for the fault endpoints of one cluster's nodes. */
 export function newFaultToken(): string {
   return randomBytes(24).toString('hex');
 }
@@ -68,7 +68,7 @@ export class RunFaults {
     this.#options = options;
   }
 
-  /** What the cluster must be started with. */
+  /** The options that the cluster must be started with to support the scenario's faults. */
   clusterOptions(): {
     readonly openLinks?: (dialled: readonly DialledLink[]) => Promise<readonly LinkPlan[]>;
     readonly faultToken?: string;
@@ -84,7 +84,7 @@ export class RunFaults {
     return this.#toxiproxy?.api.url;
   }
 
-  /** Goes on with the proxies of an orchestrator that was killed. */
+  /** Takes over the proxies of an orchestrator that was killed. */
   adopt(toxiproxy: Toxiproxy | undefined, links: readonly LinkPlan[] = []): void {
     this.#toxiproxy = toxiproxy;
     this.#dialled = links;
@@ -132,7 +132,7 @@ export class RunFaults {
     this.#running.catch(() => undefined);
   }
 
-  /** Throws when what stands between the nodes has ended: they are cut off from each other, and that is no fault of theirs. */
+  /** Throws if Toxiproxy has exited. The nodes are then disconnected, which must not count against the system. */
   assertLinked(): void {
     const status = this.#toxiproxy?.child.status;
     if (status === undefined) return;
@@ -143,31 +143,31 @@ export class RunFaults {
     );
   }
 
-  /** Resolves when all faults are healed and recovered from, or it was time to give up. */
+  /** Resolves when the system has recovered from all faults, or at the schedule's `giveUpAt`. */
   async finish(): Promise<void> {
     await this.#running;
   }
 
-  /** Plans nothing more. */
+  /** Cancels the injections that are still planned. */
   abort(reason: unknown): void {
     this.#abort.abort(reason);
   }
 
-  /** Heals what is in force. Never rejects: what could not be healed is in the outcome. */
+  /** Heals all active faults. Never rejects: a failed heal is recorded in the fault's outcome. */
   async heal(): Promise<void> {
     this.#abort.abort();
     await this.#running.catch(() => undefined);
     await this.#scheduler?.healAll();
   }
 
-  /** Ends what stood between the nodes; last, since it cuts them off from each other. */
+  /** Stops Toxiproxy. Call after the nodes have stopped, because it disconnects them. */
   async stop(graceMs: number): Promise<void> {
     await this.#toxiproxy?.child.stop(graceMs);
   }
 
   readonly #spawn = (child: Parameters<typeof Child.start>[0]) => Child.start(child, this.#options.registry);
 
-  /** Called again when the nodes have to take other ports: the process stays, the links are made anew. */
+  /** Opens a proxy for each link. If the nodes move to other ports, a second call reuses the Toxiproxy process. */
   async #openLinks(dialled: readonly DialledLink[]): Promise<readonly LinkPlan[]> {
     const { root, runDirectory, tools } = this.#options;
     if (this.#toxiproxy === undefined) {

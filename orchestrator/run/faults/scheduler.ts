@@ -19,56 +19,56 @@ import type { Faults, Finding, Heal, Strike } from './types.ts';
 
 export interface SchedulerOptions {
   readonly plans: readonly FaultPlan[];
-  /** Of a run that is resumed: what was injected before, or has failed, is not injected again. */
+  /** The records of a resumed run. Injections that have happened or failed are not repeated. */
   readonly earlier?: readonly FaultRecord[];
   readonly nodes: readonly ClusterNode[];
   readonly faults: Faults;
   readonly clock: Clock;
   readonly random: Prng;
-  /** Whether the nodes can be asked if clients are served; without, only the nodes' readiness is waited for. */
+  /** Whether the manifest has a `probe`. Without one, recovery depends only on the nodes' readiness. */
   readonly probed: boolean;
   /** Called whenever an outcome changes. */
   readonly onChange: (outcome: FaultRecord) => void;
 }
 
-/** Epoch milliseconds. */
+/** The time limits of a run's faults, in epoch milliseconds. */
 export interface Schedule {
   readonly loadStartedAt: number;
-  /** End of the pause of a resumed run: a fault that was late is not injected before it. */
+  /** The end of a resumed run's pause. Overdue faults wait until then. */
   readonly notBefore?: number;
-  /** No injection may last longer. */
+  /** The end of the load. A late injection that would last beyond it is skipped. */
   readonly loadEndsAt: number;
-  /** Nobody waits longer for a recovery. */
+  /** The time at which waiting for recoveries ends. */
   readonly giveUpAt: number;
 }
 
 const POLL_MS = 50;
 const PROBE_TIMEOUT_MS = 1000;
-/** A node without a leader for a moment has no leader to kill: the search goes on for so long. */
+/** How long to search for a target. During an election, for example, there is no leader. */
 const TARGET_PATIENCE_MS = 3000;
-/** An injection that waited no longer than this for the one before was in time. */
+/** An injection that is delayed by no more than this counts as on time. */
 const LATE_MS_MIN = 250;
 
-/** One injection, in `outcomes` by `name`. */
+/** One planned injection. `name` is its key in the scheduler's outcomes. */
 interface Injection {
   readonly name: string;
   readonly plan: FaultPlan;
   readonly plannedAt: number;
 }
 
-/** A strike before it falls. */
+/** A strike whose targets are chosen, without the callbacks that the injection adds. */
 type Aim = Omit<Strike, 'struck' | 'note'>;
 
 interface Blow {
   readonly injectedAt: number;
-  /** Whether clients were served again before it was time to give up. */
+  /** Resolves to whether clients were served again before `giveUpAt`. */
   readonly service: Promise<boolean>;
 }
 
 export class FaultScheduler {
   readonly #options: SchedulerOptions;
   readonly #outcomes = new Map<string, FaultRecord>();
-  /** What is in force now, by injection. */
+  /** The heal of each active fault, by the name of the injection. */
   readonly #heals = new Map<string, Heal>();
 
   constructor(options: SchedulerOptions) {
@@ -82,8 +82,8 @@ export class FaultScheduler {
   }
 
   /**
-   * Runs all faults, each at its own time after the load has started; resolves when all are healed and recovered, or it is time to
-   * give up. Aborting stops what is planned and rejects; `healAll` then undoes what is in force.
+   * Runs all faults at their times after the start of the load. Resolves when the system has recovered from all of
+   * them, or at `giveUpAt`. An abort cancels the planned faults and rejects; `healAll` then heals the active ones.
    */
   async run(schedule: Schedule, signal: AbortSignal): Promise<void> {
     const settled = await Promise.allSettled(this.#options.plans.map((plan) => this.#runPlan(plan, schedule, signal)));
@@ -95,12 +95,12 @@ export class FaultScheduler {
     }
   }
 
-  /** Undoes every fault that is still in force. Never rejects: what could not be healed is in the outcome. */
+  /** Heals all active faults. Never rejects: a failed heal is recorded in the fault's outcome. */
   async healAll(): Promise<void> {
     await Promise.all([...this.#heals.keys()].map((name) => this.#heal(name)));
   }
 
-  /** One injection after the other: the next one waits until the system has recovered from the one before. */
+  /** Runs a fault's injections in sequence. Each waits until the system has recovered from the previous one. */
   async #runPlan(plan: FaultPlan, schedule: Schedule, signal: AbortSignal): Promise<void> {
     for (const [place, record] of plannedInjections(plan).entries()) {
       const { injectedAt, error } = this.#outcomes.get(injectionName(record))!;
@@ -117,7 +117,7 @@ export class FaultScheduler {
     await clock.until(plannedAt, signal);
     const lateMs = clock.now() - plannedAt;
     const isLate = plan.repeat !== undefined && lateMs > LATE_MS_MIN;
-    // An injection that the load does not cover proves nothing; it stays uninjected, and the promise broken.
+    // An injection that outlasts the load proves nothing. It is skipped, which makes the run inconclusive.
     if (isLate && clock.now() + plan.healAfterMs > loadEndsAt) return;
     if (isLate) this.#update(name, { lateMs });
     const blow = await this.#inject(injection, giveUpAt, signal);
@@ -133,7 +133,7 @@ export class FaultScheduler {
     else this.#update(name, { healthAfter: await this.#health() });
   }
 
-  /** The injection and the recovery of the service, or undefined when it failed; the outcome then says why. */
+  /** Injects the fault and starts waiting for the service to recover. On failure, records why and returns undefined. */
   async #inject({ name, plan }: Injection, giveUpAt: number, signal: AbortSignal): Promise<Blow | undefined> {
     const { clock, faults, nodes } = this.#options;
     const fault = faults[plan.kind];
@@ -145,7 +145,7 @@ export class FaultScheduler {
     const deviation = roundingOf(plan.target, nodes.filter(({ service }) => service === undefined).length);
     if (deviation !== undefined) this.#update(name, { deviation });
     signal.throwIfAborted();
-    // The window opens before the blow falls: what the system feels must lie inside.
+    // Take the time first, so that every effect of the fault lies inside its window.
     const injectedAt = clock.now();
     let blow: Blow | undefined;
     const struck = () => {
@@ -241,31 +241,31 @@ export class FaultScheduler {
   }
 }
 
-/** Which nodes it is, as a record says it. */
+/** The fields of a record that name the targeted nodes. */
 function whom({ nodes, groups, observer }: Aim): Partial<FaultRecord> {
   if (observer !== undefined) return {};
   if (groups !== undefined) return { groups };
-  // The target says which servers.
+  // For backing servers, the target already names them.
   if (nodes.some(({ service }) => service !== undefined)) return {};
   return nodes.length === 1 ? { node: nodes[0]!.index } : { nodes: nodes.map((node) => node.index) };
 }
 
-/** Why an injection that was carried out and healed proves nothing. */
+/** The reason why a completed injection proves nothing; undefined if it is valid. */
 function unsoundness(outcome: FaultRecord, outcomes: readonly FaultRecord[]): string | undefined {
   const { injectedAt, healedAt, recoveredAt, healthBefore } = outcome;
   if (injectedAt === undefined || healedAt === undefined) return undefined;
   if (!isWhole(healthBefore) && !outcomes.some((other) => other !== outcome && inForce(other, injectedAt)))
     return `it was injected when only ${healthBefore} nodes were ready`;
-  // Whether it would have in time is not known: a run that ends before the objective `recovery` is over sees no alert for it.
+  // If the run ends before the objective `recovery` expires, no alert can say whether the recovery was in time.
   return recoveredAt === undefined ? 'it was healed, but the system had not recovered when the run ended' : undefined;
 }
 
-/** From the injection to the end of the recovery. */
+/** Whether the time lies between the fault's injection and the end of its recovery. */
 function inForce({ injectedAt, recoveredAt }: FaultRecord, time: number): boolean {
   return injectedAt !== undefined && injectedAt <= time && time <= (recoveredAt ?? Number.POSITIVE_INFINITY);
 }
 
-/** `3/3` */
+/** Whether a count such as `3/3` says that all nodes are ready. */
 function isWhole(health: string | undefined): boolean {
   const [ready, all] = health?.split('/') ?? [];
   return ready === all;

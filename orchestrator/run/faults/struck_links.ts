@@ -1,11 +1,11 @@
-/** Which links a fault strikes. */
 
 import type { Link } from '../../model/links.ts';
 import type { Strike } from './types.ts';
 
 /**
- * Between groups all; otherwise those from (`out`), to (`in`) or both between the targets and everybody else.
- * @param dialled who dials whom: bytes go both ways on a connection
+ * The directed links that a fault affects. With groups, these are all links between groups. Otherwise they are the
+ * links from the targets (`out`), to them (`in`), or both.
+ * @param dialled the connections; each carries bytes in both directions
  */
 export function struckLinks({ nodes, groups, parameters }: Strike, dialled: readonly Link[]): Link[] {
   const { direction = 'both' } = parameters;

@@ -1,4 +1,4 @@
-/** Which nodes a fault's target is, at the moment of the injection. */
+/** Resolves a fault's target to nodes at the time of the injection. */
 
 import type { Prng } from '../../../kit/prng.ts';
 import { processesIn } from '../../model/process_share.ts';
@@ -8,8 +8,10 @@ import type { ClusterNode } from '../cluster/types.ts';
 export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'state' | 'hasRole'>;
 
 /**
- * `leader` (or another role of the manifest), `follower`, `followers`, `any`, `all`, `node:N`, `30%`; or `nats`, `nats:N` of a backing service of that
- * name. Empty when nobody who runs fits right now; `all`, `followers`, a share and `nats` need every one to run. Choices among several come from the run's generator, so that a seed repeats them.
+ * Resolves a target: `leader` (or another role of the manifest), `follower`, `followers`, `any`, `all`, `node:N`,
+ * `30%`, or the name of a backing service, such as `nats` or `nats:N`. The result is empty if no running node matches.
+ * `all`, `followers`, a share and a whole service need each of their members to be running. Random choices come from
+ * the run's generator, so a seed repeats them.
  */
 export async function chooseTargets<N extends TargetNode>(
   target: string,
@@ -49,7 +51,7 @@ function pick<N>(nodes: readonly N[], random: Prng): N[] {
   return nodes.length === 0 ? [] : [random.pick(nodes)];
 }
 
-/** Positions of the nodes by group: as listed, or for shares a division that the seed chooses. */
+/** The node positions in each group: as listed, or drawn by the seed for groups that are shares. */
 export function divide(groups: readonly FaultGroup[], count: number, random: Prng): number[][] {
   const left = Array.from({ length: count }, (_, index) => index);
   return groups.map((group) => {

@@ -1,6 +1,7 @@
 /**
- * Whether traffic has met a fault of links while it lasted. Toxiproxy counts the bytes of a connection only when it is closed. That is
- * enough for faults that drop bytes, since they close their connections. For the others the kernel's counts of open ones are added.
+ * Measures whether traffic hit a link fault. Toxiproxy counts a connection's bytes only when the connection closes.
+ * That is enough for faults that drop bytes, because they close their connections. For other faults, the kernel's
+ * counts for open connections are added.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { LinkPlan } from '../../../kit/system.ts';
@@ -13,13 +14,13 @@ export type Traffic = 'met' | 'none' | 'uncounted';
 /** Call once the fault is removed. */
 export type TrafficMeter = () => Promise<Traffic>;
 
-/** Until a proxy has counted the connections that the heal has closed. */
+/** How long to wait for a proxy to count the connections that the heal closed. */
 const CLOSED_MS_MAX = 1000;
-/** Until a proxy has passed on what it held back. */
+/** How long to wait for a proxy to forward the data that it held back. */
 const FLUSH_MS = 50;
 const POLL_MS = 25;
 
-/** For a fault that drops bytes: the proxy has received what it has not sent. Call before the fault is applied. */
+/** Detects dropped traffic: bytes that a proxy received and did not send. Call before the fault is applied. */
 export async function meterDropped(api: ToxiproxyApi, streams: readonly Stream[]): Promise<TrafficMeter> {
   const dropped = async () => {
     const bytesOf = await api.closedBytes();
@@ -36,7 +37,7 @@ export async function meterDropped(api: ToxiproxyApi, streams: readonly Stream[]
   };
 }
 
-/** For a fault that delays bytes: more have passed than before. Call before the fault is applied. */
+/** Detects delayed traffic: growth in the bytes that passed the proxies. Call before the fault is applied. */
 export async function meterPassed(
   api: ToxiproxyApi,
   streams: readonly Stream[],

@@ -7,37 +7,43 @@ import type { ClusterNode } from '../cluster/types.ts';
 /** Undoes a fault. Called once; resolves when the cause is gone, which is before the system has recovered. */
 export type Heal = () => Promise<void>;
 
-/** What a fault has seen of its own effect. */
+/** A fault's report of its own effect. */
 export type Finding = Pick<FaultRecord, 'effect' | 'noEffect' | 'deviation'>;
 
-/** One injection, its target found. */
+/** One injection of a fault, with its target resolved to nodes. */
 export interface Strike {
-  /** Unique among what is in force at one time, e.g. `cut-2`; letters, digits and dashes. */
+  /** Unique among the active faults, such as `cut-2`. It has only letters, digits and dashes. */
   readonly name: string;
-  /** With groups: all nodes. With an observer: none. */
+  /** The targeted nodes: all nodes for groups, and none for `silence`. */
   readonly nodes: readonly ClusterNode[];
-  /** Who is silenced, when the target is no node. */
+  /** The source of metrics that `silence` stops. */
   readonly observer?: Observer;
-  /** Positions of the nodes that stay together, when the target was groups. */
+  /** The node positions in each group, if the target is groups. */
   readonly groups?: readonly (readonly number[])[];
   readonly parameters: FaultParameters;
-  /** Seed of the choices that are made while it is in force. */
+  /** The seed for random choices while the fault is active. */
   readonly seed: number;
-  /** Aborted when the run is given up: an injection that still waits for something stops waiting. */
+  /** Aborted when the run is aborted. An injection that is waiting must then stop. */
   readonly signal: AbortSignal;
-  /** Call once the fault is applied, before it is verified: the recovery counts from here. At the latest when `inject` resolves. */
+  /**
+   * Call once the fault is applied, before it is verified, to start measuring the recovery. Otherwise that starts when
+   * `inject` resolves.
+   */
   struck(): void;
   /** Adds to the record of the injection. Each fault notes `effect` or `noEffect`, at the latest in its heal. */
   note(finding: Finding): void;
 }
 
-/** `available` is true, or the reason why this machine or this cluster cannot do it. */
+/**
+ * The injector for one kind of fault. `available` returns true, or the reason why this machine or cluster cannot inject
+ * it.
+ */
 export interface Fault {
   readonly kind: FaultKind;
-  /** It strikes one node after the other, which takes seconds: `heal_after` counts from when it is in force everywhere. */
+  /** Set if nodes are affected one by one, over seconds. `heal_after` then counts from the end of the injection. */
   readonly isGradual?: boolean;
   available(): true | string;
-  /** Resolves when the fault is in force, which it has verified; rejects, with nothing left in force, when it is not. */
+  /** Applies and verifies the fault. If that fails, undoes any partial effect and rejects. */
   inject(strike: Strike): Promise<Heal>;
 }
 

@@ -30,22 +30,22 @@ export interface LoadChainParts {
   readonly tools: Tools;
   readonly targets: readonly string[];
   readonly prometheusUrl: string;
-  /** Told before each process starts. */
+  /** Called before each k6 process starts. */
   readonly onSegment: () => void;
   /** Called every second; throws when the run cannot go on. */
   readonly onLook: () => void;
 }
 
 const FOLLOW_MS = 1000;
-/** k6 may take so much longer than the load: the last operations' deadline and the summary. */
+/** How long k6 may run beyond the load, for the deadline of the last operations and for the summary. */
 const OVERTIME_MS = 60_000;
-/** For so long k6's connections are looked at, until one to a node is seen. */
+/** How long after the start of the load k6's connections are searched for one to a node. */
 const CONNECTED_MS = 10_000;
-/** A setup() that takes longer is mentioned. */
+/** A setup() that takes longer than this is reported to the user. */
 const SETUP_NOTICE_MS = 3000;
-/** For so long after the start of k6 the next process is not prepared: nodes that run cold code need the processors. */
+/** The delay before the next segment's files are prepared. Nodes need the CPU while their code warms up. */
 const COLD_MS = 30_000;
-/** A script refuses a shorter load. */
+/** The shortest load that a script accepts. */
 const SEGMENT_MS_MIN = 1000;
 
 export class LoadChain {
@@ -54,7 +54,7 @@ export class LoadChain {
   #k6: K6 | undefined;
   #meter: SpeedMeter | undefined;
   #segment: Segment | undefined;
-  /** Of all processes, as last seen. */
+  /** The last known totals over all k6 processes. */
   #total: LoadProgress = { operations: 0, failed: 0 };
 
   constructor(parts: LoadChainParts) {
@@ -73,7 +73,10 @@ export class LoadChain {
     });
   }
 
-  /** Before the first process: sets the rate of a load with `of_peak`. @throws LOAD_FAILED */
+  /**
+   * Sets the rate of a load with `of_peak`. Call before the first k6 process starts.
+   * @throws LOAD_FAILED
+   */
   async calibrate(): Promise<void> {
     const { options, journal, registry } = this.#parts;
     const { ofPeak } = options.loaded.scenario.load;
@@ -82,22 +85,26 @@ export class LoadChain {
     await measurePeak(this.#parts, ofPeak, this.#meter);
   }
 
-  /** Only for a load with `of_peak`. */
+  /** The machine's speed meter; defined only for a load with `of_peak`. */
   get meter(): SpeedMeter | undefined {
     return this.#meter;
   }
 
-  /** Ends what is being prepared for a process that will not start. */
+  /** Cancels the preparation of files for the next segment. */
   close(): void {
     this.#files.close();
   }
 
-  /** The last one that was started. */
+  /** The k6 process that was started last. */
   get k6(): K6 | undefined {
     return this.#k6;
   }
 
-  /** Starts the next process, for a load of which `leftMs` are left. Resolves when it runs, with what is left after it. */
+  /**
+   * Starts the next k6 process, and resolves when it runs.
+   * @param leftMs the duration of the remaining load
+   * @returns the duration that remains after this process
+   */
   async next(leftMs: number): Promise<number> {
     const { loaded, signal, emit } = this.#parts.options;
     const durationMs = Math.min(leftMs, loaded.scenario.load.segmentMs ?? leftMs);
@@ -122,7 +129,10 @@ export class LoadChain {
     return this.#segment;
   }
 
-  /** Goes on with the process of a killed orchestrator, or with the next one, and ends the pause. @returns when the load is over */
+  /**
+   * Takes over the k6 process of a killed orchestrator, or starts the next one, and ends the pause.
+   * @returns the time at which the load ends
+   */
   async resume(killedRun: KilledRun): Promise<number> {
     const { journal } = this.#parts;
     const { record } = journal;
@@ -145,7 +155,10 @@ export class LoadChain {
     for (let left = leftMs; left >= SEGMENT_MS_MIN; await this.follow()) left = await this.next(left);
   }
 
-  /** Shows how the load goes on until the current process has ended. @throws LOAD_FAILED */
+  /**
+   * Emits progress events until the current k6 process exits.
+   * @throws LOAD_FAILED
+   */
   async follow(): Promise<void> {
     const { options, journal, onLook } = this.#parts;
     const { signal, loaded, emit } = options;
@@ -197,7 +210,7 @@ export class LoadChain {
     if (connected.length > 0) journal.update({ load: { ...journal.record.load!, connectedNodes: connected } });
   }
 
-  /** Of the next process. */
+  /** The input of the next k6 process. */
   #inputOf(durationMs: number): LoadEnvironmentOptions {
     const { options, journal, targets, prometheusUrl } = this.#parts;
     const { loaded, seed, traceShare } = options;

@@ -1,4 +1,6 @@
-/** To which nodes a process has connections: all that can be seen of a load whose protocol k6 does not count. */
+/**
+ * Finds the nodes that a process is connected to. This is the only evidence of a load whose protocol k6 does not count.
+ */
 import { lookup } from 'node:dns/promises';
 import { BlockList, isIPv6 } from 'node:net';
 import type { NodeRecord } from '../../model/record.ts';
@@ -18,7 +20,7 @@ export async function connectedNodes(pid: number, nodes: readonly NodeRecord[]):
   return connected;
 }
 
-/** A BlockList compares addresses however they are spelt. */
+/** Resolves a host into a BlockList, which matches an address in any notation. */
 async function addressesOf(host: string): Promise<BlockList> {
   const list = new BlockList();
   for (const { address, family } of await lookup(host, { all: true }).catch(() => []))

@@ -1,4 +1,7 @@
-/** What the manifest's `prepareLoad` makes for each k6 process. That of the next one is made while one runs, so a chain has no long gaps. */
+/**
+ * Runs the manifest's `prepareLoad` for each k6 process. The next segment's files are prepared while the current one
+ * runs, to keep the gap between them short.
+ */
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -11,7 +14,7 @@ interface Next {
   readonly segment: number;
   readonly operations: number;
   readonly variables: Promise<Variables>;
-  /** Ends the wait before it is made. */
+  /** Aborted to skip the delay before the preparation. */
   readonly wanted: AbortController;
 }
 
@@ -26,17 +29,20 @@ export class LoadFiles {
     this.#common = { ...common, signal: AbortSignal.any([common.signal, this.#closed.signal]) };
   }
 
-  /** Begins after `afterMs`, or when the files are taken. */
+  /** Starts preparing a segment's files after `afterMs`, or when `take` is called if that is earlier. */
   prepare(segment: number, operations: number, afterMs: number): void {
     const wanted = new AbortController();
     const signal = AbortSignal.any([wanted.signal, this.#common.signal]);
     const waited = delay(afterMs, undefined, { signal }).catch(() => this.#common.signal.throwIfAborted());
     this.#next = { segment, operations, wanted, variables: waited.then(() => this.#make(segment, operations)) };
-    // `take` reports it.
+    // `take` reports a rejection.
     this.#next.variables.catch(() => {});
   }
 
-  /** Removes the files of the process before, unless that was the first: a day of them could fill the disk. */
+  /**
+   * Returns the environment variables for a segment once its files are ready. Deletes the previous segment's files,
+   * except those of the first, because a day of them could fill the disk.
+   */
   async take(segment: number, operations: number): Promise<Variables> {
     this.#next?.wanted.abort();
     if (segment > 1) await rm(this.#directoryOf(segment - 1), { recursive: true, force: true });

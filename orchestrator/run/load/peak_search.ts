@@ -19,11 +19,11 @@ import type { LoadChainParts } from './chain.ts';
 import { spawnK6 } from './spawn.ts';
 import type { SpeedMeter } from './speed_meter.ts';
 
-/** Long against what a system can take into its queues. */
+/** The duration of a step. It is long enough that a system cannot absorb the step in its queues. */
 const STEP_SECONDS = 8;
-/** For k6 to end after a step. */
+/** How long k6 may take to exit after a step. */
 const OVERTIME_MS = 60_000;
-/** Beyond the number of any segment of the load. */
+/** The segment number of the first step. It is higher than that of any segment of the real load. */
 const FIRST_SEGMENT = 1_000_000;
 
 /** Writes the peak into the record, and the rate that follows from it into the record's scenario. @throws LOAD_FAILED */
@@ -37,7 +37,7 @@ export async function measurePeak(parts: LoadChainParts, ofPeak: number, meter: 
     options.emit({ type: 'peak', text: `${Math.round(step.succeeded / step.seconds)}/s served of ${rate}/s` });
     return { ...step, speed: meter.recent(step.seconds) };
   };
-  // Cold code is slow.
+  // A warm-up step, because cold code is slow.
   await runStep(parts, load.ratePerSecond, segment++);
   const peak = await findPeak(load.ratePerSecond, offer);
   const highest = highestRate({ profile: load.profile, ratePerSecond: 1, durationSeconds: load.durationMs / 1000 });

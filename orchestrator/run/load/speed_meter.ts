@@ -1,6 +1,6 @@
 /**
- * Follows the speed of the cores that the nodes run on. A shared machine can lose a third of it for some seconds without any sign in its counters,
- * and a rate from before the load says nothing then.
+ * Measures the speed of the nodes' cores during a run. A shared machine can lose a third of its speed for seconds with
+ * no sign in its counters, and a peak measured earlier is then no longer valid.
  */
 import { join } from 'node:path';
 import { programCommand } from '../../../kit/node_command.ts';
@@ -15,14 +15,14 @@ export class SpeedMeter {
     this.#child = child;
   }
 
-  /** It is a process of the run, so `own_core` moves it with the nodes. */
+  /** Starts the meter as a process of the run, so that `own_core` puts it on the nodes' cores. */
   static async start(logs: string, registry: ProcessRegistry): Promise<SpeedMeter> {
     const { environment = {}, ...command } = programCommand(join(import.meta.dirname, 'speed_program.ts'), {});
     const place = { workingDirectory: logs, logFile: join(logs, 'speed.log') };
     return new SpeedMeter(await Child.start({ name: 'speed meter', environment, ...command, ...place }, registry));
   }
 
-  /** The mean of the last so many seconds, in pieces of work a second; undefined if nothing was measured. */
+  /** The mean speed over the last `seconds`, in units of work per second; undefined if nothing was measured. */
   recent(seconds: number): number | undefined {
     if (this.#child.status !== undefined) return undefined;
     const lines = this.#child.logTail(Math.round(seconds)).split('\n');

@@ -1,9 +1,9 @@
-/** Prints once a second how fast its core is: how often a fixed piece of work would fit into a second. It uses about 1 % of that core. */
+/** Prints the speed of its core once a second, in units of fixed work per second. It uses about 1 % of that core. */
 import { hash } from 'node:crypto';
 
 const EVERY_MS = 50;
 const PER_LINE = 20;
-/** The slowest ones are left out: the scheduler has interrupted them. */
+/** The number of fastest samples that count. The slowest were probably interrupted by the scheduler. */
 const KEPT = 17;
 
 const DOCUMENT = JSON.stringify(
@@ -11,7 +11,7 @@ const DOCUMENT = JSON.stringify(
 );
 const BYTES = Buffer.from(DOCUMENT.repeat(3));
 
-/** Allocation and arithmetic, as a server does both. */
+/** One unit of work. Like a server, it both allocates and computes. */
 function work(): void {
   JSON.stringify(JSON.parse(DOCUMENT));
   hash('sha3-256', BYTES);
@@ -19,7 +19,7 @@ function work(): void {
 
 let timesMs: number[] = [];
 setInterval(() => {
-  // The first time fills the caches, so that what the system does to them does not count.
+  // The first call warms the caches, so that the nodes' use of them does not affect the measurement.
   work();
   const begunMs = performance.now();
   work();

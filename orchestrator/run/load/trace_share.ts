@@ -1,11 +1,11 @@
-/** How many operations of a load are traced unless `--traces` says it. */
+/** The default for `--traces`: the share of a load's operations that are traced. */
 import type { LoadPlan } from '../../model/scenario.ts';
 
-/** Enough to find slow ones in the seconds that an alert needs, and few enough to cost nothing. */
+/** Traces per second: enough to catch slow operations in the seconds before an alert fires, at negligible cost. */
 const PER_SECOND = 5;
-/** About 60 MB of spans. */
+/** The limit for a whole run, which is about 60 MB of spans. */
 const PER_RUN = 20_000;
-/** Of a load that runs as fast as the system answers. */
+/** The share for an unpaced load, whose rate is not known in advance. */
 const UNPACED = 0.01;
 
 export function traceShare({ ratePerSecond, durationMs, closed }: LoadPlan): number {

@@ -1,17 +1,17 @@
-/** Watches whether the wall clock, by which clients time their operations and Prometheus its samples, runs evenly. */
+/** Detects jumps of the wall clock, which times the clients' operations and Prometheus' samples. */
 
-/** Beyond so much between two looks it has stepped … */
+/** The largest drift between two samples that is not a step, in addition to `SLEW`. */
 const STEP_MS = 5;
-/** … beside this share of the time between them: a kernel that sets a clock right by slewing it does at most half of that. */
+/** The allowed drift as a share of the time between two samples. A kernel slews the clock by at most half of this. */
 const SLEW = 0.001;
-/** A look at both clocks that was interrupted for longer says nothing about either. */
+/** A sample of both clocks that takes longer was interrupted, and is discarded. */
 const LOOK_MS_MAX = 2;
 const LOOK_EVERY_MS = 500;
-/** Rules are evaluated and nodes are scraped every second: from here on it is not known what happened when. */
+/** The smallest jump that invalidates the stored series. Rules are evaluated and nodes are scraped every second. */
 const JUMP_MS_MIN = 1000;
 
 export interface WatchedClocks {
-  /** Epoch milliseconds, whole ones. */
+  /** Whole epoch milliseconds. */
   readonly wall: () => number;
   /** Milliseconds since any fixed moment, on a clock that never jumps. */
   readonly monotonic: () => number;
@@ -19,7 +19,7 @@ export interface WatchedClocks {
 
 export class ClockWatch {
   readonly #clocks: WatchedClocks;
-  /** A resumed run adds those of the killed orchestrator. */
+  /** The steps detected so far. A resumed run adds those that the killed orchestrator detected. */
   readonly seen: { readonly ms: number; readonly text: string }[] = [];
   #last: { readonly from: number; readonly to: number; readonly at: number } | undefined;
   #timer: NodeJS.Timeout | undefined;
@@ -33,13 +33,16 @@ export class ClockWatch {
     this.#timer = setInterval(() => this.look(), LOOK_EVERY_MS).unref();
   }
 
-  /** Those that were seen up to now, in words: by any of them operations may be in another order. */
+  /** Describes the steps detected so far. Any step makes the order of operations unreliable. */
   steps(): readonly string[] {
     this.look();
     return this.seen.map(({ text }) => text);
   }
 
-  /** @returns why nothing can be concluded from the stored series, if so */
+  /**
+   * Stops watching.
+   * @returns the reason why the stored series are unreliable, or an empty list
+   */
   stop(): readonly string[] {
     clearInterval(this.#timer);
     this.look();

@@ -1,6 +1,7 @@
 /**
- * How much of the machine was left for the run. Every second: who had the processors, how long the run's own processes were ready and
- * waited for one, how long an fsync took, and how late a timer was. A slow answer of a system says nothing where the machine was the cause.
+ * Exports the machine's load every second: who used the processors, how long the run's processes waited for one, how
+ * long an fsync took, and how late a timer fired. This shows whether the machine, and not the system, caused slow
+ * responses.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { type FileHandle, open, rm } from 'node:fs/promises';
@@ -11,18 +12,18 @@ export interface MachineWatchOptions {
   readonly metrics: Metrics;
   /** Process ids of the run's nodes and load; read every second, since faults replace them. */
   readonly pids: () => readonly number[];
-  /** Only these count, where k6 has another one to itself. */
+  /** The cores to measure, if k6 has a core of its own. The default is all cores. */
   readonly cores?: readonly number[];
   /** A file that may be written to, on the disk that the nodes use. */
   readonly probeFile: string;
-  /** Where the kernel says how processes fare; there is none on macOS. */
+  /** The mount point of procfs; `/proc` by default. macOS has none. */
   readonly proc?: string;
 }
 
 const INTERVAL_MS = 1000;
 /** A short timer shows how late the event loop is; the longest delay of a second is kept. */
 const TIMER_MS = 50;
-/** Threads are looked at one by one, so not of a hundred nodes. */
+/** Limits the processes whose threads are read, because each thread costs a file read. */
 const PROCESSES_WITH_THREADS_MAX = 10;
 const PROBE_BYTES = Buffer.alloc(4096, 1);
 
@@ -32,9 +33,9 @@ interface Reading {
   readonly total: number;
   readonly idle: number;
   readonly stolen: number;
-  /** By process id. */
+  /** CPU ticks by process id. */
   readonly used: ReadonlyMap<number, number>;
-  /** By thread id: how long it was ready to run and did not. */
+  /** The time spent runnable but waiting for a processor, by thread id. */
   readonly waitedNs: ReadonlyMap<number, number>;
 }
 
@@ -101,12 +102,12 @@ export class MachineWatch {
       await file.datasync();
       this.#shares.fsync.set((performance.now() - begin) / 1000);
     } catch {
-      // A full disk is told by whoever needs it.
+      // The probe is optional. A full disk is reported by the code that needs the space.
     }
     this.#isProbing = false;
   }
 
-  /** Undefined where the kernel does not say. */
+  /** Reads the kernel's counters; undefined without procfs. */
   #read(): Reading | undefined {
     const proc = this.#options.proc ?? '/proc';
     try {
@@ -133,12 +134,12 @@ export class MachineWatch {
   }
 }
 
-/** Of those that were there before: the others began in between. */
+/** The increase of each counter. Processes and threads that started between the two readings are skipped. */
 function growth(before: ReadonlyMap<number, number>, now: ReadonlyMap<number, number>): number[] {
   return [...now].flatMap(([id, value]) => (before.has(id) ? [value - before.get(id)!] : []));
 }
 
-/** None for a process that has ended. */
+/** The process's CPU ticks as a map entry; empty if the process has exited. */
 function usedTicks(proc: string, pid: number): [number, number][] {
   const stat = processStat(pid, proc);
   return stat === undefined ? [] : [[pid, stat.ticks]];

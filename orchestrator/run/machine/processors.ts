@@ -1,11 +1,11 @@
 import { cpus } from 'node:os';
 
-/** From this share of the time on there is hardly a moment in which a processor waits for work. */
+/** The busy share from which the processors count as saturated. */
 const BUSY = 0.95;
 
 /**
- * Begins to measure how busy the processors of this machine are. The function that it returns gives a warning when they had no
- * time left: then latencies depend on what else the machine does.
+ * Starts measuring the machine's CPU use. The returned function gives a warning if the processors were saturated,
+ * because latencies then depend on the machine's other work.
  */
 export function watchProcessors(read: typeof cpus = cpus): () => string | undefined {
   const busy = watchBusyShare(read);

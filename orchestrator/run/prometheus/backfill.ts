@@ -1,4 +1,4 @@
-/** Gives a run directory rules and series that no Prometheus has watched live. */
+/** Writes rules and series to the directory of a run that no Prometheus scraped live. */
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ruleFiles } from '../../home/manifest/systems.ts';
@@ -11,7 +11,10 @@ import { store } from '../../verdict/materialise.ts';
 import type { RunOptions, StageInput } from '../options.ts';
 import { writePrometheusFiles } from './files.ts';
 
-/** The rules are evaluated as often as there is a sample, and look at the moment itself: whatever came late has come. */
+/**
+ * Writes the run's rules. They are evaluated at the sample interval and without a query offset, because no sample
+ * arrives late.
+ */
 export function writeRules({ root, loaded }: RunOptions, runDirectory: string, intervalMs: number): void {
   const { home, manifest } = loaded;
   const files = ruleFiles(root, home, manifest.files.rules);

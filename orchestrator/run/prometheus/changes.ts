@@ -1,4 +1,4 @@
-/** What a run changes or leaves out of a system's rules and series: the entries of `RunRecord.changes`. */
+/** Finds the changes that a run makes to a system's rules and series: the entries of `RunRecord.changes`. */
 import { join, relative } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
 import { listText } from '../../../kit/list_text.ts';
@@ -18,7 +18,7 @@ import { isTaken } from './taken_names.ts';
 export interface RuledSystem {
   readonly name: string;
   readonly home: string;
-  /** Its own rule files, from the home. */
+  /** The system's own rule files, relative to its home. */
   readonly files: readonly string[];
   /** The rules of `metrics.series`. */
   readonly mappings: readonly RuleSource[];
@@ -26,7 +26,7 @@ export interface RuledSystem {
 
 type Api = Pick<PromApi, 'query' | 'series'>;
 
-/** What of the system's own rule files is not read as it is written. */
+/** The parts of the system's rule files that are ignored or not read as written. */
 export async function changesOfFiles(home: string, files: readonly string[]): Promise<Change[]> {
   return fileChanges(await ownSources(home, files));
 }
@@ -45,7 +45,7 @@ export function changesOfRun(
   return changesOfSeries(api, system, window, isCopied);
 }
 
-/** The same without a manifest. */
+/** Like `changesOfRun`, for callers that have no manifest. */
 export async function changesOfSeries(
   api: Api,
   system: RuledSystem,
@@ -53,7 +53,7 @@ export async function changesOfSeries(
   isCopied: boolean,
 ): Promise<Change[]> {
   const sources = await ownSources(system.home, system.files);
-  // Mistakes were refused before; a file that is being edited meanwhile does not end the run.
+  // Invalid rules were rejected before the run. A file that has been edited since must not end the run.
   const rules = parseRules([...sources, ...system.mappings], EVALUATION_INTERVAL_MS, { tolerant: true });
   const known = [...fileChanges(sources), ...rewritings(rules)];
   const stored = new StoredSeries(api, system.name, window);
@@ -156,19 +156,19 @@ class StoredSeries {
     this.#window = window;
   }
 
-  /** Label sets of the series that meet any of the matchers. */
+  /** The label sets of the series that match any of the matchers. */
   find(matchers: readonly string[]): Promise<Record<string, string>[]> {
     const selectors = matchers.map((matcher) => `{${this.#job}, ${matcher}}`);
     return this.#api.series(selectors, this.#window.from, this.#window.to);
   }
 
-  /** Whether the selector would have found something of consequence in the metric that is stored as `exported_…`. */
+  /** Whether the selector would have matched relevant series if the metric had not been renamed to `exported_…`. */
   async wouldSelect({ name, text }: Selector): Promise<boolean> {
     const own = labelMatchers(text);
     const matchers = [`__name__="exported_${name}"`, ...own.map((matcher) => matcher.text)].join(', ');
     const isOfTargets = own.every(({ label }) => ['job', 'instance', 'node'].includes(label));
     if (name !== 'up' || !isOfTargets) return (await this.find([matchers])).length > 0;
-    // An application's `up` that is always 1 says nothing else than that of its target.
+    // An application's `up` that is always 1 adds nothing to the target's own `up`.
     const { from, to } = this.#window;
     const lowest = `min_over_time({${this.#job}, ${matchers}}[${Math.ceil(to - from)}ms])`;
     return (await this.#api.query(`${lowest} != 1`, to)).length > 0;

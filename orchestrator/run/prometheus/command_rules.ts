@@ -7,7 +7,7 @@ import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import type { StageInput } from '../options.ts';
 import { backfill } from './backfill.ts';
 
-/** Runs do not load them. */
+/** The rule files of `gameday gate` and `gameday scale`. Runs do not load them. */
 export const COMMAND_RULES = { gate: 'alerts/regression.rules.yml', scale: 'alerts/scale.rules.yml' } as const;
 
 export interface Firing {
@@ -16,7 +16,10 @@ export interface Firing {
   readonly value: number;
 }
 
-/** @param place `scratch` is a folder for Prometheus' data */
+/**
+ * Evaluates a command's rules on the series, and returns the alerts that fire. `place.scratch` is a folder for
+ * Prometheus' data.
+ */
 export async function firingRules(
   command: keyof typeof COMMAND_RULES,
   seriesAt: (timeMs: number) => readonly WrittenSeries[],

@@ -1,4 +1,4 @@
-/** The rules of the working tree for a run that is over, treated as that run would have treated them. */
+/** Judges a finished run by the working tree's rules, rewritten as that run would have rewritten them. */
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
@@ -16,8 +16,9 @@ import { changesOfFiles, changesOfSeries } from './changes.ts';
 import { ruleOfRun } from './run_rules.ts';
 
 /**
- * How metrics are mapped is in the run only.
- * @returns the verdict, and the changes that these rules meet in the place of the run's own @throws RULES_INVALID
+ * The rules of `metrics.series` still come from the run directory.
+ * @returns the verdict, and the changes that apply to the current rules, which replace the recorded changes
+ * @throws RULES_INVALID
  */
 export async function judgeByCurrentRules(
   input: StageInput,
@@ -25,7 +26,7 @@ export async function judgeByCurrentRules(
 ): Promise<{ readonly verdict: Verdict; readonly changes: RunRecord['changes'] }> {
   const { root, record, directory } = input;
   const home = record.home ?? root;
-  // What Prometheus refuses would judge nothing.
+  // Throws if Prometheus would reject the rules.
   await new HomeRules(root, home).of({ files });
   const mappings = [join(directory.path, RUN_FILES.prometheus, SERIES_FILE)].filter((file) => existsSync(file));
   const isScraped = record.observed === undefined && record.simulated === undefined && record.load !== null;
@@ -64,7 +65,10 @@ async function storedChanges(
   }
 }
 
-/** The file itself, or a copy in the folder if a run rewrites one of its rules. The last two parts of its path name its groups. */
+/**
+ * Returns the file's path, or that of a copy in `folder` if a run rewrites any of its rules. The copy keeps the last
+ * two parts of the path, because they identify the file's groups.
+ */
 function fileOfRun(source: RuleSource, folder: string): string {
   const { groups } = readRuleFile(source);
   if (groups.every(({ rules }) => rules.every((rule) => ruleOfRun(rule) === rule))) return source.name;

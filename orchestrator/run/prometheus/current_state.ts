@@ -1,4 +1,4 @@
-/** What the Prometheus of a run that is under way says of an alert. */
+/** Reads the current state of an alert from the Prometheus of a run in progress. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { RUN_FILES } from '../../model/record.ts';
@@ -6,10 +6,10 @@ import { PromApi } from '../../programs/prometheus/api.ts';
 import { listeningUrl } from '../../programs/prometheus/server.ts';
 import { type RunDirectories, type RunDirectory, readRecord } from '../directory.ts';
 
-/** Nobody waits longer to be told what a run says. */
+/** The timeout is short, because a user is waiting for the output. */
 const ANSWER_TIMEOUT_MS = 2000;
 
-/** One line, or undefined when the newest run is over or its Prometheus does not answer. */
+/** Describes the alert's state in one line; undefined if the newest run is over or its Prometheus does not answer. */
 export async function currentState(
   directories: RunDirectories,
   alert: string,
@@ -32,7 +32,7 @@ export async function currentState(
   }
 }
 
-/** The URL of the run's Prometheus while the run is observed; the judge comes later, with a Prometheus of its own. */
+/** The URL of the run's Prometheus during the phases `loading` and `settling`; otherwise undefined. */
 export function livePrometheus(directory: RunDirectory): string | undefined {
   try {
     const phase = readRecord(directory).phases.at(-1);

@@ -1,6 +1,7 @@
 /**
- * What the run's Prometheus reads, in the run directory: `prometheus/prometheus.yml` after the project's template, copies of the
- * rule files (a later change in the project does not change what this run was judged by), and the targets.
+ * Writes the files that the run's Prometheus reads: `prometheus/prometheus.yml` from the project's template, the
+ * targets, and copies of the rule files. With the copies, later edits in the project do not change how the run is
+ * judged.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -24,11 +25,16 @@ export interface TargetGroup {
 
 export interface PrometheusFiles {
   readonly configFile: string;
-  /** The copies. */
+  /** The paths of the copied rule files. */
   readonly ruleFiles: readonly string[];
 }
 
-/** @param ruleFiles absolute, or relative to the root; a copy bears the last two parts of the name, as the rules' groups do. `more` are rules that are in no file; `change` has the last word on the configuration */
+/**
+ * @param ruleFiles absolute, or relative to `root`. Each copy keeps the last two parts of its path, which identify its
+ * groups.
+ * @param more additional rules that are not in any file
+ * @param change makes the final edits to the configuration
+ */
 export function writePrometheusFiles(
   root: string,
   runDirectory: string,
@@ -46,7 +52,7 @@ export function writePrometheusFiles(
   document.setIn(['scrape_configs', 0, 'file_sd_configs', 0, 'files'], [TARGETS]);
   document.setIn(['scrape_configs', 0, 'metric_relabel_configs'], relabelling(sources));
   change(document);
-  // Series that are copied from elsewhere have nothing that a run adds.
+  // Without scraping, the series have no labels or targets from the run, so the rules need no rewriting.
   const adapt = document.has('scrape_configs') ? ruleOfRun : undefined;
   for (const [index, copy] of copies.entries()) {
     mkdirSync(join(directory, dirname(copy)), { recursive: true });
@@ -79,9 +85,9 @@ function copyNames(names: readonly string[]): string[] {
   });
 }
 
-/** Prometheus looks again every second. */
+/** Replaces the list of targets. Prometheus rereads the file every second. */
 export function writeTargets(runDirectory: string, groups: readonly TargetGroup[]): void {
   const file = join(runDirectory, RUN_FILES.prometheus, TARGETS);
-  // Half a file would drop every target.
+  // Replace atomically: a partly written file would drop every target.
   replaceFile(file, JSON.stringify(groups, null, 2));
 }

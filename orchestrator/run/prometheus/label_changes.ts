@@ -1,4 +1,4 @@
-/** Alerts that do not see a label as the nodes export it, because a run's Prometheus has put one of its own in that place. */
+/** Finds alerts that read a label of the nodes which the run's Prometheus has replaced with a target label. */
 import { groupBy } from '../../../kit/group_by.ts';
 import { listText } from '../../../kit/list_text.ts';
 import { type LabelMatcher, labelMatchers, type Selector, selectorsOf } from '../../home/rules/expression.ts';
@@ -38,7 +38,10 @@ export function labelChanges(readers: readonly Reader[], series: readonly Labels
   });
 }
 
-/** @param numbers of the nodes, by their `instance` */
+/**
+ * Describes the label conflicts that affect one alert on one metric.
+ * @param numbers each node's number, by its `instance`
+ */
 function changesOf(
   reader: Reader,
   metric: string,
@@ -68,7 +71,7 @@ function changesOf(
   return texts;
 }
 
-/** Whether the alert uses the label in a way that makes more sense, or another sense, with the values that the nodes export. */
+/** Whether the alert appears to mean the label as the nodes export it, rather than the target label. */
 function meansExported(reader: Reader, metric: string, label: string, series: readonly Labels[]): boolean {
   const renamed = `exported_${label}`;
   const pairs = series.flatMap((labels): Pair[] => {
@@ -76,7 +79,7 @@ function meansExported(reader: Reader, metric: string, label: string, series: re
     return exported === undefined ? [] : [{ stored: labels[label] ?? '', exported }];
   });
   if (pairs.length === 0) return false;
-  // Its author knows of both labels.
+  // A rule that names `exported_…` was written with both labels in mind.
   if (isGroupedBy(reader, renamed) || matchersOf(reader, metric, renamed).length > 0) return false;
   const matchers = matchersOf(reader, metric, label);
   const some = (test: (matcher: LabelMatcher, pair: Pair) => boolean) =>
@@ -87,7 +90,7 @@ function meansExported(reader: Reader, metric: string, label: string, series: re
   return isGroupedBy(reader, label) && !groupsAlike(pairs);
 }
 
-/** Whether the alert treats series with the number of a node otherwise than series without the label. */
+/** Whether the alert treats a series differently once Gameday has added the node's number to it. */
 function seesNodeNumbers(reader: Reader, metric: string, numbered: readonly Labels[]): boolean {
   const matchers = matchersOf(reader, metric, 'node');
   const selects = (value: string) => matchers.every((each) => names(each, value) !== each.operator.startsWith('!'));
@@ -95,7 +98,7 @@ function seesNodeNumbers(reader: Reader, metric: string, numbered: readonly Labe
   return seen.some(({ node = '' }) => selects(node) !== selects('') || (selects(node) && isGroupedBy(reader, 'node')));
 }
 
-/** Whether a selector of the alert takes the series, its label `node` aside. */
+/** Whether any selector of the alert matches the series, ignoring the label `node`. */
 function isSelectable(reader: Reader, metric: string, labels: Labels): boolean {
   const accepts = (matcher: LabelMatcher) =>
     matcher.label === 'node' || names(matcher, labels[matcher.label] ?? '') !== matcher.operator.startsWith('!');
@@ -117,7 +120,7 @@ function selectorsIn({ rules }: Reader): Selector[] {
   return rules.flatMap(({ expression }) => selectorsOf(expression));
 }
 
-/** The matchers on the label, in selectors of the metric and of what is recorded on the way. */
+/** The matchers on the label, in selectors of the metric and of the recording rules that the alert reads. */
 function matchersOf(reader: Reader, metric: string, label: string): LabelMatcher[] {
   const recorded = reader.rules.filter(({ kind }) => kind === 'recording').map(({ name }) => name);
   return selectorsIn(reader)
@@ -126,7 +129,7 @@ function matchersOf(reader: Reader, metric: string, label: string): LabelMatcher
     .filter((matcher) => matcher.label === label);
 }
 
-/** Whether the matcher is about this value, to select it or to exclude it. */
+/** Whether the matcher's value or pattern matches the candidate, ignoring any negation. */
 function names({ operator, value }: LabelMatcher, candidate: string): boolean {
   if (!operator.endsWith('~')) return value === candidate;
   try {

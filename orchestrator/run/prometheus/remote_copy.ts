@@ -1,6 +1,6 @@
 /**
- * A copy of everything that a run's Prometheus stores, sent to another one as it comes in (`--remote-write`), with the run's id on every series.
- * The run waits until it is out; whatever the receiver does never touches the verdict.
+ * `--remote-write`: streams every sample of the run's Prometheus to another receiver, with the run's id on every
+ * series. The run waits for the queue to drain. The receiver never affects the verdict.
  */
 
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,7 +12,7 @@ import { type RemoteWriteRecord, RUN_FILES } from '../../model/record.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
 import { samplesOf, sumOf } from '../../programs/prometheus/text_format.ts';
 
-/** Of one request; as many may be under way, and nobody knows what becomes of them, when a run ends before the copy is out. */
+/** The batch size. If a run ends before the queue has drained, this many samples per shard may have an unknown fate. */
 const SAMPLES_PER_SEND = 2000;
 const POLL_MS = 50;
 
@@ -20,7 +20,7 @@ export class RemoteCopy {
   readonly #endpoint: Endpoint;
   readonly #runId: string;
   readonly #runDirectory: string;
-  /** Holds what is secret for as long as the run lasts: its configuration stays in the run directory, and names these files only. */
+  /** A temporary folder for the credentials. The configuration outlives the run, so it holds only their paths. */
   readonly #secrets: string;
 
   constructor(endpoint: Endpoint, run: { readonly id: string; readonly path: string }) {
@@ -39,7 +39,7 @@ export class RemoteCopy {
         batch_send_deadline: '1s',
         max_samples_per_send: SAMPLES_PER_SEND,
         max_backoff: '1s',
-        // A receiver that is busy for a moment costs nothing but time.
+        // Retry when the receiver is briefly overloaded, instead of dropping samples.
         retry_on_http_429: true,
       },
       write_relabel_configs: [
@@ -52,7 +52,7 @@ export class RemoteCopy {
           replacement: '',
         },
         { target_label: 'run_id', replacement: this.#runId },
-        // The bases of links in alerts are of no use on every series.
+        // These external labels only serve the links in alerts.
         { action: 'labeldrop', regex: 'dashboard_base|runbook_base' },
       ],
       ...this.#authorization(),
@@ -79,7 +79,10 @@ export class RemoteCopy {
     return file;
   }
 
-  /** Waits until everything that is stored by now is out, and says what became of it. @param url of the run's Prometheus */
+  /**
+   * Waits until all samples stored so far are sent, and returns the counts.
+   * @param url the URL of the run's Prometheus
+   */
   async drain(url: string, timeoutMs: number): Promise<RemoteWriteRecord> {
     const deadline = performance.now() + timeoutMs;
     const { stored } = await readQueue(url);
@@ -101,7 +104,7 @@ export class RemoteCopy {
     }
   }
 
-  /** What Prometheus last said about the receiver. */
+  /** The last remote-write error in Prometheus' log. */
   async #reason(): Promise<string> {
     const log = await readFile(join(this.#runDirectory, RUN_FILES.logs, 'prometheus.log'), 'utf8').catch(() => '');
     const line = log.split('\n').findLast((text) => /level=(?:WARN|ERROR).*component=remote/.test(text)) ?? '';
@@ -109,7 +112,10 @@ export class RemoteCopy {
     return said?.replaceAll(this.#endpoint.url, this.#endpoint.shown) ?? 'too slow; see logs/prometheus.log';
   }
 
-  /** Deletes what is secret, once Prometheus has ended: a query may hold a key, and Prometheus takes an address from its configuration only. */
+  /**
+   * Deletes the credentials, and removes the URL's query, which may hold a key, from the configuration and the log.
+   * Call after Prometheus has exited.
+   */
   remove(): void {
     rmSync(this.#secrets, { recursive: true, force: true });
     const { search } = new URL(this.#endpoint.url);
@@ -121,20 +127,20 @@ export class RemoteCopy {
   }
 }
 
-/** For a person: what is missing, and why. Null when all is there. */
+/** Describes how many samples are missing and why; null if none is. */
 export function missingSamples({ url, sent, missing, reason }: RemoteWriteRecord): string | null {
   if (missing === 0) return null;
   return `${missing} of ${sent + missing} samples did not arrive at ${url} (${reason}); the verdict is not affected`;
 }
 
-/** Samples, native histograms included. */
+/** The counters of the remote-write queue, in samples, native histograms included. */
 interface Queue {
   readonly stored: number;
-  /** Sent, or given up: each counted once, however often it was tried. */
+  /** Samples that were sent or given up on. Retries are not counted. */
   readonly attempted: number;
   readonly failed: number;
   readonly dropped: number;
-  /** At most so many of `attempted` have no answer yet. */
+  /** An upper bound on the attempted samples that have no response yet. */
   readonly underWay: number;
 }
 

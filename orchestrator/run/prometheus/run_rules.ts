@@ -1,6 +1,7 @@
 /**
- * A run's Prometheus has two things that the Prometheus of a rule's owner has not: the label `node` on the series of each node, and the
- * orchestrator as a target. Rules that would see either by accident are rewritten, so that they mean in a run what they mean at home.
+ * A run's Prometheus differs from a user's own in two ways: each node's series have the label `node`, and the
+ * orchestrator is a target. Rules that either difference would affect are rewritten, so that they keep their meaning in
+ * a run.
  */
 import type { SyntaxNode } from '@lezer/common';
 import {
@@ -18,14 +19,14 @@ import {
 import type { FileRule } from '../../home/rules/file.ts';
 import { droppedLabels, groupingLabels } from '../../home/rules/label_use.ts';
 
-/** A rule as far as its meaning goes. */
+/** The parts of a rule that determine its meaning. */
 interface Written {
   readonly expression: Expression;
   readonly labels?: FileRule['labels'];
   readonly annotations?: FileRule['annotations'];
 }
 
-/** The rule as a run evaluates it; the same object where nothing has to change. */
+/** Rewrites a rule for a run. Returns the same object if no change is needed. */
 export function ruleOfRun(rule: FileRule): FileRule {
   const written = { ...rule, expression: readExpression(rule.expr) };
   // The order counts where both add text at one place.
@@ -33,14 +34,17 @@ export function ruleOfRun(rule: FileRule): FileRule {
   return edits.length === 0 ? rule : { ...rule, expr: edited(written.expression.text, edits) };
 }
 
-/** `sum without (instance) (x)` adds up all nodes only if their numbers are gone, too. A `node` that is no number is the system's, and stays. */
+/**
+ * Edits that drop the node's number wherever a rule drops `instance`, so that `sum without (instance) (x)` still sums
+ * over all nodes. A non-numeric `node` label belongs to the system and is kept.
+ */
 export function nodeNumberEdits(rule: Written): Edit[] {
   const { root, text } = rule.expression;
   const edits: Edit[] = [];
   const visit = (node: SyntaxNode): void => {
     for (const child of children(node)) visit(child);
     if (!droppedLabels(node, text).includes('instance')) return;
-    // The first of two operands of an aggregation is a number or a text.
+    // If an aggregation has two operands, the first is a scalar or a string.
     const vectors = node.name === 'AggregateExpr' ? operands(node).slice(-1) : operands(node);
     for (const { from, to } of vectors) {
       edits.push({ from, to: from, text: 'label_replace(' });
@@ -51,7 +55,7 @@ export function nodeNumberEdits(rule: Written): Edit[] {
   return edits.length === 0 || namesNode(rule) ? [] : edits;
 }
 
-/** Whether its author knows of a label `node`, and has decided where it stays. */
+/** Whether the rule mentions the label `node`. Its author has then decided where the label is kept. */
 function namesNode({ expression, labels, annotations }: Written): boolean {
   const matchers = selectorsOf(expression).flatMap(({ text }) => labelMatchers(text));
   const templates = Object.values({ ...labels, ...annotations });
@@ -65,7 +69,10 @@ function namesNode({ expression, labels, annotations }: Written): boolean {
 const OF_A_TARGET = ['job', 'instance', 'node'];
 const NOT_THE_ORCHESTRATOR = 'job!="gameday"';
 
-/** `sum(up) < 3` must not count the orchestrator in the place of a dead node. */
+/**
+ * Edits that exclude the orchestrator from aggregations of `up`: `sum(up) < 3` must not count it in place of a dead
+ * node.
+ */
 export function orchestratorEdits({ expression: { root, text } }: Written): Edit[] {
   const visit = (node: SyntaxNode, isCounted: boolean): Edit[] => {
     if (node.name !== 'VectorSelector') {

@@ -1,4 +1,4 @@
-/** The nodes as targets of the run's Prometheus, and why it may not get anything from one. */
+/** Configures the nodes as scrape targets, and explains failed scrapes. */
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
@@ -11,7 +11,7 @@ import type { PromApi, ScrapeTarget } from '../../programs/prometheus/api.ts';
 import type { TargetGroup } from './files.ts';
 
 const SCRAPED_TIMEOUT_MS = 12_000;
-/** A node that answers, and cannot be understood at so many scrapes, will not be. */
+/** After this many scrape intervals, a node that still gives an invalid response fails the run. */
 const DEFINITE_SCRAPES = 3;
 const POLL_MS = 100;
 
@@ -29,14 +29,17 @@ function missingTelemetry(
   );
 }
 
-/** A value has the time at which its scrape began: rules look so far back that the slowest page is in. */
+/**
+ * Extends `rule_query_offset` by the scrape timeout beyond the default. A sample has the time at which its scrape
+ * began, so rules must lag behind the slowest scrape.
+ */
 export function delayRules(configuration: Document, metrics: SystemMetrics | undefined): void {
   const offset = ['global', 'rule_query_offset'];
   const usualMs = parsePrometheusDuration(String(configuration.getIn(offset)))!;
   configuration.setIn(offset, `${usualMs + scrapeTimes(metrics).timeoutMs - SCRAPE_MS}ms`);
 }
 
-/** `node` as `file_sd` has it. Its instance is the node's first port, whatever port its metrics are on. */
+/** The `file_sd` entry for a node. Its `instance` names the node's first port, even if metrics are on another port. */
 export function nodeTarget(
   { index, url, place }: { readonly index: number; readonly url: string; readonly place: Pick<NodePlace, 'ports'> },
   metrics: SystemMetrics,
@@ -66,7 +69,10 @@ export function nodeTarget(
   };
 }
 
-/** Resolves when so many targets have been scraped with success. @throws TELEMETRY_MISSING, which says why each of the others was not */
+/**
+ * Resolves when `expected` targets have been scraped successfully.
+ * @throws TELEMETRY_MISSING with the reason for each failed target
+ */
 export async function untilScraped(
   api: PromApi,
   expected: number,
@@ -89,7 +95,10 @@ export async function untilScraped(
   }
 }
 
-/** It answered: with something else than metrics, or not with 2xx. What a node that is still starting does is another matter. */
+/**
+ * Whether the target sent an invalid page or an error status. Connection errors, timeouts and 5xx do not count, because
+ * a starting node causes them too.
+ */
 function isNotUnderstood({ lastError }: ScrapeTarget): boolean {
   return lastError !== '' && !/^Get "|HTTP status 5|context (deadline|canceled)/.test(lastError);
 }
@@ -112,8 +121,8 @@ function tooSlow(timeoutMs: number): string {
 }
 
 /**
- * A sentence for each node of which scrapes took too long during the run, outside faults: a node that is paused answers nobody. To Prometheus each was
- * a node that is down.
+ * Returns a sentence for each node whose scrapes timed out, so that Prometheus saw it as down. Times during faults are
+ * ignored, because a paused node cannot answer.
  */
 export async function slowPages(api: PromApi, sinceMs: number, { timeoutMs }: ScrapeTimes): Promise<string[]> {
   const slow = `up{node!=""} == 0 and scrape_duration_seconds{node!=""} >= ${timeoutMs / 1000}`;

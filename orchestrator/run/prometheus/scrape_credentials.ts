@@ -1,4 +1,7 @@
-/** The users and passwords in the addresses of nodes, for the run's Prometheus. Its configuration is kept, so it names files that are not. */
+/**
+ * Passes the credentials in the nodes' URLs to the run's Prometheus. They go into temporary files, because the
+ * configuration outlives the run.
+ */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Document } from 'yaml';

@@ -1,7 +1,7 @@
 /** Finds a metric whose labels have no bound, such as one series for each key. It slows scrapes down until they fail. */
 import type { PromApi } from '../../programs/prometheus/api.ts';
 
-/** Routes and statuses appear with the first requests; they are far fewer. */
+/** The most series that a node may gain during the load. New routes and statuses account for far fewer. */
 const NEW_SERIES_MAX = 5000;
 
 /** A sentence that names the metric and its label; undefined when no node has gained that many series since `sinceMs`. */

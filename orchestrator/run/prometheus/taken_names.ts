@@ -1,10 +1,11 @@
 /**
- * Names of metrics under which Prometheus, k6, the orchestrator and recording rules speak. What a node exports under one of them is stored as
- * `exported_…`, as Prometheus does with labels: mixed with theirs, the `up` of an application would hide that its node is dead.
+ * The metric names that are reserved for Prometheus, k6, the orchestrator and recording rules. A node's metric with
+ * such a name is stored as `exported_…`, as Prometheus does with labels. Otherwise an application's own `up` could hide
+ * that its node is dead.
  */
 import type { PromApi } from '../../programs/prometheus/api.ts';
 
-/** Regular expressions, each for whole names. `gameday_node_…` is what nodes say about themselves. */
+/** Regular expressions that match whole names. `gameday_node_…` is exempt: nodes export it about themselves. */
 const TAKEN = [
   'up',
   'scrape_(?:duration_seconds|samples_scraped|samples_post_metric_relabeling|series_added|timeout_seconds|sample_limit|body_size_bytes)',
@@ -14,15 +15,18 @@ const TAKEN = [
 ];
 const OF_NODES = 'gameday_node_.+';
 
-/** Whether Prometheus, k6 or Gameday speaks under the name. */
+/** Whether Prometheus, k6 or Gameday reserves the name. */
 export function isTaken(name: string): boolean {
   return new RegExp(`^(?:${TAKEN.join('|')})$`).test(name);
 }
 
-/** @param recorded names of the run's recording rules */
+/**
+ * The relabelling rules that rename the nodes' metrics with reserved names.
+ * @param recorded the names of the run's recording rules
+ */
 export function relabelNodes(recorded: readonly string[]): object[] {
   const rename = (names: string, replacement: string) => ({
-    // Only nodes have a number: what the orchestrator says stays as it is.
+    // Only nodes have a number, so the orchestrator's metrics keep their names.
     source_labels: ['node', '__name__'],
     regex: `\\d+;${names}`,
     target_label: '__name__',
@@ -35,13 +39,14 @@ export function relabelNodes(recorded: readonly string[]): object[] {
 }
 
 /**
- * Gives the label `node` back to the series that the nodes export with one: Prometheus has put the target's in its place, which is the
- * node's number, and the system's own Prometheus has no such target label. It comes after `relabelNodes`, which reads the number.
+ * The relabelling rules that restore a `node` label which a node exports itself. Prometheus has replaced it with the
+ * target label, the node's number, which the user's own Prometheus does not have. These rules must follow those of
+ * `relabelNodes`, which read the number.
  */
 export function restoreNodeLabel(): object[] {
   const own = '__tmp_own_node';
   return [
-    // Of a series that is exported with `exported_node` as well, the label is `exported_exported_node`.
+    // If a series is exported with `exported_node` too, Prometheus also creates `exported_exported_node`.
     { source_labels: ['exported_exported_node', 'exported_node'], regex: ';(.+)', target_label: own },
     { source_labels: ['__name__'], regex: OF_NODES, target_label: own, replacement: '' },
     { source_labels: [own], regex: '(.+)', target_label: 'node' },
@@ -50,7 +55,7 @@ export function restoreNodeLabel(): object[] {
   ];
 }
 
-/** What to tell about the metrics that are stored under another name than the nodes give them; undefined when there is none. */
+/** A warning that lists the renamed metrics; undefined if there are none. */
 export async function renamedMetrics(api: Pick<PromApi, 'query'>): Promise<string | undefined> {
   const found = await api.query('count by (__name__) ({__name__=~"exported_.+", node!=""})');
   const names = found.map(({ labels }) => labels.__name__!).sort();

@@ -1,15 +1,15 @@
-/** What becomes of the record of a run that is resumed. Pure. */
+/** Computes the record of a resumed run. Pure. */
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { type FaultRecord, plannedInjections, type RunRecord } from '../../model/record.ts';
 import type { Scenario } from '../../model/scenario.ts';
 
-/** After the load is back, rules look at so much of it before they are judged again. */
+/** How long the load must run again before judging resumes, so that the rules' ranges are filled. */
 export const WARM_UP_MS = 20_000;
 
-/** Their rate does not depend on where the load goes on. */
+/** The load profiles that can be resumed: their rate is the same at any point of the load. */
 const PROFILES = ['steady', 'smoke', 'soak'];
 
-/** Undefined when runs of the scenario can be resumed. */
+/** The reason why a run of the scenario cannot be resumed; undefined if it can. */
 export function whyNotResumable({ load, faults, startFrom }: Scenario): string | undefined {
   if (!PROFILES.includes(load.profile))
     return `its load has the profile ${load.profile}, not one of ${PROFILES.join(', ')}`;
@@ -30,7 +30,7 @@ export function withPause(record: RunRecord, lastSeen: number, until: number): R
   const isStillPaused = last !== undefined && lastSeen <= last.to;
   const { from, killedAt } = isStillPaused ? last : { from: calm, killedAt: Math.max(calm, lastSeen) };
   const planned = scenario.faults.flatMap(plannedInjections);
-  // What has failed stays so.
+  // A failed injection is not retried.
   const isOver = ({ recoveredAt = from, error }: FaultRecord) => recoveredAt < from || error !== undefined;
   return {
     ...record,

@@ -1,4 +1,7 @@
-/** `resume.json`: what another orchestrator needs, apart from `run.json`, to take over the processes of a run. It exists while they do. */
+/**
+ * `resume.json`: the state that another orchestrator needs, besides `run.json`, to take over a run's processes. The
+ * file exists only while they run.
+ */
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../../kit/system.ts';
@@ -8,13 +11,13 @@ const FILE = 'resume.json';
 
 export interface ResumeState {
   readonly version: 1;
-  /** Absent when the nodes are no processes of the run. */
+  /** Absent if the nodes are not processes of the run. */
   readonly plan?: ClusterPlan;
   readonly prometheusUrl: string;
   readonly toxiproxyUrl?: string;
   readonly traceShare?: number;
   readonly clockSteps: readonly { readonly ms: number; readonly text: string }[];
-  /** The last one that was started. */
+  /** The segment that was started last. */
   readonly segment: Segment;
 }
 
