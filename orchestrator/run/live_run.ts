@@ -272,7 +272,7 @@ class LiveRun {
       targets: this.#cluster!.nodes.map(({ url }) => withCredentials(this.#options.loaded.manifest, url)),
       prometheusUrl: this.#prometheus!.url,
       onSegment: () => this.#saveState(),
-      onLook: () => {
+      onTick: () => {
         this.#faults.assertLinked();
         assertInForeground(this.#cluster!.all);
         if (this.#clock.seen.length > clockSteps) this.#saveState();

@@ -6,7 +6,7 @@ import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promi
 import type { Link } from '../../model/links.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { peerName, readCarried, readSockets, type Socket, socketHolders, socketName } from './connections.ts';
-import type { LinkOptions } from './links.ts';
+import type { LinkOptions } from './types.ts';
 
 /** A direct connection from one node to a port of another. */
 export interface Bypass {

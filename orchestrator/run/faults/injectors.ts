@@ -4,13 +4,13 @@ import type { SystemManifest } from '../../../kit/system.ts';
 import { missingFor } from '../../home/scenario/fault_support.ts';
 import { hasLinks } from '../../model/links.ts';
 import { stopTimeoutMs } from '../../model/stop_timeout.ts';
-import { type LinkOptions, linkFaults } from './links.ts';
+import { linkFaults } from './links.ts';
 import { type Silencers, silence } from './monitoring.ts';
 import { type NetemOptions, netemAvailable, packetLoss } from './netem.ts';
 import { NodeFaultState, nodeFaults } from './node_faults.ts';
 import { operate } from './operations.ts';
 import { processFaults } from './process.ts';
-import type { Faults } from './types.ts';
+import type { Faults, LinkOptions } from './types.ts';
 
 export interface FaultsOptions {
   readonly manifest: SystemManifest;

@@ -2,10 +2,9 @@
 
 import type { Stream } from '../../programs/toxiproxy.ts';
 import { type Bypass, BypassWatch } from './bypass.ts';
-import type { LinkOptions } from './links.ts';
 import { struckLinks } from './struck_links.ts';
 import { meterDropped, meterPassed, type Traffic } from './traffic.ts';
-import type { Finding, Heal, Strike } from './types.ts';
+import type { Finding, Heal, LinkOptions, Strike } from './types.ts';
 
 /** How a fault treats the bytes on its links. */
 export type Treatment = 'dropped' | 'delayed';

@@ -6,27 +6,16 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { groupBy } from '../../../kit/group_by.ts';
 import { Prng } from '../../../kit/prng.ts';
-import type { LinkFaultKind, LinkPlan } from '../../../kit/system.ts';
+import type { LinkFaultKind } from '../../../kit/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { Link } from '../../model/links.ts';
-import type { ProcessTable } from '../../programs/process/process_table.ts';
 import { proxyName, type Stream, type Toxic, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
-import type { ClusterNode } from '../cluster/types.ts';
 import { type Treatment, withLinkEffect } from './link_effect.ts';
 import { struckLinks } from './struck_links.ts';
-import type { Fault, Heal, Strike } from './types.ts';
+import type { Fault, Heal, LinkOptions, Strike } from './types.ts';
 
 /** TCP's shortest retransmission time-out on Linux (TCP_RTO_MIN). */
 const STALL_MS = 200;
-
-export interface LinkOptions {
-  readonly api: ToxiproxyApi;
-  /** The links between the nodes. Each has a proxy. */
-  readonly dialled: readonly LinkPlan[];
-  /** The nodes and the backing servers. They are watched for connections that bypass the proxies. */
-  readonly nodes: readonly ClusterNode[];
-  readonly readProcessTable: () => ProcessTable;
-}
 
 /**
  * @param links undefined if the nodes dial each other directly

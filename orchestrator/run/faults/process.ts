@@ -2,15 +2,19 @@
 import { listText } from '../../../kit/list_text.ts';
 import type { ProcessFaultKind } from '../../../kit/system.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import type { NodeFaultState } from './node_faults.ts';
 import type { Fault, Heal, Strike } from './types.ts';
+
+/** The part of `NodeFaultState` that process faults need. */
+interface RestartListener {
+  restarted(node: ClusterNode): Promise<void>;
+}
 
 /**
  * A node's own faults outlive its process: `nodeState` applies them again after a start or a resume.
  * @param stopTimeoutMs the time after SIGTERM at which a node is killed, so that a restart always finishes
  */
 export function processFaults(
-  nodeState: NodeFaultState,
+  nodeState: RestartListener,
   stopTimeoutMs: number,
 ): Readonly<Record<ProcessFaultKind, Fault>> {
   const start = async (node: ClusterNode) => {

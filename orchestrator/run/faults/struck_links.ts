@@ -1,4 +1,3 @@
-
 import type { Link } from '../../model/links.ts';
 import type { Strike } from './types.ts';
 

@@ -1,7 +1,9 @@
-import type { Observer } from '../../../kit/system.ts';
+import type { LinkPlan, Observer } from '../../../kit/system.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { FaultRecord } from '../../model/record.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
+import type { ProcessTable } from '../../programs/process/process_table.ts';
+import type { ToxiproxyApi } from '../../programs/toxiproxy.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 
 /** Undoes a fault. Called once; resolves when the cause is gone, which is before the system has recovered. */
@@ -48,3 +50,13 @@ export interface Fault {
 }
 
 export type Faults = Readonly<Record<FaultKind, Fault>>;
+
+/** The proxies and nodes that link faults act on. */
+export interface LinkOptions {
+  readonly api: ToxiproxyApi;
+  /** The links between the nodes. Each has a proxy. */
+  readonly dialled: readonly LinkPlan[];
+  /** The nodes and the backing servers. They are watched for connections that bypass the proxies. */
+  readonly nodes: readonly ClusterNode[];
+  readonly readProcessTable: () => ProcessTable;
+}

@@ -12,29 +12,14 @@ import { entryFor } from '../../programs/k6/entry.ts';
 import { type LoadEnvironmentOptions, loadEnvironment, loadInput } from '../../programs/k6/environment.ts';
 import { foundWanting, K6, type LoadProgress } from '../../programs/k6/k6.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
-import type { Journal } from '../journal.ts';
-import type { RunOptions, Tools } from '../options.ts';
 import type { KilledRun } from '../resume/killed_run.ts';
 import { WARM_UP_MS } from '../resume/pause.ts';
 import { connectedNodes } from './connected_nodes.ts';
+import type { LoadContext } from './context.ts';
 import { LoadFiles } from './files.ts';
 import { measurePeak } from './peak_search.ts';
 import { spawnK6 } from './spawn.ts';
 import { SpeedMeter } from './speed_meter.ts';
-
-export interface LoadChainParts {
-  readonly options: RunOptions;
-  readonly journal: Journal;
-  readonly registry: ProcessRegistry;
-  readonly tools: Tools;
-  readonly targets: readonly string[];
-  readonly prometheusUrl: string;
-  /** Called before each k6 process starts. */
-  readonly onSegment: () => void;
-  /** Called every second; throws when the run cannot go on. */
-  readonly onLook: () => void;
-}
 
 const FOLLOW_MS = 1000;
 /** How long k6 may run beyond the load, for the deadline of the last operations and for the summary. */
@@ -49,7 +34,7 @@ const COLD_MS = 30_000;
 const SEGMENT_MS_MIN = 1000;
 
 export class LoadChain {
-  readonly #parts: LoadChainParts;
+  readonly #context: LoadContext;
   readonly #files: LoadFiles;
   #k6: K6 | undefined;
   #meter: SpeedMeter | undefined;
@@ -57,13 +42,13 @@ export class LoadChain {
   /** The last known totals over all k6 processes. */
   #total: LoadProgress = { operations: 0, failed: 0 };
 
-  constructor(parts: LoadChainParts) {
-    this.#parts = parts;
+  constructor(context: LoadContext) {
+    this.#context = context;
     const {
       options: { loaded, seed, signal },
       journal,
       tools,
-    } = parts;
+    } = context;
     this.#files = new LoadFiles(loaded.manifest, {
       script: loaded.scenario.load.script,
       seed,
@@ -78,11 +63,11 @@ export class LoadChain {
    * @throws LOAD_FAILED
    */
   async calibrate(): Promise<void> {
-    const { options, journal, registry } = this.#parts;
+    const { options, journal, registry } = this.#context;
     const { ofPeak } = options.loaded.scenario.load;
     if (ofPeak === undefined) return;
     this.#meter = await SpeedMeter.start(join(journal.directory.path, RUN_FILES.logs), registry);
-    await measurePeak(this.#parts, ofPeak, this.#meter);
+    await measurePeak(this.#context, ofPeak, this.#meter);
   }
 
   /** The machine's speed meter; defined only for a load with `of_peak`. */
@@ -106,7 +91,7 @@ export class LoadChain {
    * @returns the duration that remains after this process
    */
   async next(leftMs: number): Promise<number> {
-    const { loaded, signal, emit } = this.#parts.options;
+    const { loaded, signal, emit } = this.#context.options;
     const durationMs = Math.min(leftMs, loaded.scenario.load.segmentMs ?? leftMs);
     this.#k6 = await this.#start(durationMs);
     let noticeAt = Date.now() + SETUP_NOTICE_MS;
@@ -134,13 +119,13 @@ export class LoadChain {
    * @returns the time at which the load ends
    */
   async resume(killedRun: KilledRun): Promise<number> {
-    const { journal } = this.#parts;
+    const { journal } = this.#context;
     const { record } = journal;
     const pause = record.pauses!.at(-1)!;
     const restMs = Math.max(0, record.scenario.load.durationMs - loadedMs(record, pause.from));
     this.#k6 = killedRun.k6();
     this.#segment = killedRun.state.segment;
-    await this.#k6.runningOrEnded(this.#parts.options.signal);
+    await this.#k6.runningOrEnded(this.#context.options.signal);
     if (!killedRun.isLoading) {
       await this.follow();
       await this.next(WARM_UP_MS + restMs);
@@ -160,7 +145,7 @@ export class LoadChain {
    * @throws LOAD_FAILED
    */
   async follow(): Promise<void> {
-    const { options, journal, onLook } = this.#parts;
+    const { options, journal, onTick } = this.#context;
     const { signal, loaded, emit } = options;
     const k6 = this.#k6!;
     const { number, durationMs, planned } = this.#segment!;
@@ -174,7 +159,7 @@ export class LoadChain {
     while (!ended.signal.aborted) {
       await delay(FOLLOW_MS, undefined, { signal: woken }).catch(() => undefined);
       signal.throwIfAborted();
-      onLook();
+      onTick();
       await this.#noteConnections();
       if (await k6.isInTeardown()) overdueAt = Date.now() + OVERTIME_MS;
       if (Date.now() > overdueAt)
@@ -202,7 +187,7 @@ export class LoadChain {
   }
 
   async #noteConnections(): Promise<void> {
-    const { journal, registry } = this.#parts;
+    const { journal, registry } = this.#context;
     const { load, nodes } = journal.record;
     const k6 = registry.processes.find(({ name }) => name === 'k6');
     if (k6 === undefined || load!.connectedNodes !== undefined || Date.now() > load!.from + CONNECTED_MS) return;
@@ -212,7 +197,7 @@ export class LoadChain {
 
   /** The input of the next k6 process. */
   #inputOf(durationMs: number): LoadEnvironmentOptions {
-    const { options, journal, targets, prometheusUrl } = this.#parts;
+    const { options, journal, targets, prometheusUrl } = this.#context;
     const { loaded, seed, traceShare } = options;
     const segment = (this.#segment?.number ?? -1) + 1;
     const { ratePerSecond } = journal.record.scenario.load;
@@ -227,7 +212,7 @@ export class LoadChain {
       registry,
       tools,
       onSegment,
-    } = this.#parts;
+    } = this.#context;
     const { path } = journal.directory;
     const input = this.#inputOf(durationMs);
     const { segment, scenario } = input;

@@ -15,7 +15,7 @@ import { findPeak } from '../../programs/k6/peak.ts';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import { operationsOf, totalOf } from '../../verdict/load_seen.ts';
-import type { LoadChainParts } from './chain.ts';
+import type { LoadContext } from './context.ts';
 import { spawnK6 } from './spawn.ts';
 import type { SpeedMeter } from './speed_meter.ts';
 
@@ -27,18 +27,18 @@ const OVERTIME_MS = 60_000;
 const FIRST_SEGMENT = 1_000_000;
 
 /** Writes the peak into the record, and the rate that follows from it into the record's scenario. @throws LOAD_FAILED */
-export async function measurePeak(parts: LoadChainParts, ofPeak: number, meter: SpeedMeter): Promise<void> {
-  const { journal, options } = parts;
+export async function measurePeak(context: LoadContext, ofPeak: number, meter: SpeedMeter): Promise<void> {
+  const { journal, options } = context;
   const { scenario } = journal.record;
   const { load } = scenario;
   let segment = FIRST_SEGMENT;
   const offer = async (rate: number) => {
-    const step = await runStep(parts, rate, segment++);
+    const step = await runStep(context, rate, segment++);
     options.emit({ type: 'peak', text: `${Math.round(step.succeeded / step.seconds)}/s served of ${rate}/s` });
     return { ...step, speed: meter.recent(step.seconds) };
   };
   // A warm-up step, because cold code is slow.
-  await runStep(parts, load.ratePerSecond, segment++);
+  await runStep(context, load.ratePerSecond, segment++);
   const peak = await findPeak(load.ratePerSecond, offer);
   const highest = highestRate({ profile: load.profile, ratePerSecond: 1, durationSeconds: load.durationMs / 1000 });
   const ratePerSecond = Math.ceil((ofPeak * fastestPeak(peak)) / highest);
@@ -49,8 +49,8 @@ export async function measurePeak(parts: LoadChainParts, ofPeak: number, meter: 
   });
 }
 
-async function runStep(parts: LoadChainParts, ratePerSecond: number, segment: number): Promise<PeakStep> {
-  const { journal, options, targets, prometheusUrl } = parts;
+async function runStep(context: LoadContext, ratePerSecond: number, segment: number): Promise<PeakStep> {
+  const { journal, options, targets, prometheusUrl } = context;
   const directory = join(journal.directory.path, RUN_FILES.load, 'peak');
   const input: LoadInput = {
     ...loadInput({
@@ -69,7 +69,7 @@ async function runStep(parts: LoadChainParts, ratePerSecond: number, segment: nu
   await mkdir(directory, { recursive: true });
   try {
     const summaryFile = join(directory, RUN_FILES.k6Summary);
-    await runK6(parts, input, directory, summaryFile);
+    await runK6(context, input, directory, summaryFile);
     const summary = parseLoadSummary(await readFile(summaryFile, 'utf8'));
     if (summary === null || totalOf(summary, 'operations') === 0)
       throw new GamedayError(
@@ -84,8 +84,8 @@ async function runStep(parts: LoadChainParts, ratePerSecond: number, segment: nu
   }
 }
 
-async function runK6(parts: LoadChainParts, input: LoadInput, directory: string, summaryFile: string): Promise<void> {
-  const { journal, options, registry, tools } = parts;
+async function runK6(context: LoadContext, input: LoadInput, directory: string, summaryFile: string): Promise<void> {
+  const { journal, options, registry, tools } = context;
   const { loaded, root, seed, signal } = options;
   const { manifest, home, scenario } = loaded;
   const prepared = await manifest.prepareLoad?.({

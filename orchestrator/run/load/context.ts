@@ -1,0 +1,17 @@
+import type { ProcessRegistry } from '../../programs/process/registry.ts';
+import type { Journal } from '../journal.ts';
+import type { RunOptions, Tools } from '../options.ts';
+
+/** The parts of a run that the load and the search for the peak need. */
+export interface LoadContext {
+  readonly options: RunOptions;
+  readonly journal: Journal;
+  readonly registry: ProcessRegistry;
+  readonly tools: Tools;
+  readonly targets: readonly string[];
+  readonly prometheusUrl: string;
+  /** Called before each k6 process starts. */
+  readonly onSegment: () => void;
+  /** Called every second; throws when the run cannot go on. */
+  readonly onTick: () => void;
+}
