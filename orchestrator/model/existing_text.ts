@@ -5,12 +5,13 @@ import type { ObservedRecord } from './record.ts';
 import type { Span } from './verdict.ts';
 
 /** Returns the Prometheus and the window, the amount of data, and then any renamings and omissions. */
-export function observedText(observed: ObservedRecord, window: Span): string[] {
-  const { prometheus, match, series, samples, intervalMs, renamed, standIns, notJudged } = observed;
-  const [from, to] = [window.from, window.to].map((ms) => new Date(ms).toISOString());
-  const which = match.length === 0 ? '' : `, ${match.join(', ')}`;
+export function observedText(existing: ObservedRecord, window: Span): string[] {
+  const { prometheus, match, series, samples, intervalMs, renamed, standIns, notJudged } = existing;
+  const from = new Date(window.from).toISOString();
+  const to = new Date(window.to).toISOString();
+  const matchers = match.length === 0 ? '' : `, ${match.join(', ')}`;
   return [
-    `${prometheus}${which}, ${from} to ${to} (${formatDuration(window.to - window.from)})`,
+    `${prometheus}${matchers}, ${from} to ${to} (${formatDuration(window.to - window.from)})`,
     `${series} series, ${samples} samples, one every ${formatDuration(intervalMs)}; nothing was started, loaded or broken`,
     ...renamed,
     ...(standIns.length === 0 ? [] : [`taken from the scenario, not from this Prometheus: ${standIns.join(', ')}`]),

@@ -63,24 +63,24 @@ export interface FaultSpec {
 
 /** The permissions of a fault that leaves no state in the orchestrator. */
 const STATELESS = { isResumable: true, byHand: 'until healed' } as const;
-const OF_PROCESSES = { ...STATELESS, family: 'process', takesServers: true } as const;
-const OF_LINKS = { ...STATELESS, family: 'link', takesServers: true } as const;
-const OF_NODES = { ...STATELESS, family: 'node' } as const;
+const PROCESS_FAULT = { ...STATELESS, family: 'process', takesServers: true } as const;
+const LINK_FAULT = { ...STATELESS, family: 'link', takesServers: true } as const;
+const NODE_FAULT = { ...STATELESS, family: 'node' } as const;
 
 const TABLE = {
   kill: {
-    ...OF_PROCESSES,
+    ...PROCESS_FAULT,
     description: 'SIGKILL. Healing starts the node on the same data.',
     hooks: ['kill', 'start'],
     restartsNode: true,
   },
   pause: {
-    ...OF_PROCESSES,
+    ...PROCESS_FAULT,
     description: 'SIGSTOP. Healing sends SIGCONT.',
     hooks: ['pause', 'resume'],
   },
   restart: {
-    ...OF_PROCESSES,
+    ...PROCESS_FAULT,
     description:
       "SIGTERM, and SIGKILL after the manifest's `stopWithinSeconds`. Healing starts the node on the same data.",
     hooks: ['stop', 'start'],
@@ -92,14 +92,14 @@ const TABLE = {
     restartsNode: true,
   },
   partition: {
-    ...OF_LINKS,
+    ...LINK_FAULT,
     description: 'Drops every byte between the target and the others, or between groups. Connections stay open.',
     takes: ['direction'],
     takesGroups: true,
     hooks: ['disconnect', 'connect'],
   },
   latency: {
-    ...OF_LINKS,
+    ...LINK_FAULT,
     description:
       'Delays every byte by `delay`, give or take `jitter`, in each direction: a round trip takes twice that.',
     needs: ['delay'],
@@ -107,17 +107,17 @@ const TABLE = {
     takesGroups: true,
   },
   bandwidth: {
-    ...OF_LINKS,
+    ...LINK_FAULT,
     description: "Limits the target's links to `rate` in each direction.",
     needs: ['rate'],
     takes: ['direction'],
   },
   reset: {
-    ...OF_LINKS,
+    ...LINK_FAULT,
     description: "Closes the target's connections, and resets new ones at their first byte.",
   },
   stall: {
-    ...OF_LINKS,
+    ...LINK_FAULT,
     description: 'In each 200 ms (`delay`) a link holds its data back with `probability`, as after a lost packet.',
     needs: ['probability'],
     takes: ['delay', 'direction'],
@@ -129,38 +129,38 @@ const TABLE = {
     needs: ['probability'],
   },
   message_loss: {
-    ...OF_NODES,
+    ...NODE_FAULT,
     description: 'The target loses messages to its peers.',
     needs: ['probability'],
   },
   message_duplication: {
-    ...OF_NODES,
+    ...NODE_FAULT,
     description: 'The target sends messages to its peers twice.',
     needs: ['probability'],
   },
   message_reordering: {
-    ...OF_NODES,
+    ...NODE_FAULT,
     description: 'The target sends messages to its peers out of order.',
     needs: ['probability'],
   },
   disk_full: {
-    ...OF_NODES,
+    ...NODE_FAULT,
     description: 'Every write of the target fails for lack of space.',
   },
   slow_fsync: {
-    ...OF_NODES,
+    ...NODE_FAULT,
     description: 'Each fsync of the target, or a share of them (`probability`), takes `delay` longer.',
     needs: ['delay'],
     takes: ['probability'],
   },
   lying_fsync: {
-    ...OF_NODES,
+    ...NODE_FAULT,
     description: 'An fsync of the target returns and syncs nothing. `as` is `skip`, `skip-some` or `skip-and-claim`.',
     takes: ['as'],
     valuesOfAs: () => FSYNC_LIES,
   },
   torn_write: {
-    ...OF_NODES,
+    ...NODE_FAULT,
     description:
       'Cuts a write in the middle and kills the process. Healing starts the node on the same data. Needs load.',
     restartsNode: true,
@@ -174,13 +174,13 @@ const TABLE = {
     restartsNode: true,
   },
   clock_skew: {
-    ...OF_NODES,
+    ...NODE_FAULT,
     description: "The target's clock jumps by `offset`, or runs at `rate` times the true speed.",
     takes: ['offset', 'rate'],
     needsOneOf: ['offset', 'rate'],
   },
   misbehave: {
-    ...OF_NODES,
+    ...NODE_FAULT,
     description:
       'The target breaks the rule of its protocol that `as` names. With `share`, only that share of the nodes in a process does.',
     needs: ['as'],

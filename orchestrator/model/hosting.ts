@@ -16,7 +16,7 @@ export function processesOf({ nodes, hostNodes = 1 }: Size): number {
 export function hostingMistake(
   { nodes, hostNodes, simulator }: Size,
   manifest: SystemManifest,
-  most = PROCESSES_MAX,
+  processesMax = PROCESSES_MAX,
 ): string | undefined {
   if (hostNodes === undefined) return undefined;
   const { name, hosting } = manifest;
@@ -25,8 +25,8 @@ export function hostingMistake(
   if (nodes % hostNodes !== 0)
     return `${nodes} nodes cannot be divided into processes of ${hostNodes}: expected a multiple of ${hostNodes}`;
   const processes = processesOf({ nodes, hostNodes });
-  if (processes > most && simulator === undefined)
-    return `${nodes} nodes with ${hostNodes} per process need ${processes} processes: expected at most ${most}`;
+  if (processes > processesMax && simulator === undefined)
+    return `${nodes} nodes with ${hostNodes} per process need ${processes} processes: expected at most ${processesMax}`;
   return undefined;
 }
 

@@ -34,7 +34,7 @@ export function sentenceOf({ alert, reason }: CriterionResult): string {
 
 /** Compares two reasons that have the same result; the one to read first sorts first. */
 export function compareReasons(a: Reason, b: Reason): number {
-  return gravityOf(a) - gravityOf(b) || startOf(a) - startOf(b);
+  return rankOf(a) - rankOf(b) || startOf(a) - startOf(b);
 }
 
 /** The time at which the alert's problem began. A reason without such a time sorts last. */
@@ -54,9 +54,9 @@ export function thresholdMetric({ text }: Reason): string | undefined {
  * The rank of a reason; 0 is the most severe. Among inconclusive reasons, those of the run come first, because they
  * cause those of the criteria.
  */
-function gravityOf({ text, result, criterion }: Reason): number {
+function rankOf({ text, result, criterion }: Reason): number {
   if (result === 'inconclusive') return criterion === undefined ? 0 : 1;
-  if (criterion !== undefined) return gravityOfAlert(criterion);
+  if (criterion !== undefined) return rankOfAlert(criterion);
   const [, expression, metric = ''] = THRESHOLD.exec(text) ?? [];
   if (expression === 'count==0') return 0;
   if (metric.startsWith('operations')) return 1;
@@ -67,7 +67,7 @@ function gravityOf({ text, result, criterion }: Reason): number {
  * The rank of an alert, from its rule. A critical alert with the annotation `stays` reports permanent damage, unless it
  * compares with an objective. In that case it ranks with the other critical alerts, as clients that were not served.
  */
-function gravityOfAlert({ labels, annotations, expr, firing }: CriterionResult): number {
+function rankOfAlert({ labels, annotations, expr, firing }: CriterionResult): number {
   if (firing.length === 0) return 3;
   const readsObjective = /gameday_objective_|error_budget/.test(expr);
   if (labels.severity === 'critical') return annotations.stays !== undefined && !readsObjective ? 0 : 1;

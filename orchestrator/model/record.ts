@@ -275,8 +275,8 @@ export function describeFaultRecord({ kind, target, parameters, node, nodes, gro
   const several = lists.some(({ length }) => length > LISTED_MAX)
     ? lists.map(({ length }) => `${length} nodes`).join(' | ')
     : `nodes ${lists.map((list) => list.join(', ')).join(' | ')}`;
-  const whom = node !== undefined ? `node ${node}` : lists.length > 0 ? several : undefined;
-  return `${kind} ${target}${how && `, ${how}`}${whom === undefined ? '' : ` (${whom})`}`;
+  const targets = node !== undefined ? `node ${node}` : lists.length > 0 ? several : undefined;
+  return `${kind} ${target}${how && `, ${how}`}${targets === undefined ? '' : ` (${targets})`}`;
 }
 
 /** Returns an initial record for each planned injection of a fault. */

@@ -4,12 +4,12 @@
  * @param leftOut the headings of further sections to remove
  */
 export function runbookFor(markdown: string, systems: readonly string[], leftOut: readonly string[] = []): string {
-  const isMeant = (section: string) => {
+  const isKept = (section: string) => {
     const [, heading = '', system] = /^## ((?:System (\S+))?.*)/.exec(section) ?? [];
     return system === undefined ? !leftOut.includes(heading.trim()) : systems.includes(system);
   };
   return markdown
     .split(/^(?=## )/m)
-    .filter(isMeant)
+    .filter(isKept)
     .join('');
 }

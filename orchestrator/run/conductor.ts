@@ -91,7 +91,7 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
   const { options, journal } = withoutTools;
   let run = withoutTools;
   try {
-    if (options.backend.features.includes('realNodes')) await sayLimits(run);
+    if (options.backend.features.includes('realNodes')) await reportLimits(run);
     await options.killedRun?.lastSeen();
     run = { ...run, tools: await obtainRunTools(run) };
     await options.source.gather(run);
@@ -108,7 +108,7 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
 }
 
 /** Reports what the manifest leaves unjudged. This comes first, so that users do not wait for an impossible result. */
-async function sayLimits({ options, journal }: RunContext): Promise<void> {
+async function reportLimits({ options, journal }: RunContext): Promise<void> {
   const { root, loaded, emit } = options;
   const limits = limitsOfSystem(loaded.manifest, await rulesOf(root, loaded.home, loaded.manifest));
   if (limits.length > 0) journal.update({ limits });

@@ -41,7 +41,7 @@ export class RunDirectories {
 
   /** Creates a directory with a unique id for a new run. */
   create(scenarioId: string, startedAt: Date, keep: boolean): RunDirectory {
-    return whereThereIsRoom(this.#runs, () => this.#create(scenarioId, startedAt, keep));
+    return withDiskFullError(this.#runs, () => this.#create(scenarioId, startedAt, keep));
   }
 
   #create(scenarioId: string, startedAt: Date, keep: boolean): RunDirectory {
@@ -207,11 +207,11 @@ function isObject(value: unknown): boolean {
 }
 
 export function writeRecord(path: string, record: RunRecord): void {
-  whereThereIsRoom(path, () => replaceFile(join(path, RUN_FILES.record), `${JSON.stringify(record, null, 2)}\n`));
+  withDiskFullError(path, () => replaceFile(join(path, RUN_FILES.record), `${JSON.stringify(record, null, 2)}\n`));
 }
 
 /** Runs `write`, and turns a full disk into an error that names the path, which the system's error may not. */
-function whereThereIsRoom<T>(path: string, write: () => T): T {
+function withDiskFullError<T>(path: string, write: () => T): T {
   try {
     return write();
   } catch (error) {

@@ -30,7 +30,7 @@ import { systemClock } from './faults/clock.ts';
 import { RunFaults } from './faults/run_faults.ts';
 import type { Journal } from './journal.ts';
 import { LoadChain } from './load/chain.ts';
-import { besideK6 } from './load/spawn.ts';
+import { pidsExceptK6 } from './load/spawn.ts';
 import { ClockWatch } from './machine/clock_watch.ts';
 import { MachineWatch } from './machine/machine_watch.ts';
 import { watchProcessors } from './machine/processors.ts';
@@ -49,7 +49,7 @@ import { WARM_UP_MS, withPause } from './resume/pause.ts';
 import { removeResumeState, writeResumeState } from './resume/state.ts';
 
 /** How long the end of a run waits for the remote-write queue to drain. */
-const COPY_MS = { normal: 30_000, interrupted: 1000 };
+const DRAIN_MS = { normal: 30_000, interrupted: 1000 };
 /** Checking this many operations can block scrapes of the orchestrator, which would make the run inconclusive. */
 const LONG_HISTORY = 100_000;
 /** How long child processes get to exit before they are killed. An interrupted run has seven seconds in total. */
@@ -132,7 +132,7 @@ class LiveRun {
     this.#machine = new MachineWatch({
       cores,
       metrics: this.#metrics.metrics,
-      pids: () => (cores ? besideK6(registry) : [...registry.processes.map(({ pid }) => pid), process.pid]),
+      pids: () => (cores ? pidsExceptK6(registry) : [...registry.processes.map(({ pid }) => pid), process.pid]),
       probeFile: join(journal.directory.path, 'fsync-probe'),
     });
     this.#faults = new RunFaults({
@@ -217,7 +217,7 @@ class LiveRun {
 
   async load(): Promise<void> {
     const { killedRun, emit } = this.#options;
-    this.#warnOfOptions();
+    this.#warnAboutOptions();
     const chain = this.#newChain();
     this.#load = chain;
     const leftMs = await (killedRun === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, killedRun));
@@ -293,7 +293,7 @@ class LiveRun {
     });
   }
 
-  #warnOfOptions(): void {
+  #warnAboutOptions(): void {
     if (this.#options.loaded.scenario.load.hasOwnCore && splitCores() === undefined) {
       const message = '`own_core` needs Linux and two cores: k6 shares the cores with the nodes here';
       this.#options.emit({ type: 'warning', message });
@@ -365,8 +365,7 @@ class LiveRun {
   /** Heals all faults and stops every child process. Safe to call at any time, even after a failed `start`. */
   async stop(graceMs: number): Promise<void> {
     // Every step runs even if an earlier one fails: a full disk, for example, must not leave a process behind.
-    const errors: unknown[] = [];
-    for (const step of [
+    const steps: (() => unknown)[] = [
       () => this.#faults.heal(),
       () => this.#noteNodes(),
       () => this.#drain(),
@@ -385,7 +384,9 @@ class LiveRun {
       () => this.#machine.stop(),
       () => this.#copy?.remove(),
       () => removeScrapeCredentials(this.#journal.directory.path),
-    ]) {
+    ];
+    const errors: unknown[] = [];
+    for (const step of steps) {
       await Promise.resolve()
         .then(step)
         .catch((error: unknown) => errors.push(error));
@@ -397,7 +398,7 @@ class LiveRun {
   async #drain(): Promise<void> {
     const { signal, emit } = this.#options;
     if (this.#copy === undefined || this.#prometheus === undefined || this.#prometheus.hasEnded()) return;
-    const timeoutMs = signal.aborted ? COPY_MS.interrupted : COPY_MS.normal;
+    const timeoutMs = signal.aborted ? DRAIN_MS.interrupted : DRAIN_MS.normal;
     const warn = (message: string) => emit({ type: 'warning', message });
     try {
       const remoteWrite = await this.#copy.drain(this.#prometheus.url, timeoutMs);

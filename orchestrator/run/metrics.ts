@@ -125,13 +125,13 @@ function createFaultMetrics(
     help: 'From the heal until clients are served and every node is ready again.',
     labels,
   });
-  const going = metrics.gauge({
+  const recovering = metrics.gauge({
     name: 'gameday_recovering_seconds',
     help: 'Age of a recovery that has not ended: of the service since the injection, of the system since the heal; 0 otherwise.',
     labels,
     collect: () => {
       for (const outcome of outcomes.values())
-        going.set(labelsOf(outcome), recoveringSeconds(outcome, options.now(), options.probed));
+        recovering.set(labelsOf(outcome), recoveringSeconds(outcome, options.now(), options.probed));
     },
   });
   const record = (outcome: FaultRecord) => {

@@ -8,7 +8,7 @@ import type { Metrics } from '../../kit/metrics.ts';
 const HOST = '127.0.0.1';
 
 /** The source of a worker thread that serves a fixed page. It starts listening when it is sent the port. */
-const STAND_IN = `
+const SNAPSHOT_SERVER = `
 const { parentPort, workerData: { contentType, body } } = require('node:worker_threads');
 const server = require('node:http').createServer((_, response) => response.writeHead(200, { 'content-type': contentType }).end(body));
 parentPort.once('message', (port) => server.listen(port, '${HOST}', () => parentPort.postMessage('listening')));
@@ -52,15 +52,15 @@ export class MetricsServer {
 
   /** Runs work that blocks this thread for seconds. Meanwhile a worker thread serves a snapshot of the metrics. */
   async whileBlocked<T>(work: () => Promise<T>): Promise<T> {
-    const standIn = new Worker(STAND_IN, { eval: true, workerData: await this.#metrics.exposition() });
-    await once(standIn, 'message');
+    const worker = new Worker(SNAPSHOT_SERVER, { eval: true, workerData: await this.#metrics.exposition() });
+    await once(worker, 'message');
     await this.stop();
     try {
-      standIn.postMessage(this.#port);
-      await once(standIn, 'message');
+      worker.postMessage(this.#port);
+      await once(worker, 'message');
       return await work();
     } finally {
-      await standIn.terminate();
+      await worker.terminate();
       await this.#listen();
     }
   }

@@ -60,10 +60,10 @@ export async function compareStage(a: StageInput, b: StageInput): Promise<Compar
   return { ...comparison, page: await writeComparison(comparison, a.directory.path) };
 }
 
-type Shown = Pick<StageInput, 'root' | 'directory' | 'record' | 'program'>;
+type ReportedRun = Pick<StageInput, 'root' | 'directory' | 'record' | 'program'>;
 
 /** Renders the report page of a run in progress; undefined once its Prometheus has stopped. */
-export async function liveStage(input: Shown, version: number): Promise<string | undefined> {
+export async function liveStage(input: ReportedRun, version: number): Promise<string | undefined> {
   const url = livePrometheus(input.directory);
   if (url === undefined && input.record.load !== null) return undefined;
   const api = url === undefined ? undefined : new PromApi(url);
@@ -77,7 +77,7 @@ export async function liveStage(input: Shown, version: number): Promise<string |
   }
 }
 
-function reportOptions({ directory, root, program, ...input }: Shown, prometheus?: PromApi): ReportOptions {
+function reportOptions({ directory, root, program, ...input }: ReportedRun, prometheus?: PromApi): ReportOptions {
   const record = inOrder(input.record);
   return {
     record,

@@ -55,7 +55,7 @@ const POLL_MS = 200;
 export async function readFinalStates(options: FinalReadsOptions): Promise<FinalState[]> {
   const deadline = performance.now() + options.equalWithinMs;
   for (;;) {
-    const states = differing(await readNow(options));
+    const states = distinctStates(await readNow(options));
     if (states.length === 1 || performance.now() > deadline) return states;
     await delay(POLL_MS, undefined, { signal: options.signal });
   }
@@ -103,12 +103,12 @@ async function readOne(node: ReadNode, timeoutMs: number, options: FinalReadsOpt
   return { entries: select(entries), start, end: Date.now() + 1, node: node.index };
 }
 
-function isEntry(it: unknown): boolean {
-  const { key, value } = (it ?? {}) as { readonly key?: unknown; readonly value?: unknown };
+function isEntry(entry: unknown): boolean {
+  const { key, value } = (entry ?? {}) as { readonly key?: unknown; readonly value?: unknown };
   return typeof key === 'string' && typeof value === 'string';
 }
 
-function differing(states: readonly FinalState[]): FinalState[] {
+function distinctStates(states: readonly FinalState[]): FinalState[] {
   const found: FinalState[] = [];
   for (const state of states) if (!found.some(({ entries }) => isSame(entries, state.entries))) found.push(state);
   return found;

@@ -154,7 +154,7 @@ describe('what is wrong is found', () => {
   test('a lost write', async () => {
     const { series } = await play({ entries: {} });
     expect(series.gameday_acknowledged_writes_lost).toBe('1');
-    // That it is gone is an observation, too, which the history cannot explain.
+    // The final read finds no entry, which the history cannot explain.
     expect(series.gameday_linearizability_violations).toBe('1');
   });
 

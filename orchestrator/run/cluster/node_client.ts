@@ -15,13 +15,13 @@ export class NodeClient {
   readonly #manifest: SystemManifest;
   readonly #url: string;
   /** The base URL with the node's credentials, for requests only. */
-  readonly #secretUrl: string;
+  readonly #urlWithCredentials: string;
 
   /** @param url base URL of the node's first port */
   constructor(manifest: SystemManifest, url: string) {
     this.#manifest = manifest;
     this.#url = url;
-    this.#secretUrl = withCredentials(manifest, url);
+    this.#urlWithCredentials = withCredentials(manifest, url);
   }
 
   async isReady(): Promise<boolean> {
@@ -35,17 +35,17 @@ export class NodeClient {
     if (path === undefined) {
       return (await accepts(new URL(this.#url))) || `no connection to ${this.#url}`;
     }
-    const answer = await httpAnswer(this.#secretUrl + path, READY_TIMEOUT_MS);
+    const answer = await httpAnswer(this.#urlWithCredentials + path, READY_TIMEOUT_MS);
     if (isSuccess(answer)) return true;
     const asked = `GET ${this.#url}${path}`;
     if (typeof answer === 'number') return `${asked} answered ${answer}`;
-    return `${asked}: ${tlsMistake(answer) ?? describeSilence(answer)}`;
+    return `${asked}: ${tlsMistake(answer) ?? describeRequestError(answer)}`;
   }
 
   /** Whether the manifest's `probe`, a request that needs a working cluster, succeeds. False without a `probe`. */
   async serves(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
     const probe = this.#manifest.paths?.probe;
-    return probe !== undefined && isSuccess(await httpAnswer(this.#secretUrl + probe, timeoutMs, signal));
+    return probe !== undefined && isSuccess(await httpAnswer(this.#urlWithCredentials + probe, timeoutMs, signal));
   }
 
   async hasRole(role: string): Promise<boolean> {
@@ -62,7 +62,7 @@ export class NodeClient {
 }
 
 /** Why a request got no answer. */
-function describeSilence({ code, message }: NodeJS.ErrnoException): string {
+function describeRequestError({ code, message }: NodeJS.ErrnoException): string {
   if (code === 'ABORT_ERR') return `no answer within ${READY_TIMEOUT_MS / 1000} s`;
   return code === 'ECONNREFUSED' ? 'connection refused' : message || `${code}`;
 }

@@ -30,17 +30,17 @@ export async function untilOutOfService(node: Probed, what: string, signal: Abor
 }
 
 async function probe(node: Probed): Promise<{ readonly isReady: boolean; readonly hasStalled: boolean }> {
-  let lookedMs = performance.now();
+  let checkedMs = performance.now();
   let hasStalled = false;
-  const look = () => {
+  const checkForStall = () => {
     const nowMs = performance.now();
-    hasStalled ||= nowMs - lookedMs > STALL_MS;
-    lookedMs = nowMs;
+    hasStalled ||= nowMs - checkedMs > STALL_MS;
+    checkedMs = nowMs;
   };
-  const timer = setInterval(look, POLL_MS);
+  const timer = setInterval(checkForStall, POLL_MS);
   try {
     const isReady = (await node.readiness()) === true;
-    look();
+    checkForStall();
     return { isReady, hasStalled };
   } finally {
     clearInterval(timer);

@@ -16,13 +16,13 @@ export interface Bypass {
 }
 
 /** The pause between two scans. It grows with the duration of a scan, so that scanning does not slow the run down. */
-const REST_MS = { min: 250, max: 1000 };
-const REST_FACTOR = 30;
+const PAUSE_MS = { min: 250, max: 1000 };
+const PAUSE_FACTOR = 30;
 /** The duration of a busy poll. It catches connections for a single request, which last about a millisecond. */
-const HUNT_MS = 1000;
-const HUNTS_MAX = 5;
+const BUSY_POLL_MS = 1000;
+const BUSY_POLLS_MAX = 5;
 /** A busy poll starts when the peer ports have closed this many more connections than the proxies. */
-const HUNT_FROM = 4;
+const BUSY_POLL_THRESHOLD = 4;
 
 export class BypassWatch {
   readonly #nodes: readonly ClusterNode[];
@@ -34,12 +34,12 @@ export class BypassWatch {
   readonly #end = new AbortController();
   readonly #watching: Promise<void>;
   /** The sockets found by the first scan. */
-  #first: ReadonlyMap<string, Socket> | undefined;
+  #firstSockets: ReadonlyMap<string, Socket> | undefined;
   /** The byte count of each direct connection when it was first seen. An idle leftover connection is no bypass. */
   readonly #bytesAtFirst = new Map<string, number>();
-  #hunts = 0;
+  #busyPolls = 0;
   /** The sockets at the start of the last busy poll. */
-  #hunted: ReadonlyMap<string, Socket> | undefined;
+  #socketsAtBusyPoll: ReadonlyMap<string, Socket> | undefined;
   #found: Bypass | undefined;
 
   /**
@@ -76,30 +76,31 @@ export class BypassWatch {
     return this.#found;
   }
 
-  get #goesOn(): boolean {
+  get #isWatching(): boolean {
     return this.#found === undefined && !this.#end.signal.aborted;
   }
 
   async #watch(): Promise<void> {
-    while (this.#goesOn && this.#nodes.length > 0) {
+    while (this.#isWatching && this.#nodes.length > 0) {
       const started = performance.now();
       const nodeByPid = this.#nodeByPid();
-      const sockets = await this.#look(nodeByPid);
-      const restMs = Math.min(REST_MS.max, Math.max(REST_MS.min, REST_FACTOR * (performance.now() - started)));
-      if (this.#hunts < HUNTS_MAX && this.#closedDirectly(sockets) >= HUNT_FROM) await this.#hunt(nodeByPid, sockets);
-      else await delay(restMs, undefined, { signal: this.#end.signal, ref: false }).catch(() => undefined);
+      const sockets = await this.#scan(nodeByPid);
+      const pauseMs = Math.min(PAUSE_MS.max, Math.max(PAUSE_MS.min, PAUSE_FACTOR * (performance.now() - started)));
+      if (this.#busyPolls < BUSY_POLLS_MAX && this.#closedDirectly(sockets) >= BUSY_POLL_THRESHOLD)
+        await this.#busyPoll(nodeByPid, sockets);
+      else await delay(pauseMs, undefined, { signal: this.#end.signal, ref: false }).catch(() => undefined);
     }
   }
 
   /** Polls the nodes' file descriptors without pause, and scans as soon as a node has a new socket. */
-  async #hunt(nodeByPid: ReadonlyMap<number, ClusterNode>, sockets: ReadonlyMap<string, Socket>): Promise<void> {
-    this.#hunts += 1;
-    this.#hunted = sockets;
+  async #busyPoll(nodeByPid: ReadonlyMap<number, ClusterNode>, sockets: ReadonlyMap<string, Socket>): Promise<void> {
+    this.#busyPolls += 1;
+    this.#socketsAtBusyPoll = sockets;
     const pids = [...nodeByPid.keys()];
-    const deadline = performance.now() + HUNT_MS;
-    for (let before = socketHolders(pids); this.#goesOn && performance.now() < deadline; await nextTurn()) {
+    const deadline = performance.now() + BUSY_POLL_MS;
+    for (let before = socketHolders(pids); this.#isWatching && performance.now() < deadline; await nextTurn()) {
       const now = socketHolders(pids);
-      if ([...now.keys()].some((inode) => !before.has(inode))) await this.#look(nodeByPid);
+      if ([...now.keys()].some((inode) => !before.has(inode))) await this.#scan(nodeByPid);
       before = now;
     }
   }
@@ -109,12 +110,12 @@ export class BypassWatch {
     return new Map(this.#nodes.flatMap((node) => node.processIds?.(table).map((pid) => [pid, node] as const) ?? []));
   }
 
-  async #look(nodeByPid: ReadonlyMap<number, ClusterNode>): Promise<ReadonlyMap<string, Socket>> {
+  async #scan(nodeByPid: ReadonlyMap<number, ClusterNode>): Promise<ReadonlyMap<string, Socket>> {
     const sockets = await readSockets([...nodeByPid.keys()]);
-    this.#first ??= sockets;
+    this.#firstSockets ??= sockets;
     const direct = this.#directAmong(sockets, nodeByPid);
     if (direct.size === 0) return sockets;
-    const opened = [...direct].find(([socket]) => !this.#first?.has(socketName(socket)));
+    const opened = [...direct].find(([socket]) => !this.#firstSockets?.has(socketName(socket)));
     this.#found ??= opened?.[1] ?? (await this.#usedAmong(direct));
     return sockets;
   }
@@ -156,7 +157,7 @@ export class BypassWatch {
    * hint, because the owner of a closed connection is unknown.
    */
   #closedDirectly(sockets: ReadonlyMap<string, Socket>): number {
-    const earlier = this.#hunted ?? this.#first;
+    const earlier = this.#socketsAtBusyPoll ?? this.#firstSockets;
     const closed = [...sockets.values()].filter((socket) => !socket.isOpen && !earlier?.has(socketName(socket)));
     const countOn = (ports: ReadonlySet<number>) =>
       closed.filter(({ port, peerPort }) => ports.has(port) || ports.has(peerPort)).length;

@@ -16,13 +16,13 @@ export interface Socket {
 }
 
 /** Bytes that a socket has carried since it was opened. */
-export interface Carried {
+export interface ByteCounts {
   readonly port: number;
   readonly received: number;
   readonly sent: number;
 }
 
-const PROGRAM = { timeout: 5000, maxBuffer: 256 * 1024 * 1024 };
+const EXEC_OPTIONS = { timeout: 5000, maxBuffer: 256 * 1024 * 1024 };
 /** States in `/proc/net/tcp`. */
 const ESTABLISHED = '01';
 const LISTEN = '0A';
@@ -52,7 +52,7 @@ export function socketHolders(pids: readonly number[]): ReadonlyMap<string, numb
 
 function socketsFromProc(pids: readonly number[]): Socket[] {
   const holders = socketHolders(pids);
-  const tables = ['tcp', 'tcp6'].map((name) => unlessGone(() => readFileSync(`/proc/net/${name}`, 'utf8')));
+  const tables = ['tcp', 'tcp6'].map((name) => tryRead(() => readFileSync(`/proc/net/${name}`, 'utf8')));
   // The number of the row, both addresses, the state, five other columns, the inode.
   const rows = tables.join('').matchAll(/^ *\d+: \w+:(\w+) (\w+):(\w+) (\w+)(?: +\S+){5} +(\d+)/gm);
   return [...rows]
@@ -74,14 +74,14 @@ function hostOf(hex: string): string {
 
 function socketInodes(pid: number): string[] {
   const inodes: string[] = [];
-  for (const descriptor of unlessGone(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
-    const inode = unlessGone(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`))?.match(/^socket:\[(\d+)\]$/)?.[1];
+  for (const descriptor of tryRead(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
+    const inode = tryRead(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`))?.match(/^socket:\[(\d+)\]$/)?.[1];
     if (inode !== undefined) inodes.push(inode);
   }
   return inodes;
 }
 
-function unlessGone<T>(read: () => T): T | undefined {
+function tryRead<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch {
@@ -107,11 +107,11 @@ export async function socketsFromLsof(pids: readonly number[]): Promise<Socket[]
  * Returns the byte counts of the open sockets on these ports, by `socketName`. Undefined without `ss` (iproute2),
  * because `/proc` has no such counts.
  */
-export async function readCarried(ports: readonly number[]): Promise<ReadonlyMap<string, Carried> | undefined> {
+export async function readCarried(ports: readonly number[]): Promise<ReadonlyMap<string, ByteCounts> | undefined> {
   const output = await outputOf('ss', ['-tinH', 'state', 'established']);
   if (output === undefined) return undefined;
   const wanted = new Set(ports);
-  const carried = new Map<string, Carried>();
+  const carried = new Map<string, ByteCounts>();
   // The queues and both addresses; the counts are on a second line, which leaves out those that are 0.
   for (const [, own, peer, counts] of output.matchAll(/^\d+ +\d+ +\S+:(\d+) +\S+:(\d+).*\n\s+(.*)$/gm)) {
     const port = Number(own);
@@ -126,6 +126,6 @@ export async function readCarried(ports: readonly number[]): Promise<ReadonlyMap
 
 /** The program's standard output; undefined if the program is missing or fails. */
 async function outputOf(program: string, words: readonly string[]): Promise<string | undefined> {
-  const ended = await promisify(execFile)(program, words, PROGRAM).catch(() => undefined);
+  const ended = await promisify(execFile)(program, words, EXEC_OPTIONS).catch(() => undefined);
   return ended?.stdout;
 }

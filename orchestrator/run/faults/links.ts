@@ -19,18 +19,18 @@ const STALL_MS = 200;
 
 /**
  * @param links undefined if the nodes dial each other directly
- * @param why the advice to show in that case
+ * @param advice the message to show in that case
  */
-export function linkFaults(links: LinkOptions | undefined, why: string): Readonly<Record<LinkFaultKind, Fault>> {
+export function linkFaults(links: LinkOptions | undefined, advice: string): Readonly<Record<LinkFaultKind, Fault>> {
   const fault = (
     kind: LinkFaultKind,
     treatment: Treatment,
     inject: (links: LinkOptions, strike: Strike) => Promise<Heal>,
   ): Fault => ({
     kind,
-    available: () => (links === undefined ? why : true),
+    available: () => (links === undefined ? advice : true),
     inject: (strike) => {
-      if (links === undefined) throw new Error(why);
+      if (links === undefined) throw new Error(advice);
       const streams = struckStreams(links, strike);
       return withLinkEffect(links, strike, { streams, treatment }, () => inject(links, strike));
     },
@@ -38,17 +38,19 @@ export function linkFaults(links: LinkOptions | undefined, why: string): Readonl
   return {
     // Bytes are dropped and connections stay open, as if a cable were cut. Healing closes the connections, because
     // their streams have gaps.
-    partition: fault('partition', 'dropped', (at, strike) => poison(at, strike, 'timeout', { timeout: 0 })),
-    latency: fault('latency', 'delayed', (at, strike) => {
+    partition: fault('partition', 'dropped', (options, strike) =>
+      addToxics(options, strike, 'timeout', { timeout: 0 }),
+    ),
+    latency: fault('latency', 'delayed', (options, strike) => {
       const { delayMs = 0, jitterMs = 0 } = strike.parameters;
-      return poison(at, strike, 'latency', { latency: delayMs, jitter: jitterMs });
+      return addToxics(options, strike, 'latency', { latency: delayMs, jitter: jitterMs });
     }),
-    bandwidth: fault('bandwidth', 'delayed', (at, strike) => {
+    bandwidth: fault('bandwidth', 'delayed', (options, strike) => {
       const rate = Math.max(1, Math.round((strike.parameters.bytesPerSecond ?? 0) / 1000));
-      return poison(at, strike, 'bandwidth', { rate });
+      return addToxics(options, strike, 'bandwidth', { rate });
     }),
-    reset: fault('reset', 'dropped', (at, strike) => poison(at, strike, 'reset_peer', { timeout: 0 })),
-    stall: fault('stall', 'delayed', async (at, strike) => new Stalls(at, strike).begin()),
+    reset: fault('reset', 'dropped', (options, strike) => addToxics(options, strike, 'reset_peer', { timeout: 0 })),
+    stall: fault('stall', 'delayed', async (options, strike) => new Stalls(options, strike).begin()),
   };
 }
 
@@ -64,7 +66,7 @@ function struckStreams({ dialled }: LinkOptions, strike: Strike): Stream[] {
 }
 
 /** Adds the same toxic to every stream that the fault affects, and verifies it by reading the proxies back. */
-async function poison(
+async function addToxics(
   links: LinkOptions,
   strike: Strike,
   type: Toxic['type'],
@@ -72,16 +74,21 @@ async function poison(
 ): Promise<Heal> {
   const { api } = links;
   const streams = struckStreams(links, strike);
-  const toxic = (stream: Stream): Toxic => ({ name: nameOn(strike, stream), type, stream: stream.stream, attributes });
+  const toxic = (stream: Stream): Toxic => ({
+    name: toxicName(strike, stream),
+    type,
+    stream: stream.stream,
+    attributes,
+  });
   try {
-    await inOrder(streams, (stream) => api.addToxic(stream.proxy, toxic(stream)));
+    await forEachStream(streams, (stream) => api.addToxic(stream.proxy, toxic(stream)));
     await verify(api, streams, toxic);
   } catch (error) {
-    await clear(api, strike, streams).catch(() => undefined);
+    await removeToxics(api, strike, streams).catch(() => undefined);
     throw error;
   }
   return async () => {
-    const lost = await clear(api, strike, streams);
+    const lost = await removeToxics(api, strike, streams);
     if (lost.length > 0) throw lostFault(type, lost);
   };
 }
@@ -96,7 +103,7 @@ function lostFault(type: Toxic['type'], lost: readonly Stream[]): GamedayError {
 }
 
 /** Applies `act` to all streams: concurrently across proxies, and sequentially within one proxy. */
-async function inOrder(streams: readonly Stream[], act: (stream: Stream) => Promise<void>): Promise<void> {
+async function forEachStream(streams: readonly Stream[], act: (stream: Stream) => Promise<void>): Promise<void> {
   const byProxy = groupBy(streams, ({ proxy }) => proxy);
   await Promise.all(
     [...byProxy.values()].map(async (own) => {
@@ -119,17 +126,17 @@ async function verify(api: ToxiproxyApi, streams: readonly Stream[], toxic: (str
  * Removes the fault's toxics.
  * @returns the streams that had no such toxic
  */
-async function clear(api: ToxiproxyApi, strike: Strike, streams: readonly Stream[]): Promise<readonly Stream[]> {
+async function removeToxics(api: ToxiproxyApi, strike: Strike, streams: readonly Stream[]): Promise<readonly Stream[]> {
   const proxies = await api.proxies();
-  const isPoisoned = (stream: Stream) =>
-    proxies[stream.proxy]?.toxics.some(({ name }) => name === nameOn(strike, stream)) === true;
-  const inForce = streams.filter(isPoisoned);
-  const lost = streams.filter((stream) => !isPoisoned(stream));
-  await inOrder(inForce, (stream) => api.removeToxic(stream.proxy, nameOn(strike, stream)));
+  const hasToxic = (stream: Stream) =>
+    proxies[stream.proxy]?.toxics.some(({ name }) => name === toxicName(strike, stream)) === true;
+  const inForce = streams.filter(hasToxic);
+  const lost = streams.filter((stream) => !hasToxic(stream));
+  await forEachStream(inForce, (stream) => api.removeToxic(stream.proxy, toxicName(strike, stream)));
   return lost;
 }
 
-function nameOn({ name }: Strike, { stream }: Stream): string {
+function toxicName({ name }: Strike, { stream }: Stream): string {
   return `${name}-${stream}`;
 }
 
@@ -142,7 +149,7 @@ function nameOn({ name }: Strike, { stream }: Stream): string {
 class Stalls {
   readonly #links: LinkOptions;
   readonly #strike: Strike;
-  readonly #pieceMs: number;
+  readonly #slotMs: number;
   readonly #end = new AbortController();
   #count = 0;
   #error: unknown;
@@ -150,15 +157,15 @@ class Stalls {
   constructor(links: LinkOptions, strike: Strike) {
     this.#links = links;
     this.#strike = strike;
-    this.#pieceMs = strike.parameters.delayMs ?? STALL_MS;
+    this.#slotMs = strike.parameters.delayMs ?? STALL_MS;
   }
 
   begin(): Heal {
     const struck = struckLinks(this.#strike, this.#links.dialled);
-    const disturbing = struck.map((link) => this.#disturb(link));
+    const stalling = struck.map((link) => this.#stallLink(link));
     return async () => {
       this.#end.abort();
-      await Promise.all(disturbing);
+      await Promise.all(stalling);
       if (this.#error !== undefined) throw this.#error;
       if (this.#count === 0)
         throw new GamedayError(
@@ -168,37 +175,37 @@ class Stalls {
     };
   }
 
-  async #disturb(link: Link): Promise<void> {
+  async #stallLink(link: Link): Promise<void> {
     const random = new Prng(this.#strike.seed).fork(proxyName(link));
     const { api, dialled } = this.#links;
     const streams = streamsOf(link, dialled);
     let held = false;
-    const turn = async (hold: boolean) => {
+    const setHeld = async (hold: boolean) => {
       if (hold === held) return;
       held = hold;
       if (!hold) {
-        const lost = await clear(api, this.#strike, streams);
+        const lost = await removeToxics(api, this.#strike, streams);
         if (lost.length > 0) throw lostFault('latency', lost);
         return;
       }
       this.#count += 1;
       // The latency exceeds any stall. Removing the toxic releases all held data at once.
       const attributes = { latency: 60_000, jitter: 0 };
-      await inOrder(streams, (stream) =>
-        api.addToxic(stream.proxy, { name: nameOn(this.#strike, stream), type: 'latency', ...stream, attributes }),
+      await forEachStream(streams, (stream) =>
+        api.addToxic(stream.proxy, { name: toxicName(this.#strike, stream), type: 'latency', ...stream, attributes }),
       );
     };
     try {
       const started = performance.now();
-      for (let piece = 1; !this.#end.signal.aborted; piece += 1) {
-        await turn(random.float() < (this.#strike.parameters.probability ?? 0));
-        const wait = Math.max(0, started + piece * this.#pieceMs - performance.now());
+      for (let slot = 1; !this.#end.signal.aborted; slot += 1) {
+        await setHeld(random.float() < (this.#strike.parameters.probability ?? 0));
+        const wait = Math.max(0, started + slot * this.#slotMs - performance.now());
         await delay(wait, undefined, { signal: this.#end.signal }).catch(() => undefined);
       }
-      await turn(false);
+      await setHeld(false);
     } catch (error) {
       this.#error ??= error;
-      await clear(api, this.#strike, streams).catch(() => undefined);
+      await removeToxics(api, this.#strike, streams).catch(() => undefined);
     }
   }
 }

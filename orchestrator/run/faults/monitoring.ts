@@ -17,10 +17,10 @@ export function silence(silencers: Silencers | undefined): Fault {
       if (silencers === undefined) return 'only in scenarios';
       return process.platform === 'win32' ? 'Windows has no SIGSTOP' : true;
     },
-    async inject({ observer, note }) {
-      if (observer === undefined || silencers === undefined) throw new Error('no observer to silence');
-      const heal = silencers[observer]();
-      note({ effect: observer === 'load' ? 'k6 was paused' : 'the orchestrator refused its scrapes' });
+    async inject({ silenced, note }) {
+      if (silenced === undefined || silencers === undefined) throw new Error('nothing to silence');
+      const heal = silencers[silenced]();
+      note({ effect: silenced === 'load' ? 'k6 was paused' : 'the orchestrator refused its scrapes' });
       return heal;
     },
   };

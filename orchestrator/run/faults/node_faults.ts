@@ -84,7 +84,7 @@ export class NodeFaultState {
   /** The active parts, by node index and then by the name of the injection. */
   readonly #parts = new Map<number, Map<string, NodeFaultSet>>();
   /** The request that is in flight to each node. */
-  readonly #telling = new Map<number, Promise<void>>();
+  readonly #inFlight = new Map<number, Promise<void>>();
 
   /** Registers faults that an earlier command left on the node, so that later changes keep them. */
   assume(node: ClusterNode, part: NodeFaultSet): void {
@@ -96,7 +96,7 @@ export class NodeFaultState {
     const parts = this.#parts.get(node.index) ?? new Map<string, NodeFaultSet>();
     this.#parts.set(node.index, parts.set(name, part));
     try {
-      await this.#tell(node);
+      await this.#send(node);
     } catch (error) {
       parts.delete(name);
       throw error;
@@ -106,7 +106,7 @@ export class NodeFaultState {
   /** Removes a fault. A stopped or paused node is updated later, by `restarted`. */
   async remove(node: ClusterNode, name: string): Promise<void> {
     this.forget(node, name);
-    if (node.state === 'running') await this.#tell(node);
+    if (node.state === 'running') await this.#send(node);
   }
 
   /** Removes a fault without contacting the node, for a process that is about to be replaced. */
@@ -121,7 +121,7 @@ export class NodeFaultState {
     const deadline = performance.now() + RESTARTED_MS_MAX;
     for (;;) {
       try {
-        return await this.#tell(node);
+        return await this.#send(node);
       } catch (error) {
         if (node.state !== 'running' || performance.now() > deadline) throw error;
         await delay(POLL_MS);
@@ -130,19 +130,18 @@ export class NodeFaultState {
   }
 
   /** Sends the node its faults. Requests are serialised, because concurrent ones would read back each other's sets. */
-  async #tell(node: ClusterNode): Promise<void> {
-    for (let other = this.#telling.get(node.index); other !== undefined; other = this.#telling.get(node.index))
-      await other.catch(() => undefined);
-    const told = this.#tellNow(node);
-    this.#telling.set(node.index, told);
+  async #send(node: ClusterNode): Promise<void> {
+    while (this.#inFlight.has(node.index)) await this.#inFlight.get(node.index)?.catch(() => undefined);
+    const request = this.#sendNow(node);
+    this.#inFlight.set(node.index, request);
     try {
-      await told;
+      await request;
     } finally {
-      this.#telling.delete(node.index);
+      this.#inFlight.delete(node.index);
     }
   }
 
-  async #tellNow(node: ClusterNode): Promise<void> {
+  async #sendNow(node: ClusterNode): Promise<void> {
     const wanted = mergeParts(this.#parts.get(node.index)?.values() ?? []);
     const inForce = await node.applyFaults(wanted);
     const missing = difference(wanted, inForce);
@@ -234,10 +233,10 @@ export function nodeFaults({ nodeState, available }: NodeFaultsOptions): Readonl
 async function tearWrite(nodeState: NodeFaultState, strike: Strike, node: ClusterNode) {
   const ended = node.endsWithin(TORN_MS_MAX, strike.signal);
   // The node may die before it responds.
-  const told = nodeState.add(node, strike.name, partOf('torn_write', {})).catch((error: unknown) => error);
-  const how = await ended;
-  const error = await told;
-  if (how === undefined) {
+  const request = nodeState.add(node, strike.name, partOf('torn_write', {})).catch((error: unknown) => error);
+  const exit = await ended;
+  const error = await request;
+  if (exit === undefined) {
     await nodeState.remove(node, strike.name).catch(() => undefined);
     throw (
       error ??

@@ -93,8 +93,8 @@ function describeKills(nodes: readonly ClusterNode[], waitedMs: number | undefin
 }
 
 /** Applies the fault to each node, and verifies that each stops answering. */
-async function takeOutOfService(strike: Strike, strikeOne: (node: ClusterNode) => Promise<Heal>): Promise<Heal> {
-  const heal = await injectIntoEach(strike, strikeOne);
+async function takeOutOfService(strike: Strike, injectInto: (node: ClusterNode) => Promise<Heal>): Promise<Heal> {
+  const heal = await injectIntoEach(strike, injectInto);
   strike.struck();
   const verified = await Promise.allSettled(strike.nodes.map((node) => node.outOfService?.(strike.signal)));
   const failed = verified.find((result) => result.status === 'rejected');
@@ -108,16 +108,16 @@ async function takeOutOfService(strike: Strike, strikeOne: (node: ClusterNode) =
 export async function injectWithEffect(
   strike: Strike,
   effect: string,
-  strikeOne: (node: ClusterNode) => Promise<Heal>,
+  injectInto: (node: ClusterNode) => Promise<Heal>,
 ): Promise<Heal> {
-  const heal = await injectIntoEach(strike, strikeOne);
+  const heal = await injectIntoEach(strike, injectInto);
   strike.note({ effect });
   return heal;
 }
 
 /** Applies the fault to all targets concurrently. If it fails on one, the others are healed. */
-async function injectIntoEach({ nodes }: Strike, strikeOne: (node: ClusterNode) => Promise<Heal>): Promise<Heal> {
-  const struck = await Promise.allSettled(nodes.map(strikeOne));
+async function injectIntoEach({ nodes }: Strike, injectInto: (node: ClusterNode) => Promise<Heal>): Promise<Heal> {
+  const struck = await Promise.allSettled(nodes.map(injectInto));
   const heals = struck.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
   const failed = struck.find((result) => result.status === 'rejected');
   if (failed === undefined) return () => healEach(heals);

@@ -45,7 +45,7 @@ export interface Schedule {
 const POLL_MS = 50;
 const PROBE_TIMEOUT_MS = 1000;
 /** How long to search for a target. During an election, for example, there is no leader. */
-const TARGET_PATIENCE_MS = 3000;
+const TARGET_TIMEOUT_MS = 3000;
 /** An injection that is delayed by no more than this counts as on time. */
 const LATE_MS_MIN = 250;
 
@@ -57,9 +57,9 @@ interface Injection {
 }
 
 /** A strike whose targets are chosen, without the callbacks that the injection adds. */
-type Aim = Omit<Strike, 'struck' | 'note'>;
+type TargetedStrike = Omit<Strike, 'struck' | 'note'>;
 
-interface Blow {
+interface Injected {
   readonly injectedAt: number;
   /** Resolves to whether clients were served again before `giveUpAt`. */
   readonly service: Promise<boolean>;
@@ -90,7 +90,7 @@ export class FaultScheduler {
     signal.throwIfAborted();
     for (const result of settled) if (result.status === 'rejected') throw result.reason;
     for (const [name, outcome] of this.#outcomes) {
-      const error = outcome.error ?? unsoundness(outcome, this.outcomes);
+      const error = outcome.error ?? whyInvalid(outcome, this.outcomes);
       if (error !== outcome.error) this.#update(name, { error });
     }
   }
@@ -102,10 +102,10 @@ export class FaultScheduler {
 
   /** Runs a fault's injections in sequence. Each waits until the system has recovered from the previous one. */
   async #runPlan(plan: FaultPlan, schedule: Schedule, signal: AbortSignal): Promise<void> {
-    for (const [place, record] of plannedInjections(plan).entries()) {
+    for (const [index, record] of plannedInjections(plan).entries()) {
       const { injectedAt, error } = this.#outcomes.get(injectionName(record))!;
       if (injectedAt !== undefined || error !== undefined) continue;
-      const dueAt = schedule.loadStartedAt + plan.atMs + place * (plan.repeat?.everyMs ?? 0);
+      const dueAt = schedule.loadStartedAt + plan.atMs + index * (plan.repeat?.everyMs ?? 0);
       const plannedAt = Math.max(dueAt, schedule.notBefore ?? dueAt);
       await this.#runOne({ name: injectionName(record), plan, plannedAt }, schedule, signal);
     }
@@ -120,38 +120,38 @@ export class FaultScheduler {
     // An injection that outlasts the load proves nothing. It is skipped, which makes the run inconclusive.
     if (isLate && clock.now() + plan.healAfterMs > loadEndsAt) return;
     if (isLate) this.#update(name, { lateMs });
-    const blow = await this.#inject(injection, giveUpAt, signal);
-    if (blow === undefined) return;
-    const inForceAt = this.#options.faults[plan.kind].isGradual ? clock.now() : blow.injectedAt;
-    if (inForceAt > blow.injectedAt && inForceAt + plan.healAfterMs / 2 > loadEndsAt)
+    const injected = await this.#inject(injection, giveUpAt, signal);
+    if (injected === undefined) return;
+    const inForceAt = this.#options.faults[plan.kind].isGradual ? clock.now() : injected.injectedAt;
+    if (inForceAt > injected.injectedAt && inForceAt + plan.healAfterMs / 2 > loadEndsAt)
       this.#fail(name, 'it took so long to inject that the load covered less than half of it');
     await clock.until(inForceAt + plan.healAfterMs, signal);
     await this.#heal(name);
     const { effect, noEffect, error } = this.#outcomes.get(name)!;
     if ((effect ?? noEffect ?? error) === undefined) this.#update(name, { noEffect: 'its effect was not verified' });
-    if (await blow.service) await this.#awaitAllReady(name, giveUpAt, signal);
+    if (await injected.service) await this.#awaitAllReady(name, giveUpAt, signal);
     else this.#update(name, { healthAfter: await this.#health() });
   }
 
   /** Injects the fault and starts waiting for the service to recover. On failure, records why and returns undefined. */
-  async #inject({ name, plan }: Injection, giveUpAt: number, signal: AbortSignal): Promise<Blow | undefined> {
+  async #inject({ name, plan }: Injection, giveUpAt: number, signal: AbortSignal): Promise<Injected | undefined> {
     const { clock, faults, nodes } = this.#options;
     const fault = faults[plan.kind];
     const available = fault.available();
     if (available !== true) return this.#fail(name, `not available: ${available}`);
-    const strike = await this.#aim(name, plan, signal);
+    const strike = await this.#resolveTarget(name, plan, signal);
     if (strike === undefined) return this.#fail(name, `no running node matched the target "${plan.target}"`);
-    this.#update(name, { ...whom(strike), healthBefore: await this.#health() });
+    this.#update(name, { ...targetFields(strike), healthBefore: await this.#health() });
     const deviation = roundingOf(plan.target, nodes.filter(({ service }) => service === undefined).length);
     if (deviation !== undefined) this.#update(name, { deviation });
     signal.throwIfAborted();
     // Take the time first, so that every effect of the fault lies inside its window.
     const injectedAt = clock.now();
-    let blow: Blow | undefined;
+    let injected: Injected | undefined;
     const struck = () => {
-      if (blow === undefined) this.#update(name, { injectedAt });
-      blow ??= { injectedAt, service: this.#awaitService(name, giveUpAt, signal) };
-      return blow;
+      if (injected === undefined) this.#update(name, { injectedAt });
+      injected ??= { injectedAt, service: this.#awaitService(name, giveUpAt, signal) };
+      return injected;
     };
     const note = (finding: Finding) => this.#update(name, finding);
     try {
@@ -162,14 +162,14 @@ export class FaultScheduler {
     }
   }
 
-  async #aim(name: string, plan: FaultPlan, signal: AbortSignal): Promise<Aim | undefined> {
+  async #resolveTarget(name: string, plan: FaultPlan, signal: AbortSignal): Promise<TargetedStrike | undefined> {
     const { clock, nodes } = this.#options;
     const random = this.#options.random.fork(name);
     const strike = { name, parameters: plan.parameters, seed: random.fork('strike').seed, signal };
     if (plan.groups !== undefined) return { ...strike, nodes, groups: divide(plan.groups, nodes.length, random) };
-    const observer = OBSERVERS.find((name) => name === plan.target);
-    if (plan.kind === 'silence') return observer && { ...strike, nodes: [], observer };
-    const deadline = clock.now() + TARGET_PATIENCE_MS;
+    const silenced = OBSERVERS.find((name) => name === plan.target);
+    if (plan.kind === 'silence') return silenced && { ...strike, nodes: [], silenced };
+    const deadline = clock.now() + TARGET_TIMEOUT_MS;
     for (;;) {
       const targets = await chooseTargets(plan.target, nodes, random);
       if (targets.length > 0) return { ...strike, nodes: targets };
@@ -242,8 +242,8 @@ export class FaultScheduler {
 }
 
 /** The fields of a record that name the targeted nodes. */
-function whom({ nodes, groups, observer }: Aim): Partial<FaultRecord> {
-  if (observer !== undefined) return {};
+function targetFields({ nodes, groups, silenced }: TargetedStrike): Partial<FaultRecord> {
+  if (silenced !== undefined) return {};
   if (groups !== undefined) return { groups };
   // For backing servers, the target already names them.
   if (nodes.some(({ service }) => service !== undefined)) return {};
@@ -251,10 +251,10 @@ function whom({ nodes, groups, observer }: Aim): Partial<FaultRecord> {
 }
 
 /** The reason why a completed injection proves nothing; undefined if it is valid. */
-function unsoundness(outcome: FaultRecord, outcomes: readonly FaultRecord[]): string | undefined {
+function whyInvalid(outcome: FaultRecord, outcomes: readonly FaultRecord[]): string | undefined {
   const { injectedAt, healedAt, recoveredAt, healthBefore } = outcome;
   if (injectedAt === undefined || healedAt === undefined) return undefined;
-  if (!isWhole(healthBefore) && !outcomes.some((other) => other !== outcome && inForce(other, injectedAt)))
+  if (!isAllReady(healthBefore) && !outcomes.some((other) => other !== outcome && inForce(other, injectedAt)))
     return `it was injected when only ${healthBefore} nodes were ready`;
   // If the run ends before the objective `recovery` expires, no alert can say whether the recovery was in time.
   return recoveredAt === undefined ? 'it was healed, but the system had not recovered when the run ended' : undefined;
@@ -266,7 +266,7 @@ function inForce({ injectedAt, recoveredAt }: FaultRecord, time: number): boolea
 }
 
 /** Whether a count such as `3/3` says that all nodes are ready. */
-function isWhole(health: string | undefined): boolean {
+function isAllReady(health: string | undefined): boolean {
   const [ready, all] = health?.split('/') ?? [];
   return ready === all;
 }

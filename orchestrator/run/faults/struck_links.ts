@@ -10,11 +10,11 @@ export function struckLinks({ nodes, groups, parameters }: Strike, dialled: read
   const { direction = 'both' } = parameters;
   const targets = new Set(nodes.map((node) => node.index));
   const groupOf = (node: number) => groups?.findIndex((group) => group.includes(node));
-  const isMeant = ({ from, to }: Link) =>
+  const isAffected = ({ from, to }: Link) =>
     groups
       ? groupOf(from) !== groupOf(to)
       : (direction !== 'in' && targets.has(from)) || (direction !== 'out' && targets.has(to));
   const names = new Set(dialled.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]));
   const all = [...names].map((name) => name.split(' ').map(Number)).map(([from, to]) => ({ from: from!, to: to! }));
-  return all.filter(isMeant).sort((a, b) => a.from - b.from || a.to - b.to);
+  return all.filter(isAffected).sort((a, b) => a.from - b.from || a.to - b.to);
 }

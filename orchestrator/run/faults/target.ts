@@ -15,31 +15,31 @@ export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'state' | 'hasR
  */
 export async function chooseTargets<N extends TargetNode>(
   target: string,
-  everybody: readonly N[],
+  members: readonly N[],
   random: Prng,
 ): Promise<readonly N[]> {
-  const nodes = everybody.filter(({ service }) => service === undefined);
+  const nodes = members.filter(({ service }) => service === undefined);
   const [service, number] = target.split(':');
-  const servers = everybody.filter((server) => server.service === service);
+  const servers = members.filter((server) => server.service === service);
   if (servers.length > 0) {
     const wanted = number === undefined ? servers : servers.slice(Number(number), Number(number) + 1);
     return wanted.every(({ state }) => state === 'running') ? wanted : [];
   }
-  const share = processesIn(target, nodes.length)?.map((place) => nodes[place]!);
+  const share = processesIn(target, nodes.length)?.map((index) => nodes[index]!);
   if (share !== undefined) return share.every(({ state }) => state === 'running') ? share : [];
   const running = nodes.filter((node) => node.state === 'running');
   const numbered = /^node:(\d+)$/.exec(target);
   if (numbered) return running.filter((node) => node.index === Number(numbered[1]));
   if (target === 'any') return pick(running, random);
-  const isWhole = running.length === nodes.length;
-  if (target === 'all') return isWhole ? running : [];
+  const isAllRunning = running.length === nodes.length;
+  if (target === 'all') return isAllRunning ? running : [];
   if (target !== 'follower' && target !== 'followers') return withRole(target, running);
   const [leader] = await withRole('leader', running);
   // Without a leader there are no followers yet.
   if (leader === undefined) return [];
   const followers = running.filter((node) => node !== leader);
   if (target === 'follower') return pick(followers, random);
-  return isWhole ? followers : [];
+  return isAllRunning ? followers : [];
 }
 
 async function withRole<N extends TargetNode>(role: string, nodes: readonly N[]): Promise<N[]> {

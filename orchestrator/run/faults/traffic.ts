@@ -30,7 +30,7 @@ export async function meterDropped(api: ToxiproxyApi, streams: readonly Stream[]
   return async () => {
     const deadline = performance.now() + CLOSED_MS_MAX;
     for (;;) {
-      if ((await dropped()).some((bytes, place) => bytes !== before[place])) return 'met';
+      if ((await dropped()).some((bytes, index) => bytes !== before[index])) return 'met';
       if (performance.now() > deadline) return 'none';
       await delay(POLL_MS);
     }
@@ -50,18 +50,18 @@ export async function meterPassed(
     const open = await readCarried(ports);
     const totals = streams.map((stream) => bytesOf(stream).received);
     for (const { port, received, sent } of open?.values() ?? []) {
-      for (const [place, { stream }] of streams.entries())
-        if (ports[place] === port) totals[place]! += stream === 'upstream' ? received : sent;
+      for (const [index, { stream }] of streams.entries())
+        if (ports[index] === port) totals[index]! += stream === 'upstream' ? received : sent;
     }
-    return { totals, hasOpenOnes: open !== undefined };
+    return { totals, countsOpenConnections: open !== undefined };
   };
   const before = await passed();
-  const hasGrown = async () => (await passed()).totals.some((bytes, place) => bytes > before.totals[place]!);
+  const hasGrown = async () => (await passed()).totals.some((bytes, index) => bytes > before.totals[index]!);
   return async () => {
     if (await hasGrown()) return 'met';
     await delay(FLUSH_MS);
     if (await hasGrown()) return 'met';
-    if (before.hasOpenOnes) return 'none';
+    if (before.countsOpenConnections) return 'none';
     const sockets = [...(await readSockets([])).values()];
     return sockets.some(({ port, isOpen }) => isOpen && ports.includes(port)) ? 'uncounted' : 'none';
   };

@@ -19,7 +19,7 @@ export interface Strike {
   /** The targeted nodes: all nodes for groups, and none for `silence`. */
   readonly nodes: readonly ClusterNode[];
   /** The source of metrics that `silence` stops. */
-  readonly observer?: Observer;
+  readonly silenced?: Observer;
   /** The node positions in each group, if the target is groups. */
   readonly groups?: readonly (readonly number[])[];
   readonly parameters: FaultParameters;

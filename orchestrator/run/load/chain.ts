@@ -29,7 +29,7 @@ const CONNECTED_MS = 10_000;
 /** A setup() that takes longer than this is reported to the user. */
 const SETUP_NOTICE_MS = 3000;
 /** The delay before the next segment's files are prepared. Nodes need the CPU while their code warms up. */
-const COLD_MS = 30_000;
+const PREPARE_DELAY_MS = 30_000;
 /** The shortest load that a script accepts. */
 const SEGMENT_MS_MIN = 1000;
 
@@ -105,7 +105,7 @@ export class LoadChain {
       this.#files.prepare(
         this.#segment!.number + 1,
         plannedOperations(loadInput(this.#inputOf(nextMs))),
-        Math.min(COLD_MS, durationMs / 4),
+        Math.min(PREPARE_DELAY_MS, durationMs / 4),
       );
     return leftMs - durationMs;
   }
@@ -137,7 +137,11 @@ export class LoadChain {
 
   /** Runs further processes until `leftMs` are over. */
   async finish(leftMs: number): Promise<void> {
-    for (let left = leftMs; left >= SEGMENT_MS_MIN; await this.follow()) left = await this.next(left);
+    let remainingMs = leftMs;
+    while (remainingMs >= SEGMENT_MS_MIN) {
+      remainingMs = await this.next(remainingMs);
+      await this.follow();
+    }
   }
 
   /**

@@ -10,19 +10,19 @@ import type { LoadRequest, SystemManifest } from '../../../kit/system.ts';
 type Variables = Readonly<Record<string, string>> | undefined;
 type Common = Omit<LoadRequest, 'operations'> & { readonly signal: AbortSignal };
 
-interface Next {
+interface NextSegment {
   readonly segment: number;
   readonly operations: number;
   readonly variables: Promise<Variables>;
   /** Aborted to skip the delay before the preparation. */
-  readonly wanted: AbortController;
+  readonly skipDelay: AbortController;
 }
 
 export class LoadFiles {
   readonly #manifest: Pick<SystemManifest, 'prepareLoad'>;
   readonly #common: Common;
   readonly #closed = new AbortController();
-  #next: Next | undefined;
+  #next: NextSegment | undefined;
 
   constructor(manifest: Pick<SystemManifest, 'prepareLoad'>, common: Common) {
     this.#manifest = manifest;
@@ -31,10 +31,10 @@ export class LoadFiles {
 
   /** Starts preparing a segment's files after `afterMs`, or when `take` is called if that is earlier. */
   prepare(segment: number, operations: number, afterMs: number): void {
-    const wanted = new AbortController();
-    const signal = AbortSignal.any([wanted.signal, this.#common.signal]);
+    const skipDelay = new AbortController();
+    const signal = AbortSignal.any([skipDelay.signal, this.#common.signal]);
     const waited = delay(afterMs, undefined, { signal }).catch(() => this.#common.signal.throwIfAborted());
-    this.#next = { segment, operations, wanted, variables: waited.then(() => this.#make(segment, operations)) };
+    this.#next = { segment, operations, skipDelay, variables: waited.then(() => this.#make(segment, operations)) };
     // `take` reports a rejection.
     this.#next.variables.catch(() => {});
   }
@@ -44,7 +44,7 @@ export class LoadFiles {
    * except those of the first, because a day of them could fill the disk.
    */
   async take(segment: number, operations: number): Promise<Variables> {
-    this.#next?.wanted.abort();
+    this.#next?.skipDelay.abort();
     if (segment > 1) await rm(this.#directoryOf(segment - 1), { recursive: true, force: true });
     const variables = await this.#next?.variables;
     return this.#next?.segment === segment && this.#next.operations === operations

@@ -23,7 +23,8 @@ setInterval(() => {
   work();
   const begunMs = performance.now();
   work();
-  if (timesMs.push(performance.now() - begunMs) < PER_LINE) return;
+  timesMs.push(performance.now() - begunMs);
+  if (timesMs.length < PER_LINE) return;
   const kept = timesMs.sort((a, b) => a - b).slice(0, KEPT);
   console.log(Math.round((1000 * KEPT) / kept.reduce((sum, ms) => sum + ms)));
   timesMs = [];

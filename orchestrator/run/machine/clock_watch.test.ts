@@ -14,7 +14,7 @@ function watched() {
       return time.monotonic;
     },
   });
-  watch.look();
+  watch.sample();
   return { watch, time, pass };
 }
 
@@ -23,7 +23,7 @@ describe('ClockWatch', () => {
     const { watch, pass } = watched();
     for (let look = 0; look < 100; look += 1) {
       pass(499.7);
-      watch.look();
+      watch.sample();
     }
     expect(watch.steps()).toEqual([]);
   });
@@ -60,7 +60,7 @@ describe('ClockWatch', () => {
     const { watch, time, pass } = watched();
     time.lookMs = 20;
     pass(500);
-    watch.look();
+    watch.sample();
     time.lookMs = 0;
     pass(500, 600);
     expect(watch.steps()).toHaveLength(1);

@@ -5,8 +5,8 @@ const STEP_MS = 5;
 /** The allowed drift as a share of the time between two samples. A kernel slews the clock by at most half of this. */
 const SLEW = 0.001;
 /** A sample of both clocks that takes longer was interrupted, and is discarded. */
-const LOOK_MS_MAX = 2;
-const LOOK_EVERY_MS = 500;
+const SAMPLE_MS_MAX = 2;
+const SAMPLE_EVERY_MS = 500;
 /** The smallest jump that invalidates the stored series. Rules are evaluated and nodes are scraped every second. */
 const JUMP_MS_MIN = 1000;
 
@@ -29,13 +29,13 @@ export class ClockWatch {
   }
 
   start(): void {
-    this.look();
-    this.#timer = setInterval(() => this.look(), LOOK_EVERY_MS).unref();
+    this.sample();
+    this.#timer = setInterval(() => this.sample(), SAMPLE_EVERY_MS).unref();
   }
 
   /** Describes the steps detected so far. Any step makes the order of operations unreliable. */
   steps(): readonly string[] {
-    this.look();
+    this.sample();
     return this.seen.map(({ text }) => text);
   }
 
@@ -45,18 +45,18 @@ export class ClockWatch {
    */
   stop(): readonly string[] {
     clearInterval(this.#timer);
-    this.look();
+    this.sample();
     const jump = this.seen.find(({ ms }) => Math.abs(ms) >= JUMP_MS_MIN);
     return jump === undefined
       ? []
       : [`the clock of this machine jumped ${jump.text}, so it is not known what happened when`];
   }
 
-  look(): void {
+  sample(): void {
     const before = this.#clocks.monotonic();
     const wall = this.#clocks.wall();
     const after = this.#clocks.monotonic();
-    if (after - before > LOOK_MS_MAX) return;
+    if (after - before > SAMPLE_MS_MAX) return;
     // Wall minus monotonic; the wall clock is cut off to whole milliseconds.
     const offset = { from: wall - after, to: wall + 1 - before, at: after };
     const last = this.#last;

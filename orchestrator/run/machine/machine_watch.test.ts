@@ -22,7 +22,7 @@ async function watched(proc: string, change: () => void): Promise<Record<string,
   const watch = new MachineWatch({ metrics, pids: () => [7, 8], probeFile, proc });
   await watch.start();
   change();
-  watch.look();
+  watch.sample();
   await watch.stop();
   expect(existsSync(probeFile)).toBe(false);
   const { body } = await metrics.exposition();

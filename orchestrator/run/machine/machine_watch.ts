@@ -41,17 +41,17 @@ interface Reading {
 
 export class MachineWatch {
   readonly #options: MachineWatchOptions;
-  readonly #shares: ReturnType<typeof gauges>;
+  readonly #gauges: ReturnType<typeof createGauges>;
   readonly #timers: NodeJS.Timeout[] = [];
   #last: Reading | undefined;
-  #latestMs = 0;
+  #longestDelayMs = 0;
   #probing: Promise<void> = Promise.resolve();
   #isProbing = false;
   #file: FileHandle | undefined;
 
   constructor(options: MachineWatchOptions) {
     this.#options = options;
-    this.#shares = gauges(options.metrics);
+    this.#gauges = createGauges(options.metrics);
   }
 
   async start(): Promise<void> {
@@ -60,10 +60,10 @@ export class MachineWatch {
     let due = performance.now() + TIMER_MS;
     const lateness = setInterval(() => {
       const now = performance.now();
-      this.#latestMs = Math.max(this.#latestMs, now - due);
+      this.#longestDelayMs = Math.max(this.#longestDelayMs, now - due);
       due = now + TIMER_MS;
     }, TIMER_MS);
-    this.#timers.push(lateness.unref(), setInterval(() => this.look(), INTERVAL_MS).unref());
+    this.#timers.push(lateness.unref(), setInterval(() => this.sample(), INTERVAL_MS).unref());
   }
 
   async stop(): Promise<void> {
@@ -74,21 +74,21 @@ export class MachineWatch {
     await rm(this.#options.probeFile, { force: true });
   }
 
-  look(): void {
-    this.#shares.timerDelay.set(this.#latestMs / 1000);
-    this.#latestMs = 0;
+  sample(): void {
+    this.#gauges.timerDelay.set(this.#longestDelayMs / 1000);
+    this.#longestDelayMs = 0;
     if (!this.#isProbing && this.#file !== undefined) this.#probing = this.#probe(this.#file);
     const before = this.#last;
     const now = this.#read();
     this.#last = now;
     if (before === undefined || now === undefined || now.total <= before.total) return;
-    const { processors, waiting } = this.#shares;
+    const { processors, waiting } = this.#gauges;
     const total = now.total - before.total;
-    const ofRun = growth(before.used, now.used).reduce((sum, ticks) => sum + ticks, 0);
+    const runTicks = growth(before.used, now.used).reduce((sum, ticks) => sum + ticks, 0);
     const longestWait = Math.max(0, ...growth(before.waitedNs, now.waitedNs));
     const stolen = now.stolen - before.stolen;
-    const others = total - (now.idle - before.idle) - stolen - ofRun;
-    processors.set({ by: 'run' }, Math.min(1, ofRun / total));
+    const others = total - (now.idle - before.idle) - stolen - runTicks;
+    processors.set({ by: 'run' }, Math.min(1, runTicks / total));
     processors.set({ by: 'others' }, Math.max(0, others / total));
     processors.set({ by: 'hypervisor' }, stolen / total);
     waiting.set(Math.min(1, longestWait / 1e6 / (now.at - before.at)));
@@ -100,7 +100,7 @@ export class MachineWatch {
     try {
       await file.write(PROBE_BYTES, 0, PROBE_BYTES.length, 0);
       await file.datasync();
-      this.#shares.fsync.set((performance.now() - begin) / 1000);
+      this.#gauges.fsync.set((performance.now() - begin) / 1000);
     } catch {
       // The probe is optional. A full disk is reported by the code that needs the space.
     }
@@ -156,7 +156,7 @@ function waits(proc: string, pid: number): [number, number][] {
   }
 }
 
-function gauges(metrics: Metrics) {
+function createGauges(metrics: Metrics) {
   return {
     processors: metrics.gauge({
       name: 'gameday_machine_processors_ratio',

@@ -15,7 +15,7 @@ import { labelChanges, type Reader } from './label_changes.ts';
 import { nodeNumberEdits, orchestratorEdits } from './run_rules.ts';
 import { isTaken } from './taken_names.ts';
 
-export interface RuledSystem {
+export interface SystemRules {
   readonly name: string;
   readonly home: string;
   /** The system's own rule files, relative to its home. */
@@ -48,7 +48,7 @@ export function changesOfRun(
 /** Like `changesOfRun`, for callers that have no manifest. */
 export async function changesOfSeries(
   api: Api,
-  system: RuledSystem,
+  system: SystemRules,
   window: Span,
   isCopied: boolean,
 ): Promise<Change[]> {
@@ -94,13 +94,13 @@ function fileChanges(sources: readonly RuleSource[]): Change[] {
 
 function rewritings({ alerts, recordings }: RuleSet): Change[] {
   const all = [...alerts.values(), ...recordings.values()].flat();
-  const said = (editsOf: (rule: Rule) => readonly unknown[], text: string): Change[] => {
+  const changesFor = (editsOf: (rule: Rule) => readonly unknown[], text: string): Change[] => {
     const names = [...new Set(all.filter((rule) => editsOf(rule).length > 0).map(({ name }) => name))];
     return names.length === 0 ? [] : [{ text: `${listText(names)}: ${text}` }];
   };
   return [
-    ...said(nodeNumberEdits, 'where `instance` is dropped, so is the label `node` that Gameday attaches'),
-    ...said(orchestratorEdits, '`up` is read as `up{job!="gameday"}`, so that Gameday itself is not counted'),
+    ...changesFor(nodeNumberEdits, 'where `instance` is dropped, so is the label `node` that Gameday attaches'),
+    ...changesFor(orchestratorEdits, '`up` is read as `up{job!="gameday"}`, so that Gameday itself is not counted'),
   ];
 }
 
@@ -117,7 +117,7 @@ function selectorsIn({ rules }: Reader): Selector[] {
 async function nameChanges(
   readers: readonly Reader[],
   rules: RuleSet,
-  mappings: RuledSystem['mappings'],
+  mappings: SystemRules['mappings'],
   stored: StoredSeries,
 ): Promise<Change[]> {
   const prefixed = await stored.find(['__name__=~"exported_.+"']);
@@ -166,8 +166,8 @@ class StoredSeries {
   async wouldSelect({ name, text }: Selector): Promise<boolean> {
     const own = labelMatchers(text);
     const matchers = [`__name__="exported_${name}"`, ...own.map((matcher) => matcher.text)].join(', ');
-    const isOfTargets = own.every(({ label }) => ['job', 'instance', 'node'].includes(label));
-    if (name !== 'up' || !isOfTargets) return (await this.find([matchers])).length > 0;
+    const hasOnlyTargetLabels = own.every(({ label }) => ['job', 'instance', 'node'].includes(label));
+    if (name !== 'up' || !hasOnlyTargetLabels) return (await this.find([matchers])).length > 0;
     // An application's `up` that is always 1 adds nothing to the target's own `up`.
     const { from, to } = this.#window;
     const lowest = `min_over_time({${this.#job}, ${matchers}}[${Math.ceil(to - from)}ms])`;

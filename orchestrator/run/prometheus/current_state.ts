@@ -36,8 +36,8 @@ export async function currentState(
 export function livePrometheus(directory: RunDirectory): string | undefined {
   try {
     const phase = readRecord(directory).phases.at(-1);
-    const observed = phase?.to === undefined && (phase?.name === 'loading' || phase?.name === 'settling');
-    if (!observed) return undefined;
+    const isLive = phase?.to === undefined && (phase?.name === 'loading' || phase?.name === 'settling');
+    if (!isLive) return undefined;
     return listeningUrl(readFileSync(join(directory.path, RUN_FILES.logs, 'prometheus.log'), 'utf8')) ?? undefined;
   } catch {
     return undefined;

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { dependencies, parseRules } from '../../home/rules/rule_set.ts';
 import { labelChanges } from './label_changes.ts';
 
-/** What each of two nodes exports, as a run stores it. */
+/** The series that each of two nodes exports, as a run stores them. */
 const storedOf = (index: number): Record<string, string>[] => [
   { __name__: 'up' },
   { __name__: 'tasks', exported_job: 'backup' },

@@ -84,16 +84,19 @@ function meansExported(reader: Reader, metric: string, label: string, series: re
   const matchers = matchersOf(reader, metric, label);
   const some = (test: (matcher: LabelMatcher, pair: Pair) => boolean) =>
     matchers.some((matcher) => pairs.some((pair) => test(matcher, pair)));
-  if (some((matcher, { stored, exported }) => names(matcher, exported) && !names(matcher, stored))) return true;
+  if (some((matcher, { stored, exported }) => matchesValue(matcher, exported) && !matchesValue(matcher, stored)))
+    return true;
   // `job="store"` says that the target's label is meant.
-  if (some((matcher, { stored, exported }) => names(matcher, stored) && !names(matcher, exported))) return false;
+  if (some((matcher, { stored, exported }) => matchesValue(matcher, stored) && !matchesValue(matcher, exported)))
+    return false;
   return isGroupedBy(reader, label) && !groupsAlike(pairs);
 }
 
 /** Whether the alert treats a series differently once Gameday has added the node's number to it. */
 function seesNodeNumbers(reader: Reader, metric: string, numbered: readonly Labels[]): boolean {
   const matchers = matchersOf(reader, metric, 'node');
-  const selects = (value: string) => matchers.every((each) => names(each, value) !== each.operator.startsWith('!'));
+  const selects = (value: string) =>
+    matchers.every((each) => matchesValue(each, value) !== each.operator.startsWith('!'));
   const seen = numbered.filter((labels) => isSelectable(reader, metric, labels));
   return seen.some(({ node = '' }) => selects(node) !== selects('') || (selects(node) && isGroupedBy(reader, 'node')));
 }
@@ -101,7 +104,7 @@ function seesNodeNumbers(reader: Reader, metric: string, numbered: readonly Labe
 /** Whether any selector of the alert matches the series, ignoring the label `node`. */
 function isSelectable(reader: Reader, metric: string, labels: Labels): boolean {
   const accepts = (matcher: LabelMatcher) =>
-    matcher.label === 'node' || names(matcher, labels[matcher.label] ?? '') !== matcher.operator.startsWith('!');
+    matcher.label === 'node' || matchesValue(matcher, labels[matcher.label] ?? '') !== matcher.operator.startsWith('!');
   return selectorsIn(reader).some(({ name, text }) => name === metric && labelMatchers(text).every(accepts));
 }
 
@@ -130,7 +133,7 @@ function matchersOf(reader: Reader, metric: string, label: string): LabelMatcher
 }
 
 /** Whether the matcher's value or pattern matches the candidate, ignoring any negation. */
-function names({ operator, value }: LabelMatcher, candidate: string): boolean {
+function matchesValue({ operator, value }: LabelMatcher, candidate: string): boolean {
   if (!operator.endsWith('~')) return value === candidate;
   try {
     // JavaScript has RE2's `(?i)` as a flag only.

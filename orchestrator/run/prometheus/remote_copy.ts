@@ -88,12 +88,12 @@ export class RemoteCopy {
     const { stored } = await readQueue(url);
     for (;;) {
       const queue = await readQueue(url);
-      const done = queue.attempted - queue.underWay + queue.dropped >= stored;
+      const done = queue.attempted - queue.inFlight + queue.dropped >= stored;
       if (!done && performance.now() < deadline) {
         await delay(POLL_MS);
         continue;
       }
-      const sent = Math.max(0, queue.attempted - queue.failed - queue.underWay);
+      const sent = Math.max(0, queue.attempted - queue.failed - queue.inFlight);
       const missing = done ? queue.failed + queue.dropped : Math.max(0, stored - sent);
       return {
         url: this.#endpoint.shown,
@@ -108,8 +108,8 @@ export class RemoteCopy {
   async #reason(): Promise<string> {
     const log = await readFile(join(this.#runDirectory, RUN_FILES.logs, 'prometheus.log'), 'utf8').catch(() => '');
     const line = log.split('\n').findLast((text) => /level=(?:WARN|ERROR).*component=remote/.test(text)) ?? '';
-    const said = /\berr="((?:[^"\\]|\\.)*)"/.exec(line)?.[1]?.replaceAll('\\"', '"');
-    return said?.replaceAll(this.#endpoint.url, this.#endpoint.shown) ?? 'too slow; see logs/prometheus.log';
+    const error = /\berr="((?:[^"\\]|\\.)*)"/.exec(line)?.[1]?.replaceAll('\\"', '"');
+    return error?.replaceAll(this.#endpoint.url, this.#endpoint.shown) ?? 'too slow; see logs/prometheus.log';
   }
 
   /**
@@ -141,7 +141,7 @@ interface Queue {
   readonly failed: number;
   readonly dropped: number;
   /** An upper bound on the attempted samples that have no response yet. */
-  readonly underWay: number;
+  readonly inFlight: number;
 }
 
 async function readQueue(url: string): Promise<Queue> {
@@ -154,6 +154,6 @@ async function readQueue(url: string): Promise<Queue> {
     attempted: sum('total') - sum('retried_total'),
     failed: sum('failed_total'),
     dropped: sum('dropped_total'),
-    underWay: Math.min(sum('pending'), SAMPLES_PER_SEND * shards),
+    inFlight: Math.min(sum('pending'), SAMPLES_PER_SEND * shards),
   };
 }

@@ -20,7 +20,7 @@ import type { FileRule } from '../../home/rules/file.ts';
 import { droppedLabels, groupingLabels } from '../../home/rules/label_use.ts';
 
 /** The parts of a rule that determine its meaning. */
-interface Written {
+interface RuleParts {
   readonly expression: Expression;
   readonly labels?: FileRule['labels'];
   readonly annotations?: FileRule['annotations'];
@@ -38,7 +38,7 @@ export function ruleOfRun(rule: FileRule): FileRule {
  * Edits that drop the node's number wherever a rule drops `instance`, so that `sum without (instance) (x)` still sums
  * over all nodes. A non-numeric `node` label belongs to the system and is kept.
  */
-export function nodeNumberEdits(rule: Written): Edit[] {
+export function nodeNumberEdits(rule: RuleParts): Edit[] {
   const { root, text } = rule.expression;
   const edits: Edit[] = [];
   const visit = (node: SyntaxNode): void => {
@@ -52,11 +52,11 @@ export function nodeNumberEdits(rule: Written): Edit[] {
     }
   };
   visit(root);
-  return edits.length === 0 || namesNode(rule) ? [] : edits;
+  return edits.length === 0 || mentionsNodeLabel(rule) ? [] : edits;
 }
 
 /** Whether the rule mentions the label `node`. Its author has then decided where the label is kept. */
-function namesNode({ expression, labels, annotations }: Written): boolean {
+function mentionsNodeLabel({ expression, labels, annotations }: RuleParts): boolean {
   const matchers = selectorsOf(expression).flatMap(({ text }) => labelMatchers(text));
   const templates = Object.values({ ...labels, ...annotations });
   return (
@@ -66,14 +66,14 @@ function namesNode({ expression, labels, annotations }: Written): boolean {
   );
 }
 
-const OF_A_TARGET = ['job', 'instance', 'node'];
+const TARGET_LABELS = ['job', 'instance', 'node'];
 const NOT_THE_ORCHESTRATOR = 'job!="gameday"';
 
 /**
  * Edits that exclude the orchestrator from aggregations of `up`: `sum(up) < 3` must not count it in place of a dead
  * node.
  */
-export function orchestratorEdits({ expression: { root, text } }: Written): Edit[] {
+export function orchestratorEdits({ expression: { root, text } }: RuleParts): Edit[] {
   const visit = (node: SyntaxNode, isCounted: boolean): Edit[] => {
     if (node.name !== 'VectorSelector') {
       const counts = isCounted || node.name === 'AggregateExpr' || isAbsent(node, text);
@@ -81,7 +81,7 @@ export function orchestratorEdits({ expression: { root, text } }: Written): Edit
     }
     const name = node.getChild('Identifier');
     if (!isCounted || name === null || textOf(name, text) !== 'up') return [];
-    if (labelMatchers(textOf(node, text)).some(({ label }) => OF_A_TARGET.includes(label))) return [];
+    if (labelMatchers(textOf(node, text)).some(({ label }) => TARGET_LABELS.includes(label))) return [];
     const list = node.getChild('LabelMatchers');
     if (list === null) return [{ from: node.to, to: node.to, text: `{${NOT_THE_ORCHESTRATOR}}` }];
     return [{ from: list.from + 1, to: list.from + 1, text: `${NOT_THE_ORCHESTRATOR}, ` }];

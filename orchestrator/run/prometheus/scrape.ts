@@ -88,7 +88,7 @@ export async function untilScraped(
     const up = targets.length - down.length;
     if (up >= expected) return;
     const waitedMs = performance.now() - startedAt;
-    const isDefinite = targets.length >= expected && down.some(isNotUnderstood);
+    const isDefinite = targets.length >= expected && down.some(hasInvalidResponse);
     if (waitedMs > SCRAPED_TIMEOUT_MS + definiteMs || (isDefinite && waitedMs > definiteMs))
       throw missingTelemetry(up, expected, down, timeoutMs);
     await delay(POLL_MS, undefined, { signal });
@@ -99,7 +99,7 @@ export async function untilScraped(
  * Whether the target sent an invalid page or an error status. Connection errors, timeouts and 5xx do not count, because
  * a starting node causes them too.
  */
-function isNotUnderstood({ lastError }: ScrapeTarget): boolean {
+function hasInvalidResponse({ lastError }: ScrapeTarget): boolean {
   return lastError !== '' && !/^Get "|HTTP status 5|context (deadline|canceled)/.test(lastError);
 }
 
@@ -113,7 +113,7 @@ function reasonOf(target: ScrapeTarget, timeoutMs: number): string {
   if (/context deadline exceeded/.test(lastError)) return tooSlow(timeoutMs);
   if (lastError.includes('got "<"')) return 'it answers with HTML, not with metrics: check `metrics.path`';
   const isStatus = lastError.startsWith('server returned HTTP status');
-  return isNotUnderstood(target) && !isStatus ? `its metrics cannot be parsed: ${lastError}` : lastError;
+  return hasInvalidResponse(target) && !isStatus ? `its metrics cannot be parsed: ${lastError}` : lastError;
 }
 
 function tooSlow(timeoutMs: number): string {

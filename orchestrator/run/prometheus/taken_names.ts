@@ -13,7 +13,7 @@ const TAKEN = [
   '(?:k6|gameday)_.+',
   '(?:gameday|judged):.+',
 ];
-const OF_NODES = 'gameday_node_.+';
+const NODE_METRICS = 'gameday_node_.+';
 
 /** Whether Prometheus, k6 or Gameday reserves the name. */
 export function isTaken(name: string): boolean {
@@ -34,7 +34,7 @@ export function relabelNodes(recorded: readonly string[]): object[] {
   });
   return [
     rename(`(${[...TAKEN, ...new Set(recorded)].join('|')})`, 'exported_$1'),
-    rename(`exported_(${OF_NODES})`, '$1'),
+    rename(`exported_(${NODE_METRICS})`, '$1'),
   ];
 }
 
@@ -48,7 +48,7 @@ export function restoreNodeLabel(): object[] {
   return [
     // If a series is exported with `exported_node` too, Prometheus also creates `exported_exported_node`.
     { source_labels: ['exported_exported_node', 'exported_node'], regex: ';(.+)', target_label: own },
-    { source_labels: ['__name__'], regex: OF_NODES, target_label: own, replacement: '' },
+    { source_labels: ['__name__'], regex: NODE_METRICS, target_label: own, replacement: '' },
     { source_labels: [own], regex: '(.+)', target_label: 'node' },
     { source_labels: [own], regex: '.+', target_label: 'exported_node', replacement: '' },
     { action: 'labeldrop', regex: own },

@@ -26,9 +26,9 @@ export function withPause(record: RunRecord, lastSeen: number, until: number): R
   const { phases, faults, scenario, pauses = [] } = record;
   const loading = phases.find(({ name }) => name === 'loading')!;
   const last = pauses.at(-1);
-  const calm = Math.max(last?.to ?? loading.from, beforeFaults(Math.min(lastSeen, loading.to ?? lastSeen), faults));
+  const start = Math.max(last?.to ?? loading.from, beforeFaults(Math.min(lastSeen, loading.to ?? lastSeen), faults));
   const isStillPaused = last !== undefined && lastSeen <= last.to;
-  const { from, killedAt } = isStillPaused ? last : { from: calm, killedAt: Math.max(calm, lastSeen) };
+  const { from, killedAt } = isStillPaused ? last : { from: start, killedAt: Math.max(start, lastSeen) };
   const planned = scenario.faults.flatMap(plannedInjections);
   // A failed injection is not retried.
   const isOver = ({ recoveredAt = from, error }: FaultRecord) => recoveredAt < from || error !== undefined;
