@@ -5,7 +5,7 @@ import { afterAll, expect, test } from '@jest/globals';
 import { errorDocument } from '../../orchestrator/commands/cli/error_document.ts';
 import { commandLine } from '../../orchestrator/commands/testing/command_line.ts';
 import { GamedayError, problemsError } from '../../orchestrator/model/error.ts';
-import { jsonSchemaFile } from './json_schema.ts';
+import { DOCUMENTS, jsonSchemaFile } from './json_schema.ts';
 import { schemaProblems } from './testing/schema.ts';
 
 /** Written by `gameday run kv/leader-kill --ci`. */
@@ -33,9 +33,37 @@ test.each([
   ['drills', 'drill --list'],
   ['explain', 'explain KvNoLeader'],
   ['status', 'status'],
-] as const)('the document %s is what `%s --json` prints', async (name, words) => {
-  const { stdout } = await commandLine([...words.split(' '), '--json'], { base });
-  expect(schemaProblems(name, JSON.parse(stdout))).toEqual([]);
+  ['benches', 'bench'],
+  ['plan', 'plan'],
+  ['simulate', 'simulate kv --seed 1'],
+  ['simulate', 'simulate kv --bug retry-applied-twice --seeds 20 --workers 1'],
+] as const)(
+  'the document %s is what `%s --json` prints',
+  async (name, words) => {
+    const { stdout } = await commandLine([...words.split(' '), '--json'], { base });
+    expect(schemaProblems(name, JSON.parse(stdout))).toEqual([]);
+  },
+  60_000,
+);
+
+test('json.md names every document, and every command that takes --json', () => {
+  const page = readFileSync(join(import.meta.dirname, '../reference/json.md'), 'utf8');
+  const sections = readFileSync(join(import.meta.dirname, '../reference/commands.md'), 'utf8').split(/^#+ gameday /m);
+  const commands = sections
+    .filter((section) => section.includes('| `--json` |'))
+    .map((section) => section.split('\n')[0]);
+  expect(commands).toContain('bombarder cluster start');
+  const rows = page
+    .split('\n')
+    .filter((line) => line.startsWith('| `'))
+    .map((line) => line.split('|'));
+  const documentColumn = rows.map((cells) => cells[1]).join();
+  const commandColumn = rows
+    .map((cells) => cells[2])
+    .join()
+    .replaceAll(/ --\w+/g, '');
+  expect(commands.filter((command) => !commandColumn.includes(`\`${command}\``))).toEqual([]);
+  expect(Object.keys(DOCUMENTS).filter((name) => !documentColumn.includes(`\`${name}\``))).toEqual([]);
 });
 
 test.each([

@@ -1,21 +1,23 @@
 /** docs/reference/generated/gameday.schema.json: `run.json`, and the documents that commands print with `--json`. */
 import { z } from 'zod';
-import { EXIT } from '../../orchestrator/model/exit_code.ts';
+import { AVALANCHE_DOCUMENTS } from './json_schema/avalanche.ts';
+import {
+  exitCode,
+  flag,
+  labels,
+  list,
+  number,
+  numbers,
+  optional,
+  result,
+  text,
+  texts,
+  time,
+  unlisted,
+} from './json_schema/fields.ts';
+import { KV_DOCUMENTS } from './json_schema/kv.ts';
+import { MEASUREMENT_DOCUMENTS } from './json_schema/measurements.ts';
 
-const text = z.string();
-const number = z.number();
-const flag = z.boolean();
-const texts = z.array(text);
-const numbers = z.array(number);
-const labels = z.record(text, text);
-const list = <Shape extends z.ZodRawShape>(shape: Shape) => z.array(z.object(shape));
-const optional = <Shape extends z.ZodRawShape>(shape: Shape) => z.object(shape).partial().shape;
-/** An object whose fields the schema does not list. */
-const unlisted = (description: string) => z.record(text, z.unknown()).describe(description);
-
-const time = number.meta({ id: 'time', description: 'Milliseconds since 1970, UTC.' });
-const exitCode = z.literal(Object.values(EXIT)).meta({ id: 'exitCode' });
-const result = z.enum(['pass', 'fail', 'inconclusive']).meta({ id: 'result' });
 const span = { from: time, to: time };
 const intervals = list({ ...span, labels, peak: number.nullable() }).meta({ id: 'intervals' });
 const notJudged = list({ alert: text, reason: text });
@@ -259,7 +261,7 @@ const servers = list({ name: text, ...server });
 const compared = { name: text, a: text, b: text };
 
 /** Each document by its name under `$defs`. */
-const DOCUMENTS = {
+export const DOCUMENTS = {
   record,
   error: z.object({ exitCode, error: z.object({ ...error, problems: problems.optional() }) }),
   run: z.object({ exitCode, runs: list({ exitCode, directory: text, report: text, record }) }),
@@ -309,6 +311,16 @@ const DOCUMENTS = {
     }),
   }),
   doctor: z.object({ findings: list({ subject: text, state: z.enum(['ok', 'note', 'missing']), detail: text }) }),
+  faults: z.object({
+    faults: list({
+      kind: text,
+      available: z.union([z.literal(true), text]).describe('True, or the reason why the fault cannot be injected.'),
+      parameters: text.describe('The flags of `fault inject`; optional ones are in brackets.'),
+    }),
+  }),
+  ...MEASUREMENT_DOCUMENTS,
+  ...AVALANCHE_DOCUMENTS,
+  ...KV_DOCUMENTS,
 };
 
 export type DocumentName = keyof typeof DOCUMENTS;
