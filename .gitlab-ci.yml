@@ -6,6 +6,7 @@ variables:
 
 default:
   image: node:22
+  before_script: [ci/install_programs.sh]
   cache:
     key: { files: [tools/catalogue.ts, tools/node/package-lock.json] }
     paths: [.gameday/cache/gameday/tools]
@@ -17,7 +18,7 @@ default:
 
 checks:
   rules: [{ if: $CI_PIPELINE_SOURCE == "merge_request_event" }]
-  script: ci/pull_request.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
+  script: ci/pull_request.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --without compose
 
 nightly:
   rules: [{ if: $SCHEDULE == "nightly" }]
@@ -33,16 +34,19 @@ weekly:
 
 long-tests:
   rules: [{ if: $SCHEDULE == "nightly" }]
-  timeout: 2h
-  script: npm run test:full -- --only heavy --only full
+  timeout: 3h
+  script:
+    # Obtains the collector and Jaeger.
+    - node bin/gameday.mjs up kv --observe && node bin/gameday.mjs down --all
+    - npm run test:full -- --strict --only heavy --only full --without docker --without go
 
 timed-tests:
   rules: [{ if: $SCHEDULE == "weekly" }]
   timeout: 2h
-  script: npm run test:timed
+  script: npm run test:timed -- --strict
 
 # Needs a privileged runner, or KUBECONFIG and GAMEDAY_IMAGE: see checks/kubernetes/README.md.
 kubernetes-tests:
   rules: [{ if: $SCHEDULE == "weekly" }]
   timeout: 2h
-  script: npm run test:kubernetes
+  script: npm run test:kubernetes -- --strict --without k6.io

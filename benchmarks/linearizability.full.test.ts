@@ -1,12 +1,11 @@
-import { expect, test } from '@jest/globals';
+import { expect } from '@jest/globals';
+import { testWith } from '../kit/testing/needs.ts';
 import { compareAnswers } from './linearizability.ts';
 import { buildPorcupine } from './porcupine.ts';
 
 const binary = await buildPorcupine();
-if (binary === null)
-  console.warn('SKIPPED: no Go, so there is no Porcupine to compare answers with (https://go.dev/dl)');
 
-(binary === null ? test.skip : test)(
+testWith('go', binary !== null)(
   'our checker and Porcupine agree on 10,000 small histories, half of them wrong',
   async () => {
     const { histories, wrong, different } = await compareAnswers(binary!, 10_000);

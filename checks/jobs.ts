@@ -1,7 +1,7 @@
 /** The jobs of continuous integration. `jobs.test.ts` checks that they cover every test file and that the workflows run them. */
 export interface Job {
   readonly when: 'pull request' | 'nightly' | 'weekly';
-  /** The command that the workflows of GitHub and GitLab run. */
+  /** The command that the workflows of GitHub and GitLab run. They add `--without` for what their runners lack. */
   readonly command: string;
   /** The key of `modes` in `stages.ts` that the command runs. */
   readonly mode: string;
@@ -10,8 +10,19 @@ export interface Job {
 }
 
 export const JOBS: readonly Job[] = [
-  { when: 'pull request', command: 'npm test', mode: 'test' },
-  { when: 'nightly', command: 'npm run test:full -- --only heavy --only full', mode: 'full', only: ['heavy', 'full'] },
-  { when: 'weekly', command: 'npm run test:timed', mode: 'timed' },
-  { when: 'weekly', command: 'npm run test:kubernetes', mode: 'kubernetes' },
+  { when: 'pull request', command: 'npm test -- --strict', mode: 'test' },
+  {
+    when: 'pull request',
+    command: 'npm run test:full -- --strict --only essential',
+    mode: 'full',
+    only: ['essential'],
+  },
+  {
+    when: 'nightly',
+    command: 'npm run test:full -- --strict --only heavy --only full',
+    mode: 'full',
+    only: ['heavy', 'full'],
+  },
+  { when: 'weekly', command: 'npm run test:timed -- --strict', mode: 'timed' },
+  { when: 'weekly', command: 'npm run test:kubernetes -- --strict', mode: 'kubernetes' },
 ];

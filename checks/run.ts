@@ -10,9 +10,10 @@ import pc from 'picocolors';
 import { systems } from '../services/index.ts';
 import { Processes } from './processes.ts';
 import type { Selection } from './selection.ts';
+import type { SkipPolicy } from './skips.ts';
 import { describeTally, everything, modes, type Stage, type StageResult } from './stages.ts';
 
-const USAGE = `usage: npm test [-- SYSTEM…] [-- FILE…] [-- --only STAGE]     systems: ${Object.keys(systems).join(', ')}`;
+const USAGE = `usage: npm test [-- SYSTEM…] [-- FILE…] [-- --only STAGE] [-- --strict [--without NEED]]\nsystems: ${Object.keys(systems).join(', ')}`;
 const root = join(import.meta.dirname, '..');
 const colour = pc.createColors(process.stdout.isTTY === true && !process.env.NO_COLOR);
 /** Between two plain lines of a long stage, where there is no terminal to draw on. */
@@ -23,6 +24,7 @@ class UsageError extends Error {}
 interface Plan {
   readonly stages: readonly Stage[];
   readonly selection: Selection;
+  readonly skipPolicy: SkipPolicy;
 }
 
 interface Outcome extends StageResult {
@@ -31,9 +33,13 @@ interface Outcome extends StageResult {
 }
 
 function plan(parameters: readonly string[]): Plan {
-  let parsed: { values: { only?: string[] }; positionals: string[] };
+  let parsed: { values: { only?: string[]; strict?: boolean; without?: string[] }; positionals: string[] };
   try {
-    const options = { only: { type: 'string', multiple: true } } as const;
+    const options = {
+      only: { type: 'string', multiple: true },
+      strict: { type: 'boolean' },
+      without: { type: 'string', multiple: true },
+    } as const;
     parsed = parseArgs({ args: [...parameters], options, allowPositionals: true });
   } catch (error) {
     throw new UsageError((error as Error).message);
@@ -57,7 +63,9 @@ function plan(parameters: readonly string[]): Plan {
       all.map((stage) => stage.name),
     ),
   );
-  return { stages: only ? all.filter(({ name }) => only.includes(name)) : all, selection };
+  const { strict = false, without = [] } = parsed.values;
+  const stages = only ? all.filter(({ name }) => only.includes(name)) : all;
+  return { stages, selection, skipPolicy: { strict, without } };
 }
 
 function known(kind: string, name: string, names: readonly string[]): string {
@@ -100,7 +108,7 @@ function line({ name, ok, seconds, summary }: Outcome): string {
 }
 
 async function main(): Promise<number> {
-  const { stages, selection } = plan(process.argv.slice(2));
+  const { stages, selection, skipPolicy } = plan(process.argv.slice(2));
   const processes = new Processes(root);
   const controller = new AbortController();
   let clearing: Promise<unknown> | undefined;
@@ -120,13 +128,14 @@ async function main(): Promise<number> {
 
   const outcomes: Outcome[] = [];
   for (const stage of stages) {
-    const running = runStage(stage, { root, processes, selection, signal: controller.signal });
-    clearing = stage.clearsAway && running;
+    const running = runStage(stage, { root, processes, selection, skipPolicy, signal: controller.signal });
+    clearing = stage.cleansUp && running;
     const outcome = await running;
     // The handler of the signal is about to end this process; a stage that was cut short has no result.
     if (controller.signal.aborted) await new Promise(() => {});
     if (!outcome.ok) console.log(`${outcome.output.trim()}\n`);
     console.log(line(outcome));
+    for (const note of outcome.notes ?? []) console.log(`  ${note}`);
     outcomes.push(outcome);
   }
 

@@ -1,7 +1,7 @@
-// Jest begins with the largest files. These are small and take longest: begun last they would run on alone.
+// Jest begins with the largest files. This one is small and takes longest: begun last, it would run on alone.
 const { default: Sequencer } = require('@jest/test-sequencer');
 
-const LONGEST = /(orchestrator\/(drill\/\w+\.full|scenarios\.full|smoke\.integration)|install\.full)\.test\.ts$/;
+const LONGEST = /tests\/runs\/smoke\.integration\.test\.ts$/;
 
 module.exports = class extends Sequencer {
   sort(tests) {

@@ -1,6 +1,6 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { counted } from '../kit/counted.ts';
 import { obtain, type ToolName, ToolUnavailableError } from '../tools/obtain.ts';
 import { createProgressRenderer } from '../tools/progress.ts';
@@ -8,6 +8,7 @@ import { ClusterError } from './kubernetes/command.ts';
 import { openSession } from './kubernetes/session.ts';
 import type { Processes } from './processes.ts';
 import { isSelected, projectFiles, type Selection, systemOf } from './selection.ts';
+import { judgeSkips, type Skip, type SkipPolicy } from './skips.ts';
 
 /** Counts of jest tests; a test file that could not even start counts as one failed test. */
 export interface Tally {
@@ -22,6 +23,8 @@ export interface StageResult {
   readonly summary: string;
   /** Shown when it failed. */
   readonly output: string;
+  /** Lines that are always shown: skipped tests and repeated runs. */
+  readonly notes?: readonly string[];
   readonly tally?: Tally;
 }
 
@@ -29,6 +32,7 @@ export interface StageContext {
   readonly root: string;
   readonly processes: Processes;
   readonly selection: Selection;
+  readonly skipPolicy: SkipPolicy;
   readonly signal: AbortSignal;
   /** Says how far a stage is. */
   readonly onStep: (step: string) => void;
@@ -38,8 +42,8 @@ export interface StageContext {
 
 export interface Stage {
   readonly name: string;
-  /** When it is interrupted it has something to clear away, and is waited for. */
-  readonly clearsAway?: true;
+  /** The stage cleans up when it is interrupted, so the runner waits for it. */
+  readonly cleansUp?: true;
   /** The test files that it would run. */
   files?(root: string, selection: Selection): string[];
   run(context: StageContext): Promise<StageResult>;
@@ -128,7 +132,6 @@ const timed = jest('timed', ['--runInBand'], (path) => path.endsWith('.timed.tes
 /** Long tests that install, build, or use all the CPU and disk they can get. A run next to them misses scrapes, and is inconclusive. */
 const HEAVY = [
   'benchmarks/',
-  'packaging/',
   'services/',
   'simulator/',
   'tools/',
@@ -141,16 +144,19 @@ const HEAVY = [
   'orchestrator/commands/simulate/',
 ];
 const isHeavy = (path: string) => HEAVY.some((prefix) => path.startsWith(prefix));
-const isLong = (path: string) => path.endsWith('.full.test.ts');
+/** The long tests that guard most, and so run for every change: the package, the promises, and a scenario of each system. */
+const ESSENTIAL = /^(packaging\/\w+|tests\/systems\/(kv|counter|graph|avalanche))\.full\.test\.ts$/;
+const essential = jest('full', ['--runInBand'], (path) => ESSENTIAL.test(path), 'essential');
+const isLong = (path: string) => path.endsWith('.full.test.ts') && !ESSENTIAL.test(path);
 const heavy = jest('full', ['--maxWorkers=3'], (path) => isLong(path) && isHeavy(path), 'heavy');
-/** Three runs at once leave each other too little of two cores. */
-const full = jest('full', ['--maxWorkers=2'], (path) => isLong(path) && !isHeavy(path));
+/** Live runs, one file at a time: runs side by side disturb each other's verdicts. */
+const full = jest('full', ['--runInBand'], (path) => isLong(path) && !isHeavy(path));
 
 const inCluster = jest('kubernetes', ['--runInBand'], (path) => path.endsWith('.kubernetes.test.ts'));
 /** No other mode runs it: it needs root, or somebody's cluster. */
 const kubernetes: Stage = {
   ...inCluster,
-  clearsAway: true,
+  cleansUp: true,
   async run(context) {
     if (inCluster.files?.(context.root, context.selection).length === 0) return inCluster.run(context);
     try {
@@ -167,7 +173,18 @@ const kubernetes: Stage = {
 };
 
 /** All that needs nothing but this machine and an ordinary user. */
-export const everything: readonly Stage[] = [types, lint, unit, tools, rules, integration, timed, heavy, full];
+export const everything: readonly Stage[] = [
+  types,
+  lint,
+  unit,
+  tools,
+  rules,
+  integration,
+  timed,
+  essential,
+  heavy,
+  full,
+];
 
 /** What each command runs, in order. */
 export const modes: Readonly<Record<string, readonly Stage[]>> = {
@@ -189,7 +206,7 @@ function jest(project: string, flags: readonly string[], isOfStage: (path: strin
   return {
     name,
     files: filesOf,
-    async run({ root, processes, selection, onStep, variables }) {
+    async run({ root, processes, selection, skipPolicy, onStep, variables }) {
       const files = filesOf(root, selection);
       if (files.length === 0) {
         return { ok: false, summary: 'no tests', output: `no ${name} tests found`, tally: none };
@@ -216,12 +233,20 @@ function jest(project: string, flags: readonly string[], isOfStage: (path: strin
           },
           variables,
         );
-        const tally = readTally(report);
+        const results = readReport(report);
         // With --json jest prints the report on stdout as well: one line that nobody reads.
         const shown = output.replace(/^\{"num.*$/m, '');
-        if (!tally) return { ok: false, summary: 'jest did not finish', output: shown, tally: none };
-        const summary = describeTally(tally);
-        return { ok: code === 0 && tally.passed > 0, summary, output: shown, tally };
+        if (!results) return { ok: false, summary: 'jest did not finish', output: shown, tally: none };
+        const tally = tallyOf(results);
+        const skips = judgeSkips(skipsOf(results, root), skipPolicy);
+        const repeats = shown.match(/^repeated: .*$/gm) ?? [];
+        return {
+          ok: code === 0 && tally.passed > 0 && skips.ok,
+          summary: describeTally(tally),
+          output: code === 0 ? '' : shown,
+          notes: [...skips.lines, ...repeats],
+          tally,
+        };
       } finally {
         rmSync(directory, { recursive: true, force: true });
       }
@@ -237,19 +262,34 @@ interface JestReport {
   readonly numPendingTests: number;
   readonly numTodoTests: number;
   readonly numRuntimeErrorTestSuites: number;
+  readonly testResults: readonly {
+    readonly name: string;
+    readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
+  }[];
 }
 
-function readTally(report: string): Tally | undefined {
+function readReport(file: string): JestReport | undefined {
   try {
-    const counts = JSON.parse(readFileSync(report, 'utf8')) as JestReport;
-    return {
-      passed: counts.numPassedTests,
-      failed: counts.numFailedTests + counts.numRuntimeErrorTestSuites,
-      skipped: counts.numPendingTests + counts.numTodoTests,
-    };
+    return JSON.parse(readFileSync(file, 'utf8')) as JestReport;
   } catch {
     return undefined;
   }
+}
+
+function tallyOf(report: JestReport): Tally {
+  return {
+    passed: report.numPassedTests,
+    failed: report.numFailedTests + report.numRuntimeErrorTestSuites,
+    skipped: report.numPendingTests + report.numTodoTests,
+  };
+}
+
+function skipsOf({ testResults }: JestReport, root: string): Skip[] {
+  return testResults.flatMap(({ name, assertionResults }) =>
+    assertionResults
+      .filter(({ status }) => status !== 'passed' && status !== 'failed')
+      .map(({ fullName }) => ({ file: relative(root, name), title: fullName })),
+  );
 }
 
 /** `12 passed, 0 failed, 1 skipped` */

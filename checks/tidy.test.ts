@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
+import { importCircles } from './circles.ts';
 import { violations } from './house_rules.ts';
 import { missingEntries, readLock } from './lock.ts';
 import { projectFiles } from './selection.ts';
@@ -13,6 +14,19 @@ const files = projectFiles(root, '**/*.{ts,mjs,cjs,yml,yaml,json}').filter(
 test('every file keeps the rules of the house', () => {
   expect(files.length).toBeGreaterThan(50);
   expect(files.flatMap((path) => violations(path, readFileSync(join(root, path), 'utf8')))).toEqual([]);
+});
+
+test('no files import each other in a circle', () => {
+  const typescript = files.filter((path) => path.endsWith('.ts'));
+  expect(importCircles(new Map(typescript.map((path) => [path, readFileSync(join(root, path), 'utf8')])))).toEqual([]);
+});
+
+test('a circle is found, also through types', () => {
+  const sources = new Map([
+    ['a/x.ts', "import { y } from '../b/y.ts';"],
+    ['b/y.ts', "import type { X } from '../a/x.ts';"],
+  ]);
+  expect(importCircles(sources)).toEqual(['a/x.ts → b/y.ts → a/x.ts']);
 });
 
 test('package-lock.json has every platform: otherwise `npm ci` refuses it; `npm run node -- checks/lock.ts` completes it', () => {

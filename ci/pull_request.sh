@@ -1,7 +1,10 @@
 #!/bin/sh
-# What a change to this repository has to pass, on any CI. Usage: ci/pull_request.sh [BASE]
+# What a change to this repository has to pass, on any CI. Usage: ci/pull_request.sh [BASE [--without NEED]...]
 set -eu
 cd "$(dirname "$0")/.."
-npm test
+base=${1:-origin/main}
+[ $# -eq 0 ] || shift
+npm test -- --strict "$@"
+npm run test:full -- --strict --only essential
 ci/gameday.sh run kv/smoke counter/smoke graph/smoke avalanche/smoke --ci
-ci/gameday.sh gate --base "$(git merge-base "${1:-origin/main}" HEAD)" --inconclusive warn
+ci/gameday.sh gate --base "$(git merge-base "$base" HEAD)" --inconclusive warn

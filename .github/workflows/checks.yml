@@ -25,7 +25,7 @@ jobs:
         with:
           node: ${{ matrix.node }}
       - if: runner.os == 'Linux'
-        run: npm test
+        run: npm test -- --strict
       # The integration tests read /proc.
       - if: runner.os == 'macOS'
         run: npm run check
@@ -36,6 +36,15 @@ jobs:
           name: smoke-${{ matrix.os }}-${{ matrix.node }}
           path: .gameday/reports
           include-hidden-files: true
+
+  essential-tests:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with: { fetch-depth: 0, persist-credentials: false }
+      - uses: ./.github/actions/setup
+      - run: npm run test:full -- --strict --only essential
 
   gate:
     runs-on: ubuntu-latest

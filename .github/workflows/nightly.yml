@@ -32,10 +32,13 @@ jobs:
 
   long-tests:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v6
         # Some tests check out earlier versions.
         with: { persist-credentials: false, fetch-depth: 0 }
       - uses: ./.github/actions/setup
-      - run: npm run test:full -- --only heavy --only full
+      - run: ci/install_programs.sh
+      # Obtains the collector and Jaeger.
+      - run: node bin/gameday.mjs up kv --observe && node bin/gameday.mjs down --all
+      - run: npm run test:full -- --strict --only heavy --only full

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from '@jest/globals';
+import { testWith } from '../../kit/testing/needs.ts';
 import { parseBusy, parseResident, parseStat, usageIsKnown, watchUsage } from './process_usage.ts';
 
 describe('what /proc says', () => {
@@ -20,7 +21,7 @@ describe('what /proc says', () => {
   });
 });
 
-(usageIsKnown ? test : test.skip)('a child that burns CPU is counted as client once it has ended', () => {
+testWith('linux', usageIsKnown)('a child that burns CPU is counted as client once it has ended', () => {
   const usageSince = watchUsage([process.pid]);
   spawnSync(process.execPath, ['-e', 'while (process.cpuUsage().user < 300_000) for (let i = 0; i < 1e5; i++);']);
   const { client, others } = usageSince();

@@ -14,7 +14,7 @@ let ended: { readonly sound: Ended; readonly careless: Ended };
 
 beforeAll(async () => {
   ended = {
-    sound: await sound.run('run', 'smoke', '--system', SYSTEM, '--json'),
+    sound: await sound.runScenario('smoke', '--system', SYSTEM, '--json'),
     careless: await careless.run('run', 'serializable-reads', '--system', SYSTEM, '--json'),
   };
 });

@@ -3,8 +3,9 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { type Browser, chromium, type Page } from 'playwright-core';
+import { describeWith } from '../../kit/testing/needs.ts';
 import { interruptedRecord, SyntheticQueries, syntheticRecord } from './testdata/synthetic.ts';
 import { writeReports } from './write.ts';
 
@@ -42,12 +43,7 @@ function findChromium(): string | null {
 }
 
 const executablePath = findChromium();
-if (executablePath === null) {
-  console.warn(
-    'SKIPPED: the report was not looked at in a browser. Install Chromium, or set CHROMIUM to its executable.',
-  );
-}
-const withBrowser = executablePath === null ? describe.skip : describe;
+const withBrowser = describeWith('chromium', executablePath !== null);
 
 /** Runs in the page, where types of the DOM are: shares of charts' canvases that have more than one colour. */
 const PAINTED = `(() => {

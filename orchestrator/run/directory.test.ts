@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { testWith } from '../../kit/testing/needs.ts';
 import { DataDirectory } from '../files/data_directory.ts';
 import type { RunRecord } from '../model/record.ts';
 import { lockDirectory, RunDirectories, readRecord, runId, writeRecord } from './directory.ts';
@@ -126,7 +127,7 @@ test('the oldest runs go, but never one that is kept or in use', () => {
   expect(directories.list()).toHaveLength(32);
 });
 
-const withFullDevice = existsSync('/dev/full') ? test : test.skip;
+const withFullDevice = testWith('linux', existsSync('/dev/full'));
 withFullDevice('a full disk is named by what was to be written on it', () => {
   const { path } = directories.create('x', at, false);
   symlinkSync('/dev/full', join(path, `run.json.${process.pid}.tmp`));

@@ -5,6 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'no
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { RunRecord } from '../model/record.ts';
+import type { Verdict } from '../model/verdict.ts';
 import { identify } from '../programs/process/identity.ts';
 import { RUN_DIRECTORY_VARIABLE } from '../programs/process/registry.ts';
 
@@ -18,6 +19,15 @@ export function portForUp(system = 'kv'): number {
   // The graph's relay is 5764 above its nodes, where an outgoing connection could hold its port.
   const first = system === 'graph' ? 30_000 - 5764 : 30_000;
   return first + 100 * (Number(process.env.JEST_WORKER_ID ?? 0) % 8) + 10 * randomInt(10);
+}
+
+const INCONCLUSIVE = 3;
+
+/** Whether a verdict is inconclusive, and each of its reasons names the machine's measured load as the cause. */
+function isDecidedByMachine({ result, reasons }: Pick<Verdict, 'result' | 'reasons'>): boolean {
+  return (
+    result === 'inconclusive' && reasons.length > 0 && reasons.every((reason) => reason.endsWith('on a quiet machine'))
+  );
 }
 
 export interface Ended {
@@ -51,7 +61,20 @@ export class Playground {
     return this.start(...words).ended;
   }
 
-  /** Of the last run. */
+  /**
+   * Runs one scenario. If only the machine's measured load kept it from passing, says so and runs it once more.
+   * A failure is never repeated.
+   */
+  async runScenario(...words: string[]): Promise<Ended> {
+    const first = await this.run('run', ...words);
+    const verdict = first.code === INCONCLUSIVE ? this.record().verdict : undefined;
+    if (verdict === undefined || !isDecidedByMachine(verdict)) return first;
+    // `checks/stages.ts` shows this line.
+    process.stderr.write(`\nrepeated: ${words.join(' ')}: ${verdict.reasons.join('; ')}\n`);
+    return this.run('run', ...words);
+  }
+
+  /** The directory of the last run. */
   get runDirectory(): string {
     const [last] = readdirSync(join(this.directory, 'runs')).sort().reverse();
     return join(this.directory, 'runs', last!);

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { afterEach, describe, expect, test } from '@jest/globals';
+import { testWith } from '../../kit/testing/needs.ts';
 import type { NodeStatus, SyncStatus } from './api.ts';
 import { type NodeProcess, ProcessCluster, until } from './driver/testing/processes.ts';
 
@@ -194,7 +195,7 @@ describe('what must not start', () => {
 
 const STRACE = spawnSync('strace', ['-V']).status === 0;
 
-(STRACE ? test : test.skip)(
+testWith('strace', STRACE)(
   'fdatasync returns before the answer is written, as the kernel sees it',
   async () => {
     cluster = await ProcessCluster.create(1);

@@ -10,7 +10,7 @@ import { obtain } from '../../tools/obtain.ts';
 
 const playground = new Playground();
 
-beforeAll(() => playground.run('run', 'avalanche/drills/healthy'));
+beforeAll(() => playground.runScenario('avalanche/drills/healthy'));
 afterAll(() => playground.remove());
 
 test('a run without faults keeps every alert silent that is not about speed, and leaves no process', () => {

@@ -16,7 +16,7 @@ beforeAll(async () => {
   const scenario = readFileSync(join(root, 'scenarios/counter/smoke.yaml'), 'utf8');
   const file = join(playground.directory, 'chain.yaml');
   writeFileSync(file, scenario.replace('duration: 20s', 'duration: 20s, segment: 10s'));
-  ended = await playground.run('run', file);
+  ended = await playground.runScenario(file);
 });
 afterAll(() => playground.remove());
 

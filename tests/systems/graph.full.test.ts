@@ -12,7 +12,7 @@ const playground = new Playground();
 let ended: Awaited<ReturnType<Playground['run']>>;
 
 beforeAll(async () => {
-  ended = await playground.run('run', 'graph/smoke');
+  ended = await playground.runScenario('graph/smoke');
 });
 afterAll(() => playground.remove());
 

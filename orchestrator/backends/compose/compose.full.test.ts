@@ -1,11 +1,13 @@
 /** Scenarios on real containers. They need a Docker daemon with Compose, and are skipped where there is none. */
+
 import { spawnSync } from 'node:child_process';
-import { expect, test } from '@jest/globals';
+import { expect } from '@jest/globals';
+import { testWith } from '../../../kit/testing/needs.ts';
 import { Playground } from '../../testing/cli.ts';
 
 const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;
 
-(works('compose', 'version') && works('ps') ? test : test.skip).each(['kv/leader-partition', 'graph/DS-006'])(
+testWith('docker', works('compose', 'version') && works('ps')).each(['kv/leader-partition', 'graph/DS-006'])(
   '%s in containers',
   async (scenario) => {
     const playground = new Playground();

@@ -1,9 +1,11 @@
 /** What can be checked of docker-compose.scale-test.yml without a daemon. */
+
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { parse } from 'yaml';
+import { testWith } from '../../../kit/testing/needs.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { root } from '../../testing/cli.ts';
@@ -21,18 +23,17 @@ const services: Record<string, Service> = parse(read(COMPOSE_FILE), { merge: tru
 const SYSTEMS = ['kv', 'counter', 'graph', 'avalanche'];
 const options = { cwd: root, env: process.env, encoding: 'utf8' } as const;
 
-(spawnSync('docker', ['compose', 'version'], options).status === 0 ? test : test.skip).each([...SYSTEMS, 'all'])(
-  'docker compose config takes the profile %s',
-  (profile) => {
-    const names = execFileSync(
-      'docker',
-      ['compose', '-f', COMPOSE_FILE, '--profile', profile, 'config', '--services'],
-      options,
-    ).split('\n');
-    expect(names).toEqual(expect.arrayContaining(['prometheus', 'alertmanager', 'grafana', 'collector', 'jaeger']));
-    expect(names.filter((name) => name.startsWith('k6-'))).toHaveLength(profile === 'all' ? SYSTEMS.length : 1);
-  },
-);
+const hasCompose = spawnSync('docker', ['compose', 'version'], options).status === 0;
+
+testWith('compose', hasCompose).each([...SYSTEMS, 'all'])('docker compose config takes the profile %s', (profile) => {
+  const names = execFileSync(
+    'docker',
+    ['compose', '-f', COMPOSE_FILE, '--profile', profile, 'config', '--services'],
+    options,
+  ).split('\n');
+  expect(names).toEqual(expect.arrayContaining(['prometheus', 'alertmanager', 'grafana', 'collector', 'jaeger']));
+  expect(names.filter((name) => name.startsWith('k6-'))).toHaveLength(profile === 'all' ? SYSTEMS.length : 1);
+});
 
 test('each service has a limit, publishes on loopback only, and mounts files that exist', () => {
   for (const [name, { mem_limit, ports = [], volumes = [] }] of Object.entries(services)) {

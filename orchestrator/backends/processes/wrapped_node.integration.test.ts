@@ -1,9 +1,11 @@
 /** Nodes whose command is not their server: behind a shell, or put into the background. */
+
 import { existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../kit/system.ts';
+import { describeOnLinux } from '../../../kit/testing/needs.ts';
 import { until } from '../../../kit/until.ts';
 import { identify } from '../../programs/process/identity.ts';
 import { endLeftovers, findLeftovers } from '../../programs/process/leftovers.ts';
@@ -85,9 +87,7 @@ async function killCommand(node: ProcessNode): Promise<void> {
 }
 
 // The scripts need `setsid`.
-const onLinux = process.platform === 'linux' ? describe : describe.skip;
-
-onLinux('a server behind a shell', () => {
+describeOnLinux('a server behind a shell', () => {
   test('is paused with it, also without a path to ask; a pause from which it was woken has not held', async () => {
     const node = await start({ ...behind(WRAPPED), paths: {} });
     const held = await inject('pause', node);
@@ -146,7 +146,7 @@ onLinux('a server behind a shell', () => {
   });
 });
 
-onLinux('a server that puts itself into the background', () => {
+describeOnLinux('a server that puts itself into the background', () => {
   test('is refused with the cause, and ended', async () => {
     const manifest = behind('env -i setsid sleep 60 &');
     await expect(start(manifest)).rejects.toThrow(/^node 0 put itself into the background.*in the foreground/);

@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { testOnLinux } from '../../../kit/testing/needs.ts';
 import { type Checkouts, whySameProgram } from './difference.ts';
 import { programOf } from './program.ts';
 import { servingChain } from './serving.ts';
@@ -74,7 +75,7 @@ test('links are followed: as the program, into the worktree, and to what both bu
   );
 });
 
-(process.platform === 'linux' ? test : test.skip)('behind a wrapper, the program is the one that listens', async () => {
+testOnLinux('behind a wrapper, the program is the one that listens', async () => {
   write('checkouts/head/run.sh', `"${process.execPath}" "$1/server.cjs"\ntrue`);
   const home = join(root, 'checkouts/head');
   const start = { command: 'sh', arguments: ['run.sh', '../../outside'] };

@@ -1,6 +1,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
+import { testWith } from '../../../kit/testing/needs.ts';
 import type { ChildOptions } from '../process/child.ts';
 import { onOwnCore, splitCores } from './own_core.ts';
 
@@ -19,7 +20,7 @@ test.each(['', 'Cpus_allowed_list:\t7\n'])('where no core can be set aside, k6 s
 
 const split = splitCores();
 
-(split === undefined ? test.skip : test)('a node leaves the core on which k6 runs', async () => {
+testWith('two-cores', split !== undefined)('a node leaves the core on which k6 runs', async () => {
   const node = spawn('sleep', ['60']);
   try {
     const k6 = { command: 'cat', arguments: ['/proc/self/status'] } as unknown as ChildOptions;

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { testOnLinux } from '../../../kit/testing/needs.ts';
 import { identify, isRunning } from './identity.ts';
 import { endLeftovers, findLeftovers, removeJudgeCopies } from './leftovers.ts';
 import { ProcessRegistry, RUN_DIRECTORY_VARIABLE, RUN_ID_VARIABLE, readRegistry } from './registry.ts';
@@ -90,8 +91,7 @@ describe('what a killed orchestrator left', () => {
     expect(findLeftovers(base).leftovers).toEqual([]);
   });
 
-  const onLinux = process.platform === 'linux' ? test : test.skip;
-  onLinux('is found by its environment when it was killed before it could register', () => {
+  testOnLinux('is found by its environment when it was killed before it could register', () => {
     const { file, runDirectory } = registryOf('killed');
     killOrchestrator(file);
     const pid = sleeper({ [RUN_ID_VARIABLE]: 'killed', [RUN_DIRECTORY_VARIABLE]: runDirectory });

@@ -1,9 +1,11 @@
 /** Which processes belong to a node, and that signals reach all of them and nobody else. */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { describeOnLinux } from '../../../kit/testing/needs.ts';
 import { until } from '../../../kit/until.ts';
 import { Child } from './child.ts';
 import { identify } from './identity.ts';
@@ -60,9 +62,7 @@ function stranger(...words: string[]): number {
 
 const pidsOf = (tree: ProcessTree) => tree.members().map(({ pid }) => pid);
 // The scripts need `setsid`.
-const onLinux = process.platform === 'linux' ? describe : describe.skip;
-
-onLinux.each([
+describeOnLinux.each([
   ['/proc', readProcessTable],
   ['ps', tableFromPs],
 ])('by %s', (_, readTable) => {
@@ -98,7 +98,7 @@ onLinux.each([
   });
 });
 
-onLinux('a tree', () => {
+describeOnLinux('a tree', () => {
   test('has a daemon without environment whose command ended before anybody looked', async () => {
     const command = await start(`env -i setsid ${sleeper('daemon')} &`);
     await command.exited;

@@ -29,7 +29,7 @@ export function testScenarios({ judgeSpeed }: { judgeSpeed: boolean }): void {
   test.each(names)(
     '%s',
     async (name) => {
-      const { code, stdout } = await playground.run('run', name, '--ci', '--json');
+      const { code, stdout } = await playground.runScenario(name, '--ci', '--json');
       const { record } = (JSON.parse(stdout) as { runs: { record: ReturnType<Playground['record']> }[] }).runs[0]!;
       const criteria = record.verdict?.criteria.filter(({ result }) => result !== 'pass') ?? [];
       expect({ error: record.error, criteria: criteria.map(({ alert, reason }) => `${alert}: ${reason}`) }).toEqual({
@@ -39,6 +39,6 @@ export function testScenarios({ judgeSpeed }: { judgeSpeed: boolean }): void {
       if (name.startsWith('kv/')) expect(record.checkers?.linearizability).toMatchObject({ linearizable: true });
       expect(code).toBe(0);
     },
-    RUN_MS_MAX,
+    2 * RUN_MS_MAX,
   );
 }

@@ -1,7 +1,9 @@
 /** `up --observe` with the real programs. The collector and Jaeger take five minutes to build, so it runs only where they were obtained before. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from '@jest/globals';
+import { expect } from '@jest/globals';
+import { testWith } from '../../../../kit/testing/needs.ts';
 import { until } from '../../../../kit/until.ts';
 import { survey } from '../../../../tools/survey.ts';
 import { PromApi } from '../../../programs/prometheus/api.ts';
@@ -17,7 +19,9 @@ const has = (url: string, ...parts: string[]) =>
     what: `${parts} at ${url}`,
   });
 
-(OBSERVER_TOOLS.every((name) => found.includes(name)) ? test : test.skip)(
+const hasTools = OBSERVER_TOOLS.every((name) => found.includes(name));
+
+testWith('collector', hasTools)(
   'an exemplar leads to the trace of a slow write, and nodes outlive the collector',
   async () => {
     const playground = new Playground();

@@ -1,0 +1,12 @@
+#!/bin/sh
+# Installs the programs of Debian that tests would otherwise be skipped for. Does nothing if all are there.
+set -eu
+missing=
+command -v chromium >/dev/null || command -v google-chrome >/dev/null || missing="$missing chromium"
+command -v ss >/dev/null || missing="$missing iproute2"
+command -v strace >/dev/null || missing="$missing strace"
+[ -n "$missing" ] || exit 0
+[ "$(id -u)" -eq 0 ] || exec sudo "$0"
+apt-get update -qq
+# shellcheck disable=SC2086
+DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $missing >/dev/null

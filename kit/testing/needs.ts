@@ -1,0 +1,20 @@
+/** Tests that need something of the machine. `checks/skips.ts` reads the need from the title of a skipped test. */
+import { describe, test } from '@jest/globals';
+
+/** Returns `test`, or a stand-in that skips the test and names what is missing. */
+export function testWith(need: string, isMet: boolean): typeof test {
+  return isMet ? test : (skipFor(need) as unknown as typeof test);
+}
+
+/** Like `testWith`, for `describe`. A skipped group counts as one test. */
+export function describeWith(need: string, isMet: boolean): typeof describe {
+  return isMet ? describe : (skipFor(need) as unknown as typeof describe);
+}
+
+export const testOnLinux = testWith('linux', process.platform === 'linux');
+export const describeOnLinux = describeWith('linux', process.platform === 'linux');
+
+function skipFor(need: string) {
+  const skip = (title: string) => test.skip(`${title} [needs ${need}]`, () => {});
+  return Object.assign(skip, { each: () => skip });
+}

@@ -1,0 +1,16 @@
+/** The key-value store through a whole run with a fault. */
+import { afterAll, expect, test } from '@jest/globals';
+import { Playground } from '../../orchestrator/testing/cli.ts';
+
+const playground = new Playground();
+afterAll(() => playground.remove());
+
+test('a leader that is cut off is replaced, and the history stays linearizable', async () => {
+  const { code } = await playground.runScenario('kv/leader-partition', '--ci');
+  const { verdict, checkers, faults } = playground.record();
+  expect(verdict).toMatchObject({ result: 'pass', reasons: [] });
+  expect(faults).toHaveLength(1);
+  expect(checkers!.linearizability).toMatchObject({ linearizable: true });
+  expect(code).toBe(0);
+  expect(playground.processes()).toEqual([]);
+});
