@@ -359,7 +359,7 @@ export interface SystemManifest {
     readonly loadtests?: string;
     /** None when absent. */
     readonly dashboards?: readonly string[];
-    /** A document's figures, for the report to compare with: JSON, see `orchestrator/report/reference.ts`. */
+    /** Published figures, for the report to compare with: JSON, see `orchestrator/report/reference.ts`. */
     readonly reference?: string;
     /** One for each alert, `<alert>.md`, in this folder; `docs/runbooks` when absent. */
     readonly runbooks?: string;

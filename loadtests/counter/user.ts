@@ -91,7 +91,7 @@ export class CounterUser extends VirtualUser {
     this.metrics.check(this.#converges(name, sum));
   }
 
-  /** 42 five times with one key, at one node after the other: 42. Source: the same, "CRDT Idempotence". */
+  /** Adds 42 five times with the same idempotency key, at one node after the other, and checks that the counter is 42. */
   addRepeatedly(): void {
     const name = this.#newCounter();
     const key = this.nextKey();

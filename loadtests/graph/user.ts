@@ -74,7 +74,7 @@ export class GraphUser extends VirtualUser {
     this.metrics.check(this.#isSoonEverywhere(isThere));
   }
 
-  /** Two nodes at the first node, an edge between them at the second, and all see both its ends. Source: the same, "Cross-Node Edges". */
+  /** Creates two graph nodes at one server and an edge between them at another, and checks that every server sees both ends. */
   joinAcross(): void {
     const ends = [this.#workload.newEntry(), this.#workload.newEntry()];
     for (const { key, value } of ends) {

@@ -8,7 +8,7 @@ import type { SystemManifest } from '../../kit/system.ts';
 import type { BackendChoice, BackendFlagValues } from '../backends/choice.ts';
 import { limitsOfSystem, scenarioLoader } from '../home/project.ts';
 import { HomeRules } from '../home/rules/home_rules.ts';
-import { type LostScenario, scenarioFinder } from '../home/rules/links.ts';
+import { type ScenarioCheck, scenarioFinder } from '../home/rules/links.ts';
 import { promtool } from '../home/rules/promtool.ts';
 import type { CatalogueEntry } from '../home/scenario/catalogue.ts';
 import type { LoadedScenario } from '../home/scenario/load.ts';
@@ -127,7 +127,7 @@ function manifestsOf({ systems }: Context, names: readonly string[]): Promise<Sy
 function missingDefaultScenario(
   { root, systems }: Context,
   manifest: SystemManifest,
-  lostScenario: LostScenario,
+  lostScenario: ScenarioCheck,
 ): Problem[] {
   const { name, defaultScenario } = manifest;
   const lost = lostScenario(defaultScenario);

@@ -5,8 +5,8 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import { commaSeparated } from '../backends/flag_values.ts';
 import { writeHomeLibrary } from '../files/home_library.ts';
-import { homeFiles, inTheWay, nearestName, writeHome } from '../home/init/home.ts';
-import { BASE_URL_FORM, isBaseUrl, sameTwice, withoutPassword } from '../home/manifest/targets.ts';
+import { existingFiles, homeFiles, nearestName, writeHome } from '../home/init/home.ts';
+import { BASE_URL_FORM, duplicateTargets, isBaseUrl, withoutPassword } from '../home/manifest/targets.ts';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { type Context, commandOn, MANIFEST, pathWord, print } from './cli/context.ts';
@@ -49,7 +49,7 @@ function initCommand(context: Context, word: string, flags: InitFlags): ExitCode
   const command =
     flags.command === undefined ? {} : { command: commandWords(flags.command, context.workingDirectory, directory) };
   const files = homeFiles({ name, ...targets, ...command });
-  const blocking = inTheWay(directory, files);
+  const blocking = existingFiles(directory, files);
   if (blocking.length > 0)
     throw new GamedayError(
       'USAGE',
@@ -108,7 +108,7 @@ function checkedTargets(targets: readonly string[]): readonly string[] {
       'USAGE',
       `--targets ${wrong.map(withoutPassword).join(',')}: expected base URLs ${BASE_URL_FORM}, separated by commas, such as http://10.0.0.1:8080,http://10.0.0.2:8080`,
     );
-  const [twice] = sameTwice(targets);
+  const [twice] = duplicateTargets(targets);
   if (twice !== undefined) throw new GamedayError('USAGE', `--targets: ${twice}`);
   return targets;
 }

@@ -8,7 +8,7 @@ import { addScaleCommand } from './avalanche/scale/flags.ts';
 import { addBenchCommand } from './bench.ts';
 import { addCheckCommand } from './check.ts';
 import { type Context, pathWord } from './cli/context.ts';
-import { type Done, inconclusiveOption, withSystem } from './cli/flags.ts';
+import type { Done } from './cli/flags.ts';
 import { EXIT_CODES, examples, HELP_COMMAND, pointToOwnHelp, section, withHelp } from './cli/help.ts';
 import { addDownCommand } from './cluster/down.ts';
 import { addStatusCommand } from './cluster/status.ts';
@@ -81,7 +81,7 @@ export function createProgram(
   addSimulateCommand(program, context, done);
   addScaleCommand(program, context, done);
   addPlanCommand(program, context, done);
-  withSystem(addGateCommand(program, context, done)).addOption(inconclusiveOption());
+  addGateCommand(program, context, done);
   program.commandsGroup(GROUP.clusters);
   addUpCommand(program, context, done);
   addDownCommand(program, context, done);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
 import { scrapeTimes } from '../model/scrape_times.ts';
-import { lostImports } from '../programs/k6/imports.ts';
+import { unresolvedImports } from '../programs/k6/imports.ts';
 import { loadScripts, ruleFiles, type Systems } from './manifest/systems.ts';
 import { alertShapes, EVALUATION_INTERVAL_MS, readRules, whyUnjudged } from './rules/catalogue.ts';
 import { HomeRules } from './rules/home_rules.ts';
@@ -32,7 +32,7 @@ export function scenarioLoader(
     alerts: (manifest) => rules.alerts(manifest),
     loadScripts: (manifest) => loadScripts(systems.home, manifest),
     scriptProblems: async (script) => {
-      const lost = await lostImports(systems.home, join(systems.home, 'loadtests', script));
+      const lost = await unresolvedImports(systems.home, join(systems.home, 'loadtests', script));
       return lost.map((each) => ({ severity: 'error', ...each }));
     },
     evaluationIntervalMs: EVALUATION_INTERVAL_MS,

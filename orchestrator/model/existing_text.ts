@@ -1,11 +1,11 @@
 /** Describes the data from which an existing system was judged, for the terminal and the report. */
 
 import { formatDuration } from './duration.ts';
-import type { ObservedRecord } from './record.ts';
+import type { ExistingRecord } from './record.ts';
 import type { Span } from './verdict.ts';
 
 /** Returns the Prometheus and the window, the amount of data, and then any renamings and omissions. */
-export function observedText(existing: ObservedRecord, window: Span): string[] {
+export function existingText(existing: ExistingRecord, window: Span): string[] {
   const { prometheus, match, series, samples, intervalMs, renamed, standIns, notJudged } = existing;
   const from = new Date(window.from).toISOString();
   const to = new Date(window.to).toISOString();

@@ -54,7 +54,7 @@ export type PhaseName = 'starting' | 'loading' | 'settling' | 'stopping' | 'judg
  * The source of the data when an existing system is judged from its own Prometheus. The run directory holds a copy of
  * the series. Nothing is started, loaded or broken. The judged window is the phase `loading`.
  */
-export interface ObservedRecord {
+export interface ExistingRecord {
   /** The URL of that Prometheus, without credentials. */
   readonly prometheus: string;
   /** Label matchers that every series had to meet, such as `cluster="prod"`. */
@@ -161,7 +161,7 @@ export interface RunRecord {
   /** Null until the load starts, and for a run without a load. */
   readonly load: LoadRecord | null;
   /** Present when an existing system was judged; then `startedAt` is the beginning of the window. */
-  readonly observed?: ObservedRecord;
+  readonly observed?: ExistingRecord;
   /** Present when the nodes were pods. */
   readonly kubernetes?: KubernetesRecord;
   /** The assumptions behind the figures of a run in virtual time. The times of such a run are shifted into the past. */

@@ -2,7 +2,7 @@
 
 import { counted } from '../../kit/counted.ts';
 import { EVIDENCE_TITLES } from '../model/evidence.ts';
-import { observedText } from '../model/existing_text.ts';
+import { existingText } from '../model/existing_text.ts';
 import { describeNodes } from '../model/hosting.ts';
 import { describeFaultRecord, injectionName } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
@@ -190,7 +190,7 @@ export function renderMarkdown(input: ReportInput): string {
     asWritten(sentenceOf(record)),
     ...(further.length === 0 ? [] : ['', ...further.map(({ text }) => `- ${asWritten(text)}`)]),
     ...(record.observed
-      ? ['', ...observedText(record.observed, shownWindowOf(record)).map((text) => `- ${asWritten(text)}`)]
+      ? ['', ...existingText(record.observed, shownWindowOf(record)).map((text) => `- ${asWritten(text)}`)]
       : []),
     ...(record.simulated ? ['', asWritten(record.simulated)] : []),
     ...(record.pauses ? ['', pausesText(record)!] : []),

@@ -5,7 +5,15 @@
 import type { MatrixSeries } from '../programs/prometheus/api.ts';
 import { promDuration, type QueryWindow } from './interpolate.ts';
 import type { RangeQueries } from './panels.ts';
-import { type DashboardData, gridOf, inTurns, onGrid, type PanelData, promGrid, QUERIES_AT_ONCE } from './panels.ts';
+import {
+  type DashboardData,
+  gridOf,
+  mapConcurrently,
+  onGrid,
+  type PanelData,
+  promGrid,
+  QUERIES_AT_ONCE,
+} from './panels.ts';
 
 /** Metrics of Gameday and of language runtimes, which get no panel. The overview already shows processor and memory. */
 const GENERIC_METRICS =
@@ -50,7 +58,7 @@ export async function collectOwnMetrics(
   };
   const found = await api.queryRange(`count by (__name__) ({${matcher}})`, coarseGrid);
   const plans = planOf(found.map(({ labels }) => labels.__name__ ?? ''));
-  const panels = await inTurns(plans, QUERIES_AT_ONCE, (plan) => panelOf(plan, api, window, matcher));
+  const panels = await mapConcurrently(plans, QUERIES_AT_ONCE, (plan) => panelOf(plan, api, window, matcher));
   const moving = panels.filter(({ series }) => series.some(({ values }) => changes(values)));
   if (panels.length === 0) return null;
   const still = panels.filter((panel) => !moving.includes(panel)).map(({ title }) => title);

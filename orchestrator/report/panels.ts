@@ -162,7 +162,7 @@ async function collectPanel(
   return { ...rest, series: panel.kind === 'heatmap' ? bucketsOf(series) : series, queries, errors };
 }
 
-export async function inTurns<In, Out>(
+export async function mapConcurrently<In, Out>(
   inputs: readonly In[],
   atOnce: number,
   work: (input: In) => Promise<Out>,
@@ -204,7 +204,7 @@ export async function collectPanels(
   const work = dashboards.flatMap((dashboard) =>
     dashboard.rows.flatMap((row) => row.panels.map((panel) => ({ panel, variables: dashboard.variables }))),
   );
-  const collected = await inTurns(work, QUERIES_AT_ONCE, ({ panel, variables }) =>
+  const collected = await mapConcurrently(work, QUERIES_AT_ONCE, ({ panel, variables }) =>
     collectPanel(panel, variables, api, window),
   );
   const data = new Map(work.map(({ panel }, index) => [panel, collected[index] as PanelData]));

@@ -378,7 +378,7 @@ class LiveRun {
         ),
       () => this.#faults.stop(graceMs),
       () => this.#server?.stop(),
-      () => this.#options.killedRun?.clearAway(this.#registry.processes, graceMs),
+      () => this.#options.killedRun?.cleanUpLeftovers(this.#registry.processes, graceMs),
       () => removeResumeState(this.#journal.directory.path),
       () => this.#spans?.stop(),
       () => this.#machine.stop(),

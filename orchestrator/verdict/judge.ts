@@ -34,7 +34,7 @@ import { ExistingSystem } from './existing_queries.ts';
 import { faultWindows, hasLoaded, judgedPhases } from './facts.ts';
 import { readHeartbeats } from './heartbeat.ts';
 import type { MachineSeries, NoRuleData, RunFacts } from './inputs.ts';
-import { readK6Output } from './load_seen.ts';
+import { readK6Output } from './k6_output.ts';
 import { machineSeries } from './machine.ts';
 import { materialise } from './materialise.ts';
 import { type LiveRun, RuleQuerier, ruleFacts } from './rule_queries.ts';

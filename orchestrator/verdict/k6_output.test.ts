@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { readK6Output } from './load_seen.ts';
+import { readK6Output } from './k6_output.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'load-seen-'));
 mkdirSync(join(directory, 'logs'));

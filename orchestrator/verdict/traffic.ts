@@ -10,7 +10,7 @@ import type { Span } from '../model/verdict.ts';
 import type { LoadSummary } from '../programs/k6/summary.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { faultWindows } from './facts.ts';
-import { usesLibrary } from './load_seen.ts';
+import { usesLibrary } from './k6_output.ts';
 import { intersect, subtract, union } from './spans.ts';
 import { failureSelectors } from './thresholds.ts';
 

@@ -14,7 +14,7 @@ export const checkers: SystemCheckers = {
   },
   async state(nodeUrl, signal) {
     const response = await ask(`${nodeUrl}/status`, signal);
-    const { applied_index, state_hash } = (await response.json()) as NodeStatus;
-    return { appliedIndex: applied_index, hash: state_hash };
+    const { applied_index, state_hash, checkpoint, node_id, role, entries } = (await response.json()) as NodeStatus;
+    return { appliedIndex: applied_index, hash: state_hash, checkpoint, nodeId: node_id, role, entries };
   },
 };

@@ -1,17 +1,15 @@
 import { join } from 'node:path';
 import { faultsByHttp } from '../../kit/admin_routes.ts';
 import { nodeCommand } from '../../kit/node_command.ts';
-import { ask } from '../../kit/pages.ts';
 import {
   type ClusterPlan,
   type LinkPlan,
   NODE_FAULTS,
   type NodeCommand,
   type NodePlace,
-  type ReportedState,
   type SystemManifest,
 } from '../../kit/system.ts';
-import type { NodeStatus, RaftHealth } from './api.ts';
+import type { RaftHealth } from './api.ts';
 import { checkers } from './checked.ts';
 import { MISBEHAVIOURS } from './faults/fault_set.ts';
 import { storedNodeId } from './storage/identity.ts';
@@ -76,13 +74,6 @@ async function share(_: NodePlace, { sharedDirectory }: ClusterPlan, secret: str
   await deriveAuthority(join(sharedDirectory, 'ca'), secret);
 }
 
-/** A node's state, with the details that `gameday verify` shows. */
-async function state(nodeUrl: string, signal: AbortSignal): Promise<ReportedState> {
-  const response = await ask(`${nodeUrl}/status`, signal);
-  const { applied_index, state_hash, checkpoint, node_id, role, entries } = (await response.json()) as NodeStatus;
-  return { appliedIndex: applied_index, hash: state_hash, checkpoint, nodeId: node_id, role, entries };
-}
-
 const RESYNC_MS_MAX = 5000;
 
 async function isLeader(nodeUrl: string): Promise<boolean> {
@@ -127,7 +118,7 @@ export default {
   faults: ['kill', 'pause', 'restart', 'upgrade'],
   links: { port: 'peer' },
   nodeFaults: faultsByHttp(NODE_FAULTS, MISBEHAVIOURS),
-  checkers: { ...checkers, state },
+  checkers,
   rejoin,
   operations: { resync: forceResync },
   defaultScenario: 'kv/leader-kill',

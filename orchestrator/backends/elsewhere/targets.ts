@@ -2,7 +2,7 @@
 
 import type { SystemManifest } from '../../../kit/system.ts';
 import { manifestError } from '../../home/manifest/file.ts';
-import { BASE_URL_FORM, isBaseUrl, portOf, sameTwice, withoutPassword } from '../../home/manifest/targets.ts';
+import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf, withoutPassword } from '../../home/manifest/targets.ts';
 
 /** The system with its nodes at these base URLs. It keeps its hooks. Throws MANIFEST_INVALID for a wrong address. */
 export function atTargets(manifest: SystemManifest, targets: readonly string[]): SystemManifest {
@@ -13,7 +13,7 @@ export function atTargets(manifest: SystemManifest, targets: readonly string[]):
     ]);
   const { start: _, ...rest } = manifest;
   const moved = { ...rest, elsewhere: { ...manifest.elsewhere, targets } };
-  const mistakes = [...sameTwice(targets), ...targets.flatMap((target) => [...portOf(target, moved)])];
+  const mistakes = [...duplicateTargets(targets), ...targets.flatMap((target) => [...portOf(target, moved)])];
   if (mistakes.length > 0) throw manifestError('--targets', mistakes);
   return moved;
 }

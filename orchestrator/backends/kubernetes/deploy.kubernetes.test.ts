@@ -1,9 +1,11 @@
 /** deploy/kubernetes as it stands, by the API server and the definitions of the operators that it has. */
+
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, expect } from '@jest/globals';
 import { parseAllDocuments } from 'yaml';
+import { testWith } from '../../../kit/testing/needs.ts';
 import { root } from '../../testing/cli.ts';
 import { listOf } from './kubectl.ts';
 import { NETWORK_CHAOS_KINDS, networkChaos } from './network_chaos.ts';
@@ -13,7 +15,7 @@ const folder = join(root, 'deploy/kubernetes');
 const playground = new ClusterPlayground();
 const { kubectl } = playground;
 const known = execFileSync('kubectl', ['--context', context, 'api-versions'], { encoding: 'utf8', env: process.env });
-const testWith = (group: string) => (known.includes(`${group}/`) ? test : test.skip);
+const testWithGroup = (group: string) => testWith(group, known.includes(`${group}/`));
 
 beforeAll(() => playground.makeNamespace());
 afterAll(() => playground.remove());
@@ -29,7 +31,7 @@ async function validate(objects: readonly object[]) {
   expect((await kubectl.run(words, { input: listOf(objects) })).trim().split('\n')).toHaveLength(objects.length);
 }
 
-testWith('monitoring.coreos.com').each(readdirSync(join(folder, 'overlays')))(
+testWithGroup('monitoring.coreos.com').each(readdirSync(join(folder, 'overlays')))(
   'the overlay %s is valid and restricted',
   async (name) => {
     await validate(objectsIn(await kubectl.run(['kustomize', join(folder, 'overlays', name)])));
@@ -41,10 +43,12 @@ const experiments = readdirSync(join(folder, 'experiments')).map((name): [string
   objectsIn(readFileSync(join(folder, 'experiments', name), 'utf8')),
 ]);
 
-testWith('k6.io').each(experiments)('the TestRun of %s is valid', (_, [testRun]) => validate([testRun!]));
-testWith('chaos-mesh.org').each(experiments)('the Workflow of %s is valid', (_, [, workflow]) => validate([workflow!]));
+testWithGroup('k6.io').each(experiments)('the TestRun of %s is valid', (_, [testRun]) => validate([testRun!]));
+testWithGroup('chaos-mesh.org').each(experiments)('the Workflow of %s is valid', (_, [, workflow]) =>
+  validate([workflow!]),
+);
 
-testWith('chaos-mesh.org').each(NETWORK_CHAOS_KINDS)('%s is a valid NetworkChaos', async (kind) => {
+testWithGroup('chaos-mesh.org').each(NETWORK_CHAOS_KINDS)('%s is a valid NetworkChaos', async (kind) => {
   const parameters = { delayMs: 40, jitterMs: 5, bytesPerSecond: 125_000, probability: 0.015 };
   const specs = networkChaos(kind, parameters, {
     namespace: kubectl.namespace,
@@ -61,6 +65,6 @@ testWith('chaos-mesh.org').each(NETWORK_CHAOS_KINDS)('%s is a valid NetworkChaos
   );
 });
 
-testWith('karpenter.sh')('the pool of spot machines is valid', () =>
+testWithGroup('karpenter.sh')('the pool of spot machines is valid', () =>
   validate(objectsIn(readFileSync(join(folder, 'spot/node_pool.yaml'), 'utf8'))),
 );

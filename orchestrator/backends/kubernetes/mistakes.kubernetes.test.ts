@@ -198,3 +198,16 @@ test('after `kill -9` the run ends by itself and stops its nodes; the next one s
   await playground.kubectl.run(kubernetes!.cleanUp!.split(' ').slice(1));
   expect(await playground.kubectl.list(['pods,statefulsets,persistentvolumeclaims,services,secrets'])).toEqual([]);
 });
+
+test('after `kill -9`, `down --all` removes the pods', async () => {
+  const namespace = await playground.makeNamespace();
+  const run = playground.deploy('kv/smoke', '--ci', '--namespace', namespace);
+  await run.says('running for', START_MS);
+  run.signal('SIGKILL');
+  await run.ended;
+  expect(await playground.left()).toContain('Pod/runner');
+  const { code, stdout } = await playground.run('down', '--all');
+  expect(stdout).toContain(`removed its pods from the namespace ${namespace}`);
+  expect(code).toBe(0);
+  expect(await playground.left()).toEqual([]);
+});

@@ -1,10 +1,12 @@
 /** The four systems and one of a user in a real cluster: loaded, broken and judged. */
+
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { testWith } from '../../../kit/testing/needs.ts';
 import { Homes } from '../../testing/bare/home.ts';
 import { type Gameday, root } from '../../testing/cli.ts';
-import { ClusterPlayground } from './testing/cluster.ts';
+import { ClusterPlayground, context } from './testing/cluster.ts';
 
 const START_MS = 300_000;
 let playground: ClusterPlayground;
@@ -133,7 +135,7 @@ test.each([
   expect(run.said).toContain('3 nodes have the same state');
 });
 
-const withChaosMesh = process.env.GAMEDAY_TEST_CHAOS_MESH === 'running' ? test : test.skip;
+const withChaosMesh = testWith('chaos-mesh', process.env.GAMEDAY_TEST_CHAOS_MESH === 'running');
 
 withChaosMesh('Chaos Mesh cuts the leader off', async () => {
   const file = scenario(
@@ -201,4 +203,16 @@ faults: [{ name: dies, at: 2s, kill: any, heal_after: 3s }]
 `,
   );
   await passes(playground.deploy('--system', manifest)).finally(() => homes.remove());
+});
+
+test('a drill runs in pods', async () => {
+  const flags = ['--no-healthy', '--backend', 'kubernetes', '--context', context];
+  const { code, stdout, stderr } = await playground.run('drill', 'TargetMissing', ...flags);
+  expect({ code, said: `${stderr}${stdout}` }).toMatchObject({ code: 0 });
+  const { backend, verdict } = playground.record();
+  expect(backend).toBe('kubernetes');
+  expect(verdict!.criteria.find(({ alert }) => alert === 'TargetMissing')).toMatchObject({
+    expect: 'firing',
+    result: 'pass',
+  });
 });

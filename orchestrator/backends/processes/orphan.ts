@@ -135,7 +135,7 @@ export class Orphan implements KilledRun {
   }
 
   /** Ends the processes that were not taken over, and deletes the credentials of `--remote-write`. */
-  async clearAway(processes: readonly RegisteredProcess[], graceMs: number): Promise<void> {
+  async cleanUpLeftovers(processes: readonly RegisteredProcess[], graceMs: number): Promise<void> {
     await endLeftovers(
       processes.map((each) => ({ ...each, runId: this.record.id })),
       graceMs,

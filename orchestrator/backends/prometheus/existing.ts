@@ -8,9 +8,9 @@ import { type LabelMatcher, type Selector, selectorsOf } from '../../home/rules/
 import { type AlertingRule, dependencies, type RuleSet, reactionTime } from '../../home/rules/rule_set.ts';
 import type { ErrorCode } from '../../model/error.ts';
 import { GamedayError } from '../../model/error.ts';
-import { observedText } from '../../model/existing_text.ts';
+import { existingText } from '../../model/existing_text.ts';
 import { withOthers } from '../../model/other_alerts.ts';
-import type { ObservedRecord } from '../../model/record.ts';
+import type { ExistingRecord } from '../../model/record.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Span } from '../../model/verdict.ts';
 import { PromApi } from '../../programs/prometheus/api.ts';
@@ -68,7 +68,7 @@ async function copyExisting(
   writeRules(options, journal.directory.path, intervalMs);
   const series = [...copy.series, ...substitutes.map((standIn) => standInSeries(standIn, data, intervalMs))];
   await backfill(journal.directory.path, { signal: options.signal, registry, tools }, (write) => write(series));
-  const observed: ObservedRecord = {
+  const observed: ExistingRecord = {
     prometheus: prometheus.shown,
     match: match.map(({ text }) => text),
     dataFrom: data.from,
@@ -87,7 +87,7 @@ async function copyExisting(
     ],
     observed,
   });
-  for (const text of observedText(observed, window)) emit({ type: 'backend', label: 'observed', text });
+  for (const text of existingText(observed, window)) emit({ type: 'backend', label: 'observed', text });
 }
 
 /** Removes the faults from a scenario, since none is injected. Criteria that need a fault are returned as `notJudged`. */

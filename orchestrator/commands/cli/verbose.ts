@@ -14,5 +14,5 @@ export function showPrograms(write: (line: string) => void): void {
 
 /** Hides the passwords in URLs: this output ends up in the logs of CI jobs. */
 export function commandLineOf(words: readonly string[]): string {
-  return words.map((word) => shellWord(word.replaceAll(/(:\/\/[^:/@\s]*):[^/\s]*@/g, '$1:***@'))).join(' ');
+  return words.map((word) => shellWord(word.replaceAll(/(:\/\/[^:/@]*):[^/]*@/g, '$1:***@'))).join(' ');
 }

@@ -11,7 +11,7 @@ import type { Side } from '../../model/gate.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { specifierOf } from '../../programs/k6/entry.ts';
 import { type LoadInput, loadInput } from '../../programs/k6/environment.ts';
-import { foundWanting, K6 } from '../../programs/k6/k6.ts';
+import { K6, reportsFailedTest } from '../../programs/k6/k6.ts';
 import { Child } from '../../programs/process/child.ts';
 import type { ExitStatus } from '../../programs/process/exit_status.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
@@ -74,7 +74,7 @@ export class Loader {
     const status = await this.#runK6(shape, order, files);
     const log = readLog(files.log);
     const tail = log.slice(-15).map(({ msg }) => msg);
-    if (foundWanting(status, tail.join('\n')) && status.code === MARKED_AS_FAILED)
+    if (reportsFailedTest(status, tail.join('\n')) && status.code === MARKED_AS_FAILED)
       throw new Error('the load script called the test failed');
     if (!this.#setups.has(cluster)) {
       const setup = readLog(files.console).find(({ msg }) => msg.startsWith(SETUP));
@@ -155,9 +155,9 @@ export class Loader {
       isLast,
     };
     return [
-      `import { inTurns } from ${specifierOf(join(this.#place.root, 'loadtests/gate.ts'), this.#script)};`,
+      `import { mapConcurrently } from ${specifierOf(join(this.#place.root, 'loadtests/gate.ts'), this.#script)};`,
       `import * as script from ${specifierOf(this.#script, this.#script)};`,
-      `const load = inTurns(script, ${JSON.stringify(order)});`,
+      `const load = mapConcurrently(script, ${JSON.stringify(order)});`,
       'export const options = load.options, setup = load.setup, teardown = load.teardown;',
       'export default load.iteration;',
     ].join('\n');

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFile
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { homeFiles, inTheWay, nearestName, titleOf, writeHome } from './home.ts';
+import { existingFiles, homeFiles, nearestName, titleOf, writeHome } from './home.ts';
 
 let directory: string;
 beforeEach(() => {
@@ -59,7 +59,7 @@ describe('how nodes are started, or where they run', () => {
 test('never overwrites, and leaves what is there', () => {
   const files = homeFiles({ name: 'store' });
   writeFileSync(join(directory, 'system.ts'), 'mine');
-  expect(inTheWay(directory, files)).toEqual(['system.ts']);
+  expect(existingFiles(directory, files)).toEqual(['system.ts']);
   expect(() => writeHome(directory, files)).toThrow(/EEXIST/);
   expect(readFileSync(join(directory, 'system.ts'), 'utf8')).toBe('mine');
   expect(readdirSync(directory)).toContain('README.md');

@@ -49,7 +49,7 @@ export function homeFiles(options: HomeOptions): HomeFile[] {
 }
 
 /** The paths, relative to the home, of the files that already exist. */
-export function inTheWay(directory: string, files: readonly HomeFile[]): string[] {
+export function existingFiles(directory: string, files: readonly HomeFile[]): string[] {
   return files.map(({ path }) => path).filter((path) => existsSync(join(directory, path)));
 }
 

@@ -17,8 +17,8 @@ import { catalogue } from '../../../tools/catalogue.ts';
 import { suggestion } from '../../model/problems.ts';
 import { parseExpression, selectorsOf } from '../rules/expression.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
-import { callable, list, mistakesOf, object, oneOf, record, text, whole } from './schema_messages.ts';
-import { BASE_URL_FORM, isBaseUrl, portOf, sameTwice, withoutPassword } from './targets.ts';
+import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from './schema_messages.ts';
+import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf, withoutPassword } from './targets.ts';
 
 const PORT = whole(1, 65_535);
 const URL_PATH = text('a path such as "/ready"', /^\/\S*$/);
@@ -146,7 +146,7 @@ export function manifestProblems(exported: unknown, home: string): string[] {
   // What another format means by a field is not known here.
   if (typeof version === 'number' && version !== MANIFEST_VERSION)
     return [`\`version\` is ${version}: this Gameday reads manifests of version ${MANIFEST_VERSION}`];
-  const shape = mistakesOf(MANIFEST_SHAPE, exported).map(withoutPassword);
+  const shape = schemaMistakes(MANIFEST_SHAPE, exported).map(withoutPassword);
   return shape.length > 0
     ? shape
     : [...inconsistencies(exported as SystemManifest), ...lostFiles(exported as SystemManifest, home)];
@@ -188,7 +188,7 @@ function* inconsistencies(manifest: SystemManifest): Iterable<string> {
   }
   for (const kind of manifest.faults ?? []) yield* hooksOf(kind, manifest);
   for (const target of elsewhere?.targets ?? []) yield* portOf(target, manifest);
-  for (const mistake of sameTwice(elsewhere?.targets ?? [])) yield `\`elsewhere.targets\`: ${mistake}`;
+  for (const mistake of duplicateTargets(elsewhere?.targets ?? [])) yield `\`elsewhere.targets\`: ${mistake}`;
 }
 
 function* hooksOf(kind: ProcessFaultKind, manifest: SystemManifest): Iterable<string> {

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { suggestion } from '../../model/problems.ts';
 
 /** One sentence for each mistake in a manifest's fields. */
-export function mistakesOf(schema: z.ZodType, it: unknown): string[] {
+export function schemaMistakes(schema: z.ZodType, it: unknown): string[] {
   const sentences = (schema.safeParse(it, { reportInput: true }).error?.issues ?? []).flatMap(sentencesOf);
   // A misspelt field that is required is one mistake, not two.
   const misspelt = sentences.flatMap((each) => [

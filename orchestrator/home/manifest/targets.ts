@@ -30,11 +30,11 @@ export function isBaseUrl(it: unknown): boolean {
 
 /** For a message about an address that was refused: its password, or a key in its query, is not shown. */
 export function withoutPassword(text: string): string {
-  return text.replaceAll(/\/\/\S*@/g, '//…@').replaceAll(/(\/\/[^\s?"]*\?)[^\s"]+/g, '$1…');
+  return text.replaceAll(/\/\/(?:[^\s/:]*:[^/@\n]*)?\S*@/g, '//…@').replaceAll(/(\/\/[^\s?"]*\?)[^\s"]+/g, '$1…');
 }
 
 /** Yields a problem for each repeated address: a node that is listed twice would always agree with itself. */
-export function* sameTwice(targets: readonly ElsewhereTarget[]): Iterable<string> {
+export function* duplicateTargets(targets: readonly ElsewhereTarget[]): Iterable<string> {
   const urls = targets.map((target) => baseUrl(urlOf(target)));
   for (const [index, url] of urls.entries())
     if (urls.indexOf(url) < index) yield `${url} is there twice: give each node once`;

@@ -9,7 +9,7 @@ import type { AlertShape } from '../scenario/check.ts';
 import { alertShapes, EVALUATION_INTERVAL_MS } from './catalogue.ts';
 import { readExpression } from './expression.ts';
 import { type RuleFile, readRuleFile } from './file.ts';
-import { brokenLinks, type LostScenario } from './links.ts';
+import { brokenLinks, type ScenarioCheck } from './links.ts';
 import { refusedByPrometheus } from './promtool.ts';
 import { parseRules, type RuleSet, readRuleSources } from './rule_set.ts';
 import { seriesRules } from './series_rules.ts';
@@ -53,7 +53,7 @@ export class HomeRules {
   }
 
   /** The errors and warnings of the system's rule files. */
-  async problems(manifest: RuleManifest, lostScenario: LostScenario): Promise<readonly Problem[]> {
+  async problems(manifest: RuleManifest, lostScenario: ScenarioCheck): Promise<readonly Problem[]> {
     const { files, mistakes } = await this.#once(manifest);
     // Skip the shared rule files, whose links refer to Gameday's own scenarios.
     const own = files.filter(({ name }) => !isAbsolute(name));

@@ -9,9 +9,9 @@ import type { ScenarioCatalogue } from '../scenario/catalogue.ts';
 import type { RuleFile } from './file.ts';
 
 /** Explains why no scenario has the name; undefined if one has. */
-export type LostScenario = (name: string) => string | undefined;
+export type ScenarioCheck = (name: string) => string | undefined;
 
-export function* brokenLinks(file: RuleFile, home: string, lostScenario: LostScenario): Iterable<Problem> {
+export function* brokenLinks(file: RuleFile, home: string, lostScenario: ScenarioCheck): Iterable<Problem> {
   for (const rule of file.groups.flatMap(({ rules }) => rules)) {
     const { drill, runbook_url: url } = rule.annotations ?? {};
     for (const mistake of [drill && lostScenario(drill), url && missingRunbook(url, home)])
@@ -19,7 +19,7 @@ export function* brokenLinks(file: RuleFile, home: string, lostScenario: LostSce
   }
 }
 
-export function scenarioFinder(home: string, catalogue: ScenarioCatalogue): LostScenario {
+export function scenarioFinder(home: string, catalogue: ScenarioCatalogue): ScenarioCheck {
   // Check the listed names first, because `find` reads every file.
   const names = new Set(catalogue.list().map(({ name }) => name));
   return (name) => {

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync,
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { lostImports } from './imports.ts';
+import { unresolvedImports } from './imports.ts';
 
 let home: string;
 beforeEach(() => {
@@ -21,20 +21,20 @@ test('the library is written when a script imports it, also from another version
     'loadtests/steady.ts',
     "import {\n  RegisterUser,\n} from '../.gameday/k6/register.ts';\nnew RegisterUser();\n",
   );
-  expect(await lostImports(home, script)).toEqual([]);
+  expect(await unresolvedImports(home, script)).toEqual([]);
   const file = join(home, '.gameday/k6/options.ts');
   const text = readFileSync(file, 'utf8');
   expect(text).toContain("from './profiles.ts'");
   writeFileSync(file, '// older');
-  expect(await lostImports(home, script)).toEqual([]);
+  expect(await unresolvedImports(home, script)).toEqual([]);
   expect(readFileSync(file, 'utf8')).toBe(text);
   expect(readFileSync(join(home, '.gameday/.gitignore'), 'utf8')).toBe('*\n');
 });
 
 test('nothing is written for a home that imports nothing of it', async () => {
-  expect(await lostImports(home, write('loadtests/own.ts', "import http from 'k6/http';\nhttp.get('x');\n"))).toEqual(
-    [],
-  );
+  expect(
+    await unresolvedImports(home, write('loadtests/own.ts', "import http from 'k6/http';\nhttp.get('x');\n")),
+  ).toEqual([]);
   expect(existsSync(join(home, '.gameday'))).toBe(false);
 });
 
@@ -44,7 +44,7 @@ test('what is not there is reported with its place, and where it is now', async 
     'loadtests/client.ts',
     "import http from 'k6/http';\nimport { RegisterUser } from '../../co/loadtests/lib/register.ts';\nimport './gone.ts';\nexport const client = () => new RegisterUser(http);\n",
   );
-  expect(await lostImports(home, script)).toEqual([
+  expect(await unresolvedImports(home, script)).toEqual([
     {
       file: 'loadtests/client.ts',
       line: 2,
@@ -67,12 +67,14 @@ test.each([
 ])('an import of %s', async (path, message) => {
   write('loadtests/client.ts', 'export const client = 1;\n');
   const script = write('loadtests/steady.ts', `import { client } from '${path}';\nimport 'k6';\nclient();\n`);
-  expect(await lostImports(home, script)).toEqual([{ file: 'loadtests/steady.ts', line: 1, column: 25, message }]);
+  expect(await unresolvedImports(home, script)).toEqual([
+    { file: 'loadtests/steady.ts', line: 1, column: 25, message },
+  ]);
 });
 
 test('a file that the library does not have', async () => {
   const script = write('loadtests/steady.ts', "import { a } from '../.gameday/k6/regster.ts';\na();\n");
-  const [lost] = await lostImports(home, script);
+  const [lost] = await unresolvedImports(home, script);
   expect(lost?.message).toMatch(/regster\.ts does not exist: Gameday's library has contention\.ts, .*register\.ts/);
 });
 
@@ -83,7 +85,7 @@ test('comments import nothing', async () => {
 import { gone } from './gone.ts';
 */ }
 `;
-  expect(await lostImports(home, write('loadtests/own.ts', script))).toEqual([]);
+  expect(await unresolvedImports(home, write('loadtests/own.ts', script))).toEqual([]);
 });
 
 test('types are taken away before k6 looks', async () => {
@@ -91,5 +93,5 @@ test('types are taken away before k6 looks', async () => {
     'loadtests/steady.ts',
     "import type { A } from './a.ts';\nimport { type B } from './b.ts';\nimport { C } from './c.ts';\nexport const d = { a: 1 } as A & B & C;\n",
   );
-  expect(await lostImports(home, script)).toEqual([]);
+  expect(await unresolvedImports(home, script)).toEqual([]);
 });

@@ -33,7 +33,7 @@ const K6_MODULE_OR_URL = /^(k6$|k6\/|\w+:\/\/)/;
  * The unresolved imports of the script and the files that it imports. Writes the home's k6 library if one of them needs
  * it.
  */
-export async function lostImports(home: string, script: string): Promise<LostImport[]> {
+export async function unresolvedImports(home: string, script: string): Promise<LostImport[]> {
   const imports = importsOf(script);
   const library = join(home, K6_LIBRARY) + sep;
   if (imports.some((each) => targetOf(each).startsWith(library))) writeHomeLibrary(home);

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { GamedayError } from '../../model/error.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { loadEnvironment } from './environment.ts';
-import { foundWanting } from './k6.ts';
+import { reportsFailedTest } from './k6.ts';
 
 describe("k6's exit code", () => {
   test.each([
@@ -10,18 +10,18 @@ describe("k6's exit code", () => {
     [99, true],
     [110, true],
   ])('%d: the load was carried through, found the system wanting: %p', (code, crossed) =>
-    expect(foundWanting({ code, signal: null }, '')).toBe(crossed),
+    expect(reportsFailedTest({ code, signal: null }, '')).toBe(crossed),
   );
 
   test.each([1, 97, 104, 105, 107, 108, 109])('%d: k6 could not do its work', (code) => {
-    expect(() => foundWanting({ code, signal: null }, 'line 3: no such thing')).toThrow(GamedayError);
-    expect(() => foundWanting({ code, signal: null }, 'line 3: no such thing')).toThrow(
+    expect(() => reportsFailedTest({ code, signal: null }, 'line 3: no such thing')).toThrow(GamedayError);
+    expect(() => reportsFailedTest({ code, signal: null }, 'line 3: no such thing')).toThrow(
       `k6 exited with code ${code}; the end of its log:\nline 3: no such thing`,
     );
   });
 
   test('a signal is neither', () => {
-    expect(() => foundWanting({ code: null, signal: 'SIGKILL' }, '')).toThrow('k6 was ended by SIGKILL');
+    expect(() => reportsFailedTest({ code: null, signal: 'SIGKILL' }, '')).toThrow('k6 was ended by SIGKILL');
   });
 });
 

@@ -60,7 +60,7 @@ const ANSWER_TIMEOUT_MS = 1000;
 const COLLECTION_TIMEOUT_MS = 30_000;
 
 /** Whether k6 ran the load and reported a failed test. Throws LOAD_FAILED if k6 itself failed. */
-export function foundWanting(status: ExitStatus, logTail: string): boolean {
+export function reportsFailedTest(status: ExitStatus, logTail: string): boolean {
   if (status.code === 0) return false;
   if (status.code !== null && TEST_FAILED_EXIT_CODES.has(status.code)) return true;
   const how = status.signal ? `was ended by ${status.signal}` : `exited with code ${status.code}`;
@@ -129,7 +129,7 @@ export class K6 {
     for (;;) {
       signal.throwIfAborted();
       if (this.#child.status) {
-        foundWanting(this.#child.status, this.logTail());
+        reportsFailedTest(this.#child.status, this.logTail());
         throw new GamedayError(
           'LOAD_FAILED',
           'k6 ended at once: the script has no load. Let it export `options` with what `loadOptions` returns, as loadtests/README.md shows',

@@ -2,7 +2,7 @@
 
 import { counted } from '../../../kit/counted.ts';
 import { errorText } from '../../model/error.ts';
-import { observedText } from '../../model/existing_text.ts';
+import { existingText } from '../../model/existing_text.ts';
 import { describeNodes } from '../../model/hosting.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Objective } from '../../model/scenario.ts';
@@ -72,7 +72,7 @@ ${list(further.slice(0, FURTHER_OPEN))}${further.length > FURTHER_OPEN && html`<
 ${record.error && errorText(record.error).trim().includes('\n') && html`<details class="whole"><summary>The whole error</summary><pre>${errorText(record.error)}</pre></details>\n`}<p class="facts"><span>${scenario.id}</span><span>${record.system}, ${describeNodes(scenario)}</span><span>${record.observed === undefined ? formatLoad(scenario.load) : 'an existing system'}</span>${startedFromText(record) && html`<span>${startedFromText(record)}</span>`}${scenario.overlay === 'ci' && html`<span>shrunk for CI</span>`}${scenario.timeScale !== 1 && html`<span>time × ${scenario.timeScale}</span>`}<span><time datetime="${new Date(record.startedAt).toISOString()}">${formatInstant(
     record.startedAt,
   )}</time></span><span>${live ? 'running for' : 'took'} ${formatSeconds((endOf(record) - record.startedAt) / 1000, 0)}</span><span>seed ${record.seed}</span></p>
-${record.simulated && html`<p class="facts"><b>${record.simulated}</b></p>`}${record.observed && html`<p class="facts">${observedText(record.observed, shownWindowOf(record)).map((text) => html`<span>${text}</span>`)}</p>`}
+${record.simulated && html`<p class="facts"><b>${record.simulated}</b></p>`}${record.observed && html`<p class="facts">${existingText(record.observed, shownWindowOf(record)).map((text) => html`<span>${text}</span>`)}</p>`}
 ${objectives(record) !== '' && html`<p class="facts">Objectives: ${objectives(record)}</p>`}
 ${unasked.length > 0 && html`<p class="facts">These alerts fired too, but are no criteria: ${unasked.join(', ')}.</p>`}
 </div>

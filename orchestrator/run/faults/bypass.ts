@@ -5,7 +5,7 @@
 import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
 import type { Link } from '../../model/links.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import { peerName, readCarried, readSockets, type Socket, socketHolders, socketName } from './connections.ts';
+import { peerName, readByteCounts, readSockets, type Socket, socketHolders, socketName } from './connections.ts';
 import type { LinkOptions } from './types.ts';
 
 /** A direct connection from one node to a port of another. */
@@ -139,7 +139,7 @@ export class BypassWatch {
   /** Finds a direct connection that has carried bytes since it was first seen; without byte counts, any open one. */
   async #usedAmong(direct: ReadonlyMap<Socket, Bypass>): Promise<Bypass | undefined> {
     const open = [...direct].filter(([socket]) => socket.isOpen);
-    const carried = await readCarried(open.map(([socket]) => socket.port));
+    const carried = await readByteCounts(open.map(([socket]) => socket.port));
     for (const [socket, bypass] of open) {
       if (carried === undefined) return bypass;
       const name = socketName(socket);

@@ -107,7 +107,7 @@ export async function socketsFromLsof(pids: readonly number[]): Promise<Socket[]
  * Returns the byte counts of the open sockets on these ports, by `socketName`. Undefined without `ss` (iproute2),
  * because `/proc` has no such counts.
  */
-export async function readCarried(ports: readonly number[]): Promise<ReadonlyMap<string, ByteCounts> | undefined> {
+export async function readByteCounts(ports: readonly number[]): Promise<ReadonlyMap<string, ByteCounts> | undefined> {
   const output = await outputOf('ss', ['-tinH', 'state', 'established']);
   if (output === undefined) return undefined;
   const wanted = new Set(ports);

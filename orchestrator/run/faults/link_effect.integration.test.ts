@@ -1,10 +1,12 @@
 /** The evidence for faults of links. Node 0 is this process, and node 1 a server in it that is known by its port. */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
 import type { LinkFaultKind, LinkPlan } from '../../../kit/system.ts';
+import { testWith } from '../../../kit/testing/needs.ts';
 import { until } from '../../../kit/until.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { Child } from '../../programs/process/child.ts';
@@ -13,7 +15,7 @@ import { readProcessTable } from '../../programs/process/process_table.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
 import { startToxiproxy, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import { readCarried, socketsFromLsof } from './connections.ts';
+import { readByteCounts, socketsFromLsof } from './connections.ts';
 import { linkFaults } from './links.ts';
 import type { Finding } from './types.ts';
 
@@ -107,8 +109,8 @@ async function findingOf(kind: LinkFaultKind, meanwhile: () => unknown): Promise
 }
 
 const NOTHING_SENT = { noEffect: expect.stringMatching(/^nothing was sent over its links while it lasted/) };
-const hasSs = (await readCarried([])) !== undefined;
-const withSs = hasSs ? test : test.skip;
+const hasSs = (await readByteCounts([])) !== undefined;
+const withSs = testWith('ss', hasSs);
 
 test('bytes from before a partition are no evidence', async () => {
   await used(link.port);

@@ -6,7 +6,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { LinkPlan } from '../../../kit/system.ts';
 import { proxyName, type Stream, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
-import { readCarried, readSockets } from './connections.ts';
+import { readByteCounts, readSockets } from './connections.ts';
 
 /** `uncounted`: connections were open, and this machine cannot tell what they carried. */
 export type Traffic = 'met' | 'none' | 'uncounted';
@@ -47,7 +47,7 @@ export async function meterPassed(
   const ports = streams.map(({ proxy }) => portByProxy.get(proxy)!);
   const passed = async () => {
     const bytesOf = await api.closedBytes();
-    const open = await readCarried(ports);
+    const open = await readByteCounts(ports);
     const totals = streams.map((stream) => bytesOf(stream).received);
     for (const { port, received, sent } of open?.values() ?? []) {
       for (const [index, { stream }] of streams.entries())

@@ -10,7 +10,7 @@ import { loadedMs, RUN_FILES } from '../../model/record.ts';
 import { historyFile, loadFiles, type Segment } from '../../model/segment.ts';
 import { entryFor } from '../../programs/k6/entry.ts';
 import { type LoadEnvironmentOptions, loadEnvironment, loadInput } from '../../programs/k6/environment.ts';
-import { foundWanting, K6, type LoadProgress } from '../../programs/k6/k6.ts';
+import { K6, type LoadProgress, reportsFailedTest } from '../../programs/k6/k6.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import type { KilledRun } from '../resume/killed_run.ts';
 import { WARM_UP_MS } from '../resume/pause.ts';
@@ -187,7 +187,7 @@ export class LoadChain {
     const { peak } = journal.record;
     const loadSpeed = this.#meter?.recent((to - before.from) / 1000);
     if (peak !== undefined) journal.update({ peak: { ...peak, loadSpeed } });
-    foundWanting(status, k6.logTail());
+    reportsFailedTest(status, k6.logTail());
   }
 
   async #noteConnections(): Promise<void> {

@@ -10,11 +10,11 @@ import { fastestPeak, type PeakStep } from '../../model/peak.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { entryFor } from '../../programs/k6/entry.ts';
 import { type LoadInput, loadInput } from '../../programs/k6/environment.ts';
-import { foundWanting, K6 } from '../../programs/k6/k6.ts';
+import { K6, reportsFailedTest } from '../../programs/k6/k6.ts';
 import { findPeak } from '../../programs/k6/peak.ts';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
-import { operationsOf, totalOf } from '../../verdict/load_seen.ts';
+import { operationsOf, totalOf } from '../../verdict/k6_output.ts';
 import type { LoadContext } from './context.ts';
 import { spawnK6 } from './spawn.ts';
 import type { SpeedMeter } from './speed_meter.ts';
@@ -120,7 +120,7 @@ async function runK6(context: LoadContext, input: LoadInput, directory: string, 
     overdue = setTimeout(stop, loadTimeMaxMs({ ...scenario.load, durationMs: 1000 * STEP_SECONDS }) + OVERTIME_MS);
     const status = await k6.exited;
     signal.throwIfAborted();
-    foundWanting(status, k6.logTail());
+    reportsFailedTest(status, k6.logTail());
   } finally {
     clearTimeout(overdue);
     signal.removeEventListener('abort', stop);

@@ -32,3 +32,7 @@ test("the path of a node's URL comes before that of its metrics, unless they hav
   expect(target('http').labels.__metrics_path__).toBe('/shop/m');
   expect(target('metrics')).toMatchObject({ targets: ['[::1]:9100'], labels: { __metrics_path__: '/m' } });
 });
+
+test('a password with a space is hidden, too', () => {
+  expect(withoutPassword('http://me:my s3cret@host:80/')).toBe('http://…@host:80/');
+});

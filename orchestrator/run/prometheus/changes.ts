@@ -1,17 +1,18 @@
 /** Finds the changes that a run makes to a system's rules and series: the entries of `RunRecord.changes`. */
+
 import { join, relative } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
 import { listText } from '../../../kit/list_text.ts';
 import type { SystemManifest } from '../../../kit/system.ts';
 import { EVALUATION_INTERVAL_MS, whyUnjudged } from '../../home/rules/catalogue.ts';
-import { labelMatchers, type Selector, selectorsOf } from '../../home/rules/expression.ts';
+import { labelMatchers, type Selector } from '../../home/rules/expression.ts';
 import { type RuleSource, readRuleFile, warningsOf } from '../../home/rules/file.ts';
 import { dependencies, parseRules, type Rule, type RuleSet, readRuleSources } from '../../home/rules/rule_set.ts';
 import { seriesRules } from '../../home/rules/series_rules.ts';
 import type { Change } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
-import { labelChanges, type Reader } from './label_changes.ts';
+import { labelChanges, type Reader, selectorsIn } from './label_changes.ts';
 import { nodeNumberEdits, orchestratorEdits } from './run_rules.ts';
 import { isTaken } from './taken_names.ts';
 
@@ -107,10 +108,6 @@ function rewritings({ alerts, recordings }: RuleSet): Change[] {
 function readersOf(rules: RuleSet): Reader[] {
   const judged = [...rules.alerts.values()].flat().filter((rule) => whyUnjudged(rule, rules) === null);
   return judged.map((rule) => ({ alert: rule.name, rules: [rule, ...dependencies(rule, rules)] }));
-}
-
-function selectorsIn({ rules }: Reader): Selector[] {
-  return rules.flatMap(({ expression }) => selectorsOf(expression));
 }
 
 /** Metrics that are stored as `exported_…`, each with the alerts that would have read it under its own name. */

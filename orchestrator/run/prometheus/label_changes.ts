@@ -119,7 +119,7 @@ function isGroupedBy({ rules }: Reader, label: string): boolean {
   return rules.some(({ expression }) => groupingLabels(expression).has(label));
 }
 
-function selectorsIn({ rules }: Reader): Selector[] {
+export function selectorsIn({ rules }: Reader): Selector[] {
   return rules.flatMap(({ expression }) => selectorsOf(expression));
 }
 

@@ -28,5 +28,5 @@ export interface KilledRun {
   /** Adopts the nodes, and undoes the faults that were in force. */
   cluster(options: ClusterOptions): Promise<Cluster>;
   /** Ends the processes that were not taken over, and deletes the run's credentials. */
-  clearAway(processes: readonly RegisteredProcess[], graceMs: number): Promise<void>;
+  cleanUpLeftovers(processes: readonly RegisteredProcess[], graceMs: number): Promise<void>;
 }

@@ -5,7 +5,7 @@ import type { RunRecord } from '../../model/record.ts';
 import { objectiveMetricName } from '../../model/scenario.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import type { MachineSeries } from '../inputs.ts';
-import type { K6Output } from '../load_seen.ts';
+import type { K6Output } from '../k6_output.ts';
 import type { Traffic } from '../traffic.ts';
 
 export interface AlertFacts {

@@ -10,7 +10,7 @@ import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
-import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
+import { operationsOf, totalOf, usesLibrary } from '../k6_output.ts';
 import { intersect, lengthOf } from '../spans.ts';
 import { thresholdsWithoutSamples } from '../thresholds.ts';
 import { checksOfLoad, exceptionFindings, failureFindings, loopFindings } from './failures.ts';

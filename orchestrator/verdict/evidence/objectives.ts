@@ -9,7 +9,7 @@ import type { Finding } from '../../model/evidence.ts';
 import { injectionName } from '../../model/record.ts';
 import { type Objective, percent } from '../../model/scenario.ts';
 import { faultWindows } from '../facts.ts';
-import { operationsOf, totalOf, usesLibrary } from '../load_seen.ts';
+import { operationsOf, totalOf, usesLibrary } from '../k6_output.ts';
 import { machineCause, starvation } from '../machine.ts';
 import { LATENCY_OBJECTIVE, type Period } from '../traffic.ts';
 import { unattendedCause } from '../unattended.ts';

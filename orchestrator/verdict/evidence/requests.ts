@@ -4,7 +4,7 @@ import { groupBy } from '../../../kit/group_by.ts';
 import { listText } from '../../../kit/list_text.ts';
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
-import { totalOf } from '../load_seen.ts';
+import { totalOf } from '../k6_output.ts';
 import type { Outcome, Protocol, Requests, Traffic } from '../traffic.ts';
 import { nodeFinder } from './addresses.ts';
 import { type Load, missing, shown } from './inputs.ts';

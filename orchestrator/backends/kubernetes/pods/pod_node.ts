@@ -76,7 +76,10 @@ export class PodNode implements ClusterNode {
   /** Deletes the pod. It leaves no exit code, so a pod that outlasts its grace period counts as killed. */
   async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
     const started = performance.now();
-    const interrupted = new Promise((resolve) => interruption?.addEventListener('abort', resolve, { once: true }));
+    const interrupted = new Promise<unknown>((resolve) => {
+      if (interruption?.aborted) resolve(undefined);
+      interruption?.addEventListener('abort', resolve, { once: true });
+    });
     await Promise.race([this.#delete(Math.ceil(graceMs / 1000)), interrupted]);
     return performance.now() - started >= graceMs ? 'killed' : 'in order';
   }

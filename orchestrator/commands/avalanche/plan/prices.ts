@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import * as z from 'zod';
-import { mistakesOf, object, text, whole } from '../../../home/manifest/schema_messages.ts';
+import { object, schemaMistakes, text, whole } from '../../../home/manifest/schema_messages.ts';
 import { ALL_ALIASES, parseYamlText, readYamlText } from '../../../home/scenario/yaml_text.ts';
 import { GamedayError } from '../../../model/error.ts';
 
@@ -69,7 +69,9 @@ export type PriceName = keyof Cloud['prices'];
  */
 export function readPrices(path: string, name = path): Cloud[] {
   const content = contentOf(path, name);
-  const mistakes = mistakesOf(SCHEMA, content).map((each) => `${name}: ${each.replace('the manifest', 'the file')}`);
+  const mistakes = schemaMistakes(SCHEMA, content).map(
+    (each) => `${name}: ${each.replace('the manifest', 'the file')}`,
+  );
   if (mistakes.length > 0) throw new GamedayError('USAGE', mistakes.join('\n'));
   const { clouds } = SCHEMA.parse(content);
   return CLOUDS.flatMap((each) => (clouds[each] === undefined ? [] : [{ name: each, ...clouds[each] }]));

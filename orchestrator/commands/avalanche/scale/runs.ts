@@ -7,7 +7,7 @@ import { programCommand } from '../../../../kit/node_command.ts';
 import { RUN_FILES, type RunRecord } from '../../../model/record.ts';
 import type { SimulationFigures } from '../../../model/simulation.ts';
 import type { Result } from '../../../model/verdict.ts';
-import { inTurns } from '../../../report/panels.ts';
+import { mapConcurrently } from '../../../report/panels.ts';
 import type { Planned } from './catalogue.ts';
 
 export interface ScaleRun extends Planned {
@@ -36,7 +36,7 @@ export interface RunsOptions {
 /** Starts the largest runs first, so that all workers end at about the same time. @returns the runs in the order of the plan */
 export async function runAll(plan: readonly Planned[], options: RunsOptions): Promise<ScaleRun[]> {
   const queue = plan.toSorted((a, b) => b.nodes - a.nodes);
-  const runs = await inTurns(queue, options.workers, async (planned): Promise<ScaleRun> => {
+  const runs = await mapConcurrently(queue, options.workers, async (planned): Promise<ScaleRun> => {
     if (options.signal.aborted) return { ...planned, ...INTERRUPTED, wallSeconds: 0 };
     const begunMs = performance.now();
     const run = { ...planned, ...(await runOne(planned, options)), wallSeconds: (performance.now() - begunMs) / 1000 };

@@ -7,7 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { makeFolder } from '../../../files/data_directory.ts';
 import { GamedayError } from '../../../model/error.ts';
 import { RUN_FILES } from '../../../model/record.ts';
-import { foundWanting, K6 } from '../../../programs/k6/k6.ts';
+import { K6, reportsFailedTest } from '../../../programs/k6/k6.ts';
 import { Child } from '../../../programs/process/child.ts';
 import { reservePorts } from '../../../programs/process/ports.ts';
 import { ProcessRegistry } from '../../../programs/process/registry.ts';
@@ -96,7 +96,7 @@ async function follow(k6: K6, { context, progress, onRunning }: K6RunOptions): P
     if (now !== undefined) progress.show(now.operations, performance.now() - startedAt);
     await Promise.race([exited, delay(POLL_MS, undefined, { ref: false })]);
   }
-  foundWanting(await exited, k6.logTail());
+  reportsFailedTest(await exited, k6.logTail());
   return (performance.now() - startedAt) / 1000;
 }
 
