@@ -1,4 +1,4 @@
-/** What a system's manifest and an alert owe: pure functions over what was read, so that each can be seen failing. */
+/** The files that a manifest and an alert must have. The checks are pure functions, so that tests can make each fail. */
 import { systemOf } from './selection.ts';
 
 export interface AlertRule {
@@ -83,7 +83,7 @@ export function alertProblems(
 /** The drill in which nothing happens: there every alert must be silent. */
 const isHealthy = ({ name }: DrillScenario) => /(^|\/)drills\/healthy$/.test(name);
 
-/** What one system's drill makes fire must be silent in the healthy run of that system; another one may not have its metrics at all. */
+/** An alert must be silent in the healthy run of the system that drills it. Another system may lack its metrics. */
 function isDrilledBeside({ annotations }: AlertRule, { name }: DrillScenario): boolean {
   return annotations?.drill === undefined || annotations.drill.startsWith(name.replace(/healthy$/, ''));
 }

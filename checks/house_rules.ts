@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { readFacts, type SourceFacts } from './source.ts';
 
-/** What a core and the simulator may not use, and what to use instead. A name ending in a dot stands for all of its members. */
+/** Names that a core and the simulator may not use, each with its replacement. A name ending in a dot stands for all of its members. */
 const PURITY: readonly { readonly use: string; readonly instead: string }[] = [
   ...['Date.now', 'new Date()', 'Date()', 'performance'].map((use) => ({
     use,

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What is checked: files and folders, or systems; everything when none is named. */
+/** The files, folders or systems to check; everything when none is named. */
 export interface Selection {
   /** Names of all systems of `services/index.ts`. */
   readonly systems: readonly string[];

@@ -7,7 +7,7 @@ export interface Import {
   readonly typeOnly: boolean;
 }
 
-/** What a TypeScript file imports and which of the watched things it uses. */
+/** The imports of a TypeScript file, and the global names that it uses. */
 export interface SourceFacts {
   readonly imports: readonly Import[];
   /** `Date.now`, `new Date()`, `Date()`, `async`, and every free-standing name such as `setTimeout` or `process`. */

@@ -186,7 +186,7 @@ export const everything: readonly Stage[] = [
   full,
 ];
 
-/** What each command runs, in order. */
+/** The stages of each command, in order. */
 export const modes: Readonly<Record<string, readonly Stage[]>> = {
   check: [types, lint, unit],
   test: [types, lint, unit, tools, rules, integration],

@@ -65,9 +65,9 @@ export const NODE_FAULTS = [
   'clock_skew',
   'misbehave',
 ] as const;
-/** What an operator has a serving node go through. */
+/** Faults that run one of the manifest's `operations` on a serving node. */
 export const OPERATOR_FAULTS = ['operate'] as const;
-/** Of what observes a run, whatever the system is. */
+/** Faults of the run's own monitoring. They work with every system. */
 export const OBSERVATION_FAULTS = ['silence'] as const;
 /** Whom `silence` may silence: the orchestrator's own metrics, or k6. */
 export const OBSERVERS = ['orchestrator', 'load'] as const;
@@ -117,7 +117,7 @@ export interface NodeFaultSet {
   };
   /** Names from `SystemManifest.nodeFaults.misbehaviours`. */
   readonly misbehaviour?: readonly string[];
-  /** Of a process that hosts many nodes: the share of them that misbehaves, all when absent. */
+  /** The share of a process's hosted nodes that misbehaves; all when absent. */
   readonly hosting?: { readonly misbehaving_share?: number };
 }
 
@@ -127,7 +127,7 @@ export interface NodeFaults {
   readonly misbehaviours: readonly string[];
   /** Replaces what the node was told before. Rejects, naming the reason, when the node did not take it. */
   apply(nodeUrl: string, token: string, set: NodeFaultSet): Promise<void>;
-  /** What is in force. */
+  /** Returns the faults that are in force. */
   read(nodeUrl: string, token: string): Promise<NodeFaultSet>;
 }
 
@@ -189,7 +189,7 @@ export interface BackingService {
   readonly links?: { readonly nodes: string; readonly servers?: string };
 }
 
-/** What a load script is about to do. */
+/** The load that a script is about to run. */
 export interface LoadRequest {
   /** Path under `loadtests/`. */
   readonly script: string;
@@ -327,7 +327,7 @@ export interface SystemManifest {
   readonly nodeFaults?: NodeFaults;
   /** Absent: no history is checked, nothing is read after the load. */
   readonly checkers?: SystemCheckers;
-  /** What an operator may have a serving node go through, by name, such as `resync`. Rejects when the system did not take it. */
+  /** Operations that an operator may run on a serving node, by name, such as `resync`. Each rejects if the system refuses it. */
   readonly operations?: Readonly<Record<string, (nodeUrl: string, nodeUrls: readonly string[]) => Promise<void>>>;
   /**
    * How a node whose data are damaged comes back as an operator would bring it back: started with an empty directory, at its old

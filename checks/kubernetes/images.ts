@@ -1,4 +1,4 @@
-/** What the images hold. That of Gameday mirrors `deploy/Dockerfile`, with this machine's programs in place of Debian's. */
+/** The contents of the images. Gameday's image mirrors `deploy/Dockerfile`, with this machine's programs in place of Debian's. */
 import { globSync, readFileSync, statSync } from 'node:fs';
 import { chmod, chown, copyFile, cp, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -54,7 +54,7 @@ export const ENVIRONMENT = [
   'GAMEDAY_ROCKSDB=/gameday/tools/rocksdb/node_modules/rocksdb-native',
 ];
 
-/** What holds a pod's namespaces. With SIGCHLD ignored, the kernel clears away the orphans that it inherits. */
+/** Imports the sandbox image, whose process holds a pod's namespaces. It ignores SIGCHLD, so the kernel reaps its orphans. */
 export async function importSandboxImage(): Promise<void> {
   const config = { User: '65535:65535', Env: [PATH], Entrypoint: ['env', '--ignore-signal=CHLD', 'sleep', 'infinity'] };
   await importImage({ name: SANDBOX_IMAGE, layers: [await shellLayer()], config });

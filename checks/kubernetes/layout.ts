@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 export const ROOT = join(import.meta.dirname, '../..');
 
-/** Of its folder, its network namespace and its cgroup. */
+/** The name of the cluster's folder, network namespace and cgroup. */
 export const NAME = 'gameday-kubernetes';
 export const STATE = `/run/${NAME}`;
 export const KUBECONFIG = `${STATE}/kubeconfig`;

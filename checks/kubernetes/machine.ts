@@ -1,4 +1,4 @@
-/** What the local cluster needs of the machine. Nothing is installed here. */
+/** Checks that the machine can run the local cluster. Nothing is installed here. */
 import { existsSync } from 'node:fs';
 import { findOnPath } from '../../tools/locate.ts';
 import { thisMachine } from '../../tools/surroundings.ts';

@@ -10,7 +10,7 @@ export const NETWORK_NAMESPACE = `/run/netns/${NAME}`;
 
 const LINK = { name: 'gameday-kube', outside: '10.88.4.1', inside: '10.88.4.2' };
 
-/** What reaches the node: its own processes, answers, and whoever asks DNS or the API server. */
+/** The traffic that the node accepts: its own, replies, and requests to DNS or the API server. */
 const ACCEPTED = [
   '--in-interface lo',
   '--match conntrack --ctstate ESTABLISHED,RELATED',

@@ -1,4 +1,4 @@
-/** What runs pods and connects them: containerd, the kubelet, kube-proxy and DNS. */
+/** The programs that run and connect pods: containerd, the kubelet, kube-proxy and DNS. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { certificateOf, keyOf } from './certificates.ts';
 import { startDaemon } from './daemons.ts';

@@ -43,9 +43,9 @@ require('node:child_process').spawn(process.execPath, process.argv.slice(1), { s
 `;
 
 export class Playground {
-  /** Stands for `.gameday`. */
+  /** The test's own `.gameday` directory. */
   readonly directory = realpathSync(mkdtempSync(join(tmpdir(), 'gameday-cli-')));
-  /** Variables of its shell, beside those of the test. */
+  /** Environment variables to add for each command. */
   readonly environment: Record<string, string> = {};
 
   start(...words: string[]): Gameday {
@@ -105,7 +105,7 @@ export class Gameday {
   #stderr = '';
 
   constructor(parameters: readonly string[], directory: string, environment: Readonly<Record<string, string>> = {}) {
-    // Whatever Node runs the test is a current one: no hand-over, so the pid is the orchestrator's.
+    // Tests run on a current Node, so there is no hand-over and the pid is the orchestrator's.
     this.#child = spawn(process.execPath, parameters, {
       cwd: root,
       env: { ...process.env, ...environment, GAMEDAY_DIRECTORY: directory },
@@ -121,7 +121,7 @@ export class Gameday {
     });
   }
 
-  /** What it has written so far. */
+  /** The output on stdout and stderr so far. */
   get said(): string {
     return this.#stdout + this.#stderr;
   }

@@ -10,7 +10,7 @@ import { activeFaults, at, underFault } from './sentence.ts';
 /** A rule that waits for a checker names it: `gameday_checker_pending{checker="linearizability"}`. */
 const waitsFor = (expr: string, checker: string) => expr.includes(`checker="${checker}"`);
 
-/** What a criterion already says is not said again, so that the results of an earlier version can be given. */
+/** Adds the checkers' findings to the reasons of their criteria. Stored criteria may have them already, and do not get them twice. */
 export function withCheckerReasons(record: RunRecord, criteria: readonly CriterionResult[]): CriterionResult[] {
   return criteria.map((criterion) => {
     const checkers = CHECKERS.filter(({ name }) => waitsFor(criterion.expr, name));

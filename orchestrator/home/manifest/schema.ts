@@ -1,4 +1,4 @@
-/** The fields of a manifest, as `SystemManifest` has them, and what must hold between them. */
+/** Validates a manifest: the fields of `SystemManifest`, and the rules between them. */
 
 import { existsSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
@@ -32,16 +32,16 @@ const BASE_URL = text(`a URL such as "http://10.0.0.1:2379", ${BASE_URL_FORM}`, 
 const TARGET = union([BASE_URL, object({ url: BASE_URL, ports: optional(record(PORT)) })]);
 const HOOK = optional(callable('(index) => Promise<void>'));
 const count = (most: number) => object({ default: whole(1, most), min: whole(1, most), max: whole(1, most) });
-/** Of processes. */
+/** The most processes that a manifest may ask for. */
 const COUNT_MAX = 99;
-/** Windows hold several scrapes, and runs several windows. */
+/** The longest scrape interval. A rule's range needs several scrapes, and a run several ranges. */
 const SCRAPE_SECONDS_MAX = 60;
-/** Of nodes, where processes host them. */
+/** The most nodes in a system whose processes host several each. */
 const HOSTED_MAX = 100_000;
 const PORTS = list(object({ name: text(), first: PORT }), 1);
 const COMMAND = '=> { command, arguments, environment }';
 
-/** One for each field: the compiler sees to it that none is missing, and that each yields the type in `SystemManifest`. */
+/** A schema for each field. The compiler checks that none is missing, and that each has the type in `SystemManifest`. */
 const FIELDS = {
   version: literal(MANIFEST_VERSION, String(MANIFEST_VERSION)),
   name: text('lower-case letters, digits and dashes', /^[a-z][a-z0-9-]*$/),
@@ -85,7 +85,7 @@ const FIELDS = {
       port: optional(text()),
       intervalSeconds: optional(whole(1, SCRAPE_SECONDS_MAX)),
       timeoutSeconds: optional(whole(1, SCRAPE_SECONDS_MAX)),
-      // What checkers, orchestrator, k6 and Prometheus say is not for the system to say.
+      // A system must not supply the metrics of the checkers, the orchestrator, k6 or Prometheus.
       series: optional(
         record(
           text('PromQL'),
@@ -143,7 +143,7 @@ export const MANIFEST_SHAPE = object(FIELDS);
 /** Everything that is wrong with what a file exports as its manifest, one sentence each. `home` is absolute. */
 export function manifestProblems(exported: unknown, home: string): string[] {
   const version = (exported as { readonly version?: unknown } | null)?.version;
-  // What another format means by a field is not known here.
+  // The fields of another version may mean something else, so they are not checked.
   if (typeof version === 'number' && version !== MANIFEST_VERSION)
     return [`\`version\` is ${version}: this Gameday reads manifests of version ${MANIFEST_VERSION}`];
   const shape = schemaMistakes(MANIFEST_SHAPE, exported).map(withoutPassword);
@@ -204,7 +204,7 @@ function* hooksOf(kind: ProcessFaultKind, manifest: SystemManifest): Iterable<st
 function* seriesMistake(name: string, expression: string): Iterable<string> {
   try {
     const reads = selectorsOf(parseExpression(expression));
-    // What is recorded would be read again, and doubled, say, at each evaluation.
+    // A mapping that reads its own result would be applied again at each evaluation.
     if (reads.some((selector) => selector.name === name))
       yield `\`metrics.series.${name}\` refers to itself: give the recorded series another name`;
   } catch (error) {

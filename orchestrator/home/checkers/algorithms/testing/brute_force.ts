@@ -17,7 +17,7 @@ export function isLinearizable(operations: readonly Operation[]): boolean {
 function hasOrder(left: readonly Operation[], state: string | null): boolean {
   if (left.every(({ outcome }) => outcome === 'unknown')) return true;
   return left.some((next, index) => {
-    // What ended before this one began has to come before it.
+    // Operations that ended before this operation began must come first.
     if (left.some(({ end }) => end !== null && end < next.start)) return false;
     const after = step(next, state);
     return after !== undefined && hasOrder(left.toSpliced(index, 1), after);
