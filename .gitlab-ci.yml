@@ -36,16 +36,19 @@ long-tests:
   rules: [{ if: $SCHEDULE == "nightly" }]
   timeout: 3h
   script:
+    # Debian's Go is too old for the modules that the tests build.
+    - curl -fsSL https://go.dev/dl/go1.26.8.linux-amd64.tar.gz | tar -xzC /usr/local && export PATH=/usr/local/go/bin:$PATH
+    - node bin/install.mjs
     # Obtains the collector and Jaeger.
     - node bin/gameday.mjs up kv --observe && node bin/gameday.mjs down --all
-    - npm run test:full -- --strict --only heavy --only full --without docker --without go
+    - npm run test:full -- --strict --only heavy --only full --without docker
 
 timed-tests:
   rules: [{ if: $SCHEDULE == "weekly" }]
   timeout: 2h
   script: npm run test:timed -- --strict
 
-# Needs a privileged runner, or KUBECONFIG and GAMEDAY_IMAGE: see checks/kubernetes/README.md.
+# Needs KUBECONFIG and GAMEDAY_IMAGE, since this image cannot start the local cluster: see checks/kubernetes/README.md.
 kubernetes-tests:
   rules: [{ if: $SCHEDULE == "weekly" }]
   timeout: 2h

@@ -149,8 +149,8 @@ const ESSENTIAL = /^(packaging\/\w+|tests\/systems\/(kv|counter|graph|avalanche)
 const essential = jest('full', ['--runInBand'], (path) => ESSENTIAL.test(path), 'essential');
 const isLong = (path: string) => path.endsWith('.full.test.ts') && !ESSENTIAL.test(path);
 const heavy = jest('full', ['--maxWorkers=3'], (path) => isLong(path) && isHeavy(path), 'heavy');
-/** Live runs, one file at a time: runs side by side disturb each other's verdicts. */
-const full = jest('full', ['--runInBand'], (path) => isLong(path) && !isHeavy(path));
+/** Live runs, one at a time: runs side by side disturb each other's verdicts. */
+const full = jest('full', ['--runInBand', '--maxConcurrency=1'], (path) => isLong(path) && !isHeavy(path));
 
 const inCluster = jest('kubernetes', ['--runInBand'], (path) => path.endsWith('.kubernetes.test.ts'));
 /** No other mode runs it: it needs root, or somebody's cluster. */

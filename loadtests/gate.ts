@@ -45,7 +45,7 @@ const durations = new Trend('gate_duration', true);
 const thrown = new Counter('gate_exceptions');
 
 /** @returns what a k6 script exports */
-export function mapConcurrently(script: Script, order: Order) {
+export function inTurns(script: Script, order: Order) {
   const { turns, isSampled } = order;
   const scenarios = scenariosOf(script.options);
   const isAlone = Object.keys(scenarios).length === 1;

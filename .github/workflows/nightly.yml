@@ -40,5 +40,5 @@ jobs:
       - uses: ./.github/actions/setup
       - run: ci/install_programs.sh
       # Obtains the collector and Jaeger.
-      - run: node bin/gameday.mjs up kv --observe && node bin/gameday.mjs down --all
+      - run: node bin/install.mjs && node bin/gameday.mjs up kv --observe && node bin/gameday.mjs down --all
       - run: npm run test:full -- --strict --only heavy --only full

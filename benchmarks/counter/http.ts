@@ -9,7 +9,7 @@ import { Server } from './server.ts';
 
 export const HTTP_METRICS = ['http_increments_per_second', 'http_increment_p99_seconds'];
 
-/** Published baseline of one node. */
+/** AEGIS Node's published measurement of one node. */
 const PUBLISHED_PER_SECOND = 5732;
 const CLIENTS = 250;
 

@@ -16,7 +16,7 @@ export const MEMORY_METRICS = [
 ];
 
 const CRATE = 'crdts 7.3.2';
-/** Published baseline: three nodes agree within 252 µs. */
+/** AEGIS Node's published measurement: three nodes agree within 252 µs. */
 const PUBLISHED_SYNC_SECONDS = 252.358e-6;
 
 interface Peer {

@@ -15,7 +15,7 @@ export const MESSAGE_METRICS = [
   ...['durable_increments_per_second', 'durable_increments_one_by_one_per_second', 'convergence_p99_seconds'],
 ];
 
-/** Published baseline: core publishes of 100 messages. */
+/** AEGIS Node's published measurement: core publishes of 100 messages. */
 const PUBLISHED: Quantiles = { p50: 45.69e-6, p95: 68.259e-6, p99: 81.459e-6 };
 const OWN = "JetStream's counters";
 /** On either side. */

@@ -1,3 +1,5 @@
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, afterEach, expect, jest, test } from '@jest/globals';
 import { Playground } from './cli.ts';
 
@@ -15,6 +17,7 @@ test.each([
 ])('%s', async (_, code, result, reasons, runs) => {
   const run = jest.spyOn(playground, 'run').mockResolvedValue({ code, stdout: '', stderr: '' });
   jest.spyOn(playground, 'record').mockReturnValue({ verdict: { result, reasons } } as never);
+  jest.spyOn(playground, 'runDirectory', 'get').mockReturnValue(mkdtempSync(join(playground.directory, 'run-')));
   const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
   expect((await playground.runScenario('kv/smoke')).code).toBe(code);
   expect(run).toHaveBeenCalledTimes(runs);

@@ -23,11 +23,12 @@ export function portForUp(system = 'kv'): number {
 
 const INCONCLUSIVE = 3;
 
+/** Matches the reasons that rest on a measurement of the machine. */
+const MACHINE_CAUSE = /: repeat it on a quiet machine$|^during the load the machine had \d+% of the speed/;
+
 /** Whether a verdict is inconclusive, and each of its reasons names the machine's measured load as the cause. */
 function isDecidedByMachine({ result, reasons }: Pick<Verdict, 'result' | 'reasons'>): boolean {
-  return (
-    result === 'inconclusive' && reasons.length > 0 && reasons.every((reason) => reason.endsWith('on a quiet machine'))
-  );
+  return result === 'inconclusive' && reasons.length > 0 && reasons.every((reason) => MACHINE_CAUSE.test(reason));
 }
 
 export interface Ended {
@@ -62,7 +63,7 @@ export class Playground {
   }
 
   /**
-   * Runs one scenario. If only the machine's measured load kept it from passing, says so and runs it once more.
+   * Runs one scenario. If only the machine's measured load kept it from passing, says so, and replaces it with a second run.
    * A failure is never repeated.
    */
   async runScenario(...words: string[]): Promise<Ended> {
@@ -71,6 +72,7 @@ export class Playground {
     if (verdict === undefined || !isDecidedByMachine(verdict)) return first;
     // `checks/stages.ts` shows this line.
     process.stderr.write(`\nrepeated: ${words.join(' ')}: ${verdict.reasons.join('; ')}\n`);
+    rmSync(this.runDirectory, { recursive: true });
     return this.run('run', ...words);
   }
 

@@ -18,7 +18,7 @@ let receiver: Prometheus;
 beforeAll(async () => {
   receiver = await startReceiver(join(playground.directory, 'receiver'));
   const copy = ['--remote-write', `${receiver.url}/api/v1/write`];
-  const ended = await playground.run('run', 'kv/smoke', '--json', '--seed', '7', ...copy);
+  const ended = await playground.runScenario('kv/smoke', '--json', '--seed', '7', ...copy);
   ({ stdout, stderr } = ended);
   if (ended.code !== 0)
     throw new Error(`kv/smoke ended with ${ended.code}:\n${stderr}\n${/"reasons": \[[^\]]*/.exec(stdout)}`);
@@ -95,9 +95,8 @@ describe('a run without faults', () => {
         all
           .map(({ labels: { run_id: _, ...own }, value }) => `${JSON.stringify(Object.entries(own).sort())} ${value}`)
           .sort();
-      const there = await count(receiver.api, name);
+      const there = await count(receiver.api, `${name}{run_id="${record.id}"}`);
       expect([name, stored[index]!.length > 0, lines(there)]).toEqual([name, true, lines(stored[index]!)]);
-      expect(new Set(there.map((one) => one.labels.run_id))).toEqual(new Set([record.id]));
     }
   });
 

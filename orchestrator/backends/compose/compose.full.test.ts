@@ -12,7 +12,7 @@ testWith('docker', works('compose', 'version') && works('ps')).each(['kv/leader-
   async (scenario) => {
     const playground = new Playground();
     const { code, stdout, stderr } = await playground
-      .run('run', scenario, '--ci', '--backend', 'compose')
+      .runScenario(scenario, '--ci', '--backend', 'compose')
       .finally(() => playground.remove());
     expect(`${stdout}${stderr}`).toContain('✔ PASS');
     expect(code).toBe(0);

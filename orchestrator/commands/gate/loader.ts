@@ -155,9 +155,9 @@ export class Loader {
       isLast,
     };
     return [
-      `import { mapConcurrently } from ${specifierOf(join(this.#place.root, 'loadtests/gate.ts'), this.#script)};`,
+      `import { inTurns } from ${specifierOf(join(this.#place.root, 'loadtests/gate.ts'), this.#script)};`,
       `import * as script from ${specifierOf(this.#script, this.#script)};`,
-      `const load = mapConcurrently(script, ${JSON.stringify(order)});`,
+      `const load = inTurns(script, ${JSON.stringify(order)});`,
       'export const options = load.options, setup = load.setup, teardown = load.teardown;',
       'export default load.iteration;',
     ].join('\n');

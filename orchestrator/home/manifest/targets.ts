@@ -28,9 +28,9 @@ export function isBaseUrl(it: unknown): boolean {
   }
 }
 
-/** For a message about an address that was refused: its password, or a key in its query, is not shown. */
+/** Hides the password and the query of one address, which need not be a valid URL. */
 export function withoutPassword(text: string): string {
-  return text.replaceAll(/\/\/(?:[^\s/:]*:[^/@\n]*)?\S*@/g, '//…@').replaceAll(/(\/\/[^\s?"]*\?)[^\s"]+/g, '$1…');
+  return text.replaceAll(/\/\/.*@/gs, '//…@').replaceAll(/(\/\/[^\s?"]*\?)[^\s"]+/g, '$1…');
 }
 
 /** Yields a problem for each repeated address: a node that is listed twice would always agree with itself. */

@@ -33,6 +33,6 @@ test("the path of a node's URL comes before that of its metrics, unless they hav
   expect(target('metrics')).toMatchObject({ targets: ['[::1]:9100'], labels: { __metrics_path__: '/m' } });
 });
 
-test('a password with a space is hidden, too', () => {
-  expect(withoutPassword('http://me:my s3cret@host:80/')).toBe('http://…@host:80/');
+test('a password with a slash and a space is hidden, too', () => {
+  expect(withoutPassword('http://me:m/y s3cret@host:80/')).toBe('http://…@host:80/');
 });
