@@ -14,3 +14,11 @@ test.each([
     `no answer: ${bombarder} cluster start; \`${gameday} check\` and \`${gameday} bombarder verify\` (see .gameday and gameday.yml)`,
   );
 });
+
+test.each(['the Secret gameday needs a key', 'kubectl --namespace gameday get pods', 'npx gameday check'])(
+  '"%s" stays as it is',
+  (message) => {
+    const place = { root: '/src/gameday', workingDirectory: '/src/gameday', isCalledByNpm: false };
+    expect(withProgramNames(place, message)).toBe(message);
+  },
+);

@@ -75,11 +75,14 @@ export function note(context: Context, text: string): void {
   context.terminal.stderr.write(`${withProgramNames(context, text)}\n`);
 }
 
-/** Rewrites the commands in a message, such as `gameday check`, as the user must type them here. */
+/**
+ * Rewrites the commands in a message, such as `gameday check`, as the user must type them here. After another word the name is not
+ * a command, as in `--namespace gameday get pods`.
+ */
 export function withProgramNames(place: Place, text: string): string {
   return text
-    .replaceAll(/(?<![\w/.-]|npx )gameday (?=[a-z]|--help)/g, `${programName(place)} `)
-    .replaceAll(/(?<![\w/.-]|npx |gameday )(?:npx )?bombarder (?=[a-z]|--help)/g, `${bombarderName(place)} `);
+    .replaceAll(/(?<![\w/.-]|\w )gameday (?=[a-z]|--help)/g, `${programName(place)} `)
+    .replaceAll(/(?<![\w/.-]|\w )(?:npx )?bombarder (?=[a-z]|--help)/g, `${bombarderName(place)} `);
 }
 
 /** Prints the document of `--json`, which must be the only output on stdout. */
