@@ -22,3 +22,8 @@ test.each(['the Secret gameday needs a key', 'kubectl --namespace gameday get po
     expect(withProgramNames(place, message)).toBe(message);
   },
 );
+
+test('a command may follow a variable', () => {
+  const place = { root: '/src/gameday', workingDirectory: '/src/gameday', isCalledByNpm: false };
+  expect(withProgramNames(place, 'LOG_LEVEL=debug bombarder watch')).toBe('LOG_LEVEL=debug npx bombarder watch');
+});

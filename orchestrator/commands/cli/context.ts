@@ -77,12 +77,12 @@ export function note(context: Context, text: string): void {
 
 /**
  * Rewrites the commands in a message, such as `gameday check`, as the user must type them here. After another word the name is not
- * a command, as in `--namespace gameday get pods`.
+ * a command, as in `--namespace gameday get pods`, unless that word sets a variable.
  */
 export function withProgramNames(place: Place, text: string): string {
   return text
-    .replaceAll(/(?<![\w/.-]|\w )gameday (?=[a-z]|--help)/g, `${programName(place)} `)
-    .replaceAll(/(?<![\w/.-]|\w )(?:npx )?bombarder (?=[a-z]|--help)/g, `${bombarderName(place)} `);
+    .replaceAll(/(?<![\w/.-]|(?<!=\S*)\w )gameday (?=[a-z]|--help)/g, `${programName(place)} `)
+    .replaceAll(/(?<![\w/.-]|(?<!=\S*)\w )(?:npx )?bombarder (?=[a-z]|--help)/g, `${bombarderName(place)} `);
 }
 
 /** Prints the document of `--json`, which must be the only output on stdout. */
