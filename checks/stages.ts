@@ -144,10 +144,18 @@ const HEAVY = [
   'orchestrator/commands/simulate/',
 ];
 const isHeavy = (path: string) => HEAVY.some((prefix) => path.startsWith(prefix));
-/** The long tests that guard most, and so run for every change: the package, the promises, and a scenario of each system. */
-const ESSENTIAL = /^(packaging\/\w+|tests\/systems\/(kv|counter|graph|avalanche))\.full\.test\.ts$/;
-const essential = jest('full', ['--runInBand'], (path) => ESSENTIAL.test(path), 'essential');
-const isLong = (path: string) => path.endsWith('.full.test.ts') && !ESSENTIAL.test(path);
+/** The long tests that guard most, and so run for every change. */
+const ESSENTIAL = [
+  'packaging/install',
+  'packaging/first_release',
+  'tests/systems/kv',
+  'tests/systems/counter',
+  'tests/systems/graph',
+  'tests/systems/avalanche',
+  'orchestrator/report/report',
+].map((name) => `${name}.full.test.ts`);
+const essential = jest('full', ['--runInBand'], (path) => ESSENTIAL.includes(path), 'essential');
+const isLong = (path: string) => path.endsWith('.full.test.ts') && !ESSENTIAL.includes(path);
 const heavy = jest('full', ['--maxWorkers=3'], (path) => isLong(path) && isHeavy(path), 'heavy');
 /** Live runs, one at a time: runs side by side disturb each other's verdicts. */
 const full = jest('full', ['--runInBand', '--maxConcurrency=1'], (path) => isLong(path) && !isHeavy(path));
