@@ -102,7 +102,7 @@ async function run(
       env: {
         ...process.env,
         GAMEDAY_LOAD: JSON.stringify(input),
-        K6_FEATURES: 'native-histograms',
+        K6_PROMETHEUS_RW_TREND_AS_NATIVE_HISTOGRAM: 'true',
         K6_PROMETHEUS_RW_SERVER_URL: `${prometheus.url}/api/v1/write`,
         K6_PROMETHEUS_RW_STALE_MARKERS: 'true',
         K6_PROMETHEUS_RW_PUSH_INTERVAL: '1s',
