@@ -87,7 +87,10 @@ describe('a run without faults', () => {
     // Series of nodes, of k6 (one a native histogram), and of the orchestrator.
     const names = ['raft_term', 'up', 'k6_operations_total', 'k6_operation_duration_seconds', 'gameday_phase'];
     const labels = 'job, instance, node, operation, outcome, phase, run_id';
-    const count = (api: PromApi, name: string) => api.query(`sum by (${labels}) (count_over_time(${name}[5m]))`, until);
+    // The range covers only this run: after a repeat, the receiver also has the first one.
+    const range = `${Math.ceil(until - record.phases[0]!.from)}ms`;
+    const count = (api: PromApi, name: string) =>
+      api.query(`sum by (${labels}) (count_over_time(${name}[${range}]))`, until);
     const run = { runDirectory: playground.runDirectory, name: 'compare', binary: await prometheusBinary() };
     const stored = await withStoredSeries(run, (api) => Promise.all(names.map((name) => count(api, name))));
     for (const [index, name] of names.entries()) {
@@ -95,8 +98,9 @@ describe('a run without faults', () => {
         all
           .map(({ labels: { run_id: _, ...own }, value }) => `${JSON.stringify(Object.entries(own).sort())} ${value}`)
           .sort();
-      const there = await count(receiver.api, `${name}{run_id="${record.id}"}`);
+      const there = await count(receiver.api, name);
       expect([name, stored[index]!.length > 0, lines(there)]).toEqual([name, true, lines(stored[index]!)]);
+      expect(new Set(there.map((one) => one.labels.run_id))).toEqual(new Set([record.id]));
     }
   });
 

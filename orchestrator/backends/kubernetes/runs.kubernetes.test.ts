@@ -162,9 +162,11 @@ faults: [{ name: slow, at: 2s, latency: all, delay: 20ms, heal_after: 8s }]
   const run = playground.deploy(file);
   if (process.env.GAMEDAY_TEST_NETEM !== 'no') return void (await passes(run));
   expect((await run.ended).code).toBe(3);
-  expect(playground.record().verdict!.reasons).toContainEqual(
+  const { inconclusive, verdict } = playground.record();
+  expect(inconclusive).toEqual([]);
+  expect(verdict!.evidence!.find(({ kind }) => kind === 'faults')!.findings.map(({ text }) => text)).toEqual([
     expect.stringMatching(/Chaos Mesh did not inject it: .*unable to set tcs/),
-  );
+  ]);
   expect(await playground.left()).toEqual([]);
 });
 
