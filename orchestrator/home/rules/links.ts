@@ -20,10 +20,7 @@ export function* brokenLinks(file: RuleFile, home: string, lostScenario: Scenari
 }
 
 export function scenarioFinder(home: string, catalogue: ScenarioCatalogue): ScenarioCheck {
-  // Check the listed names first, because `find` reads every file.
-  const names = new Set(catalogue.list().map(({ name }) => name));
   return (name) => {
-    if (names.has(name)) return undefined;
     try {
       catalogue.find([name], home);
       return undefined;

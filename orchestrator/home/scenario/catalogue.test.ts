@@ -21,6 +21,12 @@ describe('a word on the command line', () => {
 
   const names = (...words: string[]) => catalogue.find(words, root).map((entry) => entry.name);
 
+  test('is looked up without reading the files again', () => {
+    catalogue.list();
+    writeFileSync(join(root, 'scenarios/kv/smoke.yaml'), 'id: changed');
+    expect(names('kv-smoke')).toEqual(['kv/smoke']);
+  });
+
   test.each([
     ['kv/leader-kill', ['kv/leader-kill']],
     ['kv-leader-kill', ['kv/leader-kill']],

@@ -28,6 +28,8 @@ export interface CatalogueEntry {
 export class ScenarioCatalogue {
   readonly #home: string;
   readonly #listing: string;
+  #entries: readonly CatalogueEntry[] | undefined;
+
   /**
    * @param home the folder that has `scenarios/`; absolute
    * @param listing the command that shows them, for messages
@@ -37,14 +39,15 @@ export class ScenarioCatalogue {
     this.#listing = listing;
   }
 
-  /** Every scenario, drills last. */
-  list(): CatalogueEntry[] {
+  /** Every scenario, drills last. The files are read once: a command may look up every scenario by its name. */
+  list(): readonly CatalogueEntry[] {
     const files = ['scenarios/*.{yaml,yml}', 'scenarios/*/*.{yaml,yml}', 'scenarios/*/*/*.{yaml,yml}'];
-    return files.flatMap((pattern) =>
+    this.#entries ??= files.flatMap((pattern) =>
       globSync(pattern, { cwd: this.#home })
         .sort()
         .map((file) => this.#entry(file)),
     );
+    return this.#entries;
   }
 
   /** The scenarios that the words stand for, in order, each once. Throws `SCENARIO_UNKNOWN`. */
