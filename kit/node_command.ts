@@ -1,11 +1,9 @@
-import { extname, join } from 'node:path';
+import { join } from 'node:path';
+import { MODULE_ENDING } from './installation.ts';
 import type { ClusterPlan, NodeCommand } from './system.ts';
 
 /** For NODE_COMPILE_CACHE, as `bin/handover.mjs` has it: a program that was started once is neither stripped of its types nor compiled again. */
 export const COMPILE_CACHE = join(import.meta.dirname, '../node_modules/.cache/node');
-
-/** `.ts` in a clone, `.js` in an installed package. */
-const SOURCE_ENDING = extname(import.meta.filename);
 
 /**
  * How to start a program of Gameday's own, named by its source file. It runs on the Node that the manifest's `tools` ask for,
@@ -20,7 +18,7 @@ export function programCommand(
     command: tools.node ?? process.execPath,
     arguments: [
       '--no-warnings',
-      program.replace(/\.ts$/, SOURCE_ENDING),
+      program.replace(/\.ts$/, MODULE_ENDING),
       ...Object.entries(flags).flatMap(([name, value]) => [`--${name}`, String(value)]),
     ],
     environment: { NODE_COMPILE_CACHE: COMPILE_CACHE },

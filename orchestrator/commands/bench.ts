@@ -3,9 +3,10 @@
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
-import { extname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Command } from 'commander';
+import { IS_CLONE, MODULE_ENDING } from '../../kit/installation.ts';
 import { integerFrom } from '../backends/flag_values.ts';
 import type { Bench, BenchContext, BenchRegistry, BenchResult, BenchSettings, Metric } from '../model/benchmark.ts';
 import { GamedayError } from '../model/error.ts';
@@ -16,15 +17,9 @@ import { type Done, JSON_ONLY } from './cli/flags.ts';
 import { examples } from './cli/help.ts';
 import { columns } from './cli/terminal.ts';
 
-/** `.ts` in a clone, `.js` in the npm package. */
-const EXTENSION = extname(import.meta.filename);
-
-/** Benchmarks run only in a clone: the npm package lacks the sources of the systems that they compare with. */
-export const HAS_BENCHMARKS = EXTENSION === '.ts';
-
 /** Loads the benchmarks by path, like a manifest: they import the orchestrator, so it does not import them. */
 export async function loadBenchmarks(root: string): Promise<BenchRegistry> {
-  const url = pathToFileURL(join(root, 'benchmarks', `index${EXTENSION}`));
+  const url = pathToFileURL(join(root, 'benchmarks', `index${MODULE_ENDING}`));
   const { benches }: { benches: BenchRegistry } = await import(url.href);
   return benches;
 }
@@ -41,7 +36,7 @@ interface BenchFlags {
 
 export function addBenchCommand(program: Command, context: Context, done: Done): void {
   program
-    .command('bench', { hidden: !HAS_BENCHMARKS })
+    .command('bench', { hidden: !IS_CLONE })
     .description('Run benchmarks')
     .argument('[name]', 'Name of the benchmark (default: list them)')
     .option('--only <metrics>', 'Measure only these metrics (comma-separated)')
@@ -69,7 +64,7 @@ async function benchCommand(context: Context, name: string | undefined, flags: B
     note(context, `unknown benchmark "${name}": expected ${names.join(', ')}${suggestion(name, names)}`);
     return EXIT.usage;
   }
-  if (!HAS_BENCHMARKS)
+  if (!IS_CLONE)
     throw new GamedayError(
       'USAGE',
       'benchmarks run in a clone of Gameday only: they need other systems, built from source',

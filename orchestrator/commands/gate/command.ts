@@ -5,6 +5,7 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
+import { IS_CLONE } from '../../../kit/installation.ts';
 import { makeFolder } from '../../files/data_directory.ts';
 import { systemTools } from '../../home/manifest/systems.ts';
 import { scenarioLoader } from '../../home/project.ts';
@@ -15,7 +16,6 @@ import { GATE_FILE, type GateRecord, type SystemResult } from '../../model/gate.
 import { RUN_FILES } from '../../model/record.ts';
 import { runRegistry } from '../../run/conductor.ts';
 import { type RunDirectory, runId } from '../../run/directory.ts';
-import { HAS_BENCHMARKS } from '../bench.ts';
 import { type Context, note, pathWord, print, printJson } from '../cli/context.ts';
 import { worstExitCode } from '../cli/exit_code.ts';
 import { remoteWriteOf } from '../cli/flags.ts';
@@ -105,7 +105,7 @@ async function scenarioFiles(
   { systems, catalogue, workingDirectory }: Context,
   flags: GateFlags,
 ): Promise<Map<string, string>> {
-  if (systems.manifestFile === undefined && !HAS_BENCHMARKS)
+  if (systems.manifestFile === undefined && !IS_CLONE)
     throw new GamedayError(
       'USAGE',
       'there is no system.ts here: run the gate in the folder of your manifest, or give --system',

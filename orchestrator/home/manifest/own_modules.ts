@@ -1,6 +1,8 @@
 /** Resolves `gameday/…` in a user's file to the running Gameday, for projects that have not installed it. */
+
 import { readFileSync } from 'node:fs';
-import { extname, join } from 'node:path';
+import { join } from 'node:path';
+import { MODULE_ENDING } from '../../../kit/installation.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const { exports } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
@@ -11,7 +13,7 @@ const { exports } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
 export const OWN_MODULES: Readonly<Record<string, string>> = Object.fromEntries(
   Object.entries(exports).flatMap(([path, target]) => {
     if (typeof target === 'string' || path.includes('*')) return [];
-    const file = target.default.replace('./dist/', '').replace(/\.js$/, extname(import.meta.filename));
+    const file = target.default.replace('./dist/', '').replace(/\.js$/, MODULE_ENDING);
     return [[`gameday${path.slice(1)}`, join(ROOT, file)]];
   }),
 );

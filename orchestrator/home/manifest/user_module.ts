@@ -4,10 +4,12 @@
  * Node runs them natively where it can. jiti takes over where Node does not strip types (before 22.18), and where the file is
  * an ES module under a package.json with `"type": "commonjs"`, as `npm init` writes it.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { MODULE_ENDING } from '../../../kit/installation.ts';
 import { OWN_MODULES } from './own_modules.ts';
 
 export async function importUserModule(file: string): Promise<{ readonly default?: unknown }> {
@@ -40,7 +42,7 @@ function lacksGameday(error: unknown): boolean {
 /** The flags of Node and the environment variables that a child process needs to run the file. */
 export function userProgram(file: string): { flags: readonly string[]; environment: Readonly<Record<string, string>> } {
   if (runsNatively(file) && 'registerHooks' in module) {
-    const hooks = join(import.meta.dirname, `script_hooks${extname(import.meta.filename)}`);
+    const hooks = join(import.meta.dirname, `script_hooks${MODULE_ENDING}`);
     return { flags: ['--import', pathToFileURL(hooks).href], environment: {} };
   }
   const environment = { JITI_ALIAS: JSON.stringify(OWN_MODULES), JITI_FS_CACHE: 'false' };

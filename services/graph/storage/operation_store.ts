@@ -1,13 +1,15 @@
 /** Stores the operations of a node in SQLite. A thread of its own writes them, so that the node does not wait for the disk. */
+
 import { once } from 'node:events';
-import { extname, join } from 'node:path';
+import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { MODULE_ENDING } from '../../../kit/installation.ts';
 import type { Memory } from '../core/memory.ts';
 import { type Entry, type HashText, unseal } from '../core/operation.ts';
 import { openDatabase } from './database.ts';
 import type { RefusalReason, StoreAnswer, StoreChange } from './store_thread.ts';
 
-const THREAD = new URL(`./store_thread${extname(import.meta.url)}`, import.meta.url);
+const THREAD = new URL(`./store_thread${MODULE_ENDING}`, import.meta.url);
 const FILE = 'operations.db';
 
 export interface Stored {

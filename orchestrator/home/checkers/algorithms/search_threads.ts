@@ -1,13 +1,14 @@
 /** Searches many keys on several threads. */
+
 import { once } from 'node:events';
-import { extname } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { MODULE_ENDING } from '../../../../kit/installation.ts';
 import type { Columns } from '../history/history.ts';
 import type { RowsByKey } from './order.ts';
 import type { SearchResult } from './search.ts';
 import type { SearchAnswers, SearchTask } from './search_worker.ts';
 
-const WORKER = new URL(`./search_worker${extname(import.meta.url)}`, import.meta.url);
+const WORKER = new URL(`./search_worker${MODULE_ENDING}`, import.meta.url);
 
 /**
  * The answer of each key. A key that is reached after the time has run out is `out of time`.
