@@ -24,6 +24,11 @@ export function withCredentials({ elsewhere }: Pick<SystemManifest, 'elsewhere'>
   return username === '' && password === '' ? url : url.replace('://', () => `://${username}:${password}@`);
 }
 
+/** Hides the password and the query of one address, which need not be a valid URL. */
+export function withoutPassword(text: string): string {
+  return text.replaceAll(/\/\/.*@/gs, '//…@').replaceAll(/(\/\/[^\s?"]*\?)[^\s"]+/g, '$1…');
+}
+
 /** The URL of a target as it is written. */
 export function urlOf(target: ElsewhereTarget): string {
   return typeof target === 'string' ? target : target.url;

@@ -2,7 +2,8 @@
 
 import type { SystemManifest } from '../../../kit/system.ts';
 import { manifestError } from '../../home/manifest/file.ts';
-import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf, withoutPassword } from '../../home/manifest/targets.ts';
+import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from '../../home/manifest/targets.ts';
+import { withoutPassword } from '../../model/node_address.ts';
 
 /** The system with its nodes at these base URLs. It keeps its hooks. Throws MANIFEST_INVALID for a wrong address. */
 export function atTargets(manifest: SystemManifest, targets: readonly string[]): SystemManifest {

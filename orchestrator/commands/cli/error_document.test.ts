@@ -59,4 +59,5 @@ test('an expected error shows its hint, and with --verbose its code, stack and c
 test('--verbose shows no password', () => {
   expect(commandLineOf(['k6', '--out=http://me:s3 cret@host:9090/write'])).not.toMatch(/s3|cret/);
   expect(commandLineOf(['k6', '--out=http://me:s3@cret@host:9090/write'])).not.toMatch(/s3|cret/);
+  expect(commandLineOf(['k6', '--out=http://me:s3/cret@host:9090/write'])).not.toMatch(/s3|cret/);
 });

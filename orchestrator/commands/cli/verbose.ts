@@ -2,6 +2,7 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { subscribe } from 'node:diagnostics_channel';
+import { withoutPassword } from '../../model/node_address.ts';
 import { shellWord } from '../../model/shell_word.ts';
 
 export function showPrograms(write: (line: string) => void): void {
@@ -14,5 +15,5 @@ export function showPrograms(write: (line: string) => void): void {
 
 /** Hides the passwords in URLs: this output ends up in the logs of CI jobs. */
 export function commandLineOf(words: readonly string[]): string {
-  return words.map((word) => shellWord(word.replaceAll(/(:\/\/[^:/@]*):[^/]*@/g, '$1:***@'))).join(' ');
+  return words.map((word) => shellWord(withoutPassword(word))).join(' ');
 }

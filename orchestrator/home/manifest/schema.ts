@@ -14,11 +14,12 @@ import {
   type SystemManifest,
 } from '../../../kit/system.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
+import { withoutPassword } from '../../model/node_address.ts';
 import { suggestion } from '../../model/problems.ts';
 import { parseExpression, selectorsOf } from '../rules/expression.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from './schema_messages.ts';
-import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf, withoutPassword } from './targets.ts';
+import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from './targets.ts';
 
 const PORT = whole(1, 65_535);
 const URL_PATH = text('a path such as "/ready"', /^\/\S*$/);

@@ -1,6 +1,7 @@
 /** Validates the addresses of remote nodes. */
+
 import type { ElsewhereTarget, SystemManifest } from '../../../kit/system.ts';
-import { baseUrl, urlOf } from '../../model/node_address.ts';
+import { baseUrl, urlOf, withoutPassword } from '../../model/node_address.ts';
 
 /** Yields a problem if a remote node serves its metrics on a port whose number the target does not give. */
 export function* portOf(target: ElsewhereTarget, { metrics, ports }: SystemManifest): Iterable<string> {
@@ -26,11 +27,6 @@ export function isBaseUrl(it: unknown): boolean {
   } catch {
     return false;
   }
-}
-
-/** Hides the password and the query of one address, which need not be a valid URL. */
-export function withoutPassword(text: string): string {
-  return text.replaceAll(/\/\/.*@/gs, '//…@').replaceAll(/(\/\/[^\s?"]*\?)[^\s"]+/g, '$1…');
 }
 
 /** Yields a problem for each repeated address: a node that is listed twice would always agree with itself. */

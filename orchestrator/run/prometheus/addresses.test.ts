@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { isBaseUrl, withoutPassword } from '../../home/manifest/targets.ts';
-import { baseUrl, instanceOf, withCredentials } from '../../model/node_address.ts';
+import { isBaseUrl } from '../../home/manifest/targets.ts';
+import { baseUrl, instanceOf, withCredentials, withoutPassword } from '../../model/node_address.ts';
 import { nodeTarget } from './scrape.ts';
 
 test.each([
