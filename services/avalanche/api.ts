@@ -1,4 +1,4 @@
-/** What the HTTP interface needs of a process, and the shapes of its answers. */
+/** The methods that the HTTP interface calls on a process, and the types of its responses. */
 import type { ServiceError } from '../../kit/errors.ts';
 import type { Readiness } from '../../kit/http.ts';
 import type { ConsensusConfig, Height, Id, NodeIndex } from './core/types.ts';
@@ -7,16 +7,16 @@ import type { ConsensusConfig, Height, Id, NodeIndex } from './core/types.ts';
 export interface TransactionBody {
   /** ML-DSA-65, 1952 bytes. */
   readonly publicKey: string;
-  /** Of the inputs that it spends: integers ≥ 0, ascending. */
+  /** Sequence numbers of the inputs that the transaction spends: integers ≥ 0, ascending. */
   readonly sequences: readonly number[];
   readonly payload: string;
-  /** Of the transaction's id, 3309 bytes. */
+  /** Signature over the transaction's id, 3309 bytes. */
   readonly signature: string;
 }
 
 /**
- * `processing`: it is being voted on. `accepted`: it becomes final, unless more than 15 % of the stake is hostile. `final`: certified by more than two thirds of the stake.
- * `rejected`: a rival became final.
+ * `processing`: the transaction is being voted on. `accepted`: it will become final unless more than 15 % of the stake
+ * is hostile. `final`: certified by more than two thirds of the stake. `rejected`: a rival became final.
  */
 export type TransactionStatus = 'processing' | 'accepted' | 'final' | 'rejected';
 
@@ -86,20 +86,23 @@ export interface AvalancheStatus {
   readonly height: Height;
   readonly last: Id;
   readonly view: number;
-  /** Of the consensus: thresholds and intervals, in ticks of 10 ms. */
+  /** Consensus thresholds and intervals. Intervals are in ticks of 10 ms. */
   readonly parameters: Omit<ConsensusConfig, 'index' | 'nodes' | 'stakes'>;
   readonly peers: readonly PeerView[];
   readonly underWay: { readonly transactions: number; readonly vertices: number; readonly polls: number };
-  /** Of clients of this process: neither final nor rejected. */
+  /** Number of transactions submitted to this process that are neither final nor rejected. */
   readonly unfinalTransactions: number;
-  /** All that it calls `processing` or `accepted`, those of other processes too. */
+  /** Number of transactions with status `processing` or `accepted`, including those submitted to other processes. */
   readonly undecidedTransactions: number;
   readonly uptimeSeconds: number;
   readonly version: string;
 }
 
 export interface AvalancheNodeApi {
-  /** Asked before the body of a submission is read. @throws ServiceError when this is no time for more transactions */
+  /**
+   * Called before the body of a submission is read.
+   * @throws ServiceError when the process cannot take more transactions now
+   */
   admit(): void;
   /** @throws ServiceError with `details.reason`, a value of the label of `avalanche_refused_total` */
   submit(transaction: TransactionBody): Promise<Submission>;
@@ -118,7 +121,7 @@ export interface AvalancheNodeApi {
   ready(): Readiness;
 }
 
-/** What became of one transaction of a batch. */
+/** The result for one transaction of a batch. */
 export type BatchItem =
   | TransactionView
   | { readonly error: Pick<ServiceError, 'code' | 'message' | 'definite' | 'details'> };

@@ -61,7 +61,7 @@ export async function createAvalancheApp({
         }
         done();
       },
-      // What is refused before the node sees it: it counts the rest.
+      // Count the requests that are refused before they reach the node. The node counts all other refusals.
       onError: (_request, _reply, error, done) => {
         const { code, validation } = error;
         if (code === 'FST_ERR_CTP_BODY_TOO_LARGE') node.refuse('size');

@@ -14,7 +14,8 @@ export const checkers: SystemCheckers = {
     const { height, last, underWay, unfinalTransactions, undecidedTransactions } = (await (
       await ask(`${nodeUrl}/status`, signal)
     ).json()) as AvalancheStatus;
-    // What clients are told counts, too: the core may have lost a transaction. An older release has only the first two.
+    // Also check the counts that clients see, because the core may have lost a transaction. Older releases do not
+    // report `undecidedTransactions`.
     const undecided = Math.max(underWay.transactions, unfinalTransactions, undecidedTransactions ?? 0);
     if (undecided > 0) throw new Error(`${undecided} transactions are still undecided`);
     return { appliedIndex: height, hash: last || 'none' };

@@ -10,20 +10,20 @@ export interface PeerAddress {
   readonly address: string;
 }
 
-/** Everything that a process needs to know, checked. */
+/** The validated configuration of a process. */
 export interface AvalancheConfig
   extends Omit<NodeValues, 'peers' | 'peerPort' | 'dataDir' | 'sharedDir' | 'adminToken' | 'faults'> {
-  /** Of its log: the same as `process`. */
+  /** Identifies the process in logs and telemetry. Equal to `process`. */
   readonly nodeId: number;
   /** How many processes there are. */
   readonly processes: number;
-  /** All but this one. */
+  /** Addresses of all other processes. */
   readonly peers: readonly PeerAddress[];
   /** Null if this is the only process. */
   readonly peerPort: number | null;
-  /** Absolute. */
+  /** An absolute path. */
   readonly dataDirectory: string;
-  /** Absolute. */
+  /** An absolute path. */
   readonly sharedDirectory: string;
   /** Null: there is no admin endpoint. */
   readonly adminToken: string | null;

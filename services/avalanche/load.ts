@@ -1,4 +1,4 @@
-/** What the load scripts send: k6 cannot sign with ML-DSA, so transactions are signed before the load. */
+/** Prepares the transactions that the load scripts send. k6 cannot sign with ML-DSA, so they are signed beforehand. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LoadRequest } from '../../kit/system.ts';

@@ -15,10 +15,10 @@ export interface Observed {
   readonly peers: readonly PeerView[];
 }
 
-/** Shows what the parts of a process count for themselves. */
+/** Exports the internal counts of a process as metrics. */
 export class Observation {
   readonly #metrics: AvalancheMetrics;
-  /** What has been shown of each count. */
+  /** The last exported total of each count, by name. */
   readonly #shown = new Map<string, number>();
   readonly #reportedMs = new Map<Height, number>();
   #isAskingDisk = false;

@@ -1,6 +1,6 @@
 /**
- * What the HTTP application asks of a node, and the shapes of its answers. Values are exact integers of any size: in JSON they have all
- * their digits, which JavaScript's own parser would round beyond 2^53.
+ * The methods that the HTTP application calls on a node, and the types of its responses. Values are exact integers of
+ * any size: JSON carries all their digits, which JavaScript's own parser would round beyond 2^53.
  *
  * Expected failures are `ServiceError`s (kit/errors.ts): VALIDATION, NOT_FOUND, IDEMPOTENCY_KEY_REUSED, UNAVAILABLE, OVERLOADED, TIMEOUT,
  * SHUTTING_DOWN. `definite` is true only when the operation certainly never counts.

@@ -44,7 +44,7 @@ export class Reader {
   readonly #options: ReaderOptions;
   #replica: Replica;
   #inbox = new Inbox<JsMsg>(0);
-  /** Where the stream ended when reading began; null once that is reached. */
+  /** The stream's last sequence when reading began; null once the reader has reached it. */
   #target: number | null = null;
   #begunMs = 0;
   #last = 0;

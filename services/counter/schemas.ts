@@ -4,8 +4,8 @@ const integer = { type: 'integer' } as const;
 const text = { type: 'string' } as const;
 
 /**
- * What a counter may be called. Dots, slashes and colons structure names; `*`, `>`, spaces and control characters mean something to NATS, to
- * logs or to terminals, and never get there.
+ * The schema of a counter's name. Dots, slashes and colons structure names. `*`, `>`, spaces and control characters are
+ * refused, because they have a special meaning in NATS, logs or terminals.
  */
 export const NAME = {
   type: 'string',

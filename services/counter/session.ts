@@ -49,11 +49,11 @@ export class Session {
   #isClosed = false;
   #gapTimer: NodeJS.Timeout | null = null;
   isConnected = true;
-  /** What is wrong with the stream while NATS is connected; null when it can be used. */
+  /** Why the stream is unusable although NATS is connected; null when it is usable. */
   #trouble: string | null = null;
   /** Why the server refused to store the last message; null when it did not. */
   #rejection: string | null = null;
-  /** The stream is not the one that this node has read. That does not change any more. */
+  /** True once the stream turns out to differ from the one that this node has read. Never reset. */
   #isAnother = false;
   /** When this node first saw that the stream ends before the last message that it has read. */
   #shortSince: number | null = null;

@@ -1,4 +1,4 @@
-/** What the HTTP interface needs of a node, and the shapes of its answers. */
+/** The methods that the HTTP interface calls on a node, and the types of its responses. */
 import type { Readiness } from '../../kit/http.ts';
 import type { RequestOptions } from '../../kit/request_options.ts';
 import type { ChangeRequest } from './core/author.ts';
@@ -56,7 +56,7 @@ export interface GraphStatus {
   readonly sync: SyncStatus;
   /** Equal at nodes that know the same operations. */
   readonly operations: { readonly count: number; readonly digest: string };
-  /** Of what readers see. */
+  /** A hash of the graph as readers see it. */
   readonly stateHash: string;
   readonly uptimeSeconds: number;
   readonly version: string;

@@ -3,15 +3,15 @@ import type { Effect } from './core/replica.ts';
 
 /** A change as this node received it. */
 export interface Change {
-  /** When, by this node's clock: milliseconds since the epoch. */
+  /** When this node learned of the change, by its own clock: milliseconds since the epoch. */
   readonly heard: number;
   readonly outcome: Exclude<Effect['outcome'], 'known'>;
   readonly operation: Operation;
-  /** Of the operation's text. */
+  /** Length of the operation's text. */
   readonly characters: number;
 }
 
-/** For all changes together, and for one answer. */
+/** Size limits: `kept` for the whole history, `shown` for one response. */
 const CHARACTERS_MAX = { kept: 64_000_000, shown: 8_000_000 } as const;
 
 /** The last changes, oldest first, limited by number and by memory. */

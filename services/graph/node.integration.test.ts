@@ -191,7 +191,7 @@ test('what was removed is forgotten after a while, and a node that was away for 
   await Promise.all([one, two, away].map((node) => node.ready()));
   await one.client.createNode({ id: 'gone', type: 't' });
   await settled([one.client, two.client, away.client]);
-  // What others have written is on its disk a moment later.
+  // Stop gracefully: writes of other nodes reach this node's disk only a moment after they are visible.
   await away.kill('SIGTERM');
   await one.client.removeNode('gone');
   const forgotten = async () => (await two.client.status()).operations.count === 0;

@@ -15,7 +15,7 @@ test('with two relays every change comes at once, also when one of them ends', a
     }
     return longest;
   };
-  // What is only found by comparing takes up to a second.
+  // An operation that only the periodic comparison finds would take up to a second.
   expect(await slowest('both')).toBeLessThan(300);
   await relays[0]!.kill();
   expect(await slowest('one')).toBeLessThan(300);

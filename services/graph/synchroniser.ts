@@ -25,7 +25,7 @@ export interface SynchroniserOptions {
   readonly decorators?: SyncDecorators;
 }
 
-/** What a node can be told to do wrong with its messages. */
+/** The hooks through which faults are injected into a node's messages. */
 export interface SyncDecorators {
   /** Changes a received message before it is read. */
   deliver(text: string, next: (text: string) => void): void;

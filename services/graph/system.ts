@@ -8,7 +8,7 @@ import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../
 import { checkers } from './checked.ts';
 import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
 
-/** Where a node finds every relay, through whatever stands between them. */
+/** The comma-separated URLs at which a node reaches the relays, through a link's proxy if there is one. */
 function relaysFor(node: NodePlace, { backing = [], nodes, links }: ClusterPlan): string {
   const urls = backing.map(({ index, host, ports }) => {
     const link = links?.find(({ from, to }) => from === node.index && to === nodes.length + index);

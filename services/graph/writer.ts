@@ -6,7 +6,7 @@ import { type Entry, LIMITS } from './core/operation.ts';
 import { StoreRefusedError } from './storage/operation_store.ts';
 
 export interface WriterParts {
-  /** What a request means now. */
+  /** Turns a request into operations, given the current state. */
   readonly propose: (request: ChangeRequest) => Proposal;
   /** Resolves when the operations are durable and applied. `traces` has the traceparent of each traced request. */
   readonly commit: (entries: readonly Entry[], traces: readonly string[]) => Promise<void>;

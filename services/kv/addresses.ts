@@ -1,9 +1,9 @@
-/** Where a member listens. Written `HOST:PORT/PEERPORT`; that text is what Raft's membership carries. */
+/** The address on which a member listens. Raft's membership carries it as the text `HOST:PORT/PEERPORT`. */
 export interface MemberAddress {
   readonly host: string;
-  /** Clients. */
+  /** The port for clients. */
   readonly port: number;
-  /** The other members, with mutual TLS. */
+  /** The port for the other members, with mutual TLS. */
   readonly peerPort: number;
 }
 
@@ -23,7 +23,7 @@ export function formatAddress({ host, port, peerPort }: MemberAddress): string {
   return `${host}:${port}/${peerPort}`;
 }
 
-/** What clients write: `HOST:PORT`. */
+/** Formats the address that clients use: `HOST:PORT`. */
 export function clientAddress({ host, port }: MemberAddress): string {
   return `${host}:${port}`;
 }

@@ -1,5 +1,6 @@
 /**
- * What the HTTP application asks of a node (`KvNodeApi`, implemented by the driver), and the JSON shapes of its answers.
+ * The methods that the HTTP application calls on a node (`KvNodeApi`, implemented by the driver), and the JSON types of
+ * its responses.
  *
  * Expected failures are `ServiceError`s (kit/errors.ts): NOT_FOUND, IDEMPOTENCY_KEY_REUSED, NO_QUORUM, TIMEOUT, OVERLOADED, STORAGE_FULL,
  * SHUTTING_DOWN, VALIDATION, CONFLICT. `definite` is true only when the operation certainly never takes effect.

@@ -13,7 +13,7 @@ import { type KvConfig, parseKvConfig } from './config.ts';
 import { FaultSwitches } from './faults/fault_switches.ts';
 import { KvNode } from './node.ts';
 
-/** What to change beside a port. */
+/** Added to the advice to change a port: the other nodes' `--peers` must change too. */
 const ALSO = " here and the same one in the other nodes' --peers";
 
 /**

@@ -181,7 +181,8 @@ describe('what each misbehaviour shows in the metrics that the alerts look at', 
 
   test('acknowledge-early: a write is confirmed before it is on disk', async () => {
     const tooEarly = await growthOf('kv_acknowledged_before_sync_total');
-    // Where the disks are slower than the peers' answers: else, on a busy machine, what was promised too early has come true by then.
+    // Make the disks slower than the peers' answers. Otherwise, on a busy machine, a write that was acknowledged too
+    // early may already be durable when it is checked.
     await everywhere({ misbehaviour: ['acknowledge-early'], disk: { slow_fsync_ms: 20 } });
     await writeMany(12);
     expect(await tooEarly()).toBeGreaterThan(0);

@@ -37,7 +37,7 @@ export interface KvNodeParts extends Pick<NodeDriverParts, 'disk' | 'diskReserve
   readonly onFailure: (error: Error) => void;
 }
 
-/** What differs between the commands; the rest is the same for all. */
+/** The fields that differ between the commands. All other fields are common to them. */
 type Change =
   | { readonly type: 'create'; readonly id: string; readonly key: string; readonly value: string }
   | { readonly type: 'update'; readonly id: string; readonly key?: string; readonly value?: string }

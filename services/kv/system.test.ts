@@ -19,7 +19,7 @@ const plan: ClusterPlan = {
   tools: {},
 };
 
-/** What the program itself is given: what comes before it is Node's. */
+/** The program's own arguments, which follow `main.ts`. Earlier arguments belong to Node. */
 function flagsOf(argv: readonly string[]): string[] {
   return argv.slice(argv.findIndex((word) => word.endsWith('main.ts')) + 1);
 }

@@ -8,8 +8,8 @@ export class Account {
   readonly id = accountOf(this.#keys.publicKey);
 
   /**
-   * What `POST /transactions` takes.
-   * @param sequences of the inputs that it spends: integers ≥ 0, ascending; each can be spent once
+   * Builds and signs a request body for `POST /transactions`.
+   * @param sequences the inputs to spend: integers ≥ 0, ascending; each can be spent once
    */
   async transaction(sequences: readonly number[], payload: Uint8Array): Promise<TransactionBody> {
     const signature = await this.#keys.sign(transactionIdOf(this.id, { sequences, payload }));

@@ -7,12 +7,12 @@ import type { AvalancheStatus, TransactionBody, TransactionStatus, TransactionVi
 export { Account } from './account.ts';
 export type { AvalancheStatus, TransactionBody, TransactionStatus, TransactionView };
 
-/** A process has refused a request, in its own words. */
+/** A process refused a request. The error carries the code and message of the response. */
 export class AvalancheRequestError extends Error {
   override name = 'AvalancheRequestError';
   readonly status: number;
   readonly code: string;
-  /** Of a transaction that was not taken: a value of the label of `avalanche_refused_total`. */
+  /** Why a transaction was refused: a value of the label of `avalanche_refused_total`. */
   readonly reason: string | undefined;
 
   constructor(request: string, status: number, { error }: ErrorBody) {

@@ -66,9 +66,9 @@ export class Agreement {
   readonly #electorate: Electorate;
   /** By view, kind and checkpoint. */
   readonly #tallies = new Map<string, Tally>();
-  /** Those of `notarize`, by view. */
+  /** The `notarize` tallies, by view. */
   readonly #notarizing = new Map<number, Tally[]>();
-  /** What each node has cast, by view. */
+  /** The ballots that each node has cast, by view. */
   readonly #cast = new Map<number, Signed<Ballot>>();
   readonly #notarized = new Map<number, Id>();
   readonly #skipped = new Set<number>();
@@ -78,7 +78,7 @@ export class Agreement {
     this.#electorate = electorate;
   }
 
-  /** What is final, as soon as enough say so. */
+  /** The finalized checkpoint and its view; null until a quorum has cast `finalize` for one. */
   get finalized(): { readonly view: number; readonly checkpoint: Id } | null {
     return this.#finalized;
   }
@@ -130,7 +130,7 @@ export class Agreement {
     return true;
   }
 
-  /** What must be proposed in a view; null: a new one. */
+  /** The checkpoint that must be proposed again in a view; null if the leader is to propose a new one. */
   toRepeat(view: number): Id | null {
     for (let earlier = view - 1; earlier >= 0; earlier--) {
       const notarized = this.#notarized.get(earlier);
@@ -139,12 +139,12 @@ export class Agreement {
     return null;
   }
 
-  /** The ballots for one thing. */
+  /** The ballots of one kind for a checkpoint in a view. */
   ballots(kind: Ballot['kind'], view: number, checkpoint: Id): Ballot[] {
     return [...(this.#tallies.get(`${view}/${kind}/${checkpoint}`)?.ballots ?? [])];
   }
 
-  /** What lets others out of the views from `from` up to, but not including, `to`: no more ballots than decide. */
+  /** The ballots that let other nodes leave the views from `from` to `to` (exclusive), trimmed to a quorum each. */
   admission(from: number, to: number): Ballot[] {
     const ballots: Ballot[] = [];
     for (let view = from; view < to; view++) {
@@ -155,7 +155,7 @@ export class Agreement {
     return ballots;
   }
 
-  /** As many of the ballots for one thing as decide it. */
+  /** The ballots of one kind for a checkpoint in a view, trimmed to a quorum. */
   quorum(kind: Ballot['kind'], view: number, checkpoint: Id): Ballot[] {
     const tally = this.#tallies.get(`${view}/${kind}/${checkpoint}`);
     return tally?.ballots.slice(0, tally.deciding) ?? [];

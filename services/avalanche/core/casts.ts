@@ -2,8 +2,8 @@ import type { Rules } from './rules.ts';
 import type { Ballot, NodeIndex } from './types.ts';
 
 /**
- * What the nodes of a core may still cast in one view. They cast together, unless they had signed different things before a start: each node is
- * bound by what it has signed itself.
+ * Tracks which ballots the nodes of a core may still cast in one view. The nodes vote together, unless they signed
+ * different ballots before a restart: each node is bound by its own signatures.
  */
 export class Casts {
   readonly #rules: Pick<Rules, 'mayFinalize'>;

@@ -8,16 +8,16 @@ import {
   VERTEX_HEIGHTS_MAX,
 } from './types.ts';
 
-/** What a checkpoint changes; the same at every node, see `resolve.ts`. */
+/** The changes that a checkpoint makes. They are the same at every node; see `resolve.ts`. */
 export interface Resolution {
-  /** Without rivals among each other. */
+  /** The transactions that become final. No two of them are rivals. */
   readonly final: readonly Spending[];
   readonly contested: readonly Spending[];
   /** Vertices whose transactions are all decided from here on. */
   readonly settled: readonly Id[];
 }
 
-/** What all nodes share after a checkpoint. */
+/** The state that all nodes share after a checkpoint. */
 export class Chain {
   #height: Height;
   #last: Id;
@@ -39,12 +39,12 @@ export class Chain {
     this.#settled = new Map(snapshot.settled);
   }
 
-  /** Of the last checkpoint. */
+  /** Height of the last checkpoint. */
   get height(): Height {
     return this.#height;
   }
 
-  /** Its id. */
+  /** Id of the last checkpoint. */
   get last(): Id {
     return this.#last;
   }

@@ -34,7 +34,7 @@ describe('Conflicts', () => {
     expect([15, 20, 14, 15, 15].map((votes) => conflicts.record(a, votes))).toEqual(Array(5).fill(false));
     expect(conflicts.record(a, 15)).toBe(true);
     expect(conflicts.record(a, 15)).toBe(false);
-    // What is accepted stays so, whatever polls say afterwards.
+    // An accepted transaction stays preferred, whatever later polls say.
     const rival = conflicts.add(transaction('b', 'x', 0));
     conflicts.record(rival, 20);
     expect(preferred(conflicts)).toEqual(['a']);

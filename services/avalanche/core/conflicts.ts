@@ -25,12 +25,12 @@ export interface Candidate {
   isStored: boolean;
   /** Polls in a row with α_confidence votes. */
   successes: number;
-  /** Where polls ask about it: in the first vertex of the greatest height that holds it. */
+  /** The place by which polls refer to the transaction: in the first vertex of the greatest height that holds it. */
   place: (TransactionPlace & { readonly height: Height }) | null;
   isAccepted: boolean;
   /** Preferred and reported: it stays preferred until the checkpoint is known. */
   isHeld: boolean;
-  /** False once it is decided by a checkpoint. */
+  /** False once a checkpoint has decided the transaction. */
   isOpen: boolean;
 }
 

@@ -183,7 +183,7 @@ test('a node that shows each of the others thousands of other vertices does not 
   for (const height of [0, 1, 2]) {
     network.submit(0, transaction(`honest ${height}`, 'x', height));
     for (const victim of [0, 1, 2]) show(victim, `${height}, for ${victim}`, height);
-    // What they have shown each other by now must not grow with what comes after it.
+    // The set of vertices that the honest nodes have shown each other must not grow when more vertices arrive.
     network.run(35);
     for (const victim of [0, 1, 2]) show(victim, `${height}, late, for ${victim}`, height);
     network.run(400, () => network.nodes.every((node) => node.height > height));

@@ -35,18 +35,18 @@ import { RECENT_HEIGHTS_MAX, VERTEX_HEIGHTS_MAX } from './types.ts';
 export const TOLD = 2;
 /** Number of requests for missing content within `repeatTicks`. */
 const ASKED_AGAIN = 8;
-/** Between the numbers of the first polls of two starts. */
+/** Spacing of the random first poll numbers, which keeps the polls of two starts apart. */
 const POLL_NUMBERS = 2 ** 20;
-/** Of one node for the next height; what is left out comes again. */
+/** Maximum number of statements kept per node for the next height. Dropped statements are sent again. */
 const EARLY_MAX = 8;
-/** With so many orphans a node takes no old vertex that it has not asked for, which could leave more. */
+/** At this many orphans a node ignores old vertices that it has not asked for, as they could create more orphans. */
 const ORPHANS_MAX = 4096;
 
 /** A transaction that was stored before the last start, and is undecided. */
 export interface Resumed {
   readonly transaction: Id;
   readonly vertex: Id;
-  /** A node of this core has issued it. */
+  /** True if a node of this core issued the transaction. */
   readonly isOwn: boolean;
 }
 
@@ -58,7 +58,7 @@ export class Consensus implements ConsensusNode {
   readonly #chain: Chain;
   readonly #conflicts: Conflicts;
   readonly #graph: Graph;
-  /** Of the nodes of other cores; null when there are none. */
+  /** Samples the nodes of other cores by stake; null when none of them has stake. */
   readonly #sampler: StakeSampler | null;
   readonly #polls: Polls;
   readonly #queries: Queries;
@@ -66,15 +66,15 @@ export class Consensus implements ConsensusNode {
   readonly #parts: RoundParts;
   readonly #requests: Requests;
   readonly #resolver: Resolver;
-  /** To compare them with those of others. */
+  /** Recent certificates, kept to compare them with those of other nodes. */
   readonly #recent = new Map<Height, Certificate>();
   /** Certificates of later heights, whose content is on its way. */
   readonly #ahead = new Map<Height, Certificate>();
   /** The last height whose content was missing when its certificate was there. */
   #sought: Height = 0;
-  /** Statements for the next height, by their authors, who are there already. */
+  /** Statements for the next height, by author, from nodes that have already reached that height. */
   #early = new Map<NodeIndex, Statement[]>();
-  /** Own statements of before the last start, for this height and later ones. */
+  /** This core's statements from before the last start, for this height and later ones. */
   #restored: readonly Statement[];
   #round: Round;
   #tick = 0;
@@ -114,14 +114,14 @@ export class Consensus implements ConsensusNode {
     const state = { chain: this.#chain, conflicts: this.#conflicts, graph: this.#graph };
     this.#issuer = new Issuer({ config, digest, random, ...state });
     this.#parts = { config, digest, rules: allRules, electorate, ...state };
-    // One that took long to sign is stored after later ones.
+    // Sort by height: a statement that took long to sign is stored after later ones.
     this.#restored = [...(restored?.statements ?? [])].sort((a, b) => heightOf(a) - heightOf(b));
     for (const certificate of restored?.certificates ?? [])
       this.#recent.set(certificate.checkpoint.height, certificate);
     const outbox = new Outbox(this.#requests, 0);
-    // What comes first is not preferred on these: the node may have preferred nothing there.
+    // On contested inputs the first transaction to arrive is not preferred: the node may have preferred none there.
     this.#conflicts.settle(this.#chain.contested);
-    // What was preferred after others of the same issuer were left out is among these.
+    // These ids include the transactions that were preferred after other vertices of their issuer were left out.
     const preferred = new Set(this.#restored.filter(({ type }) => type === 'preference').map(idOf));
     for (const id of restored?.pastParents ?? []) this.#graph.pass(id);
     for (const vertex of restored?.vertices ?? [])
@@ -136,12 +136,12 @@ export class Consensus implements ConsensusNode {
     this.#conflicts.expect(this.#issuer.orphaned);
   }
 
-  /** Of the last final checkpoint. */
+  /** Height of the last final checkpoint. */
   get height(): Height {
     return this.#chain.height;
   }
 
-  /** Of the checkpoint that is being agreed on. */
+  /** The current view in the agreement on the next checkpoint. */
   get view(): number {
     return this.#round.view;
   }
@@ -336,7 +336,10 @@ export class Consensus implements ConsensusNode {
     return this.#round.hasReported || this.#ahead.has(this.#round.height) || this.#round.certificate() !== null;
   }
 
-  /** @param from who has shown it, and so has what is below it @param isVoted see `Graph.add` */
+  /**
+   * @param from the node that showed the vertex, and so has its ancestors
+   * @param isVoted see `Graph.add`
+   */
   #addVertex(vertex: Vertex, from: NodeIndex, outbox: Outbox, isVoted = false): void {
     const isFar = vertex.height > this.#chain.height + VERTEX_HEIGHTS_MAX;
     if (isFar) this.#conflicts.leftOut();
@@ -351,7 +354,7 @@ export class Consensus implements ConsensusNode {
 
   #attached(vertices: readonly Vertex[], outbox: Outbox): void {
     for (const vertex of vertices) {
-      // What is restored before the first tick sends nothing.
+      // Vertices that are restored before the first tick start no poll.
       const isAsked = this.#nodes.includes(vertex.issuer) && this.#tick > 0;
       for (const { id } of vertex.transactions) {
         if (this.#conflicts.get(id) === undefined) continue;
@@ -439,7 +442,7 @@ export class Consensus implements ConsensusNode {
     );
     this.#chain.advance(checkpoint.id, resolution);
     this.#decide(resolution.final, outbox);
-    // What comes now is not preferred where the checkpoint has left something contested.
+    // Transactions that arrive from now on are not preferred on inputs that the checkpoint left contested.
     this.#conflicts.settle(this.#chain.contested);
     const { attached, orphans } = this.#graph.settle(reports);
     if (this.#parts.rules.adoptsOrphans) for (const each of orphans) this.#issuer.adopt(each, this.height, this.#tick);

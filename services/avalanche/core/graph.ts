@@ -17,7 +17,10 @@ import {
 
 /** Vertices of one issuer that wait to be decided; an honest one has no more. Further ones are ignored until a report shows them. */
 export const VERTICES_OF_ISSUER_MAX = 512;
-/** Of one issuer, on which this node votes: others may build on more than it would take by itself. */
+/**
+ * Maximum number of vertices per issuer that this node votes on. It exceeds `VERTICES_OF_ISSUER_MAX` because other
+ * nodes may build on more vertices than this node would take by itself.
+ */
 export const VERTICES_VOTED_MAX = 4 * VERTICES_OF_ISSUER_MAX;
 
 /** A vertex whose parents are known. */

@@ -35,14 +35,14 @@ interface Orphan extends Due {
   readonly height: Height;
 }
 
-/** Makes vertices of what clients submit, and of what has lost its vertex. */
+/** Builds vertices from submitted transactions and from orphans, which are transactions that lost their vertex. */
 export class Issuer {
   readonly #parts: IssuerParts;
   readonly #nodes: readonly NodeIndex[];
-  /** What clients have submitted here and no checkpoint has decided. */
+  /** Transactions that clients submitted here and that no checkpoint has decided yet. */
   readonly #submitted = new Map<Id, Due>();
   readonly #orphans = new Map<Id, Orphan>();
-  /** What waits for the next vertex. */
+  /** Transactions that wait for the next vertex. */
   readonly #pending = new Map<Id, Transaction>();
   /** Preferred transactions in no virtuous vertex, by the tick at which this node issues them again. */
   #loose = new Map<Id, number>();

@@ -32,9 +32,9 @@ interface Watched {
 export interface PollsParts {
   readonly config: ConsensusConfig;
   readonly conflicts: Conflicts;
-  /** What the vote of each node counts in the next poll; the list is the caller's to change. */
+  /** Returns the weight of each node's vote in the next poll. The caller may modify the list. */
   readonly weights: () => number[];
-  /** Polls are numbered from here. It must differ from that of an earlier start, whose answers may still come. */
+  /** Number of the first poll. It must differ from that of an earlier start, whose answers may still arrive. */
   readonly firstNumber: number;
 }
 

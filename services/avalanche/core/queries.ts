@@ -19,12 +19,14 @@ export class Queries {
   readonly #graph: Graph;
   readonly #requests: Requests;
   readonly #held = new Map<Id, Held[]>();
-  /** Those among them that wait for a preference. */
+  /** The vertices in `#held` whose queries wait for a preference to become durable. */
   readonly #storing = new Set<Id>();
-  /** Of `#held`, by the process that asks. */
+  /** Number of queries in `#held`, by the process that sent them. */
   readonly #counts = new Map<number, number>();
   readonly #hostNodes: number;
-  /** Its nodes have reported different things, so no one answer is true for all: they vote for nothing. */
+  /**
+   * True if this core's nodes made different reports. No single answer is then true for all, so they vote for nothing.
+   */
   isDivided = false;
 
   constructor(graph: Graph, requests: Requests, hostNodes: number) {

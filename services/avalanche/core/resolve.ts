@@ -12,16 +12,18 @@ interface Shown {
   by: Reporters;
 }
 
-/** Whether a vertex counts no more at a height: what it holds must be issued again. */
+/** Whether a vertex has expired at a height. The transactions of such a vertex must be issued again. */
 export function isVoid(vertex: Vertex, height: Height): boolean {
   return vertex.height <= height - VERTEX_HEIGHTS_MAX;
 }
 
 /**
- * What becomes final by a checkpoint: a function of its reports and the chain before it, that does not depend on what else a node knows.
- * The rules are in README.md, "Tier two".
- * @param reports of the checkpoint, all of them; final transactions are spent in `chain` on the way
- * @param vertexOf what is not there is void or settled (`Round.reportsOf` sees to it that nothing else is missing)
+ * Computes which transactions a checkpoint makes final. The result depends only on the checkpoint's reports and the
+ * chain before it, not on anything else that a node knows. The rules are in README.md, "Tier two".
+ * @param reports all reports of the checkpoint
+ * @param chain is modified: the final transactions are spent in it
+ * @param vertexOf returns undefined only for void or settled vertices (`Round.reportsOf` ensures that no other vertex
+ *   is missing)
  */
 export function resolve(
   reports: readonly Report[],

@@ -30,7 +30,7 @@ const ABSENT = { share: 1 / 8, ticksMin: 50 };
 /** With so many undecided transactions the pause before a checkpoint ends after so few ticks, which are slow in a busy process. */
 export const CROWDED = { transactions: 4096, ticks: 3 };
 
-/** What a round needs of the node around it. */
+/** The dependencies that a round gets from its node. */
 export interface RoundParts {
   readonly config: ConsensusConfig;
   readonly digest: Digest;
@@ -64,17 +64,20 @@ export class Round {
   readonly #casts: Casts[] = [];
   /** By view. */
   readonly #leaders = new Map<number, NodeIndex>();
-  /** What this node has signed, to be repeated when nothing moves. */
+  /** The statements that this node has signed. They are repeated when the round makes no progress. */
   readonly #own = new Map<Id, Statement>();
-  /** At which the checkpoint before became final. */
+  /** The tick at which the previous checkpoint became final. */
   readonly #firstTick: number;
   #beginTick: number;
   #hasReported = false;
-  /** After a start some of its nodes may have reported, and others not. */
+  /** This core's nodes that have not reported yet. After a restart some may have reported and others not. */
   #unreported: readonly NodeIndex[];
   #view = 0;
   #viewEndTick = Number.POSITIVE_INFINITY;
-  /** Since then it has had the reports of a quorum, and so long may the leader of this view be silent: all had the same time to report. */
+  /**
+   * `#waitingTick` is the tick since which this node has had the reports of a quorum. The leader of this view may stay
+   * silent for `#absentTicks` after it: all nodes had the same time to report.
+   */
   #waitingTick = 0;
   #absentTicks = Number.POSITIVE_INFINITY;
 
@@ -334,7 +337,7 @@ export class Round {
     outbox.state({ type: 'proposal', proposal: { ...content, id: digest.proposal(content), signature: UNSIGNED } });
   }
 
-  /** Of all complete reports, or null while they are too few. */
+  /** Builds a checkpoint from all complete reports; null while they are short of a quorum. */
   #newCheckpoint(): Checkpoint | null {
     const { electorate, chain, digest } = this.#parts;
     if (!electorate.isQuorum(this.#reported.stake)) return null;

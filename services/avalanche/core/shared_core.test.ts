@@ -8,7 +8,7 @@ import type { NodeIndex, Output, Statement } from './types.ts';
 
 const RUNS = 25;
 
-/** What a statement says, whoever says it. Vertices are left out: their parents and their time are drawn by chance. */
+/** The content of a statement, without its signers. Vertices are left out: their parents and timing are random. */
 function contentOf(statement: Statement, node: NodeIndex): unknown[] {
   if (statement.type === 'preference') return [{ ...statement.preference, node }];
   if (statement.type === 'vertex' || !authorsOf(statement).includes(node)) return [];
@@ -18,7 +18,7 @@ function contentOf(statement: Statement, node: NodeIndex): unknown[] {
   return [[kind, height, view, checkpoint]];
 }
 
-/** The part of an output that a node answers for. */
+/** The part of an output that belongs to one node. */
 function partOf(node: NodeIndex, { statements, messages, events, certificates, evidence }: Output): string {
   const polls = messages.filter(({ message }) => message.type === 'query' || message.type === 'votes');
   const stated = statements.flatMap(({ statement }) => contentOf(statement, node));

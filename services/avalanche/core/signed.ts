@@ -3,7 +3,10 @@ import type { Ballot, NodeIndex, Report } from './types.ts';
 
 const NONE: readonly never[] = [];
 
-/** What each node has signed. Nodes that always signed together share one list, so a joint statement is looked at once. */
+/**
+ * The ballots or reports that each node has signed. Nodes that always signed together share one list, so a joint
+ * statement is examined once.
+ */
 export class Signed<Item extends Ballot | Report> {
   readonly #stakes: readonly number[];
   readonly #lists: (readonly Item[])[];
@@ -13,7 +16,7 @@ export class Signed<Item extends Ballot | Report> {
     this.#lists = new Array(stakes.length).fill(NONE);
   }
 
-  /** Of the nodes that have signed anything. */
+  /** Total stake of the nodes that have signed anything. */
   stake = 0;
 
   has(signer: NodeIndex): boolean {
@@ -21,7 +24,7 @@ export class Signed<Item extends Ballot | Report> {
   }
 
   /**
-   * @param counts whether the item counts for a signer, by what that one has signed before
+   * @param counts decides whether the item counts for a signer, given the items that the signer signed earlier
    * @returns the stake of the signers for which it counts
    */
   add(item: Item, counts: (earlier: readonly Item[], signer: NodeIndex) => boolean): number {

@@ -1,4 +1,4 @@
-/** What all kinds of statements have in common. */
+/** Functions that work on all kinds of statements. */
 import type { Ballot, ConsensusConfig, Digest, Height, Id, NodeIndex, Report, Statement } from './types.ts';
 
 /** The nodes for which a core speaks. */
@@ -101,7 +101,7 @@ export function authorOf(statement: Statement): NodeIndex {
   }
 }
 
-/** Of the checkpoint that it is about; of a vertex the one that its issuer knew. */
+/** The height of the checkpoint that a statement is about. For a vertex, the last height that its issuer knew. */
 export function heightOf(statement: Statement): Height {
   switch (statement.type) {
     case 'preference':

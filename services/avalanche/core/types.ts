@@ -13,11 +13,11 @@ export type Id = string;
 export type Height = number;
 
 /**
- * What a client asks for. Each of its `sequences` names one input, (account, sequence), that can be spent once: transactions that share one
- * are rivals, and at most one of them becomes final.
+ * A client's request to spend inputs. Each of its `sequences` names one input, (account, sequence), that can be spent
+ * once. Transactions that share an input are rivals, and at most one of them becomes final.
  */
 export interface Transaction {
-  /** Of everything below but the signature. */
+  /** Digest of the fields below, except the signature. */
   readonly id: Id;
   /** Digest of `publicKey`. */
   readonly account: Id;
@@ -29,12 +29,12 @@ export interface Transaction {
   readonly signature: Uint8Array;
 }
 
-/** What of a transaction decides about its rivals. */
+/** The fields of a transaction that determine its rivals. */
 export type Spending = Pick<Transaction, 'id' | 'account' | 'sequences'>;
 
 /** A node of the graph: a batch of transactions, and what its issuer had seen before it. */
 export interface Vertex {
-  /** Of everything below but the signature. */
+  /** Digest of the fields below, except the signature. */
   readonly id: Id;
   readonly issuer: NodeIndex;
   /** The last checkpoint that the issuer knew to be final. */
@@ -43,51 +43,54 @@ export interface Vertex {
   readonly parents: readonly Id[];
   /** 1 to `TRANSACTIONS_MAX`, none a rival of another. */
   readonly transactions: readonly Transaction[];
-  /** Of `id`, by the issuer. */
+  /** The issuer's signature over `id`. */
   readonly signature: Uint8Array;
 }
 
-/** A transaction by its place. */
+/** Identifies a transaction by its position in a vertex. */
 export interface TransactionPlace {
   readonly vertex: Id;
   readonly index: number;
 }
 
-/** What a node prefers of all that is not final yet. Each node signs one for each height. */
+/** A node's preferences among the transactions that are not final yet. Each node signs one report per height. */
 export interface Report {
   readonly id: Id;
   readonly reporter: NodeIndex;
-  /** Present when several nodes of one process say this: all of them, ascending. The first is `reporter`, and signs for all. */
+  /**
+   * Present when several nodes of one process make this report: all of them, ascending. The first is `reporter`, and
+   * signs for all.
+   */
   readonly signers?: readonly NodeIndex[];
-  /** Of the checkpoint that it is for. */
+  /** Height of the checkpoint that the report is for. */
   readonly height: Height;
   /** Everything in these vertices and below them is preferred. */
   readonly tips: readonly Id[];
   /** Transactions that are preferred although their vertices are not. */
   readonly loose: readonly TransactionPlace[];
-  /** Of `id`, by the reporter. */
+  /** The reporter's signature over `id`. */
   readonly signature: Uint8Array;
 }
 
-/** What is agreed on: which reports count. All that becomes final follows from them, see `resolve`. */
+/** The value that nodes agree on: a set of reports. They determine which transactions become final; see `resolve`. */
 export interface Checkpoint {
   readonly id: Id;
   readonly height: Height;
   /** The checkpoint before; an empty text at height 1. */
   readonly previous: Id;
-  /** Of nodes that hold more than two thirds of the stake, one each, in ascending order of their reporters. */
+  /** Ids of the reports of nodes that hold more than two thirds of the stake: one per node, ascending by reporter. */
   readonly reports: readonly Id[];
 }
 
 /** A leader's proposal for its view. */
 export interface Proposal {
-  /** Of everything below but the signature. */
+  /** Digest of the fields below, except the signature. */
   readonly id: Id;
   readonly leader: NodeIndex;
   /** From 0, at each height. */
   readonly view: number;
   readonly checkpoint: Checkpoint;
-  /** Of `id`, by the leader. */
+  /** The leader's signature over `id`. */
   readonly signature: Uint8Array;
 }
 
@@ -96,17 +99,20 @@ export interface Proposal {
  * `skip`: the view took too long (the paper's vote for the dummy block). `finalize`: I saw it notarized and have not skipped the view.
  */
 export interface Ballot {
-  /** Of everything below but the signature. */
+  /** Digest of the fields below, except the signature. */
   readonly id: Id;
   readonly voter: NodeIndex;
-  /** Present when several nodes of one process say this: all of them, ascending. The first is `voter`, and signs for all. */
+  /**
+   * Present when several nodes of one process cast this ballot: all of them, ascending. The first is `voter`, and signs
+   * for all.
+   */
   readonly signers?: readonly NodeIndex[];
   readonly kind: 'notarize' | 'skip' | 'finalize';
   readonly height: Height;
   readonly view: number;
   /** An empty text for `skip`. */
   readonly checkpoint: Id;
-  /** Of `id`, by the voter. */
+  /** The voter's signature over `id`. */
   readonly signature: Uint8Array;
 }
 
@@ -116,22 +122,28 @@ export interface Certificate {
   readonly ballots: readonly Ballot[];
 }
 
-/** Two signed things that no honest node signs both, or two certificates for different checkpoints of one height. */
+/**
+ * Proof of misbehaviour: two statements that no honest node would both sign, or two certificates for different
+ * checkpoints of one height.
+ */
 export type Evidence =
   | { readonly type: 'ballots'; readonly culprit: NodeIndex; readonly pair: readonly [Ballot, Ballot] }
   | { readonly type: 'reports'; readonly culprit: NodeIndex; readonly pair: readonly [Report, Report] }
   | { readonly type: 'proposals'; readonly culprit: NodeIndex; readonly pair: readonly [Proposal, Proposal] }
   | { readonly type: 'certificates'; readonly pair: readonly [Certificate, Certificate] };
 
-/** A node prefers a transaction that might not come first after a start. Only the node itself hears of it: once it is durable, it votes so. */
+/**
+ * Records that a node prefers a transaction that might not arrive first after a restart. The record is not sent to
+ * other nodes. The node votes for the transaction once the record is durable.
+ */
 export interface Preference {
   readonly node: NodeIndex;
-  /** Of the checkpoint that was being agreed on. */
+  /** Height of the checkpoint that was being agreed on. */
   readonly height: Height;
   readonly transaction: Id;
 }
 
-/** What a node must not forget. All but preferences are signed and sent to all nodes. */
+/** A record that a node must keep across restarts. All but preferences are signed and sent to all nodes. */
 export type Statement =
   | { readonly type: 'preference'; readonly preference: Preference }
   | { readonly type: 'vertex'; readonly vertex: Vertex }
@@ -159,11 +171,12 @@ export type Input =
   | { readonly type: 'submit'; readonly transaction: Transaction }
   /** A client waits for a transaction that another node has issued: polls ask about it from now on. */
   | { readonly type: 'watch'; readonly transaction: Id }
-  /** What was submitted goes into a vertex now, instead of waiting for `vertexTicks`. */
+  /** Puts the submitted transactions into a vertex now, instead of waiting for `vertexTicks`. */
   | { readonly type: 'issue' }
   /**
-   * A statement of any node, this one too (an own statement counts when it comes back, signed). Ids and signatures are valid, sizes within
-   * bounds, and a vertex is durable here. A report or a proposal will be before any ballot that it leads to.
+   * A statement of any node, including this one (a node's own statement counts when it comes back signed). Ids and
+   * signatures are valid, sizes are within bounds, and a vertex is already durable here. A report or a proposal will be
+   * durable before any ballot that it leads to.
    */
   | { readonly type: 'statement'; readonly statement: Statement }
   /** An answer to `Output.wanted`, valid as above, in any order. */
@@ -178,11 +191,11 @@ export type Input =
       readonly message: Message;
     };
 
-/** What has become of a transaction at this node. */
+/** A change in the status of a transaction at this node. */
 export type TransactionEvent =
-  /** It is being voted on. */
+  /** The transaction is being voted on. */
   | { readonly type: 'processing'; readonly transaction: Id; readonly vertex: Id }
-  /** Tier one: it becomes final, unless more stake is hostile than `parameters.ts` allows for. */
+  /** Tier one: the transaction will become final, unless more stake is hostile than `parameters.ts` allows for. */
   | { readonly type: 'accepted'; readonly transaction: Id }
   /** Tier two: certified. */
   | { readonly type: 'final'; readonly transaction: Id }
@@ -244,33 +257,44 @@ export interface ConsensusConfig {
   readonly beta: number;
   /** Regular polls under way at once. The first poll about each new vertex of the node itself does not count. */
   readonly pollsMax: number;
-  /** Then what has not been answered counts as "no". */
+  /** Timeout of a poll. Votes that are still missing then count as "no". */
   readonly pollTimeoutTicks: number;
   /** From one poll about a transaction to the next; also the pause between checkpoints while polls are repeated. */
   readonly pollTicks: number;
-  /** Between an own vertex and the next, so that transactions gather. */
+  /** Pause between two vertices of this node, so that transactions gather. */
   readonly vertexTicks: number;
   /** From one final checkpoint to the report for the next, unless polls are repeated, many transactions wait or others report. */
   readonly checkpointTicks: number;
-  /** Of the first view of a height; each further one takes half as long again. */
+  /** Timeout of the first view of a height. It grows by a factor of 1.5 with each further view, up to a limit. */
   readonly viewTicks: number;
-  /** Between two looks at what has not moved since: missing content is asked for again, statements are repeated. */
+  /** Interval of the check for stalled work: missing content is asked for again, and statements are repeated. */
   readonly repeatTicks: number;
-  /** For so long the reports that a proposal names may still be on their way. Were they asked for at once, the leader would have to send them to all. */
+  /**
+   * How long to wait for the reports that a proposal names, which may still be on their way. If nodes asked for them at
+   * once, the leader would have to send them to all.
+   */
   readonly spreadTicks?: number;
 }
 
-/** What a node that starts again knows; all of it was durable. */
+/** The durable state from which a node restarts. */
 export interface Restored {
   /** The state after the last final checkpoint, see `chain.ts`. */
   readonly chain: ChainSnapshot;
-  /** Those that were neither settled nor void at the stored snapshot, in the order in which they came. */
+  /** The vertices that were neither settled nor void at the stored snapshot, in order of arrival. */
   readonly vertices: readonly Vertex[];
-  /** Their stored parents that were. A vertex that waited for one after a start would let a rival come first. */
+  /**
+   * The parents of `vertices` that were settled or void. A vertex that waited for such a parent after a restart would
+   * let a rival come first.
+   */
   readonly pastParents?: readonly Id[];
-  /** Its own, proposals, and the `basis` of its ballots, for heights from `chain.height - VERTEX_HEIGHTS_MAX` on, in their order. */
+  /**
+   * The node's own statements, proposals, and the `basis` of its ballots, in their order, for heights from
+   * `chain.height - VERTEX_HEIGHTS_MAX` on.
+   */
   readonly statements: readonly Statement[];
-  /** Of the last checkpoints, `RECENT_HEIGHTS_MAX` or fewer: what others certified is compared with them. */
+  /**
+   * Certificates of the last checkpoints, at most `RECENT_HEIGHTS_MAX`. Those of other nodes are compared with them.
+   */
   readonly certificates?: readonly Certificate[];
 }
 
@@ -278,15 +302,15 @@ export interface Restored {
 export interface ChainSnapshot {
   readonly height: Height;
   readonly last: Id;
-  /** Of each account: all sequences below `base` are spent, and those above that are listed. */
+  /** The spent sequences of each account: all below `base`, and those listed in `spentAbove`. */
   readonly accounts: readonly (readonly [account: Id, base: number, spentAbove: readonly number[]])[];
-  /** Vertices whose transactions are all decided, by the height at which they were; the recent ones only. */
+  /** Recent vertices whose transactions are all decided, each with the height at which it was settled. */
   readonly settled: readonly (readonly [vertex: Id, height: Height])[];
   /** Transactions that the last checkpoint left contested: the next one decides them. */
   readonly contested: readonly Spending[];
 }
 
-/** Certificates that a node keeps at hand. */
+/** Number of recent certificates that a node keeps in memory. */
 export const RECENT_HEIGHTS_MAX = 8;
 export const SEQUENCES_MAX = 8;
 export const PAYLOAD_BYTES_MAX = 1024;

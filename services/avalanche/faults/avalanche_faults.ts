@@ -8,19 +8,19 @@ import { attacksIn, isAmong, MISBEHAVIOURS, type Misbehaviour } from './fault_se
 const GARBLE_EVERY = 10;
 const DAWDLE_MS = 5;
 
-/** What a process does to obey the game day. */
+/** The hooks through which faults are injected into a process. */
 export interface NodeDecorators {
-  /** Of other processes. */
+  /** Intercepts each envelope that arrives from another process. */
   readonly deliver: (envelope: Envelope, next: (envelope: Envelope) => void) => void;
   readonly garble: (frame: Uint8Array) => Uint8Array;
-  /** Comes before each input of the core. @param nodes that it works for */
+  /** Called before each input of the core. @param nodes the number of nodes that the core works for */
   readonly hinder: (nodes: number) => void;
 }
 
-/** What the fault plane changes at once. */
+/** The parts of a process on which the fault plane acts directly. */
 export interface Culprit {
   misbehave(attacks: Attacks | null, isHostile: (index: NodeIndex) => boolean): void;
-  /** Spoils a record of the archive, reads it, and puts it right. */
+  /** Corrupts a record of the archive, reads it, and repairs it. */
   corruptRecord(): Promise<void>;
 }
 

@@ -2,8 +2,8 @@ import { messages, misbehaviour, object, share } from '../../../kit/fault_schema
 import type { Attacks } from '../core/byzantine/misbehave.ts';
 
 /**
- * What hosted nodes can be told to do wrong: `hosting.misbehaving_share` of them, or all if that is absent. Several at once are one
- * attack in polls and one on checkpoints.
+ * The attacks that hosted nodes can be told to run. They apply to `hosting.misbehaving_share` of the nodes, or to all
+ * if that is absent. Several attacks combine into one attack on polls and one on checkpoints.
  */
 const ATTACKS = {
   votes_random: { votes: 'random' },
@@ -18,8 +18,9 @@ const ATTACKS = {
 type Attack = keyof typeof ATTACKS;
 
 /**
- * What the process does wrong, whatever its nodes do: `garble` spoils one frame in ten that it sends, `corrupt_record` a record of its archive,
- * `claim_final` tells clients that every transaction is final, and `dawdle` makes each input cost 5 ms more for each node.
+ * Misbehaviours of the whole process, independent of its nodes: `garble` corrupts one in ten frames that it sends,
+ * `corrupt_record` corrupts a record of its archive, `claim_final` tells clients that every transaction is final, and
+ * `dawdle` delays each input by 5 ms per node.
  */
 const OF_PROCESS = ['garble', 'corrupt_record', 'claim_final', 'dawdle'] as const;
 
@@ -35,7 +36,7 @@ export const faultSetSchema = object({
   misbehaviour: misbehaviour(MISBEHAVIOURS),
 });
 
-/** What these misbehaviours make of a node; null: nothing. */
+/** The attacks that a node runs under these misbehaviours; null if there are none. */
 export function attacksIn(misbehaviours: readonly string[]): Attacks | null {
   const attacks = misbehaviours.flatMap((name) => (name in ATTACKS ? [ATTACKS[name as Attack]] : []));
   return attacks.length === 0 ? null : Object.assign({}, ...attacks);

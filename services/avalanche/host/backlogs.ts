@@ -3,11 +3,11 @@ import { ofAThird } from './third.ts';
 
 /** How often `tell` is to be called. */
 export const TELL_MS = 25;
-/** What a process has said no longer counts after this time: it may be gone. */
+/** A backlog that a process reported expires after this time, because the process may be gone. */
 const HEARD_MS_MAX = 1000;
 
 export interface BacklogsParts {
-  /** Of each process. */
+  /** The stake of each process. */
   readonly stakes: readonly number[];
   readonly post: (ms: number, to: number) => void;
   readonly now?: () => number;

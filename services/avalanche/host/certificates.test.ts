@@ -10,7 +10,7 @@ const certificatesOf = (name: string) => {
   return Array.from({ length: 20 }, () => history.next().certificate);
 };
 
-/** Of a process that knows these, in memory, and whose peers are a list of questions. */
+/** Creates the `Certificates` of a process that has `known` in memory. Its requests to peers are recorded in a list. */
 function create(known: readonly Certificate[] = [], height = 0) {
   const asked: string[] = [];
   const delivered: string[] = [];

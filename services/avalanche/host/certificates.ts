@@ -3,21 +3,24 @@ import type { Checks } from './checks.ts';
 import type { Outbox } from './outbox.ts';
 import type { TolerantArchive } from './tolerant_archive.ts';
 
-/** In one read. Nodes ignore vertices that are further ahead. */
+/** Maximum number of certificates in one read. Nodes ignore vertices that are further ahead. */
 const CERTIFICATES_MAX = VERTEX_HEIGHTS_MAX;
 const AGAIN_MS = 500;
-/** What is kept in memory, to serve processes that are a little behind. A ballot has 3.3 KB, and a certificate one from most processes. */
+/**
+ * Limits of the in-memory certificates that serve processes that are a little behind. A ballot takes 3.3 KB, and a
+ * certificate holds a ballot from most processes.
+ */
 const REMEMBERED = { heights: 64, ballots: 4096 };
 
 export interface CertificatesParts {
   readonly tolerantArchive: Pick<TolerantArchive, 'certificates'>;
   readonly checks: Pick<Checks, 'certificate'>;
   readonly outbox: Pick<Outbox, 'post'>;
-  /** To the core. */
+  /** Passes certificates to the core. */
   readonly deliver: (certificates: readonly Certificate[]) => void;
 }
 
-/** The certificates of this process, for others that are behind; and those of others, when this one is. */
+/** Serves certificates to processes that are behind, and fetches certificates when this process is behind. */
 export class Certificates {
   readonly #parts: CertificatesParts;
   readonly #recent = new Map<Height, Certificate>();

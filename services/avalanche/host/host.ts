@@ -63,7 +63,7 @@ export interface HostParts extends NodesParts {
   readonly onReport: (height: Height) => void;
   readonly onEvidence: (evidence: Evidence) => void;
   readonly onSigned: (type: SignedStatement['type']) => void;
-  /** Of a vertex of another process. */
+  /** Called when a vertex of another process is refused. */
   readonly onVertexRefused: (reason: Refusal) => void;
   readonly onMessageRefused: (process: number, reason: MessageRefusal, problem?: string) => void;
   /** The disk has failed: nothing can be acknowledged any more. */

@@ -2,16 +2,16 @@ import { Queue } from '../../../kit/queue.ts';
 
 /** Messages in a tick. With 500 processes a statement takes a third of a second, and a third of a main thread meanwhile. */
 export const PACE = 16;
-/** However much else there is to do. */
+/** Minimum number of messages in a tick, however busy the process is. */
 export const PACE_MIN = 8;
 /** The ticks of an overloaded process are slow. At least one statement still reaches all within this time, or nothing would become final. */
 const SPREAD_MS_MAX = 2000;
-/** What they cost the main thread, in such messages. */
+/** The cost of a vertex and of a transaction for the main thread, in units of one paced message. */
 const WEIGHTS = { vertex: 2, transaction: 0.2 };
 
 interface Job<Item> {
   readonly item: Item;
-  /** How many of the other processes have it. */
+  /** Number of processes to which the item has been sent. */
   sent: number;
 }
 

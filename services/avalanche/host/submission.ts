@@ -30,7 +30,7 @@ export class RefusedError extends ServiceError {
   }
 }
 
-/** What a client has sent, with its id. Its signature is still to be verified. @throws RefusedError */
+/** Parses a client's transaction and computes its id. Does not verify the signature. @throws RefusedError */
 export function readTransaction(body: TransactionBody): Transaction {
   const { sequences } = body;
   if (sequences.length > SEQUENCES_MAX)

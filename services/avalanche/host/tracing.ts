@@ -2,7 +2,7 @@
 import { type Context, context, type Span, trace } from '@opentelemetry/api';
 import type { Id, TransactionEvent } from '../core/types.ts';
 
-/** What is waited for until an event, and what after it. */
+/** The span that begins after each event; null if the event ends the trace. */
 const PHASES: Readonly<Record<TransactionEvent['type'], string | null>> = {
   processing: 'polls',
   accepted: 'checkpoint',

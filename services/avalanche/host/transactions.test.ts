@@ -75,7 +75,7 @@ test('what was decided before a start is known after it: the last ones, and as t
   expect(transactions.view('d')).toEqual({ id: 'd', status: 'final', decidedAt: '1970-01-01T00:00:02.000Z' });
   expect(transactions.view('c')).toMatchObject({ status: 'rejected' });
   expect(transactions.remembered).toBe(3);
-  // Whatever the core says of it now, it is decided.
+  // A decided transaction keeps its status, whatever the core reports later.
   transactions.happened({ type: 'processing', transaction: 'd', vertex: 'v' });
   expect(transactions.view('d')).toMatchObject({ status: 'final' });
   transactions.happened({ type: 'processing', transaction: 'e', vertex: 'v' });

@@ -82,7 +82,7 @@ export class Transactions {
     return this.#own.size + this.#others.size;
   }
 
-  /** What was there before the last start. @param newestFirst from the archive */
+  /** Restores the transactions from before the last start. @param newestFirst the decisions in the archive */
   async restore(newestFirst: AsyncIterable<Decisions>, undecided: readonly Resumed[]): Promise<void> {
     const restored: Followed[] = [];
     for await (const { atMs, final, rejected } of newestFirst) {

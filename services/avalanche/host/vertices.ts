@@ -35,11 +35,14 @@ interface Waiting {
   readonly missing: Set<Id>;
 }
 
-/** Of a vertex that comes through a relay, or to one. */
+/** Options for a vertex that arrives through a relay, or at a relay. */
 interface Relayed {
-  /** The process that should have its parents, if that is not the sender. */
+  /** The process that should have the vertex's parents, if that is not the sender. */
   readonly holder?: number;
-  /** Called when its signatures are verified and its issuer is within its limits. Not called if it is here already. */
+  /**
+   * Called when the vertex's signatures are verified and its issuer is within its limits. Not called if the vertex is
+   * here already.
+   */
   readonly onValid?: () => void;
 }
 

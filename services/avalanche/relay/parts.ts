@@ -3,14 +3,14 @@ import type { Envelope } from '../wire/envelope.ts';
 import type { Groups } from './groups.ts';
 import type { Seals } from './seals.ts';
 
-/** What the three roles need of their process. */
+/** The dependencies that the three roles (issuer, relay, member) get from their process. */
 export interface RelayParts {
   readonly process: number;
   /** Nodes in each process. */
   readonly hostNodes: number;
-  /** For so long votes on a vertex count. */
+  /** How long votes on a vertex count. */
   readonly pollTimeoutTicks: number;
-  /** Between two batches of this process; it grows when all are busy. */
+  /** The pause between two batches of this process. It grows when all processes are busy. */
   readonly pauseTicks: () => number;
   readonly groups: Groups;
   readonly seals: Pick<Seals, 'keyFor' | 'keep' | 'seal' | 'isSealedBy'>;

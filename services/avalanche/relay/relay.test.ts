@@ -12,7 +12,7 @@ const HOST_NODES = 2;
 const samples = new Samples(3);
 
 type Votes = Extract<Envelope, { votes: unknown }>;
-/** What a process sends in place of an envelope; null: nothing. */
+/** Returns the envelope that a process sends in place of the original; null to send nothing. */
 type Tamper = (envelope: Envelope, from: number) => Envelope | null;
 
 /** Process 0 issues, and all others prefer what they are shown. */

@@ -55,7 +55,10 @@ export class Relay {
     post({ type: 'relayed', vertex }, others);
   }
 
-  /** What the core is to be asked about a vertex. @param relay which takes the votes; it may be this process */
+  /**
+   * Builds the query that asks the core for its votes on a vertex.
+   * @param relay the process that collects the votes; it may be this one
+   */
   queryAbout({ id, issuer }: Vertex, relay: number): Input {
     const { hostNodes } = this.#parts;
     this.#poll -= 1;
@@ -63,7 +66,7 @@ export class Relay {
     return { type: 'message', from: issuer, message: { type: 'query', poll: this.#poll, vertices: [id] } };
   }
 
-  /** Nodes of this process answer such a query. */
+  /** Takes the answer of this process's nodes to a query from `queryAbout`. */
   answer(poll: number, voters: readonly NodeIndex[], preferred: number): void {
     const { process, seals, post } = this.#parts;
     const asked = this.#asked.get(poll);

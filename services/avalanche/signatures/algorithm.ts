@@ -5,7 +5,10 @@ export const ALGORITHM = 'ml-dsa-65';
 export const PUBLIC_KEY_BYTES = 1952;
 export const SIGNATURE_BYTES = 3309;
 
-/** What is signed is an id together with this (FIPS 204, section 5.2), so that a signature made for another purpose is worth nothing here. */
+/**
+ * The context string that is signed with every id (FIPS 204, section 5.2), so that a signature made for another purpose
+ * is invalid here.
+ */
 export const CONTEXT: Uint8Array = new TextEncoder().encode('gameday.avalanche');
 
 /** @param bytes as FIPS 204 encodes a public key; any `PUBLIC_KEY_BYTES` bytes are one */

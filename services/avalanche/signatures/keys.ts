@@ -4,7 +4,7 @@ import type { Id } from '../core/types.ts';
 import { ALGORITHM, CONTEXT } from './algorithm.ts';
 import { ThreadShare } from './thread_share.ts';
 
-/** What signs: a validator's statements, or a client's transactions. */
+/** A key pair that signs a validator's statements or a client's transactions. */
 export interface ValidatorKeys {
   readonly publicKey: Uint8Array;
   sign(id: Id): Promise<Uint8Array>;

@@ -24,20 +24,20 @@ export interface Validators {
 export interface ValidatorsOptions {
   readonly process: number;
   readonly processes: number;
-  /** V, the same at all processes. */
+  /** Number of nodes per process (V), the same at all processes. */
   readonly hostNodes: number;
-  /** Of this process; the secret of its keys is in it. */
+  /** This process's own directory. It holds the secret of the process's keys. */
   readonly dataDirectory: string;
-  /** Of all processes; public keys and stakes are in it. */
+  /** The directory that all processes share. It holds the public keys and stakes. */
   readonly sharedDirectory: string;
   /** How long to wait for the other processes. */
   readonly withinMs: number;
-  /** Of own validators, integers ≥ 0; 1 each unless given. */
+  /** Stakes of this process's validators: integers ≥ 0, by default 1 each. */
   readonly stakes?: readonly number[];
   readonly share?: ThreadShare;
 }
 
-/** What a process tells the others: a JSON file. */
+/** The JSON file in which a process publishes its validators to the other processes. */
 interface Published {
   readonly validators: readonly { readonly publicKey: string; readonly stake: number }[];
 }

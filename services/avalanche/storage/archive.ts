@@ -43,24 +43,31 @@ export interface ArchiveOptions extends DatabaseOptions {
   readonly keepsFormat?: boolean;
 }
 
-/** What a process that starts again needs. */
+/** The stored state that a process needs to restart. */
 export interface Remembered {
   /** Null: there is no snapshot yet. */
   readonly chain: ChainSnapshot | null;
-  /** Not settled at the snapshot, nor older than `VERTEX_HEIGHTS_MAX` before it; in the order in which they came. */
+  /**
+   * The vertices that are neither settled at the snapshot nor more than `VERTEX_HEIGHTS_MAX` heights before it, in
+   * order of arrival.
+   */
   readonly vertices: Vertex[];
-  /** Of nodes of this process, and what these need of others, for heights from `VERTEX_HEIGHTS_MAX` before the snapshot on, in their order. */
+  /**
+   * The statements of this process's nodes, and those of other nodes that they rely on, in order of arrival. They begin
+   * `VERTEX_HEIGHTS_MAX` heights before the snapshot.
+   */
   readonly statements: Statement[];
 }
 
 const FORMAT = '2';
-/** It has no joint reports and ballots. All its records are valid in the current format. */
+/** The first format has no joint reports and ballots. All its records are valid in the current format. */
 const FIRST_FORMAT = '1';
 
 /**
- * What a process has to know after a crash, and what others may ask it for. Everything that is put is durable when the promise resolves, and
- * becomes so in the order of the calls: no crash leaves a later one without an earlier one. After an error that is not about its arguments a
- * put leaves unknown what the disk holds, and the archive takes nothing more.
+ * Stores the data that a process needs after a crash, and the data that other processes may ask for. A put is durable
+ * when its promise resolves. Puts become durable in the order of the calls: no crash keeps a later put without an
+ * earlier one. If a put fails for a reason other than its arguments, the state of the disk is unknown and the archive
+ * refuses further puts.
  */
 export class Archive {
   readonly database: Database;
@@ -87,12 +94,12 @@ export class Archive {
     }
   }
 
-  /** What is about lower heights may be deleted already. */
+  /** The lowest height that is still kept. Records of lower heights may already be deleted. */
   get kept(): Height {
     return this.#retention.kept;
   }
 
-  /** Those that are there already are left as they are. */
+  /** Stores vertices. Vertices that are already stored stay unchanged. */
   putVertices(vertices: readonly Vertex[]): Promise<void> {
     return this.#writer.add(
       vertices.map((vertex) => {
@@ -113,9 +120,10 @@ export class Archive {
   }
 
   /**
-   * What nodes of this process must not forget: their own statements, so that none contradicts itself after a crash, what others proposed, and the ballots on which
-   * they rest. It is deleted when a snapshot is `VERTEX_HEIGHTS_MAX`
-   * higher. Others find a vertex or a report only if it is put as such, too.
+   * Stores the statements that this process's nodes need after a crash: their own, so that no node contradicts itself,
+   * the proposals of other nodes, and the ballots on which they rest. A statement is deleted once a snapshot is more
+   * than `VERTEX_HEIGHTS_MAX` heights above it. Other processes can find a vertex or a report only if it is also stored
+   * as a vertex or a report.
    */
   putStatements(statements: readonly Statement[]): Promise<void> {
     return this.#writer.add(
@@ -162,7 +170,7 @@ export class Archive {
     this.#retention.reached('snapshot', height);
   }
 
-  /** Those that there are, in no order. @throws ArchiveDamagedError */
+  /** The stored vertices and reports among `ids`, in no particular order. @throws ArchiveDamagedError */
   async find(ids: readonly Id[]): Promise<{ vertices: Vertex[]; reports: Report[] }> {
     const places = await this.database.get(ids.map(indexKey));
     const keys = ids.flatMap((id, i) => (places[i] == null ? [] : [contentKey(places[i], id)]));
@@ -178,7 +186,7 @@ export class Archive {
     return found;
   }
 
-  /** Of one height, in the order in which they came. @throws ArchiveDamagedError */
+  /** The vertices of one height, in order of arrival. @throws ArchiveDamagedError */
   async vertices(height: Height): Promise<Vertex[]> {
     const found: Vertex[] = [];
     for await (const row of this.database.rows(heights('vertices', height, height + 1)))
@@ -186,7 +194,7 @@ export class Archive {
     return found;
   }
 
-  /** Ascending. @throws ArchiveDamagedError */
+  /** Up to `max` certificates from height `from` on, ascending. @throws ArchiveDamagedError */
   async certificates(from: Height, max: number): Promise<Certificate[]> {
     const found: Certificate[] = [];
     for await (const { key, value } of this.database.rows(heights('certificates', from), { limit: max }))
@@ -222,7 +230,7 @@ export class Archive {
     await this.database.close();
   }
 
-  /** Of these heights and all later ones, in the order in which they came. */
+  /** Reads the records of a table from height `from` on, in order of arrival. */
   async #inOrder<T>(table: 'vertices' | 'statements', from: Height, read: (row: Row) => T): Promise<T[]> {
     const found: { readonly arrival: number; readonly item: T }[] = [];
     for await (const row of this.database.rows(heights(table, from)))
@@ -231,7 +239,7 @@ export class Archive {
   }
 }
 
-/** What is older plays no part after a checkpoint of this height. */
+/** The lowest height whose vertices and statements still matter after a checkpoint of this height. */
 function bindingFrom(height: Height): Height {
   return Math.max(0, height - VERTEX_HEIGHTS_MAX);
 }

@@ -77,7 +77,7 @@ class Check {
   #kept: Height = 0;
   /** Vertices and reports to which the index leads. */
   #placed = 0;
-  /** Of the certificate before the one that is looked at. */
+  /** The checkpoint of the previously checked certificate. */
   #last: Checkpoint | null = null;
 
   constructor(reader: Reader, signatures: Signatures, stakes: readonly number[]) {
@@ -209,7 +209,7 @@ class Check {
     return count;
   }
 
-  /** What cannot be read is a problem like others. */
+  /** Runs a read, and records an unreadable record as a problem instead of throwing. */
   async #attempt(read: () => Promise<void>): Promise<void> {
     try {
       await read();

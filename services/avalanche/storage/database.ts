@@ -180,7 +180,7 @@ export class Database {
   }
 }
 
-/** Of its keys and its value, which RocksDB's log has uncompressed. */
+/** The size of an operation's keys and value, which RocksDB's log stores uncompressed. */
 function bytesOf(operation: Operation): number {
   if (operation.type === 'deleteRange') return operation.range.gte.length + operation.range.lt.length;
   return operation.key.length + (operation.type === 'put' ? operation.value.length : 0);

@@ -2,10 +2,10 @@ import type { Height, Id } from '../core/types.ts';
 import { decoder, encoder, readIds } from '../wire/codec.ts';
 import { writeIds } from '../wire/contents.ts';
 
-/** What a checkpoint has decided, for clients who ask later. */
+/** The transactions that a checkpoint decided, stored for clients that ask later. */
 export interface Decisions {
   readonly height: Height;
-  /** When it was known here, in milliseconds since 1970. */
+  /** When this process learned of the checkpoint, in milliseconds since 1970. */
   readonly atMs: number;
   readonly final: readonly Id[];
   readonly rejected: readonly Id[];

@@ -25,12 +25,12 @@ export class ArchiveForeignError extends Error {
   }
 }
 
-/** What RocksDB says when the disk holds what it should, and something else is in the way. */
+/** Matches the RocksDB errors that come from the environment, not from damaged data. */
 const SURROUNDINGS =
   /No space left|Disk quota|Too many open files|Permission denied|Read-only file system|Cannot allocate/;
 const IN_USE = /lock hold by current process|While lock file/;
 
-/** What an error of RocksDB means: its `code` is EIO for all of them. */
+/** Classifies a RocksDB error by its message, because `code` is EIO for all of them. */
 export function explain(directory: string, error: unknown): Error {
   const { message } = error as Error;
   if (IN_USE.test(message))

@@ -2,12 +2,12 @@ import { hash } from 'node:crypto';
 import type { Evidence, Height } from '../core/types.ts';
 import { heightKey } from './keys.ts';
 
-/** The same for all who have the same evidence. */
+/** The key under which evidence is stored. The same evidence has the same key at every process. */
 export function evidenceKey(evidence: Evidence, bytes: Uint8Array): Uint8Array {
   return heightKey('evidence', heightOfEvidence(evidence), hash('sha256', bytes, 'hex'));
 }
 
-/** Of the checkpoint that it is about. */
+/** The height of the checkpoint that the evidence is about. */
 function heightOfEvidence(evidence: Evidence): Height {
   switch (evidence.type) {
     case 'ballots':

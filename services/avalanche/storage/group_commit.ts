@@ -30,7 +30,7 @@ export class GroupCommit<T> {
   }
 
   async #run(): Promise<void> {
-    // What is added in the same breath belongs together.
+    // Yield once, so that items added in the same synchronous run form one group.
     await null;
     while (this.#waiting.length > 0) {
       const group = this.#waiting;

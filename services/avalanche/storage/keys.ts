@@ -61,7 +61,7 @@ export function readContentKey(key: Uint8Array): ArrivalKey {
   return { height: reader.u64(), arrival: reader.u64(), id: reader.hex(reader.left) };
 }
 
-/** Of any key with a height. */
+/** Reads the height from any key that contains one. */
 export function heightIn(key: Uint8Array): Height {
   return new BinaryReader(key, 1).u64();
 }
@@ -77,7 +77,7 @@ export function memoryKey(name: 'format' | 'arrival' | 'kept' | 'snapshot'): Uin
   return Buffer.concat([Buffer.of(TABLES.memory), Buffer.from(name)]);
 }
 
-/** Of one table, from one height up to, and without, another. */
+/** The key range of a table from height `from` to height `until` (exclusive). */
 export function heights(table: TableName, from: Height = 0, until?: Height): KeyRange {
   return {
     gte: heightKey(table, from),

@@ -1,4 +1,4 @@
-/** What is final, read back from the archive alone. */
+/** Reads the final transactions back from the archive alone. */
 import { inputsOf } from '../core/conflicts.ts';
 import { type Height, type Id, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 import type { Archive } from './archive.ts';
@@ -13,7 +13,10 @@ export const PAGE_HEIGHTS = 16;
 /** A transaction is decided before its vertex is void. A process that catches up stores the decisions of several heights under the last one. */
 const DECIDED_WITHIN = 4 * VERTEX_HEIGHTS_MAX;
 
-/** Of the final transactions in the vertices of `PAGE_HEIGHTS` heights. One that was issued again may come twice. */
+/**
+ * The inputs spent by the final transactions in the vertices of `PAGE_HEIGHTS` heights. A transaction that was issued
+ * again may appear on more than one page.
+ */
 export async function readLedger(archive: Archive, from: Height): Promise<Spend[]> {
   const final = new Set<Id>();
   for await (const decisions of archive.decisions(from, from + PAGE_HEIGHTS + DECIDED_WITHIN))

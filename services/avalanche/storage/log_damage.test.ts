@@ -7,7 +7,10 @@ import { findLogDamage } from './log_damage.ts';
 import { logsIn } from './log_sync.ts';
 
 const BLOCK_BYTES = 32 * 1024;
-/** Of a record with one operation: heads of the fragment, the record and the operation, with a key of one byte and a length of three. */
+/**
+ * Overhead of a record with one operation: the headers of the fragment, the record and the operation, with a key of one
+ * byte and a length of three bytes.
+ */
 const OVERHEAD_BYTES = 7 + 12 + 1 + 2 + 3;
 
 // RocksDB fills the last bytes of a block: a process that was killed must not call that damage at its next start.

@@ -18,7 +18,7 @@ const FIRST = 2;
 /** A record begins with the number of its first operation u64 and how many there are u32. */
 const RECORD_HEAD_BYTES = 12;
 
-/** @returns null when there is none */
+/** @returns a description of the first damage in the logs, or null when there is none */
 export async function findLogDamage(directory: string): Promise<string | null> {
   /** The number that the next operation must have. */
   let expected: number | null = null;
@@ -40,9 +40,9 @@ export async function findLogDamage(directory: string): Promise<string | null> {
   return null;
 }
 
-/** Beginnings of records, and with `data: null` what is none of the fragments that can be there. */
+/** Yields the beginning of each record, and `data: null` for each invalid fragment. */
 function* fragmentsOf(log: Buffer): Generator<{ readonly at: number; readonly data: Buffer | null }> {
-  /** Of a record whose first fragment, at the end of a block, is shorter than its head. */
+  /** The bytes of a record so far. Its first fragment, at the end of a block, may be shorter than its header. */
   let begun: Buffer | null = null;
   for (let block = 0; block < log.length; block += BLOCK_BYTES) {
     const end = Math.min(block + BLOCK_BYTES, log.length);

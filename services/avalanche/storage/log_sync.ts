@@ -15,7 +15,7 @@ export class LogSync {
   readonly #datasync: Datasync;
   #file: FileHandle | null = null;
   #path = '';
-  /** Of the newest log that is open here. */
+  /** File number of the newest log that is open here. */
   #number = 0;
   /** Size of that log after the last write. */
   #bytes = 0;

@@ -4,10 +4,10 @@ import { GroupCommit } from './group_commit.ts';
 import { type ArrivalTable, contentKey, indexKey, memoryKey, placeOf, readNumber, writeNumber } from './keys.ts';
 import { RecentIds } from './recent_ids.ts';
 
-/** Something whose order of arrival is kept. */
+/** A record whose order of arrival is kept. */
 export interface Arrival {
   readonly table: ArrivalTable;
-  /** Of a vertex or a report, by which it is found; null for a statement. */
+  /** The id by which a vertex or a report is looked up; null for a statement. */
   readonly id: Id | null;
   readonly height: Height;
   readonly bytes: Uint8Array;
@@ -24,7 +24,7 @@ export class Writer {
   readonly #onCommit: (seconds: number) => void;
   readonly #recent: RecentIds;
   readonly #commits = new GroupCommit<Change>((changes) => this.#write(changes));
-  /** Of what comes next. */
+  /** The arrival number of the next record. */
   #arrival: number;
 
   private constructor(database: Database, onCommit: (seconds: number) => void, arrival: number, recent: RecentIds) {
@@ -58,13 +58,13 @@ export class Writer {
     const begunMs = performance.now();
     const placed = await this.#place(changes.flatMap(({ arrivals }) => arrivals));
     const operations = [...placed, ...changes.flatMap((change) => change.operations)];
-    // What is there already is durable: it was written by a commit before this one.
+    // Records that are already stored are durable: an earlier commit wrote them.
     if (operations.length === 0) return;
     await this.#database.write(operations);
     this.#onCommit((performance.now() - begunMs) / 1000);
   }
 
-  /** Gives a place to what has none. */
+  /** Assigns a key to each record that is not stored yet, and returns the operations that write these records. */
   async #place(arrivals: readonly Arrival[]): Promise<Operation[]> {
     const isStored = await this.#lookUp(arrivals);
     const operations: Operation[] = [];

@@ -1,7 +1,7 @@
 import { Queue } from '../../../kit/queue.ts';
 import { type PeerStatus, QUEUE_BYTES_MAX, SILENT_CHECKS_MAX, type TransportOptions } from './transport.ts';
 
-/** What a waiting frame costs beside its bytes. */
+/** The memory that a queued frame takes in addition to its bytes. */
 const FRAME_OVERHEAD_BYTES = 256;
 
 /** Another process, for transports that cannot slow a sender down: whether it is there, and a bounded queue of its frames. */

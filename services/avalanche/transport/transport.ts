@@ -1,11 +1,14 @@
-/** What every transport offers. `contract.full.test.ts` holds all of them to it. */
+/** The interface of every transport. `contract.full.test.ts` tests all transports against it. */
 import type { Logger } from '../../../kit/logger.ts';
 
 /** Processes of another version get no connection. */
 export const PROTOCOL = 'gameday-avalanche/3';
-/** No frame is longer. A certificate of 1,500 nodes that each sign alone has 3.3 MB. */
+/** Maximum length of a frame. A certificate of 1,500 nodes that each sign alone takes 3.3 MB. */
 export const FRAME_BYTES_MAX = 8 * 1024 * 1024;
-/** More waiting bytes than this, and frames are dropped: what they say is old when they arrive, and memory does not come back. */
+/**
+ * Frames are dropped when more bytes than this are queued: they would be stale on arrival, and the process does not get
+ * the memory back.
+ */
 export const QUEUE_BYTES_MAX = 2 * FRAME_BYTES_MAX;
 /** A peer counts as away after this number of checks without a sign of life. TCP would wait much longer. */
 export const SILENT_CHECKS_MAX = 5;

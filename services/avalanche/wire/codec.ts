@@ -67,7 +67,7 @@ export function encoder<T>(write: (w: BinaryWriter, value: T) => void, bytes: nu
   };
 }
 
-/** Of the whole of some bytes: none may be left. */
+/** Makes a decoder that must consume its whole input: trailing bytes are an error. */
 export function decoder<T>(read: (r: BinaryReader) => T): (bytes: Uint8Array) => T {
   return (bytes) => {
     const reader = new BinaryReader(bytes);
@@ -77,7 +77,7 @@ export function decoder<T>(read: (r: BinaryReader) => T): (bytes: Uint8Array) =>
   };
 }
 
-/** The fewest bytes that one can have, so that a count which cannot be true is refused before memory is taken. */
+/** The minimum size of an encoded transaction. An impossible count is refused by it before memory is allocated. */
 const TRANSACTION_BYTES_MIN = PUBLIC_KEY_BYTES + 4;
 export const VERTEX_BYTES_MIN = TRANSACTION_BYTES_MIN + 4;
 export const REPORT_BYTES_MIN = 5;
@@ -323,14 +323,14 @@ function readOptionalId(r: BinaryReader): Id {
   return r.flag() ? readId(r) : '';
 }
 
-/** Of something that is about a checkpoint: they are counted from 1. */
+/** Reads the height of a checkpoint. Checkpoints are counted from 1. */
 function readHeight(r: BinaryReader): number {
   const height = r.varint();
   if (height === 0) throw new MalformedError('there is no checkpoint 0');
   return height;
 }
 
-/** Nodes that a process can host. */
+/** Maximum number of nodes that a process can host. */
 export const HOST_NODES_MAX = 1000;
 
 export function readNodes(r: BinaryReader): NodeIndex[] {

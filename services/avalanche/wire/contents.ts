@@ -2,11 +2,14 @@ import { fail } from '../../../kit/assert.ts';
 import type { BinaryWriter } from '../../../kit/binary.ts';
 import type { Ballot, Checkpoint, Id, NodeIndex, Report, Transaction, TransactionPlace } from '../core/types.ts';
 
-/** Bytes of an id; it has two digits for each. */
+/** Length of an id in bytes. Its text has two hexadecimal digits per byte. */
 export const ID_BYTES = 32;
 export const BALLOT_KINDS: readonly Ballot['kind'][] = ['notarize', 'skip', 'finalize'];
 
-/** What of a thing counts for its id and travels as it is: written here once, for digests and for the wire. */
+/**
+ * The writers below encode the fields that count for an id and are sent unchanged. Digests and the wire format share
+ * them.
+ */
 
 export function writeTransactionTerms(w: BinaryWriter, { sequences, payload }: TransactionTerms): void {
   w.varint(sequences.length);

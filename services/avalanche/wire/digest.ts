@@ -39,7 +39,7 @@ export const digest: Digest = {
   ballot: (content) => digestOf('ballot', (w) => writeBallotContent(w, content), content.signers),
 };
 
-/** What a client signs. */
+/** The id of a transaction, which is the value that a client signs. */
 export function transactionId(content: Omit<Transaction, 'id' | 'signature' | 'account'>): Id {
   return transactionIdOf(accountOf(content.publicKey), content);
 }

@@ -25,10 +25,10 @@ import {
 } from './codec.ts';
 import { ID_BYTES, writeId, writeIds, writeNodes } from './contents.ts';
 
-/** Of a seal, and of its key. */
+/** Length of a seal, and of its key. */
 export const SEAL_BYTES = 32;
 
-/** What nodes of one process prefer of a vertex. */
+/** The votes of one process's nodes on the transactions of a vertex. */
 export interface SealedVotes {
   /** At least one. */
   readonly voters: readonly NodeIndex[];
@@ -38,14 +38,14 @@ export interface SealedVotes {
 }
 
 /**
- * What processes send each other, on behalf of the nodes that they host. Nothing here is proven by being readable: signatures are to be
- * verified, node numbers to be compared with those that exist, and `from` with the process that sent it.
+ * A message between processes, sent on behalf of the nodes that they host. Decoding an envelope proves nothing: the
+ * receiver must still verify signatures, check that node numbers exist, and check `from` against the sending process.
  */
 export type Envelope =
   | { readonly type: 'statement'; readonly statement: Statement }
   /** Each of `from` sends the message, to all nodes of the process. */
   | { readonly type: 'messages'; readonly from: readonly NodeIndex[]; readonly message: Message }
-  /** See `relay/`. With this the receiver seals its votes for the sender. */
+  /** The key with which the receiver seals its votes for the sender; see `relay/`. */
   | { readonly type: 'key'; readonly key: Uint8Array }
   /** From the issuer to a relay, and from there to the others of its group. Both ask for votes on the vertex. */
   | { readonly type: 'relay' | 'relayed'; readonly vertex: Vertex }

@@ -75,11 +75,11 @@ export class Author<O extends Operation> {
   /** Sequence of the join that made this author; 0 before. */
   #actor = 0;
   /**
-   * Number of the last delta that was composed. One that was given up may still be stored, so its number is never used again: whatever it
-   * held, it is not what is under way.
+   * Number of the last delta that was composed. An abandoned delta may still be stored, so its number is never reused
+   * and it cannot be mistaken for the delta in flight.
    */
   #batch = 0;
-  /** What the server said of the flight. */
+  /** The server's reply to the message in flight. */
   #reply: PlacedReply | null = null;
   readonly #promises = new Promises();
   #isLeaving = false;
@@ -90,7 +90,7 @@ export class Author<O extends Operation> {
     this.#replica = options.replica;
   }
 
-  /** Whether it is an actor of the stream. */
+  /** Whether this node is an actor of the stream. */
   get hasJoined(): boolean {
     return this.#actor !== 0;
   }
@@ -135,14 +135,18 @@ export class Author<O extends Operation> {
     return withdrawn;
   }
 
-  /** What journaled operations will add to a counter once they are in the stream; undefined when there are none. */
+  /**
+   * The amount that journaled operations will add to a counter once they are in the stream; undefined when there are
+   * none.
+   */
   promised(name: string): bigint | undefined {
     return this.#promises.of(name);
   }
 
   /**
-   * What to publish now; null when there is nothing, or when something is under way. Call it after every other method.
-   * @param bytesMax what the server takes in one message: at least what one operation needs
+   * Returns the message to publish now; null when there is none, or when one is in flight. Call it after every other
+   * method.
+   * @param bytesMax the server's limit on the size of a message: at least the size needed for one operation
    */
   next(bytesMax = Number.POSITIVE_INFINITY): Publication | null {
     if (this.isGone) return null;
@@ -150,7 +154,7 @@ export class Author<O extends Operation> {
     this.#flight ??= this.#compose(bytesMax);
     if (this.#flight === null || this.#flight.isSent) return null;
     this.#flight.isSent = true;
-    // It was composed for another server.
+    // The message was composed for another server, with a higher limit.
     if (this.#flight.publication.bytes.length > bytesMax) this.#joinInstead(this.#flight);
     return this.#flight.publication;
   }
@@ -202,12 +206,12 @@ export class Author<O extends Operation> {
       this.#requeue();
       this.#actor = 0;
     }
-    // Otherwise what is under way may yet be stored, and is sent again as it is.
+    // Otherwise the message in flight may yet be stored, and is sent again unchanged.
     this.lost();
   }
 
   #appliedOwn(sequence: number, message: Message, applied: Applied): void {
-    // What an earlier life of the node has said.
+    // Ignore messages from an earlier life of this node.
     if (this.#actor === 0 && this.#flight === null) return;
     if (message.kind === 'join' && message.life === this.#options.life) {
       this.#begin(sequence);
@@ -216,11 +220,12 @@ export class Author<O extends Operation> {
     if (message.kind === 'delta') {
       if (message.actor !== this.#actor || applied.result !== 'counted') return;
       if (message.batch === this.#flight?.batch) this.#settle(applied.repeated);
-      // One that was given up. What is under way follows another message than the last, and will be refused.
+      // An abandoned delta was stored. The message in flight no longer follows the last message, and will be refused.
       else this.#requeue();
       return;
     }
-    // The server refuses what is under way, since its `after` is outdated. A node that has not joined yet tries again.
+    // The server refuses the message in flight, since its `after` is outdated. A node that has not joined yet tries
+    // again.
     this.#requeue();
     this.#isDeposed = message.kind === 'join' && this.#actor !== 0;
     this.#actor = 0;
@@ -273,7 +278,7 @@ export class Author<O extends Operation> {
       else this.#flight = this.#composeDelta({ chosen: [operation] });
       return;
     }
-    // What stands there was read, and did not settle the flight: it is unreadable.
+    // The message at that sequence was read and did not settle the flight, so it is unreadable.
     const id = `${publication.id} after ${sequence}`;
     this.#flight = { ...this.#flight, publication: { ...publication, id, after: sequence }, isSent: false };
   }
@@ -334,7 +339,7 @@ export class Author<O extends Operation> {
     >();
     const keyed: KeyedOperation[] = [];
     const candidates = chosen ?? this.#queue;
-    // Of one journal at most, so that one place says how far it is counted.
+    // A delta takes operations from at most one journal, so that one position says how far that journal is counted.
     const journalId = candidates[0]?.journal?.id;
     let journal: JournalPlace | null = null;
     let taken = 0;

@@ -34,12 +34,12 @@ export class KeyTable {
     return this.#size;
   }
 
-  /** Of all keys that are there, whatever their order. */
+  /** A hash of all keys in the table, independent of their order. */
   get hash(): string {
     return this.#hash.toString();
   }
 
-  /** `other`: the key is known, with something else that was asked for. */
+  /** Looks up a key. `other` means that the key is known, but was used with a different request. */
   look(key: KeyWords): 'unknown' | 'same' | 'other' {
     const row = this.#rows[this.#slotOf(key)]!;
     if (row === EMPTY) return 'unknown';
@@ -68,7 +68,7 @@ export class KeyTable {
     return [a!, b!, c!, d!];
   }
 
-  /** Where the key is, or where it would go. */
+  /** The slot that holds the key, or the empty slot where it would go. */
   #slotOf(key: KeyWords): number {
     const mask = this.#rows.length - 1;
     let slot = key[0] & mask;
@@ -111,7 +111,7 @@ export class KeyTable {
   }
 }
 
-/** Of a key, as text: 32 hexadecimal digits. */
+/** Formats a key as 32 hexadecimal digits. */
 export function idOfKey(key: KeyWords): string {
   return key.map((word) => word.toString(16).padStart(8, '0')).join('');
 }

@@ -1,15 +1,19 @@
 /**
- * What nodes say to each other through the stream, and its bytes: version, kind, fields, checksum. Numbers are LEB128.
+ * The messages that nodes exchange through the stream, and their encoding: version, kind, fields, checksum. Numbers are
+ * LEB128.
  */
 import { BinaryReader, BinaryWriter, MalformedError } from '../../../kit/binary.ts';
 import { hash64 } from '../../../kit/hash.ts';
 import type { KeyWords } from './key_table.ts';
 import type { Count } from './totals.ts';
 
-/** Of messages and snapshots. A node refuses a greater one, whose meaning it cannot know. */
+/** Version of the format of messages and snapshots. A node refuses a greater version, which it cannot interpret. */
 export const FORMAT_VERSION = 1;
 
-/** A node begins a new life. The sequence of this message is its actor; the one that it had before is folded into the base. */
+/**
+ * A node begins a new life. The sequence of this message becomes its actor id, and its previous actor is folded into
+ * the base.
+ */
 export interface Join {
   readonly kind: 'join';
   readonly node: number;

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { PnCounter } from './pn_counter.ts';
 
-/** What somebody does at one of the actors: `amount` 0 sends the state, whole or in parts, to another replica. */
+/** The amount of an operation: an increment, or a decrement if negative. Includes the extreme safe integers. */
 const amount = fc.oneof(
   fc.integer({ min: -1000, max: 1000 }),
   fc.constantFrom(Number.MAX_SAFE_INTEGER, -Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER - 1),

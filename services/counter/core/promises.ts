@@ -9,7 +9,7 @@ export class Promises {
   readonly #sums = new Map<string, { operations: number; amount: bigint }>();
   readonly #byKey = new Map<string, Operation>();
 
-  /** Of two operations with one key only the first will count. */
+  /** Records that an operation will count. If two operations have the same key, only the first counts. */
   make(operation: Operation): void {
     const { name, amount, key } = operation;
     if (key !== undefined) {

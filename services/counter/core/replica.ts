@@ -42,7 +42,7 @@ const NONE: ReadonlySet<number> = new Set();
 export class Replica {
   #sequence = 0;
   readonly #counters = new Map<string, PnCounter>();
-  /** Of all counters' names and values, and what each contributes. */
+  /** The sum of the hashes of all counters' names and values. `#contributions` holds each counter's hash. */
   readonly #values = new HashSum();
   readonly #contributions = new Map<string, Hash64>();
   readonly #members = new Map<number, Member>();
@@ -57,7 +57,7 @@ export class Replica {
     this.keys = new KeyTable(keysMax);
   }
 
-  /** Of the last message that was applied, or skipped. */
+  /** Sequence of the last message that was applied or skipped. */
   get sequence(): number {
     return this.#sequence;
   }

@@ -36,13 +36,13 @@ export type StreamOptions = Pick<
 /** The stream's metadata holds its identity under this name. A backup contains the metadata, and a restore puts it back. */
 const IDENTITY = 'counter_stream';
 
-/** Where a stream begins and ends, and which one it is. */
+/** The first and last sequence of a stream, and its identity. */
 export interface Extent {
   readonly first: number;
   readonly last: number;
-  /** How many messages between them are deleted. */
+  /** Number of deleted messages between `first` and `last`. */
   readonly deleted: number;
-  /** When it was first created. A restored stream keeps it; another stream of the same name has another one. */
+  /** When the stream was first created. A restored stream keeps this value; a new stream of the same name does not. */
   readonly identity: string;
 }
 

@@ -2,12 +2,12 @@ import type { ObjectStore } from '@nats-io/obj';
 
 const PREFIX = 'at-';
 
-/** What the bucket says of a snapshot. */
+/** The metadata of a snapshot, as the bucket lists it. */
 export interface ListedSnapshot {
   readonly name: string;
   /** Bytes. */
   readonly size: number;
-  /** Sequence of the last message that it holds. */
+  /** Sequence of the last message that the snapshot covers. */
   readonly sequence: number;
   /** When that message was stored, in milliseconds since the epoch. */
   readonly storedMs: number;

@@ -2,14 +2,14 @@ import type { StreamConfig, StreamState } from '@nats-io/jetstream';
 import { createInbox, type NatsConnection } from '@nats-io/transport-node';
 import { until } from '../../../kit/until.ts';
 
-/** What `nats stream backup` keeps of a stream. */
+/** A stream's backup, with the same contents as one from `nats stream backup`. */
 export interface Backup {
   readonly config: StreamConfig;
   readonly state: StreamState;
   readonly chunks: readonly Uint8Array[];
 }
 
-/** As `nats stream backup` does it. */
+/** Backs up a stream the way `nats stream backup` does. */
 export async function backUp(client: NatsConnection, stream: string): Promise<Backup> {
   const inbox = createInbox();
   const chunks: Uint8Array[] = [];

@@ -11,14 +11,14 @@ import {
 } from './operation.ts';
 import type { Replica } from './replica.ts';
 
-/** What a client asks for. */
+/** A client's request to change one element. */
 export interface ChangeRequest {
   readonly element: ElementKind;
   readonly id: string;
   readonly action: Action;
 }
 
-/** Who writes, and when. */
+/** The author and the time of a write. */
 export interface Writing {
   /** Milliseconds since the epoch by the clock that orders operations. */
   readonly clockMs: number;
@@ -30,11 +30,14 @@ export interface Writing {
 export type Proposal =
   /** More than one where an element is removed that several had made without knowing of each other. */
   | { readonly kind: 'operations'; readonly entries: readonly Entry[] }
-  /** It exists already, exactly like this: a repeated request. */
+  /** The element already exists with the same content: the request is a repeat. */
   | { readonly kind: 'repeated' }
   | { readonly kind: 'refused'; readonly reason: 'exists' | 'absent' | 'too-large' };
 
-/** What a request means at this node now. Nothing is changed: the operations are applied once they are durable. */
+/**
+ * Turns a request into operations, given the replica's current state. Changes nothing: the operations are applied once
+ * they are durable.
+ */
 export function propose(
   replica: Replica,
   { element: kind, id, action }: ChangeRequest,

@@ -1,24 +1,24 @@
 import { compare, type Entry, type Properties, type PropertyValue } from './operation.ts';
 
-/** What an element is now. */
+/** The current state of an element. */
 export interface ElementState {
   readonly type: string;
   readonly properties: Properties;
   readonly from?: string;
   readonly to?: string;
-  /** Of the last operation that counts. */
+  /** The latest wall-clock time among the operations that make up this state. */
   readonly written: number;
-  /** Of all operations that made it: about as long it is in an answer. */
+  /** Total length of the operations that make up this state. It approximates the element's length in a response. */
   readonly characters: number;
 }
 
-/** From one removal to the next. */
+/** The operations on an element from one removal to the next. */
 interface Life {
-  /** The last one. Of a life that is over only this is kept. */
+  /** The last removal. Once a life has ended, only this entry is kept. */
   removal: Entry | null;
   /** The last creation. Several nodes may have created it without knowing of each other. */
   creation: Entry | null;
-  /** In their order. */
+  /** The changes, in operation order. */
   changes: Entry[];
 }
 

@@ -1,7 +1,7 @@
 import type { PutAction } from './operation.ts';
 import { SortedIds } from './sorted_ids.ts';
 
-/** What a list may ask for; what is absent matches everything. */
+/** The filter of a list request. An absent field matches everything. */
 export interface Filter {
   readonly type?: string;
   readonly from?: string;
@@ -11,7 +11,7 @@ export interface Filter {
 const FIELDS = ['type', 'from', 'to'] as const;
 const NONE = new SortedIds();
 
-/** The ids of what is there, in their order, and by each thing that can be asked for. */
+/** The sorted ids of the existing elements, with an index for each field of `Filter`. */
 export class ElementIndex {
   readonly #all = new SortedIds();
   readonly #by = {

@@ -8,9 +8,9 @@ const LISTED_MAX = 64;
 const CHARACTERS_MAX = 131_072;
 /** Characters of operations that are sent for one request: the rest is asked for again, when these have arrived. */
 const SENT_MAX = 2_000_000;
-/** Operations that are asked for at once. */
+/** Maximum number of operations that are requested at once. */
 const WANTED_MAX = 2000;
-/** What was not answered in this time is asked again. */
+/** A request that is not answered within this time is repeated. */
 const PATIENCE_MS = 2000;
 /** A peer that is silent for this long counts as gone, with the operations that only it has. */
 const GONE_MS = 5000;
@@ -23,14 +23,14 @@ interface Comparison {
   heardMs: number;
   /** Prefixes that were asked for and not answered. */
   readonly open: Set<string>;
-  /** What the peer has and this node had not, by hash, with when that was first known. */
+  /** Hashes of the operations that the peer has and this node lacked, each with the time when that was discovered. */
   readonly lacking: Map<string, number>;
 }
 
 interface Peer {
   heardMs: number;
   comparison: Comparison | null;
-  /** When the last comparison began that came to its end, and what it found that had not come yet. */
+  /** When the last completed comparison began. `lacking` holds the operations it found that have not arrived yet. */
   comparedMs: number | null;
   lacking: Map<string, number>;
 }
@@ -75,7 +75,10 @@ export class Exchange {
     return { kind: 'hello', root: this.#operations.root, memory };
   }
 
-  /** What is to be sent for a letter that is about the exchange; operations are for the replica, and then `applied`. */
+  /**
+   * Handles a letter of the exchange and returns the messages to send. The caller passes operations to the replica
+   * instead, and then calls `applied`.
+   */
   receive(letter: Letter, nowMs: number): readonly Message[] {
     if ('to' in letter && letter.to !== this.#name) return [];
     switch (letter.kind) {
@@ -96,7 +99,7 @@ export class Exchange {
     }
   }
 
-  /** Operations have come, whether they are kept or not: what else is missing can be asked for. */
+  /** Call when operations have arrived, whether or not they are kept. Returns requests for those still missing. */
   applied(hashes: readonly string[], nowMs: number): readonly Message[] {
     for (const { lacking } of this.#peers.values())
       if (lacking.size > 0) for (const hash of hashes) lacking.delete(hash);

@@ -37,12 +37,12 @@ export class Ledger {
     return this.#toAdd.size === 0 && this.#toRemove.length === 0;
   }
 
-  /** What was on the disk when the node started: that is no news. */
+  /** Applies the operations that were on the disk at startup, without reporting them as new. */
   load(entries: Iterable<Entry>): void {
     for (const entry of entries) this.#drop(this.replica.apply(entry).dropped);
   }
 
-  /** Operations that are on the disk now. */
+  /** Applies operations that have just been written to the disk. */
   committed(entries: Iterable<Entry>): void {
     for (const entry of entries) this.#apply(entry);
   }
@@ -57,7 +57,10 @@ export class Ledger {
     this.#drop(this.replica.prune(until, isSaid));
   }
 
-  /** What is to be written next; null when the disk lacks nothing. The next one may be asked for when this one is written, or was given back. */
+  /**
+   * The next change to write; null when the disk is up to date. Call again only after this change has been written or
+   * given back.
+   */
   nextChange(): DiskChange | null {
     if (this.isSaved) return null;
     const { prunedUntil } = this.replica;
@@ -66,7 +69,7 @@ export class Ledger {
     return change;
   }
 
-  /** Nothing of a change was written. */
+  /** Takes back a change of which nothing was written. */
   giveBack({ add, remove }: DiskChange): void {
     const gone = new Set(this.#toRemove);
     for (const entry of add) if (!gone.delete(entry.hash)) this.#toAdd.set(entry.hash, entry);

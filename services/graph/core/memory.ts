@@ -1,11 +1,12 @@
 /**
- * What a node remembers of removals. All forget them after twice the retention (`--retention-seconds`). A node that was offline for longer than the retention may have
- * missed some, and would bring back what was removed. Twice, because a removal may itself take as long as the retention to arrive. Times are as `Operation.time`.
+ * How far back a node remembers removals. All nodes forget a removal after twice the retention (`--retention-seconds`):
+ * twice, because the removal may itself take as long as the retention to arrive. A node that was offline for longer
+ * than the retention may have missed removals, and would bring removed elements back. Times are as `Operation.time`.
  */
 export interface Memory {
   /** Removals up to this time are forgotten; 0 while none was. */
   readonly prunedUntil: number;
-  /** When the node last had everything that another one had, or was made. */
+  /** When the node last had all operations of some other node, or when it was created. */
   readonly completeUntil: number;
 }
 

@@ -16,7 +16,7 @@ export type Message =
       readonly hashes: Readonly<Record<string, string>>;
     }
   | { readonly kind: 'want'; readonly to: string; readonly hashes: readonly string[] }
-  /** Of what was wanted: what has to be asked for again, and what the sender does not have any more. */
+  /** The wanted operations that were not sent: `left` must be requested again, and the sender no longer has `gone`. */
   | {
       readonly kind: 'unsent';
       readonly to: string;
@@ -26,7 +26,7 @@ export type Message =
 
 export type Letter = Message & { readonly from: string };
 
-/** What came from a peer; null when it is none of these, or one of a later format. */
+/** Parses a message from a peer; null when it is not a valid letter, or has a later format. */
 export function readLetter(text: string): Letter | null {
   let it: unknown;
   try {

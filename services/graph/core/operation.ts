@@ -9,7 +9,7 @@ import { assert } from '../../../kit/assert.ts';
 export type PropertyValue = string | number | boolean | readonly (string | number | boolean)[];
 export type Properties = Readonly<Record<string, PropertyValue>>;
 
-/** What a graph is made of. Nodes and edges have names of their own: both may have an `a`. */
+/** The kinds of element in a graph. Nodes and edges have separate ids: a node and an edge may both be called `a`. */
 export type ElementKind = 'node' | 'edge';
 
 /** Makes the element. */
@@ -17,7 +17,7 @@ export interface PutAction {
   readonly action: 'put';
   readonly type: string;
   readonly properties: Properties;
-  /** Ids of nodes; of an edge only. */
+  /** `from` and `to` are the ids of an edge's end nodes. Only edges have them. */
   readonly from?: string;
   readonly to?: string;
 }
@@ -63,7 +63,7 @@ export function compare(a: Entry, b: Entry): number {
 
 /** The latest time of an operation: in the year 2112. Later ones would leave no room for what comes after them. */
 const TIME_MAX = 2 ** 52;
-/** Of a JavaScript date. */
+/** The latest time that a JavaScript date can hold, in milliseconds. */
 const WRITTEN_MAX = 8.64e15;
 
 export function seal(operation: Operation, hashText: HashText): Entry {

@@ -110,9 +110,9 @@ describe('what was removed', () => {
     expect(replica.get('node', 'a')).toBeNull();
     expect([replica.prune(4), replica.prunedUntil, replica.operations.size]).toEqual([[], 0, 1]);
     expect(replica.prune(7)).toHaveLength(1);
-    // What was forgotten, not what could have been.
+    // `prunedUntil` is the time of the forgotten removal (5), not the limit passed to `prune` (7).
     expect([replica.prunedUntil, replica.operations.size]).toEqual([5, 0]);
-    // Told by somebody who has not forgotten it yet.
+    // The removal arrives again from a node that has not forgotten it yet.
     expect(replica.apply(seal(remove(5), hashText)).outcome).toBe('superseded');
     expect(replica.operations.size).toBe(0);
   });

@@ -5,9 +5,9 @@ import { ElementIndex, type Filter } from './element_index.ts';
 import { HashTree } from './hash_tree.ts';
 import type { ElementKind, Entry, PutAction } from './operation.ts';
 
-/** What an operation did here. */
+/** The effect of applying an operation to this replica. */
 export interface Effect {
-  /** `superseded`: something later had replaced it already. */
+  /** `superseded`: a later operation had already replaced this one. */
   readonly outcome: 'applied' | 'superseded' | 'known';
   /** Hashes of operations that are no longer needed. */
   readonly dropped: readonly string[];
@@ -131,7 +131,10 @@ export class Replica {
     return this.#endsMissing;
   }
 
-  /** Of what readers see, whatever operations led there: 16 hexadecimal digits. Takes a look at every element. */
+  /**
+   * A hash of the graph as readers see it, independent of the operations that led to it: 16 hexadecimal digits. Visits
+   * every element.
+   */
   hash(): string {
     const sum = new HashSum();
     for (const kind of ['node', 'edge'] as const)

@@ -62,7 +62,7 @@ export class SortedIds {
   }
 }
 
-/** Where it is, or would be. */
+/** The index of `id` in a sorted bucket, or the index at which it would be inserted. */
 function placeOf(bucket: readonly string[], id: string): number {
   let low = 0;
   let high = bucket.length;

@@ -1,7 +1,8 @@
 import { clockSkew, messages, misbehaviour, object } from '../../../kit/fault_schema.ts';
 
 /**
- * What a node can be told to do wrong, one for each thing that an alert watches and no fault from outside can bring about.
+ * The misbehaviours that a node can be told to show: one for each condition that an alert watches and that no external
+ * fault can cause.
  *
  * | misbehaviour | what the node does |
  * |---|---|

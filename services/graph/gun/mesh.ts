@@ -6,7 +6,7 @@ import { graphOf, readFrames } from './frames.ts';
 /** The part of GUN that is used here; its own types leave it out. */
 interface GunRoot {
   readonly opt: { readonly mesh: GunMesh };
-  /** What GUN keeps in memory, by soul. */
+  /** GUN's in-memory records, by soul. */
   readonly graph: Record<string, unknown>;
   on(event: 'out', message: object): void;
   on(event: 'put', listen: (this: { readonly to: { next(put: GunPut): void } }, put: GunPut) => void): void;

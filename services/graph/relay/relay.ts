@@ -17,7 +17,7 @@ export interface RelayOptions {
   readonly metrics: Metrics;
 }
 
-/** Where GUN's own clients connect, too. */
+/** The WebSocket path. GUN's own clients use the same one. */
 const PATH = '/gun';
 const REFUSED_MS_MAX = 1000;
 

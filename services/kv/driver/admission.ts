@@ -31,7 +31,7 @@ export class Admission {
     this.#parts = parts;
   }
 
-  /** What the node is waiting for. */
+  /** A description of the condition that the node is waiting for. */
   get reason(): string {
     return this.#reason;
   }

@@ -64,7 +64,7 @@ export class Checkpoints {
     return true;
   }
 
-  /** What `to` has not been sent yet. */
+  /** The offered checkpoint, if it has not been sent to `to` yet; otherwise null. Marks it as sent. */
   forPeer(to: NodeId): Checkpoint | null {
     const offered = this.#offered;
     if (offered === null || this.#sent.get(to) === offered.index) return null;

@@ -4,7 +4,7 @@ import type { Transport, TransportEvents } from '../transport/transport.ts';
 import type { StateMachine } from './applier.ts';
 import type { WriteEvents } from './writes.ts';
 
-/** What a node knows of time beside its own stopwatch. */
+/** A node's time sources other than its monotonic clock. */
 export interface NodeClock {
   /** Milliseconds since 1970. */
   wallMs(): number;
@@ -12,23 +12,23 @@ export interface NodeClock {
   tickRate(): number;
 }
 
-/** The log, as far as it is written to. */
+/** The writing side of the log. */
 export type LogWriter = Pick<WriteAheadLog, 'append'>;
 
-/** What may stand around the parts of a node, so that faults can be made without a word of them in the parts. */
+/** Wrappers around the parts of a node. They inject faults, so that the parts need no fault code of their own. */
 export interface Decorators {
   readonly clock: NodeClock;
   /** @param below makes the real disk, which reports to the observer that it is given */
   disk(below: (observer: DiskObserver) => Disk, observer: DiskObserver): Disk;
   log(log: LogWriter): LogWriter;
   transport(transport: Transport): Transport;
-  /** What comes in from peers, and what each frame to them says of this node. */
+  /** Wraps the handlers of peer traffic, and the sender state that each outgoing frame carries. */
   peerEvents(events: TransportEvents): TransportEvents;
   stateMachine(state: StateMachine): StateMachine;
   writeEvents(events: WriteEvents): WriteEvents;
 }
 
-/** A node as it is. */
+/** Decorators that change nothing. */
 export const UNDECORATED: Decorators = {
   clock: { wallMs: () => Date.now(), tickRate: () => 1 },
   disk: (below, observer) => below(observer),

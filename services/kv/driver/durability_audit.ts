@@ -22,7 +22,7 @@ export class DurabilityAudit {
     return this.#ownDurableIndex();
   }
 
-  /** What another member says of its disk, and of a majority's. */
+  /** Records another member's report of the index that is durable on its own disk, and on a majority of disks. */
   report(from: NodeId, durableIndex: LogIndex, quorumDurableIndex: LogIndex): void {
     this.#reported.set(from, durableIndex);
     this.#quorum = Math.max(this.#quorum, quorumDurableIndex);

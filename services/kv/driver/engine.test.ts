@@ -118,7 +118,7 @@ class Cluster {
     engine.tick();
   }
 
-  /** What was committed when the read was made must show in its answer. */
+  /** Starts a read. Its answer must include every entry that was committed when it started. */
   read(id: NodeId, read: string): void {
     this.reads.set(read, this.committed.length);
     this.nodes.get(id)!.engine?.read(read);
@@ -135,7 +135,7 @@ class Cluster {
     return [];
   }
 
-  /** What a message promises is on the disk of its sender. */
+  /** Checks that the vote or the entries that a message promises are on the disk of its sender. */
   #promised(node: Node, message: Message): void {
     if (message.type === 'vote' && message.granted && !message.pre) {
       expect(node.hardState.term).toBeGreaterThanOrEqual(message.term);

@@ -20,7 +20,10 @@ import { Outgoing } from './outgoing.ts';
 /** `Raft`, or a decorator over it. */
 export type Core = Pick<Raft, 'step' | 'stepAll' | 'status' | 'termAt' | 'snapshotMeta' | 'ticksUntilDue'>;
 
-/** What the engine hands on: messages first, so that peers work while this node's disk and state do; the rest in Raft's order. */
+/**
+ * Receives the engine's outputs. Messages come first, so that peers work in parallel with this node's disk and state
+ * machine. The rest follows in Raft's order.
+ */
 export interface EngineOutputs {
   /** @returns the messages that certainly did not leave */
   send(to: NodeId, messages: readonly Message[]): readonly Message[];
@@ -31,7 +34,7 @@ export interface EngineOutputs {
   accepted(id: string, index: LogIndex, term: Term): void;
   /** Proposals have gone, here or by a forward, to the leader of `term`, which appends them in that term or not at all. */
   placed(ids: readonly string[], term: Term): void;
-  /** Definitely not done. */
+  /** The request was refused and definitely has no effect. */
   refused(id: string, reason: RefusalReason): void;
   snapshotRead(to: NodeId, index: LogIndex, offset: number, length: number): void;
   event(event: RaftEvent): void;
@@ -57,7 +60,7 @@ export class Engine {
   /** The newest record handed out for writing, and the newest that is durable. */
   #persistNumber = 0;
   #durableNumber = 0;
-  /** What Raft put out in this turn. */
+  /** Raft's outputs in this turn. */
   #taken: Output[] = [];
   #reads: string[] = [];
   #ticked = false;
@@ -222,7 +225,10 @@ export class Engine {
     for (const [to, messages] of this.#outgoing.take(hurry)) this.#dropped(to, this.#outputs.send(to, messages));
   }
 
-  /** What never left is refused definitely, and Raft is told to probe that peer. */
+  /**
+   * Handles messages that were never sent: forwarded requests are refused definitely, and Raft is told to probe the
+   * peer if it missed an append or a snapshot.
+   */
   #dropped(to: NodeId, messages: readonly Message[]): void {
     if (messages.length === 0) return;
     for (const message of messages) {

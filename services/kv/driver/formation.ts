@@ -10,7 +10,7 @@ import { formatMember, type MemberRecord, parseMember } from './members.ts';
 /** Addresses with instances by node id, as `Membership.addresses`. */
 export type FirstMembers = Readonly<Record<NodeId, string>>;
 
-/** What a node says of itself to one that forms a cluster with it: call `hello`. */
+/** A node's description of itself for the nodes that form a cluster with it, exchanged in the `hello` call. */
 export interface Hello {
   readonly node_id: NodeId;
   /** `HOST:PORT/PEERPORT#INSTANCE`. */
@@ -25,7 +25,7 @@ export interface Hello {
   readonly founders: FirstMembers | null;
 }
 
-/** What a node's Raft begins with. */
+/** The membership with which a node starts Raft. */
 export interface Formed {
   readonly members: FirstMembers;
   /** The node must learn from the log who votes. */

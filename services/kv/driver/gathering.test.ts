@@ -13,7 +13,7 @@ function forwarded(sequence: number, ...proposals: Proposal[]): Forwarded {
   return { type: 'message', message: { type: 'forwardProposals', ...addressed, incarnation: 1, sequence, proposals } };
 }
 
-/** What a leader puts out when its log now ends at `index`. */
+/** The output of a leader whose log now ends at `index`. */
 function appended(index: number): Output {
   const entries = [{ index, term: 1, kind: 'command' as const, data: new Uint8Array(1) }];
   return { persist: { entries } } as unknown as Output;

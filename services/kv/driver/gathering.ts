@@ -3,7 +3,7 @@ import type { Input, LogIndex, Message, Output, Proposal } from '../core/raft/ty
 /** A batch larger than this is taken in several steps, so that no message and no log record grows beyond bounds. */
 const STEP_BYTES_MAX = 1024 * 1024;
 
-/** What followers pass on, or what stands in its place. */
+/** Proposals that a follower has forwarded, or the input that refuses them. */
 export type Forwarded = Extract<Input, { type: 'refuseForwarded' }> | ForwardedMessage;
 
 interface ForwardedMessage {
@@ -58,7 +58,7 @@ export class Gathering {
     return bySize(inputs, bytesOf);
   }
 
-  /** What Raft made of a batch. */
+  /** Records Raft's output for a batch, to learn the log index at which the batch ends. */
   taken({ persist }: Output): void {
     this.#batchEnd = persist?.entries.at(-1)?.index ?? null;
   }

@@ -9,7 +9,10 @@ import type { LeaderDuties } from './leader_duties.ts';
 import type { Member } from './member.ts';
 import { memberRecords } from './members.ts';
 
-/** What a node asks its leader for: names and arguments of the calls `leader/<name>`, results of `LeaderDuties`. */
+/**
+ * The requests that a node sends to its leader: the names and arguments of the `leader/<name>` calls, with the results
+ * of `LeaderDuties`.
+ */
 export interface LeaderRequests {
   'sync-status': { readonly arguments: Record<string, never>; readonly result: ReturnType<LeaderDuties['syncStatus']> };
   'force-resync': {

@@ -20,7 +20,10 @@ export interface LeaderDutiesParts {
   readonly until: (condition: () => boolean, deadlineMs: number, atDeadline: () => ServiceError) => Promise<void>;
 }
 
-/** What only a leader can do. Every method is called at the leader, and fails when it no longer leads. */
+/**
+ * The operations that only a leader can perform. Every method is called at the leader, and fails when the node no
+ * longer leads.
+ */
 export class LeaderDuties {
   readonly #parts: LeaderDutiesParts;
   forceResyncs = 0;

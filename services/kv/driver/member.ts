@@ -64,7 +64,7 @@ export interface MemberParts {
   readonly onFailure: (error: Error) => void;
 }
 
-/** Where an entry stands in the log of the leader that took it. */
+/** The position of an entry in the log of the leader that accepted it. */
 export interface LogPlace {
   readonly index: LogIndex;
   readonly term: Term;
@@ -92,7 +92,7 @@ export class Member {
   readonly #audit: DurabilityAudit;
   readonly #spans = new WriteSpans();
   readonly #changes = new Map<string, Deferred<LogPlace | RefusalReason>>();
-  /** What Raft has not looked at yet: at the end of its turn, what was not refused has begun. */
+  /** Orders that Raft has not processed yet, by id. An order that is not refused by the end of the turn has begun. */
   readonly #orders = new Map<string, Deferred<RefusalReason | null>>();
   readonly #storageFull = new Set<NodeId>();
   readonly #heardMs = new Map<NodeId, number>();

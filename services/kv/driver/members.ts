@@ -4,8 +4,8 @@ import type { Membership, NodeId } from '../core/raft/types.ts';
 import type { PeerPlace } from '../transport/peer_stream.ts';
 
 /**
- * What Raft's membership carries for a member: `HOST:PORT/PEERPORT#INSTANCE`. The instance is the id that the member's data directory
- * was given when it was empty; a member that comes with another one has lost its data.
+ * A member as Raft's membership records it: `HOST:PORT/PEERPORT#INSTANCE`. The instance is the id that the member's
+ * data directory was given when it was empty. A member that returns with another instance id has lost its data.
  */
 export interface MemberRecord extends MemberAddress {
   readonly instanceId: string;

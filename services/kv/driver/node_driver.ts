@@ -61,7 +61,7 @@ const FAREWELL_MS = 1000;
 /** Election timeouts for which a removed member stays connected; the leader serves it for one. */
 const FAREWELL_TIMEOUTS = 2;
 
-/** What was opened for a node, in order; closed in reverse. */
+/** The resources that a node has opened, in that order. They are closed in reverse. */
 interface Opened {
   readonly lock: DirectoryLock;
   readonly disk: Disk;

@@ -54,7 +54,7 @@ const until = async (line: string) => {
   }
 };
 
-/** Whatever was due has happened: many turns of the event loop. */
+/** Waits for many turns of the event loop, so that all pending work has run. */
 const turns = async () => {
   for (let i = 0; i < 50; i++) await new Promise((resolve) => setImmediate(resolve));
 };

@@ -4,7 +4,7 @@ import type { SnapshotStore } from '../storage/snapshots.ts';
 import type { WriteAheadLog } from '../storage/wal.ts';
 
 export interface SnapshotSource {
-  /** What goes with a snapshot of the present state; null when none can be taken just now. */
+  /** The metadata for a snapshot of the current state; null when no snapshot can be taken right now. */
   meta(): Omit<SnapshotMeta, 'size'> | null;
   /** The present state, unaffected by what is applied while it is read. */
   chunks(): Iterable<Uint8Array>;
@@ -13,7 +13,7 @@ export interface SnapshotSource {
 export interface SnapshottingEvents {
   stored(snapshot: SnapshotMeta): void;
   failed(error: Error): void;
-  /** It will be tried again after as many entries. */
+  /** The disk is full. The snapshot is tried again after the usual number of entries. */
   postponed(error: Error): void;
 }
 

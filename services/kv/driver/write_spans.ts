@@ -6,12 +6,15 @@ import { currentTraceparent, recordSpan, TRACEPARENT_LENGTH } from '../../../kit
 import type { Entry, LogIndex, Message, Persist } from '../core/raft/types.ts';
 import { longRequestId } from '../core/store/command.ts';
 
-/** Of writes under way. Those that never reach the log are forgotten at this number. */
+/**
+ * Maximum number of writes that are tracked. At this number all are forgotten, so that writes that never reach the log
+ * do not pile up.
+ */
 const WRITES_MAX = 10_000;
 
 interface Logged {
   readonly traceparent: string;
-  /** When its present step began. */
+  /** When the write's current step began. */
   sinceMs: number;
 }
 

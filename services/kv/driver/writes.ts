@@ -33,7 +33,10 @@ interface Write<R> {
   /** The attempt that Raft has; null while the request waits for a leader. */
   proposalId: string | null;
   proposedMs: number;
-  /** Of the leader that was given the attempt: if it is in the log at all, its entry has this term. Null when that is not known. */
+  /**
+   * Term of the leader that was given the attempt: if the attempt is in the log, its entry has this term. Null when the
+   * term is unknown.
+   */
   term: Term | null;
   /** An earlier attempt may still take effect. */
   uncertain: boolean;

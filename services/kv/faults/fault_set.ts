@@ -4,7 +4,7 @@ import type { DiskFaults } from '../storage/faulty_disk.ts';
 import { FSYNC_LIES } from '../storage/faulty_disk.ts';
 
 /**
- * What a node can be told to do wrong. Each makes an alert fire that no fault from outside could.
+ * The misbehaviours that a node can be told to show. Each fires an alert that no external fault could.
  *
  * | misbehaviour | what the node does |
  * |---|---|

@@ -36,14 +36,17 @@ export class FaultSwitches {
     this.#show();
   }
 
-  /** What is in force. */
+  /** The faults that are currently active. */
   get set(): NodeFaultSet {
     return this.#set;
   }
 
   readonly misbehaves = (how: Misbehaviour): boolean => this.#set.misbehaviour?.includes(how) === true;
 
-  /** Puts this set in force instead of what was. @throws ServiceError CONFLICT when a bit is to be flipped and there is no record yet */
+  /**
+   * Replaces the active faults with this set.
+   * @throws ServiceError CONFLICT when a bit is to be flipped and there is no record yet
+   */
   async apply(set: NodeFaultSet): Promise<void> {
     if (set.disk?.flip_bit === true && this.#set.disk?.flip_bit !== true) await this.#flipBit();
     this.#set = set;

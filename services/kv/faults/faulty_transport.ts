@@ -44,7 +44,7 @@ export class FaultyTransport implements Transport {
     const leaving = spared ? [...messages] : this.#disturb(to, messages, faults);
     if (leaving.length === 0 && late.length === 0 && messages.length > 0) return [];
     const dropped = new Set(this.#transport.send(to, [...leaving, ...late]));
-    // Of what was held back nothing is known any more: it was called sent when it was not.
+    // Do not report held-back messages as dropped: an earlier call has already reported them as sent.
     return messages.filter((message) => dropped.has(message));
   }
 

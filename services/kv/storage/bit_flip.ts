@@ -3,16 +3,16 @@ import type { Disk } from './disk.ts';
 import { readRecord } from './wal_record.ts';
 import { decodeSegmentHeader, SEGMENT_HEADER_BYTES, segmentSequence } from './wal_segment.ts';
 
-/** Where a bit was turned over. */
+/** The location of a flipped bit. */
 export interface FlippedBit {
   readonly path: string;
-  /** Byte in the file. */
+  /** Byte offset in the file. */
   readonly offset: number;
 }
 
 /**
- * Turns over one bit of a log record that another one follows, as a medium does that forgets. The last record of all is spared: damage to
- * it cannot be told from a write that was cut off, and would be taken for one.
+ * Flips one bit in a log record that another record follows, as a decaying medium would. The last record is spared:
+ * damage to it cannot be told from a torn write, and would be taken for one.
  * @param directory of the log
  * @returns null when the log is too short to have such a record
  */

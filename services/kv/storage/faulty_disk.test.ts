@@ -40,7 +40,7 @@ const put = (log: WriteAheadLog, index: number) =>
   log.append([
     { hardState: null, entries: [{ index, term: 1, kind: 'command', data: new Uint8Array(50).fill(index) }] },
   ]);
-/** What another process would find on the disk now. */
+/** Reads the log as another process would find it on the disk now. */
 async function onDisk() {
   const { log, segments } = await replay(new FileSystemDisk(), directory, OPTIONS.clusterId);
   return { indexes: log.entries.map(({ index }) => index), tornBytes: segments.at(-1)?.tornBytes };

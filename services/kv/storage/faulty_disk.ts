@@ -9,14 +9,14 @@ import type { Disk, DiskFile, DiskObserver } from './disk.ts';
 export const FSYNC_LIES = ['skip', 'skip-some', 'skip-and-claim'] as const;
 export type FsyncLie = (typeof FSYNC_LIES)[number];
 
-/** What is wrong with the disk at present. */
+/** The disk faults that are currently active. */
 export interface DiskFaults {
   /** Every write to any file finds no space. */
   readonly full: boolean;
   readonly slowFsyncMs: number;
   /** Share of the fdatasyncs that are slow. */
   readonly slowFsyncProbability: number;
-  /** Of the log only. */
+  /** How fdatasync lies; null if it does not. Applies to the log only. */
   readonly lie: FsyncLie | null;
   /** The next write to the log is cut short, and the process dies. */
   readonly tornWrite: boolean;
@@ -110,10 +110,10 @@ class FaultyFile implements DiskFile {
   /** Appended while fdatasync lied: lost when the process dies, as what is only in the cache is lost at a power cut. */
   #held: Uint8Array[] = [];
   #heldBytes = 0;
-  /** The file is written to by its owner and by `settle`: what was held goes before both. */
+  /** Both the file's owner and `settle` write to the file. Held data is written back before either of them writes. */
   #writingBack: Promise<void> = Promise.resolve();
   #size: number;
-  /** What a lie claims to be durable, and what of a closed file was made so afterwards. */
+  /** The size that a lying fdatasync claims to be durable, or that `settle` made durable after the file was closed. */
   #claimed = 0;
   #syncs = 0;
   #closed = false;

@@ -1,6 +1,6 @@
 import type { Disk, DiskFile } from './disk.ts';
 
-/** What is stored of one file: `durable` survives a crash, `current` is what a reader sees before it. */
+/** The contents of one file: `durable` survives a crash, and `current` is what a reader sees before a crash. */
 class Content {
   current: Buffer;
   durable: Buffer;

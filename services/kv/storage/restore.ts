@@ -3,7 +3,7 @@ import { StorageCorruptError } from './errors.ts';
 import type { LogWrite } from './wal_record.ts';
 import type { ReplayedLog } from './wal_replay.ts';
 
-/** What a node starts from, and how its log must be mended before it does. */
+/** The state from which a node starts, and the repair that its log needs first. */
 export interface Restoration {
   /** Null when nothing was ever written. */
   readonly restored: Restored | null;

@@ -22,7 +22,7 @@ export interface Storage {
   readonly identity: Identity;
   readonly wal: WriteAheadLog;
   readonly snapshots: SnapshotStore;
-  /** What Raft starts from; null when nothing was ever written. */
+  /** The state from which Raft starts; null when nothing was ever written. */
   readonly restored: Restored | null;
   /** Bytes of an unfinished last write that were cut off. */
   readonly tornBytes: number;

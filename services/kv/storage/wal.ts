@@ -156,7 +156,7 @@ export class WriteAheadLog {
     try {
       await file.append(data);
     } catch (error) {
-      // What was written of it must go before anything else is appended behind it.
+      // Remove the partial write before anything else is appended after it.
       await file.truncate(end);
       throw isDiskFull(error) ? new DiskFullError(file.path, error) : error;
     }

@@ -68,11 +68,11 @@ function checksum(record: Buffer): number {
 export interface ParsedRecord {
   readonly number: number;
   readonly writes: readonly LogWrite[];
-  /** Where the next record begins. */
+  /** The offset of the next record. */
   readonly end: number;
 }
 
-/** The record that begins at `at`, or what is wrong with it. */
+/** Parses the record at offset `at`, or describes its damage. */
 export function readRecord(
   segment: Buffer,
   at: number,
@@ -131,8 +131,9 @@ function readEntries(reader: BinaryReader): Entry[] {
 }
 
 /**
- * Where a valid record begins after `from`, or null. Used to tell an unfinished last write (nothing valid can follow, because a
- * record is written only when the one before it is durable) from damage to something that was durable.
+ * Returns the offset of a valid record after `from`, or null. Used to tell an unfinished last write from damage to
+ * durable data: nothing valid can follow an unfinished write, because a record is written only when the one before it
+ * is durable.
  * @param numberMin the number of the damaged record: one that follows has a greater or the same number; null when it is not known
  */
 export function findRecord(segment: Buffer, from: number, numberMin: number | null): number | null {

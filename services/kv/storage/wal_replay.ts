@@ -4,7 +4,7 @@ import { DataDirectoryError, StorageCorruptError } from './errors.ts';
 import { findRecord, type LogWrite, readRecord } from './wal_record.ts';
 import { decodeSegmentHeader, SEGMENT_HEADER_BYTES, segmentName, segmentSequence } from './wal_segment.ts';
 
-/** What the replay leaves in memory: the log's entries in order, without gaps. */
+/** The log as the replay rebuilds it in memory: entries in order, without gaps. */
 export interface ReplayedLog {
   hardState: HardState | null;
   entries: Entry[];
@@ -15,18 +15,18 @@ export interface ReplayedLog {
 export interface ReplayedSegment {
   readonly sequence: number;
   readonly path: string;
-  /** Greatest index of an entry in it; 0 when there is none. */
+  /** Greatest index of an entry in the segment; 0 when there is none. */
   maxIndex: LogIndex;
-  /** Where the valid records end. */
+  /** The offset at which the valid records end. */
   size: number;
-  /** Bytes after that which were never durable: an unfinished last write. */
+  /** Number of bytes after `size` that were never durable: an unfinished last write. */
   tornBytes: number;
 }
 
 export interface Replay {
   readonly log: ReplayedLog;
   readonly segments: readonly ReplayedSegment[];
-  /** The last of them, up to where its valid records end. */
+  /** The bytes of the last segment, up to the end of its valid records. */
   readonly tail: Uint8Array;
   readonly recordNext: number;
   /** A last segment whose creation was not finished; to be removed. */

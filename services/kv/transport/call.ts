@@ -4,7 +4,7 @@ import type { NodeId } from '../core/raft/types.ts';
 import { peerTls } from './peer_stream.ts';
 import { PROTOCOL_HEADERS } from './protocol.ts';
 
-/** Where a call goes; `node` null when only the address is known, as for a node that joins. */
+/** The destination of a call. `node` is null when only the address is known, as for a node that joins. */
 export interface CallTarget {
   readonly node: NodeId | null;
   readonly host: string;

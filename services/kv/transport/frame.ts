@@ -10,7 +10,7 @@ export interface Checkpoint {
   readonly hash: string;
 }
 
-/** What every frame says of its sender at the moment it is sent, beside the messages. */
+/** The sender's state at the time of sending. Every frame carries it in addition to the messages. */
 export interface SenderState {
   /** Greatest log index that the sender's disk has reported durable. */
   readonly durableIndex: LogIndex;
@@ -22,7 +22,7 @@ export interface SenderState {
   readonly checkpoint: Checkpoint | null;
 }
 
-/** What travels in one direction between two members: `length u32 | version u8 | sender's state | messages`. */
+/** The unit of transfer from one member to another: `length u32 | version u8 | sender's state | messages`. */
 export interface Frame {
   readonly from: NodeId;
   readonly sender: SenderState;
@@ -30,7 +30,7 @@ export interface Frame {
 }
 
 const VERSION = 1;
-/** No frame is longer: a message holds at most one append's or one snapshot chunk's bytes, or a batch of proposals. */
+/** Maximum length of a frame. A message holds at most one append, one snapshot chunk, or one batch of proposals. */
 export const FRAME_BYTES_MAX = 32 * 1024 * 1024;
 const FLAG_STORAGE_FULL = 1;
 const FLAG_CHECKPOINT = 2;

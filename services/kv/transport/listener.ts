@@ -10,7 +10,7 @@ import { CALL_BYTES_MAX } from './call.ts';
 import { type Frame, FrameReader } from './frame.ts';
 import { refuseOtherProtocol } from './protocol.ts';
 
-/** What the node does with what its peers send. */
+/** A node's handlers for the requests of its peers. */
 export interface PeerRequests {
   /** A stream from a peer begins. Throws a ServiceError to refuse it. */
   connected(from: NodeId, headers: IncomingMessage['headers']): void;

@@ -23,7 +23,7 @@ export interface Transport {
 }
 
 export interface TransportEvents extends PeerRequests {
-  /** What each frame says of this node. */
+  /** Returns this node's state, which each outgoing frame carries. */
   senderState(to: NodeId): SenderState;
   sent(to: NodeId, messages: readonly Message[], bytes: number): void;
   /** A connection was made or lost. */
@@ -32,12 +32,12 @@ export interface TransportEvents extends PeerRequests {
 
 export interface TransportOptions {
   readonly nodeId: NodeId;
-  /** The instance of this node: a peer that knows it by another one refuses it. */
+  /** This node's instance id. A peer that knows the node by another instance id refuses it. */
   readonly instanceId: string;
   readonly certificates: NodeCertificates;
   readonly host: string;
   readonly peerPort: number;
-  /** Where some members are dialled instead of at their own addresses: proxies between the nodes. */
+  /** Addresses of proxies between the nodes: these members are dialled there instead of at their own addresses. */
   readonly dial: ReadonlyMap<NodeId, DialPlace>;
   readonly now: () => number;
 }

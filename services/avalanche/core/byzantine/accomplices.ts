@@ -42,18 +42,24 @@ export class Accomplices {
   readonly #parts: AccomplicesParts;
   readonly #attacks: Attacks;
   readonly #equivocator: Equivocator | null;
-  /** Unsigned, and never sent while they withhold. */
+  /** The withheld statements. They are unsigned, and never sent while the hostile nodes withhold. */
   #withheld: readonly Stated[] = [];
-  /** What was withheld before these nodes were chosen. */
+  /** Statements that were withheld before this set of hostile nodes was chosen. */
   readonly #released: Stated[];
-  /** Of the current step: what the core has put out, what honest nodes state of it, and the ids of what hostile ones would. */
+  /**
+   * State of the current step: the core's output, the statements of the honest nodes, and the ids of the statements
+   * that the hostile nodes would make if they were honest.
+   */
   #output = NOTHING;
   #honestly: Stated[] = [];
   #truths = new Set<Id>();
   readonly hostile: readonly NodeIndex[];
   readonly honest: readonly NodeIndex[];
 
-  /** @param before who misbehaved until now: what they have withheld is stated with the next step, unless it is withheld again */
+  /**
+   * @param before the previous hostile nodes: their withheld statements go out with the next step, unless they are
+   *   withheld again
+   */
   constructor(parts: AccomplicesParts, hostile: readonly NodeIndex[], attacks: Attacks, before: Accomplices | null) {
     const { nodes, validators, digest } = parts;
     this.#parts = parts;

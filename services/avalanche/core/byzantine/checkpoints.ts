@@ -13,7 +13,7 @@ import type {
   Statement,
 } from '../types.ts';
 
-/** What a node does about checkpoints: it says nothing, or one thing to half of the nodes and another to the others. */
+/** An attack on checkpoints: a node stays silent, or sends conflicting statements to two halves of the nodes. */
 export type CheckpointAttack = 'withhold' | 'equivocate';
 
 /** Sends none of its statements except vertices. It keeps them, so that it can continue from there when it is honest again. */

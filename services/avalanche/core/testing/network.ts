@@ -18,7 +18,7 @@ import type {
 } from '../types.ts';
 import { digest } from './content.ts';
 
-/** What a node has made durable. */
+/** The durable state of a node. */
 export interface Stored {
   readonly vertices: Map<Id, Vertex>;
   readonly reports: Map<Id, Report>;
@@ -168,7 +168,7 @@ export class Network {
       for (const other of new Set(to.map((each) => this.#coreOf(each))))
         this.#say(node, other, { type: 'message', from: index, senders, message });
     for (const { ids, from } of output.wanted) {
-      // What has been here before the last start need not travel.
+      // Look in the node's own storage too: content stored before the last start need not come from a peer.
       for (const owner of [node, this.#coreOf(from)]) {
         const vertices = ids.flatMap((id) => this.#stored[owner]!.vertices.get(id) ?? []);
         const reports = ids.flatMap((id) => this.#stored[owner]!.reports.get(id) ?? []);

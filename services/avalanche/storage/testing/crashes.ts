@@ -16,10 +16,10 @@ const LIFE_MS_MAX = 150;
 export interface Crashes {
   /** Vertices and reports that were promised to be durable. */
   readonly promised: number;
-  /** Promised, not deleted since as too old, and not there. */
+  /** Ids that were promised to be durable and are missing, although they are not old enough to be deleted. */
   readonly lost: readonly Id[];
   readonly problems: readonly string[];
-  /** Of the last certificate that was promised. */
+  /** Height of the last certificate that was promised to be durable. */
   readonly height: Height;
 }
 

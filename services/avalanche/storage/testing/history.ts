@@ -102,7 +102,7 @@ interface Signed {
   readonly signature: Uint8Array;
 }
 
-/** Whatever signature it had is replaced. */
+/** Gives content a fake signature, which replaces any signature that it had. */
 export function signed<T extends { readonly id: Id }>(content: T): T & Signed {
   const signature = new Uint8Array(SIGNATURE_BYTES);
   signature.set(hash('sha256', content.id, 'buffer'));

@@ -50,7 +50,7 @@ export class PeerLink {
     return this.#isOpen;
   }
 
-  /** What the two sides agreed on; null while there is no connection. */
+  /** The key exchange group that the two sides negotiated; null while there is no connection. */
   get group(): string | null {
     return this.#isOpen ? groupOf(this.#socket!) : null;
   }

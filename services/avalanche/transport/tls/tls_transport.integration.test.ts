@@ -16,7 +16,7 @@ import { ANSWER, tlsOptions } from './protocol.ts';
 import { openTlsTransport } from './tls_transport.ts';
 
 let base: string;
-/** Of processes 0 to 2, and of a process 0 elsewhere. */
+/** Certificates of processes 0 to 2. `foreign` is for a process 0 under another certificate authority. */
 let certificates: NodeCertificates[];
 let foreign: NodeCertificates;
 const open: { close(): unknown }[] = [];
@@ -34,7 +34,7 @@ afterAll(() => rm(base, { recursive: true }));
 interface Process {
   readonly transport: Transport;
   readonly port: number;
-  /** What came, with the number of the sender. */
+  /** The received frames, each with the number of its sender. */
   readonly frames: [number, Buffer][];
   /** Reasons, as logged. */
   readonly reasons: string[];

@@ -21,7 +21,7 @@ const about = fc.record({
   time: fc.integer({ min: 1, max: 12 }),
   written: fc.constant(0),
   by: fc.constant('n'),
-  /** Of removals that may be there or not. */
+  /** A life is named after a removal, which need not be among the generated operations. */
   life: fc.constantFrom('', '', 'one', 'other'),
 });
 const end = fc.constantFrom('a', 'b', 'c');
@@ -46,7 +46,7 @@ export const entries = fc
   .uniqueArray(operation, { selector: (it) => JSON.stringify(it), maxLength: 24 })
   .map((operations) => operations.map((it) => seal(it, hashText)));
 
-/** What one element is, as simply as it can be said: see `Element`. */
+/** A reference implementation of `Element`: computes the state of one element in the simplest way. */
 export function resolved(all: readonly Entry[]): Pick<ElementState, 'type' | 'properties'> | null {
   const sorted = all.toSorted(compare);
   const ended = new Set(sorted.flatMap(({ operation }) => (operation.action === 'remove' ? operation.life : [])));

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { TestCluster } from './testing/cluster.ts';
 import type { Message } from './types.ts';
 
-/** What node `to` answers to this request for a vote. */
+/** Sends a vote request to node `to` and returns its answer. */
 function ask(cluster: TestCluster, request: Partial<Extract<Message, { type: 'requestVote' }>>) {
   const message = {
     type: 'requestVote',

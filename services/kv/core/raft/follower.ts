@@ -11,7 +11,10 @@ interface Incoming {
   offset: number;
 }
 
-/** What a node does on the leader's word (thesis §3.5, §5.3). The sender is the leader of the current term. */
+/**
+ * Handles the messages that a node gets from the leader (thesis §3.5, §5.3). The sender is the leader of the current
+ * term.
+ */
 export class Follower {
   readonly #replica: Replica;
   #incoming: Incoming | null = null;
@@ -55,7 +58,7 @@ export class Follower {
   #answer(message: MessageOf<'append'>, success: boolean, matchIndex: LogIndex, hintTerm: Term): void {
     const { id, term, outbox } = this.#replica;
     const rejectedIndex = success ? 0 : message.prevLogIndex;
-    // What it promises is durable once everything written so far is, also when this message brought nothing new.
+    // The acknowledged entries are durable only once all earlier writes are, even if this message brought no new entry.
     outbox.sendDurably({
       type: 'appended',
       from: id,

@@ -9,7 +9,7 @@ import type { EntryKind, LogIndex, MembershipChange, NodeId, Proposal, RefusalRe
 
 const NO_DATA = new Uint8Array(0);
 
-/** What a node does as leader of one term; made when it wins, dropped when it steps down. */
+/** A node's state and logic as the leader of one term. Created when the node wins, dropped when it steps down. */
 export class Leadership {
   readonly replication: Replication;
   readonly reads: ReadRounds;
@@ -175,7 +175,7 @@ export class Leadership {
   }
 
   #afterProgress(follower: FollowerProgress): void {
-    // What it acknowledged may have been the configuration that leaves this node out.
+    // The follower's acknowledgement may have committed a configuration that removes this node.
     if (this.#replica.role !== 'leader') return;
     this.#sendNews(follower);
     this.#handOver(follower);

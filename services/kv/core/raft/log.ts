@@ -151,7 +151,7 @@ export class Log {
     return fresh;
   }
 
-  /** What is in memory now came from the disk. */
+  /** Marks all entries in memory as durable. Call it when they were loaded from the disk. */
   markDurable(): void {
     this.#freshFrom = this.lastIndex + 1;
   }

@@ -121,7 +121,7 @@ export class MembershipHistory {
     return this.#changes[this.#changes.length - 1]!.membership;
   }
 
-  /** What was in force before the current one, if that is still known. */
+  /** The configuration before the current one; null if it is no longer known. */
   get previous(): Membership | null {
     return this.#changes[this.#changes.length - 2]?.membership ?? null;
   }

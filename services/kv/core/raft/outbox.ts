@@ -2,7 +2,7 @@ import type { Entry, HardState, Message, Output, Persist, RaftEvent, SnapshotMet
 
 const NOTHING: readonly never[] = Object.freeze([]);
 
-/** What a step that changed nothing returns. */
+/** The output of a step that changed nothing. */
 const SILENCE: Output = Object.freeze({
   messages: NOTHING,
   persist: null,

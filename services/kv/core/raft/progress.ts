@@ -16,11 +16,11 @@ export interface SnapshotTransfer {
 }
 
 /**
- * What the leader knows of one follower, and how it sends to it:
+ * The leader's record of one follower's progress. The state determines how the leader sends to the follower:
  *
- *   probe      where the logs part is not known; one append at a time, held until it is answered
- *   replicate  they agree up to `match`; appends are sent without waiting (§10.2), `next` runs ahead
- *   snapshot   what it needs is compacted; no appends until the snapshot is there
+ *   probe      the point where the logs diverge is unknown; one append at a time, held until it is answered
+ *   replicate  the logs agree up to `match`; appends are sent without waiting (§10.2), `next` runs ahead
+ *   snapshot   the entries that the follower needs are compacted; no appends until it has the snapshot
  */
 export class FollowerProgress {
   readonly node: NodeId;

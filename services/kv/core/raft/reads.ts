@@ -2,7 +2,7 @@ import type { Replica } from './replica.ts';
 import type { LogIndex, NodeId, RefusalReason } from './types.ts';
 
 interface Request {
-  /** Where the reads were made: this node, or the follower that forwarded them. */
+  /** The node at which the reads were made: this node, or the follower that forwarded them. */
   readonly from: NodeId;
   readonly ids: readonly string[];
 }

@@ -20,8 +20,8 @@ import type {
 } from './types.ts';
 
 /**
- * What a member knows in every role: log, term, vote, commit index, timers. The parts of the core (election, follower,
- * leadership) share it. Its methods keep the invariants that no part may break.
+ * The state that a member has in every role: log, term, vote, commit index, timers. The parts of the core (election,
+ * follower, leadership) share it. Its methods keep the invariants that no part may break.
  */
 export class Replica {
   readonly config: RaftConfig;
@@ -96,12 +96,12 @@ export class Replica {
     return index > this.commitIndex && previous !== null && isVoter(previous, this.id);
   }
 
-  /** What this node is when it neither leads nor wants to. */
+  /** The role of this node when it is neither leading nor campaigning. */
   get restingRole(): 'follower' | 'learner' {
     return this.mayStand ? 'follower' : 'learner';
   }
 
-  /** Sends what promises nothing but the current term; that waits until the term is durable. */
+  /** Sends a message that promises nothing but the current term. The message waits until the term is durable. */
   send(message: Message): void {
     if (this.#hardStateChanged || !this.durability.hardStateIsDurable) this.outbox.sendDurably(message);
     else this.outbox.send(message);

@@ -18,7 +18,7 @@ import type {
 
 export type MessageOf<T extends Message['type']> = Extract<Message, { type: T }>;
 
-/** What a member decides a vote by. */
+/** The state from which a member decides whether to grant a vote. */
 export interface Voter {
   readonly role: Role;
   readonly term: Term;

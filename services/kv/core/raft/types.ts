@@ -17,7 +17,10 @@ export type LogIndex = number;
 /** Election term; 0 before the first election. */
 export type Term = number;
 
-/** What an entry carries. `noop` opens a term (§5.4.2 of the paper), `membership` holds a configuration, `command` is the application's. */
+/**
+ * The kind of an entry: `noop` opens a term (§5.4.2 of the paper), `membership` holds a configuration, and `command`
+ * belongs to the application.
+ */
 export type EntryKind = 'noop' | 'command' | 'membership';
 
 export interface Entry {
@@ -42,11 +45,11 @@ export interface Membership {
    * leads knows them and a change that is overwritten takes them back.
    */
   readonly retired: readonly NodeId[];
-  /** Where each member listens, opaque to the core (`host:clientPort/peerPort`); travels with the configuration. */
+  /** The address of each member, opaque to the core (`host:clientPort/peerPort`). It travels with the configuration. */
   readonly addresses: Readonly<Record<NodeId, string>>;
 }
 
-/** What must survive a crash beside the log; written before any message that depends on it is sent. */
+/** The state besides the log that must survive a crash. It is written before any message that depends on it is sent. */
 export interface HardState {
   readonly term: Term;
   /** The node that this one voted for in `term`, or null. */
@@ -55,7 +58,7 @@ export interface HardState {
   readonly commit: LogIndex;
 }
 
-/** What a snapshot stands for: the state after applying `index`, whose entry had `term`. */
+/** Describes a snapshot: it holds the state after applying `index`, whose entry had `term`. */
 export interface SnapshotMeta {
   readonly index: LogIndex;
   readonly term: Term;
@@ -65,9 +68,9 @@ export interface SnapshotMeta {
 }
 
 /**
- * What a node finds on its disk when it starts. Entries follow the snapshot without a gap; they may begin before it (what
- * `entriesKeptAfterSnapshot` kept), so `entries[0].index ≤ snapshot.index + 1`. The driver has loaded the snapshot into the state
- * machine; entries after it are output again as `committed`.
+ * The state that a node finds on its disk at startup. Entries follow the snapshot without a gap. They may begin before
+ * it (see `entriesKeptAfterSnapshot`), so `entries[0].index ≤ snapshot.index + 1`. The driver has loaded the snapshot
+ * into the state machine; entries after it are output again as `committed`.
  */
 export interface Restored {
   readonly hardState: HardState;
@@ -188,7 +191,7 @@ export interface Proposal {
 export type RefusalReason = 'noLeader' | 'notLeader' | 'overloaded' | 'transferring' | 'busy' | 'invalid';
 
 export type MembershipChange =
-  /** Of one that is a learner already: gives it another address. */
+  /** Adds a learner. If the node is a learner already, changes its address. */
   | { readonly type: 'addLearner'; readonly node: NodeId; readonly address: string }
   /** Several changes at once go through joint consensus: learners named here become voters, `remove` leave. */
   | { readonly type: 'changeVoters'; readonly promote: readonly NodeId[]; readonly remove: readonly NodeId[] };
@@ -312,7 +315,10 @@ export interface Output {
   readonly events: readonly RaftEvent[];
 }
 
-/** What a leader knows of a follower (thesis, nextIndex/matchIndex; `probe | replicate | snapshot` as in etcd-io/raft). */
+/**
+ * A follower's progress as the leader sees it (thesis, nextIndex/matchIndex; `probe | replicate | snapshot` as in
+ * etcd-io/raft).
+ */
 export interface Progress {
   readonly node: NodeId;
   readonly matchIndex: LogIndex;
@@ -322,7 +328,7 @@ export interface Progress {
   /** Heard from within the last election time-out. */
   readonly active: boolean;
   readonly learner: boolean;
-  /** Ticks since the last message from it. */
+  /** Ticks since the last message from the follower. */
   readonly ticksSinceHeard: number;
   /** Consecutive: lost connections, and heartbeats after which nothing was heard until the next. */
   readonly failures: number;

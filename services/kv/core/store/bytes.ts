@@ -95,12 +95,12 @@ export class ByteWriter {
     this.#putU32(at, value);
   }
 
-  /** What was written, valid until the next write. */
+  /** A view of the bytes written so far, valid until the next write. */
   view(): Uint8Array {
     return this.#bytes.subarray(0, this.#length);
   }
 
-  /** A copy of what was written. */
+  /** A copy of the bytes written so far. */
   copy(): Uint8Array {
     return this.#bytes.slice(0, this.#length);
   }
@@ -170,7 +170,7 @@ export class ByteReader {
     return text;
   }
 
-  /** Where the next read begins. */
+  /** The offset of the next read. */
   get at(): number {
     return this.#at;
   }

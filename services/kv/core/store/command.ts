@@ -52,7 +52,7 @@ export function encodeCommand(command: Command, writer = new ByteWriter()): Uint
   return writer.copy();
 }
 
-/** Where the length of the request id is: one byte, up to 127. */
+/** Offset of the request id's length in an encoded command. A length up to 127 takes one byte. */
 const REQUEST_ID_AT = 3;
 
 /** The request id of an encoded command if it has more than `bytes` bytes and fewer than 128. It reads one byte of other commands. */

@@ -64,8 +64,9 @@ export class CommandView {
   }
 
   /**
-   * What a client asked for, without what differs between its attempts: request id, time, node, and the id that a create is given.
-   * @param writer is emptied and used
+   * Hashes a client's request without the fields that differ between attempts: request id, time, node, and the id that
+   * a create is given.
+   * @param writer scratch space, which is cleared first
    */
   fingerprint(writer: ByteWriter): Hash64 {
     writer.clear();

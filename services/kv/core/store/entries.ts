@@ -52,12 +52,12 @@ export class Entries {
     this.#numbersFree.push(entry);
   }
 
-  /** Of its row. */
+  /** The slot of an entry's row. */
   slot(entry: number): number {
     return this.#slots[entry]!;
   }
 
-  /** Its row is at another slot now. */
+  /** Records that an entry's row has moved to another slot. */
   move(entry: number, slot: number): void {
     this.#slots[entry] = slot;
   }

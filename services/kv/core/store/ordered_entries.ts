@@ -78,11 +78,11 @@ export class OrderedEntries {
     return low - 1;
   }
 
-  /** Where `entry` is in the sorted block, or would be. */
+  /** The index of `entry` in a sorted block, or the index at which it would be inserted. */
   #position(block: readonly number[], entry: number): number {
     let low = 0;
     let high = block.length;
-    // What is new is mostly the greatest.
+    // Fast path: a new entry usually sorts last.
     if (high > 0 && this.#entries.compare(block[high - 1]!, entry) < 0) return high;
     while (low < high) {
       const middle = (low + high) >> 1;

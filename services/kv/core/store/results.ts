@@ -16,14 +16,14 @@ const FORGOTTEN_MIN = 1024;
 
 /** A result that is remembered: where it is, and the row of its entry. */
 export interface Remembered extends Result {
-  /** In the heap of the entries; −1 when the result has none. */
+  /** Slot of the result's entry in the heap of the entries; −1 when the result has none. */
   readonly entry: number;
 }
 
-/** What comes or goes, for the hash and the size of the state. */
+/** The hash and size of a result that is added or removed, used to update the hash and size of the state. */
 export interface ResultChange {
   readonly hash: Hash64;
-  /** Length of its encoding, the entry's row included. */
+  /** Length of the encoded result, including the entry's row. */
   readonly bytes: number;
 }
 
@@ -65,7 +65,7 @@ export class Results {
     return this.#rows.reservedBytes;
   }
 
-  /** What is remembered under the command's idempotency key. */
+  /** The result that is remembered under the command's idempotency key, if any. */
   get(command: CommandView): Remembered | undefined {
     const { from, to } = command.idempotencyKey;
     const hash = this.#hash.of(command.bytes, from, to);

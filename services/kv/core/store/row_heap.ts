@@ -34,7 +34,7 @@ export class RowHeap {
   readonly #segments: (Segment | null)[] = [];
   /** Numbers of segments that were given up. */
   readonly #segmentsFree: number[] = [];
-  /** Of the segment that is written to; −1 while there is none. */
+  /** Number of the segment that is being written to; −1 while there is none. */
   #open = -1;
   #spare: Uint8Array | null = null;
   /** By slot: where the row is (segment, byte after its head), how long, and its hash. */
@@ -43,7 +43,7 @@ export class RowHeap {
   #lengthOf = new Uint32Array(16);
   #hashHigh = new Uint32Array(16);
   #hashLow = new Uint32Array(16);
-  /** How many hold the row; it goes with the last of them. */
+  /** Reference count of each row. A row is freed when its count reaches 0. */
   #holdersOf = new Uint32Array(16);
   readonly #slotsFree: number[] = [];
   #slots = 0;

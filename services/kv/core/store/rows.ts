@@ -24,10 +24,10 @@ export function idOf(row: Uint8Array): string {
   return new ByteReader(row).uuid();
 }
 
-/** Where a row's key begins, its length in front. */
+/** Offset of the key in a row. The key begins with its length. */
 export const KEY_AT = 16;
 
-/** Where it ends. */
+/** The offset at which a row's key ends. */
 export function keyEndOf(row: Uint8Array): number {
   const reader = new ByteReader(row, KEY_AT);
   reader.skipText();
@@ -62,12 +62,12 @@ export function writeUpdated(writer: ByteWriter, index: number, command: Command
 }
 
 /**
- * What is remembered under an idempotency key: idempotency key | fingerprint (u32, u32) | outcome u8 | whether an entry follows u8, and
- * then the entry's row, which is shared with the entry itself in memory.
+ * The result that is remembered under an idempotency key. Its layout is: idempotency key | fingerprint (u32, u32) |
+ * outcome u8 | whether an entry follows u8, and then the entry's row, which in memory is shared with the entry itself.
  */
 export interface Result {
   readonly idempotencyKey: string;
-  /** Of the command that was applied; another command under the same key is a mistake of the client. */
+  /** Fingerprint of the command that was applied. A different command under the same key is a client error. */
   readonly fingerprint: Hash64;
   readonly outcome: Outcome;
   /** Bytes before the entry's row. */
@@ -76,7 +76,7 @@ export interface Result {
 
 const OUTCOMES: readonly Outcome[] = ['created', 'updated', 'deleted', 'notFound', 'keyReused'];
 
-/** The row without the entry's. */
+/** Writes a result's row, without the row of its entry. */
 export function writeResult(
   writer: ByteWriter,
   command: CommandView,
@@ -91,7 +91,7 @@ export function writeResult(
   writer.u8(result.hasEntry ? 1 : 0);
 }
 
-/** Where the idempotency key ends, with which the row begins, its length in front. */
+/** The offset at which the idempotency key ends. A result's row begins with that key, prefixed by its length. */
 export function keyEndOfResult(row: Uint8Array): number {
   const reader = new ByteReader(row);
   reader.skipText();

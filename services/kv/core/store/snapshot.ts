@@ -10,9 +10,9 @@ import type { FrozenRows } from './row_heap.ts';
  */
 const FORMAT = 1;
 
-/** The state of one moment, which what is applied since does not change. */
+/** A point-in-time view of the store. Commands that are applied later do not change it. */
 export interface StoreState {
-  /** Of the last command applied. */
+  /** Log index of the last command applied. */
   readonly index: number;
   readonly hash: string;
   readonly entries: FrozenRows;

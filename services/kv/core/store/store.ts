@@ -17,15 +17,18 @@ export type { ApplyResult, EntryPage, KVEntry } from './types.ts';
 export interface StoreOptions {
   /** How many results are kept for idempotency keys; the oldest by log order go first. All nodes must have the same. */
   readonly rememberedMax: number;
-  /** Of the indexes by key and by idempotency key: random, so that clients cannot choose keys that collide. The state does not depend on it. Default: known to all. */
+  /**
+   * Key of the hash function of the indexes by key and by idempotency key. It should be random, so that clients cannot
+   * choose keys that collide. The state does not depend on it. The default is publicly known.
+   */
   readonly hashKey?: HashKey;
 }
 
 export const storeDefaults: StoreOptions = { rememberedMax: 100_000 };
 
-/** Of the hash of an entry. */
+/** Seed of an entry's hash. */
 const SEED = 0;
-/** In place of the slot of an entry: there is none. */
+/** The slot number that means "no entry". */
 const NONE = -1;
 
 /** A page ends with the entry that makes it longer than this: answering it must not keep a node from its heartbeats. */
@@ -33,10 +36,10 @@ const PAGE_BYTES_MAX = 4 * 1024 * 1024;
 
 const SNAPSHOT_CHUNK_BYTES = 256 * 1024;
 
-/** What an operation did, before it is remembered. */
+/** The result of an operation, before it is remembered. */
 interface Change {
   readonly outcome: Outcome;
-  /** Slot of the entry it answers with, −1 for none. */
+  /** Slot of the entry in the response; −1 for none. */
   readonly entry: number;
 }
 
@@ -278,7 +281,7 @@ export class KvStore {
     );
   }
 
-  /** Of all rows, ascending by id. */
+  /** The slots of all entries' rows, ascending by id. */
   #slots(): Uint32Array {
     const ordered = this.#ordered.page(Infinity, undefined);
     const slots = new Uint32Array(ordered.length);
@@ -304,7 +307,7 @@ export class KvStore {
       entry: (row) => this.#insert(row, keyEndOf(row)),
       remembered: (row) => {
         this.#came(this.#results.restore(row, (entry) => this.#shared(held, entry)));
-        // What it held may be gone.
+        // Forgetting a result may free rows that `held` refers to.
         if (this.#forgetOldest()) held.clear();
       },
       end: (index, hash) => {
@@ -334,5 +337,5 @@ export class KvStore {
   }
 }
 
-/** Of a row that only a result holds: it counts with that result. */
+/** The hash of a row that only a result holds. It is zero because the result's own hash covers the row. */
 const NO_HASH = { hi: 0, lo: 0 };

@@ -1,4 +1,4 @@
-/** What the replicated state machine holds and answers. */
+/** The types of the replicated state machine's data and results. */
 
 /** One entry, as it appears in JSON. Never changed: an update replaces it. */
 export interface KVEntry {
@@ -16,12 +16,12 @@ export interface KVEntry {
 
 export type Outcome = 'created' | 'updated' | 'deleted' | 'notFound' | 'keyReused';
 
-/** What became of a command. All but `keyReused` are remembered under the idempotency key, if there was one. */
+/** The result of a command. Every outcome but `keyReused` is remembered under the command's idempotency key, if any. */
 export interface ApplyResult {
-  /** Of the command applied now, so that its proposer finds the request that waits for it. */
+  /** Request id of the command applied now, so that its proposer can find the waiting request. */
   readonly requestId: string;
   readonly outcome: Outcome;
-  /** After the change; what was deleted, for `deleted`; null for `notFound` and `keyReused`. */
+  /** The entry after the change; the deleted entry for `deleted`; null for `notFound` and `keyReused`. */
   readonly entry: KVEntry | null;
   /** The command had been applied before: this is its stored result, and nothing has changed. */
   readonly replayed: boolean;

@@ -9,7 +9,7 @@ export class FaultyDisk extends FileSystemDisk {
   lie = false;
   /** Writes to the log find no space. */
   full = false;
-  /** What `freeBytes` says; the truth when null. */
+  /** The value that `freeBytes` returns; null for the real value. */
   free: number | null = null;
   #release: (() => void)[] = [];
 

@@ -38,7 +38,7 @@ export class TestDisk {
     this.entries = this.entries.filter((entry) => entry.index > meta.index - kept);
   }
 
-  /** What a node that starts finds. */
+  /** The state that a node finds on this disk at startup. */
   restored(): Restored {
     this.#incoming = [];
     return { hardState: this.hardState, snapshot: this.snapshot?.meta ?? null, entries: this.entries.slice() };

@@ -10,7 +10,7 @@ const text = new TextDecoder();
  * step changed.
  */
 export class Invariants implements Observer {
-  /** What was committed at each index, as the first node to apply it saw it. */
+  /** The entry committed at each index, as seen by the first node that applied it. */
   readonly committed: (Entry | undefined)[] = [undefined];
   readonly refused = new Set<string>();
   readonly answeredReads: string[] = [];
@@ -129,8 +129,9 @@ export class Invariants implements Observer {
   }
 
   /**
-   * What a node applies is on the disks of a majority of the voters it knows. In a joint configuration that is certain of the
-   * incoming ones only: the leader may have left it, while this node does not know yet.
+   * Checks that an entry that a node applies is on the disks of a majority of the voters that the node knows. In a
+   * joint configuration this holds only for the incoming voters: the leader may have left the joint configuration
+   * before this node learns of it.
    */
   #isDurable(entry: Entry, node: TestNode): void {
     const { voters } = node.status().membership;

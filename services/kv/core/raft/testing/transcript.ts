@@ -129,7 +129,7 @@ export class Transcript implements Observer {
     this.#it.step(id, { type: 'changeMembership', id: 'change', change });
   }
 
-  /** What a crash now would leave, and what is under way to the disk. */
+  /** Prints the state that would survive a crash now, and the writes that are still pending. */
   #disk(id: NodeId): void {
     const { disk, unwritten } = this.#it.node(id);
     const { term, vote, commit } = disk.hardState;
