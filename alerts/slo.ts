@@ -10,10 +10,10 @@ import { stringify } from 'yaml';
 
 /** Share of operations that must succeed over 30 days. */
 const OBJECTIVE = '0.999';
-/** The same as `OPERATIONS_MIN` of `loadtests/lib/objectives.ts`, where the reason stands. */
+/** The same as `OPERATIONS_MIN` in `loadtests/lib/objectives.ts`, which gives the reason. */
 const OPERATIONS_MIN = 1000;
 
-/** Where the failures of a system are counted: `{errors}` and `{all}` are selectors without a range. */
+/** The counters of a system's errors and of all its requests. `errors` and `all` are selectors without a range. */
 interface Indicator {
   readonly slo: string;
   readonly system: string;
@@ -23,14 +23,14 @@ interface Indicator {
 
 const INDICATORS: readonly Indicator[] = [
   {
-    // What clients get, retries included: soaks.
+    // For soaks: the outcomes that clients see, retries included.
     slo: 'kv-client',
     system: 'kv',
     errors: 'k6_operations_total{outcome="failed"}',
     all: 'k6_operations_total',
   },
   {
-    // What the nodes answer: production, where no k6 runs. A request that no node answers is not in it.
+    // For production, where no k6 runs: the nodes' responses. A request that no node answers is not counted.
     slo: 'kv-server',
     system: 'kv',
     errors: 'http_requests_total{job="kv", route=~"/api/kv.*", status=~"5.."}',

@@ -6,22 +6,22 @@ import { access, copyFile, mkdir, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path';
 
 export interface BuildOptions {
-  /** Where the source is. */
+  /** The directory that holds the source. */
   readonly project: string;
-  /** In the cache: a directory for each state is made in it. */
+  /** A directory in the cache. Each version of the sources gets a subdirectory. */
   readonly directory: string;
   readonly binary: string;
   /** All files that the result depends on, relative to the project. */
   readonly sources: readonly string[];
   readonly command: string;
-  /** @param target an empty place for what is built */
+  /** The arguments of the build command. `target` is an empty directory for its output. */
   readonly arguments: (target: string) => readonly string[];
-  /** Where the binary is then. */
+  /** The path of the binary after a build into `target`. */
   readonly result: (target: string) => string;
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-/** @returns the binary's path. Rejects with the builder's own words when it does not build. */
+/** @returns the binary's path. Rejects with the build tool's output if the build fails. */
 export async function buildOnce(options: BuildOptions): Promise<string> {
   const { project, binary, sources, command, environment } = options;
   const hash = createHash('sha256');

@@ -22,7 +22,7 @@ export async function buildCargoProject(name: string, binary: string): Promise<s
     binary,
     sources: ['Cargo.toml', 'Cargo.lock', 'src/main.rs'],
     command: cargo,
-    // What it compiles on the way stays with the result, and not in the project.
+    // Keeps Cargo's intermediate files in the target directory, out of the project.
     arguments: (target) => ['build', '--release', '--locked', '--quiet', '--target-dir', target],
     result: (target) => join(target, 'release', binary),
   });

@@ -31,7 +31,7 @@ export interface Equality {
   readonly different: readonly number[];
 }
 
-/** What of a benchmark's context is needed. */
+/** The part of a benchmark's context that reports progress and cancels the work. */
 export type Watcher = Pick<BenchContext, 'onProgress' | 'signal'>;
 
 const PEER = `Porcupine ${PORCUPINE_VERSION}`;

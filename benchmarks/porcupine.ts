@@ -10,16 +10,16 @@ export const PORCUPINE_VERSION = '1.3.1';
 export interface PorcupineAnswer {
   /** By history: whether it is linearizable. */
   readonly results: readonly boolean[];
-  /** Of checking all, without reading. */
+  /** The time taken to check all histories, excluding the time to read them. */
   readonly seconds: number;
 }
 
-/** The binary's path, or null where there is no Go. Throws with Go's own words when it does not build. */
+/** The binary's path, or null if Go is not installed. Rejects with Go's output if the build fails. */
 export function buildPorcupine(): Promise<string | null> {
   return buildGoModule('porcupine');
 }
 
-/** One Porcupine that has read a file and checks it whenever it is asked. */
+/** A Porcupine process that has read a file of histories and checks them on request. */
 export class Porcupine implements AsyncDisposable {
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
   readonly #answers: AsyncIterator<string>;

@@ -1,4 +1,4 @@
-/** What a benchmark's figures are meant to reach. A benchmark measures: a target that is missed is said, and nothing fails of it. */
+/** Targets for a benchmark's figures. A missed target is reported, but does not fail the benchmark. */
 import type { Metric } from '../orchestrator/model/benchmark.ts';
 
 export interface Target {

@@ -1,4 +1,4 @@
-/** What clients and the checkers of histories have found: the same on every dashboard. */
+/** Panels for the violations that clients and history checkers found. They are the same on every dashboard. */
 import { stat } from './panels.ts';
 import { orZero, total } from './queries.ts';
 

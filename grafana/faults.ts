@@ -1,4 +1,4 @@
-/** What was broken on purpose, what it did to the clients, and how fast the system came back. */
+/** The dashboard of injected faults, their effect on clients, and the system's recovery time. */
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { dashboard } from './dashboard.ts';
 import { NODES, stat, timeseries } from './panels.ts';

@@ -7,7 +7,7 @@ import { systemRows } from './every_system.ts';
 import { heatmap, NODES, stat, timeSinceStart, timeseries } from './panels.ts';
 import { bucketQuantile, perSecondOfLoad } from './queries.ts';
 
-/** Of all changes in the window. */
+/** A panel with one quantile of the sync latency, over all changes in the window. */
 function syncOf(quantile: number, description: string) {
   const name = `p${quantile * 100}`;
   return stat({

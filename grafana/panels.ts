@@ -34,7 +34,7 @@ import { DataqueryBuilder, PromQueryFormat } from '@grafana/grafana-foundation-s
 import { PanelBuilder as StatBuilder } from '@grafana/grafana-foundation-sdk/stat';
 import { PanelBuilder as TimeseriesBuilder } from '@grafana/grafana-foundation-sdk/timeseries';
 
-/** What every panel's query is sent to: the data source chosen at the top of the dashboard. */
+/** The data source of every panel's query. The user chooses it at the top of the dashboard. */
 // biome-ignore lint/suspicious/noTemplateCurlyInString: Grafana replaces it, not JavaScript.
 export const DATASOURCE = { type: 'prometheus', uid: '${datasource}' };
 
@@ -52,7 +52,7 @@ export interface Query {
 
 interface PanelText {
   readonly title: string;
-  /** What a person who is woken up by it reads: what it shows, and what is bad. */
+  /** Help for the person on call: it says what the panel shows and which values are bad. */
   readonly description: string;
   readonly unit: Unit;
 }

@@ -6,17 +6,17 @@ export function availability(window: string): string {
 }
 
 /**
- * What a counter of k6 has reached, over all k6 processes of the load. The first sample that k6 sends counts what was before it, which `rate`
- * and `increase` leave out; and each process has a series of its own, which ends with it.
+ * The total of a k6 counter over all k6 processes of the load. `rate` and `increase` would miss the count in the first
+ * sample that k6 sends. Each process has its own series, which ends when the process exits.
  */
 export function total(selector: string): string {
   return `sum(max_over_time(${selector}[$__range]))`;
 }
 
-/** The same share over the whole window, to the operation. */
+/** The share of successful operations over the whole window, from exact counts. */
 export const AVAILABILITY_IN_ALL = `(${orZero(total('k6_operations_total{outcome="ok"}'))}) / ${total('k6_operations_total')}`;
 
-/** What the nodes did in a second of the load; the settling after it does not count. */
+/** The rate of a node counter per second of the load phase. The settling time after the load does not count. */
 export function perSecondOfLoad(selector: string): string {
   return `sum(rate(${selector}[$__range])) / max(avg_over_time(gameday_phase{phase="loading"}[$__range]))`;
 }

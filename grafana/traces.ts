@@ -1,4 +1,7 @@
-/** Where the time of requests goes, from the span metrics of the collector. A run has no collector, so its report leaves this out. */
+/**
+ * The dashboard that breaks down request time, from the collector's span metrics. A run has no collector, so its report
+ * leaves this dashboard out.
+ */
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { dashboard } from './dashboard.ts';
 import { stat, timeseries } from './panels.ts';

@@ -5,9 +5,9 @@ import type { NodeFaultKind, NodeFaultSet, NodeFaults } from './system.ts';
 
 /** The faults of a node, as its endpoint sees them. */
 export interface FaultsDesk {
-  /** What is in force. */
+  /** The active faults. */
   readonly set: NodeFaultSet;
-  /** Puts a set in force instead of what was. */
+  /** Replaces the active faults with `set`. */
   apply(set: NodeFaultSet): Promise<void>;
 }
 

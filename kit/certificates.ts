@@ -15,9 +15,9 @@ import * as x509 from '@peculiar/x509';
 import { derive } from './derive.ts';
 import { syncDirectory, writeDurably } from './durable_files.ts';
 
-/** What a node needs to speak TLS with its peers. */
+/** The certificates and the key that a node needs for TLS with its peers. */
 export interface NodeCertificates {
-  /** From the certificate authority: whoever shares it is of the same cluster. */
+  /** Comes from the certificate authority: nodes with the same authority belong to the same cluster. */
   readonly clusterId: string;
   /** PEM. */
   readonly authority: string;
@@ -32,7 +32,7 @@ export interface PeerIdentity {
   readonly nodeId: number;
 }
 
-/** What keys and signatures are made with: of the authority and of all nodes. */
+/** The algorithm of the keys and signatures of the authority and of all nodes. */
 export type CertificateAlgorithm = 'P-256' | 'ML-DSA-65';
 
 const ALGORITHMS = {
@@ -41,7 +41,7 @@ const ALGORITHMS = {
 } as const;
 const DAY_MS = 86_400_000;
 const AUTHORITY_DAYS = 3650;
-/** The certificate is made anew at every start; one that runs longer than this must be restarted. */
+/** A node's certificate is issued at every start. A node that runs longer than this must be restarted. */
 const NODE_DAYS = 825;
 
 /** The authority's files cannot be used; the message says what to do. */

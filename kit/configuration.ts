@@ -3,7 +3,7 @@ import { Ajv } from 'ajv';
 import { describeViolation, nearestName } from './schema.ts';
 import { wrap } from './wrap.ts';
 
-/** Of the help. */
+/** The width of the help text, in columns. */
 const WIDTH = 80;
 
 /** One setting. JSON Schema, plus where else its value may come from and how the help shows it. */
@@ -13,9 +13,12 @@ export interface Setting {
   readonly default?: string | number | boolean;
   /** Environment variables that are looked at before the generated name, first one wins. */
   readonly environment?: readonly string[];
-  /** These variables are a standard's, which allows more in them than this setting takes: a value that does not fit counts as absent. */
+  /**
+   * The variables are defined by a standard that allows more values than this setting does. An invalid value counts as
+   * absent.
+   */
   readonly ofStandard?: boolean;
-  /** What stands for the value in the help, e.g. `PORT`. */
+  /** The placeholder for the value in the help text, e.g. `PORT`. */
   readonly placeholder?: string;
   /** Only from the environment or a flag, and never shown in a message. */
   readonly secret?: boolean;
@@ -162,7 +165,7 @@ function seeHelp(schema: ConfigurationSchema): string {
 
 interface Collected {
   readonly values: Record<string, unknown>;
-  /** Where each value came from, as a person would write it: `--port` or `$LOG_LEVEL`. */
+  /** The source of each value, as a user would write it: `--port` or `$LOG_LEVEL`. */
   readonly origins: Readonly<Record<string, string>>;
 }
 

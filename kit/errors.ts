@@ -48,7 +48,7 @@ const STATUS: Readonly<Record<ErrorCode, number>> = {
   INTERNAL: 500,
 };
 
-/** What has passed when a request is sent again; the client waits this long first. */
+/** The default time that a client should wait before it retries, for errors that are temporary. */
 const RETRY_AFTER_SECONDS: Partial<Readonly<Record<ErrorCode, number>>> = {
   OVERLOADED: 1,
   NO_QUORUM: 1,
@@ -56,7 +56,7 @@ const RETRY_AFTER_SECONDS: Partial<Readonly<Record<ErrorCode, number>>> = {
   SHUTTING_DOWN: 1,
 };
 
-/** Codes whose usual meaning is "nobody knows what became of it". */
+/** Codes that by default mean that the outcome of the request is unknown. */
 const INDEFINITE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['TIMEOUT', 'INTERNAL']);
 
 /** An expected failure of a request: a code for programs, a sentence for people, and whether the outcome is definite. */
@@ -94,7 +94,7 @@ export function errorBody(error: ServiceError): ErrorBody {
   return { error: details === undefined ? { code, message, definite } : { code, message, definite, details } };
 }
 
-/** What a person is told of anything that was thrown. */
+/** Returns the message to show a user for any thrown value. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

@@ -9,10 +9,10 @@ export function object<P extends Record<string, unknown>>(properties: P) {
 
 export const share = { type: 'number', minimum: 0, maximum: 1 } as const;
 export const clockSkew = { type: 'number', minimum: -YEAR_MS, maximum: YEAR_MS } as const;
-/** Of messages on their way to the node. */
+/** The shares of a node's incoming messages that are lost, duplicated and reordered. */
 export const messages = { loss: share, duplicate: share, reorder: share } as const;
 
-/** @param known those that this system's nodes know */
+/** @param known the misbehaviours that this system's nodes support */
 export function misbehaviour(known: readonly string[]) {
   return { type: 'array', items: { type: 'string', enum: known }, maxItems: known.length } as const;
 }

@@ -32,7 +32,7 @@ export class FaultSwitches<Misbehaviour extends string> {
     this.#show();
   }
 
-  /** What is in force. */
+  /** The active faults. */
   get set(): NodeFaultSet {
     return this.#set;
   }

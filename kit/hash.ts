@@ -73,7 +73,7 @@ export class StreamHash {
     this.#count += 1;
   }
 
-  /** Of what was added so far. */
+  /** The hash of all words added so far. */
   value(): Hash64 {
     return finish([this.#h1, this.#h2, 0, 0], this.#count);
   }

@@ -53,7 +53,7 @@ function addGate(app: FastifyInstance) {
   return { open: gate.resolve, entered: entered.promise };
 }
 
-/** What comes back on a connection until it ends. */
+/** Sends a raw request and returns everything that the server sends until the connection closes. */
 async function exchange(app: FastifyInstance, request: string): Promise<string> {
   const { port } = new URL(await app.listen({ host: '127.0.0.1', port: 0 }));
   const socket = connect(Number(port), '127.0.0.1', () => socket.write(request));

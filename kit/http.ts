@@ -28,7 +28,7 @@ export interface AppOptions {
   readonly metrics: Metrics;
   /** Whether this node can serve clients now. */
   readonly ready: () => Readiness;
-  /** What /health says of a node that lives; `{ status: 'ok' }` unless given. */
+  /** Returns the body of the /health response; `{ status: 'ok' }` by default. */
   readonly health?: () => object;
   /** 1 MiB unless given. */
   readonly bodyBytesMax?: number;
@@ -36,9 +36,12 @@ export interface AppOptions {
   readonly requestsMax?: number;
   /** Every answer names the node in `X-Node-Id`. */
   readonly nodeId?: number | string;
-  /** What the server's listener for `upgrade` speaks, such as `websocket`. Offers of other protocols are ignored (RFC 9110, section 7.8). */
+  /**
+   * The protocol of the server's `upgrade` listener, such as `websocket`. Offers of other protocols are ignored (RFC
+   * 9110, section 7.8).
+   */
   readonly upgradeTo?: string;
-  /** What `format` can name in the schema of a body. */
+  /** Validators for the names that `format` may use in a body's schema. */
   readonly formats?: Readonly<Record<string, (text: string) => boolean>>;
   /** From `startTelemetry`; null when off. */
   readonly tracing?: RequestTracing | null;
@@ -78,9 +81,9 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   return app;
 }
 
-/** The route of a path that has none. */
+/** The `route` label of a request that matches no route. */
 const UNMATCHED = 'unmatched';
-/** What proxies log for a client that went away before its answer. */
+/** The status that proxies log when a client disconnects before the response. */
 const STATUS_CLIENT_GONE = 499;
 
 interface ShutdownState {

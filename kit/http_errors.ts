@@ -4,7 +4,7 @@ import type { FastifyReply, FastifySchemaValidationError } from 'fastify';
 import { errorBody, ServiceError } from './errors.ts';
 import { describeViolation } from './schema.ts';
 
-/** What Fastify calls the parts of a request, and what a client calls them. */
+/** Maps Fastify's names for the parts of a request to the names that clients use. */
 const PARTS: Readonly<Record<string, string>> = { querystring: 'query', params: 'path', headers: 'header' };
 
 /** The first broken rule of a request's schema, as the error that is sent. */
@@ -14,8 +14,8 @@ export function schemaError(errors: readonly FastifySchemaValidationError[], par
 }
 
 /**
- * Whatever was thrown while a request was handled, as the error that is sent. Only a ServiceError and what Fastify says about the
- * request itself are shown to the client; anything else is INTERNAL, and its text stays in the log.
+ * Converts any value thrown while handling a request to the error that is sent. The client sees only a ServiceError or
+ * Fastify's error about the request itself. Anything else becomes INTERNAL, and its text stays in the log.
  */
 export function toServiceError(error: unknown, bodyBytesMax: number): ServiceError {
   if (error instanceof ServiceError) return error;

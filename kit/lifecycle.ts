@@ -2,14 +2,14 @@ import type { EventEmitter } from 'node:events';
 import { constants } from 'node:os';
 import type { Logger } from './logger.ts';
 
-/** What the lifecycle needs of `process`; tests give their own. */
+/** The part of `process` that the lifecycle uses. Tests pass a fake. */
 export interface Host extends Pick<EventEmitter, 'on'> {
   exit(code: number): void;
 }
 
 export interface LifecycleOptions {
   readonly logger: Logger;
-  /** Most time for an orderly end; when it is over the process exits with 1. */
+  /** The time limit of a clean shutdown. When it expires, the process exits with 1. */
   readonly timeoutMs: number;
   /** The process itself unless a test says otherwise. */
   readonly host?: Host;

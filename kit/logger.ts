@@ -10,7 +10,7 @@ export interface LoggerOptions {
   readonly level: LogLevel;
   /** On every line, e.g. `{ system: 'kv', node: 2 }`. */
   readonly bindings: Readonly<Record<string, string | number>>;
-  /** Where lines go; standard output if absent. */
+  /** The destination of log lines; standard output by default. */
   readonly stream?: DestinationStream;
 }
 

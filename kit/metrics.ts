@@ -46,7 +46,7 @@ export interface Metrics {
 
 type Makers = Pick<Metrics, 'counter' | 'gauge' | 'histogram' | 'tally' | 'samples'>;
 
-/** What every HTTP application measures. `route` is the pattern (`/api/kv/:id`), so its values are bounded. */
+/** The request metrics of every HTTP application. `route` is the pattern (`/api/kv/:id`), so its values are bounded. */
 export interface HttpMetrics {
   begun(): void;
   /** The trace becomes the exemplar of its bucket. */

@@ -31,7 +31,7 @@ export const TRACE_SETTINGS = {
   },
 } as const satisfies Readonly<Record<string, Setting>>;
 
-/** What `program.ts` is to be told. */
+/** The settings that `program.ts` needs. */
 export const PROGRAM_SETTINGS = {
   host: {
     type: 'string',
@@ -58,7 +58,7 @@ export const PROGRAM_SETTINGS = {
   },
 } as const satisfies Readonly<Record<string, Setting>>;
 
-/** What `admin_routes.ts` is to be told. */
+/** The settings that `admin_routes.ts` needs. */
 export const FAULT_SETTINGS = {
   faults: { type: 'boolean', default: false, description: 'Enable the admin endpoint /_gameday/faults' },
   adminToken: {

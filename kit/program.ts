@@ -1,11 +1,11 @@
-/** What the program of every node does around its own work: help, version, mistakes on the command line, its log, signals, and an end in order. */
+/** The code that all node programs share: help, version, usage errors, logging, signals and clean shutdown. */
 import module from 'node:module';
 import { Lifecycle } from './lifecycle.ts';
 import { createLogger, type Logger, type LogLevel } from './logger.ts';
 import { startFailure } from './start_failure.ts';
 
 const EXIT_USAGE = 2;
-/** As everywhere in Gameday: a port, a directory or a file stood in the way. */
+/** Gameday's usual exit code for a port, a directory or a file that could not be used. */
 const EXIT_COULD_NOT_RUN = 4;
 
 export interface ProgramConfig {
@@ -16,13 +16,13 @@ export interface ProgramConfig {
   readonly shutdownSeconds: number;
 }
 
-/** What a program is given to open its parts with. */
+/** The services that a program receives when it opens its parts. */
 export interface Running {
   readonly version: string;
   readonly logger: Logger;
   /** Closes what was opened, the last part first. */
   readonly lifecycle: Lifecycle;
-  /** For a part that cannot go on: says why, and ends in order. */
+  /** Call when a part cannot continue: reports the error and shuts down cleanly. */
   readonly onFailure: (error: Error) => void;
 }
 
@@ -36,9 +36,9 @@ export interface NodeProgram<Config> {
     | { readonly kind: 'version' }
     | { readonly kind: 'invalid'; readonly message: string }
     | { readonly kind: 'config'; readonly config: Config };
-  /** Resolves once it listens; rejects when something stands in the way. */
+  /** Resolves once the node listens; rejects if it cannot start. */
   readonly open: (config: Config, running: Running) => Promise<void>;
-  /** What to change when a port is taken: the flag of this port, and what else; `--port` unless given. */
+  /** Advice for a port that is in use: the flag that sets it (`--port` by default), and anything else to change. */
   readonly portAdvice?: (port: number, config: Config) => { readonly flag: string; readonly also?: string };
 }
 
@@ -89,10 +89,13 @@ function complain(command: string, message: string): void {
   process.stderr.write(`${command}: ${message}\n`);
 }
 
-/** What `ps` shows and `pkill -f "stress_node.*--port 8082"` finds, however the program was started; no token stands in it. */
+/**
+ * Sets the process title, so that `ps` shows it and `pkill -f "stress_node.*--port 8082"` finds it, however the program
+ * was started. The title contains no token.
+ */
 function nameProcess(command: string, { nodeId, port }: ProgramConfig): void {
   const title = `${command}${nodeId === undefined ? '' : ` --node-id ${nodeId}`} --port ${port}`;
   process.title = title;
-  // The system keeps no more than the command line had room for, and a port cut short would name another node.
+  // The system truncates the title to the length of the command line, and a truncated port would name another node.
   if (process.title !== title) process.title = command;
 }

@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { ServiceError } from './errors.ts';
 
-/** What a client asks for beside the operation itself. */
+/** The options that a client sends with an operation. */
 export interface RequestOptions {
   /** When to give up: milliseconds on the clock of `performance.now()`. */
   readonly deadlineMs: number;
@@ -13,7 +13,7 @@ const TIMEOUT_SECONDS_DEFAULT = 5;
 const TIMEOUT_SECONDS_MAX = 30;
 
 /**
- * What the headers `Request-Timeout` (seconds, decimal) and `Idempotency-Key` (1–128 printable ASCII characters) ask for.
+ * Parses the headers `Request-Timeout` (seconds, decimal) and `Idempotency-Key` (1–128 printable ASCII characters).
  * @param nowMs when the request arrived, on the clock of `performance.now()`
  */
 export function requestOptions(headers: IncomingHttpHeaders, nowMs: number): RequestOptions {

@@ -1,9 +1,9 @@
-/** What `gameday script` tells the scripts that it runs. */
+/** The environment that `gameday script` passes to the scripts that it runs. */
 
 /** The variable with the nodes' URLs, separated by spaces. */
 export const NODES_VARIABLE = 'GAMEDAY_NODES';
 
-/** Base URLs of the running cluster's nodes, in their order. @throws when nobody has said */
+/** Base URLs of the running cluster's nodes, in their order. @throws if the variable is unset or empty */
 export function nodeUrls(): readonly string[] {
   const urls = process.env[NODES_VARIABLE]?.split(' ').filter((url) => url !== '') ?? [];
   if (urls.length > 0) return urls;

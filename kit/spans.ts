@@ -9,7 +9,7 @@ export const TRACEPARENT_LENGTH = 55;
 /** Beyond this difference the wall clock has been set since the process started. */
 const CLOCK_STEP_MS = 5;
 
-/** Of the request that is being answered; undefined when it is not traced. */
+/** The `traceparent` of the request being handled; undefined if the request is not traced. */
 export function currentTraceparent(): string | undefined {
   const span = trace.getActiveSpan();
   if (span === undefined || !span.isRecording()) return undefined;

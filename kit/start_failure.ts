@@ -7,7 +7,7 @@ interface ListenError extends NodeJS.ErrnoException {
 }
 
 /**
- * What a person needs to know when a node cannot start: what is wrong, who is in the way, and what to do.
+ * Explains why a node cannot start: the problem, the process that holds the port, and the remedy.
  * @param flagOf the flag that chose a port
  * @param consequence what else to change with it, e.g. ` and the same one in the other nodes' --peers`
  */

@@ -3,7 +3,7 @@
  * the file that `--system` names: a user's own system is one more file of this shape. `docs/guides/manifest.md` explains each field.
  */
 
-/** Where one node of a running cluster is, and what it was given. */
+/** The address, ports and data directory of one node of a running cluster. */
 export interface NodePlace {
   /** Position in the cluster, 0-based; also the node's id unless the system says otherwise. */
   readonly index: number;
@@ -25,7 +25,7 @@ export interface ClusterPlan {
   readonly nodes: readonly NodePlace[];
   /** How many nodes each process hosts, when the manifest has `hosting`: then `nodes` are the places of the processes. */
   readonly hostNodes?: number;
-  /** Where the servers of `SystemManifest.backing` are; absent when there is none. */
+  /** The places of the servers in `SystemManifest.backing`; absent when there are none. */
   readonly backing?: readonly NodePlace[];
   /** Directory shared by all nodes of the cluster (certificates and the like). */
   readonly sharedDirectory: string;
@@ -244,15 +244,15 @@ export interface Elsewhere {
   down?(logDirectory: string): Promise<void>;
 }
 
-/** Where the nodes' metrics are, in Prometheus' text format. */
+/** The endpoint at which the nodes serve their metrics, in Prometheus' text format. */
 export interface SystemMetrics {
   /** HTTP path, such as `/metrics`. */
   readonly path: string;
   /** A name of `ports`; the first one when absent. */
   readonly port?: string;
-  /** From one scrape to the next: whole seconds, 1 when absent. */
+  /** The scrape interval in whole seconds; 1 when absent. */
   readonly intervalSeconds?: number;
-  /** How long a page may take, at most the interval, which it is when absent. */
+  /** The scrape timeout. It is at most the interval, which is also the default. */
   readonly timeoutSeconds?: number;
   /**
    * Its metrics under the names that shared rules and dashboards use: PromQL by name, such as

@@ -3,5 +3,5 @@ import { join } from 'node:path';
 
 const manifest = readFileSync(join(import.meta.dirname, '../package.json'), 'utf8');
 
-/** Of Gameday, as in its package.json. */
+/** Gameday's version, from its package.json. */
 export const VERSION = (JSON.parse(manifest) as { readonly version: string }).version;

@@ -73,7 +73,7 @@ interface Adapter {
   write(target: string, key: string, params: Params): RefinedResponse<ResponseType | undefined>;
   /** Linearizable. */
   read(target: string, key: string, params: Params): RefinedResponse<ResponseType | undefined>;
-  /** What the answer to a read must hold. */
+  /** Text that the response to a read must contain. */
   readonly held: string;
 }
 

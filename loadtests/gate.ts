@@ -25,7 +25,7 @@ export interface Order {
   readonly turns?: Turns;
   /** Whether k6 writes every sample. */
   readonly isSampled: boolean;
-  /** What setup() returned in an earlier load of this cluster. Then it is not called again. */
+  /** The result of setup() in an earlier load on this cluster. If present, setup() is not called again. */
   readonly prepared?: { readonly data?: unknown };
   /** Only the last load of a cluster calls teardown(). */
   readonly isLast: boolean;
@@ -34,7 +34,7 @@ export interface Order {
 type Step = (data?: unknown) => unknown;
 type Script = { readonly options?: Options } & Readonly<Record<string, Step | undefined>>;
 
-/** In the rest of a turn the last operations end. */
+/** The share of a turn in which operations start. The rest lets the last operations finish. */
 const STARTING_SHARE = 0.85;
 /** The gate reads these tags of samples. */
 const TAGS_NEEDED = ['url', 'status', 'check'];

@@ -14,7 +14,7 @@ type Calls = Record<string, Call>;
 /** The time for which a handler of `k6/ws` ran while an answer was due. k6 stamps a message only when no handler runs. */
 const deafness = new Trend('gate_deafness', true);
 
-/** Of this virtual user; absent outside of iterations, and when samples are not written. */
+/** The metadata of this virtual user's samples; absent outside of iterations, and when samples are not written. */
 let metadata: Record<string, string | number | boolean> | undefined;
 let hosts: Readonly<Record<string, string>> = {};
 

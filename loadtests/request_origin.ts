@@ -1,4 +1,4 @@
-/** Where an HTTP request of a script goes, for the modules that replace k6's functions in order to note it. */
+/** Finds the destination of a script's HTTP request, for the modules that wrap k6's functions to record it. */
 
 /** The position of the URL and of the params among the arguments of each function of `k6/http`. */
 export const POSITIONS: Readonly<Record<string, readonly [url: number, params: number]>> = {

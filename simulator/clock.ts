@@ -4,7 +4,7 @@ import type { ClockWeather, Micros } from './types.ts';
 export class NodeClock {
   #rate: number;
   #offsetUs: Micros;
-  /** Where the present rate began, in virtual and in local time. */
+  /** The moment at which the current rate took effect, in virtual time and in local time. */
   #since: Micros = 0;
   #elapsedThen = 0;
 

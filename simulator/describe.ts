@@ -2,9 +2,9 @@
 import type { Distribution, Fault, Micros, Plan, Scheduled, Target, Weather } from './types.ts';
 
 export interface Describer {
-  /** What a client asks for. */
+  /** Describes a client's operation. */
   operation(operation: Scheduled): string;
-  /** What an operator does: of a fault `act`. */
+  /** Describes the operator's action in a fault of kind `act`. */
   action(action: unknown): string;
 }
 

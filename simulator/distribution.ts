@@ -7,8 +7,9 @@ const QUANTILES = 256;
 const SHIFT = 24;
 
 /**
- * Draws from a distribution by its inverse, tabulated once: sampling costs one random number and one look, and gives integers.
- * Of an exponential or lognormal tail the outermost of the entries is `maxUs`: what is rarer than 1 in 256 is drawn as often as that.
+ * Samples a distribution from a precomputed table of its inverse. A sample is an integer, and costs one random number
+ * and one lookup. For an exponential or lognormal tail the last entry is `maxUs`, so the maximum is drawn once in 256
+ * samples, even if it is rarer in the distribution.
  */
 export class Sampler {
   readonly #table: Int32Array;

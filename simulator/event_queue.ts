@@ -1,11 +1,11 @@
 import { assert } from '../kit/assert.ts';
 import type { Micros } from './types.ts';
 
-/** What is to happen; events are used again, so nobody keeps one after it was handled. */
+/** A scheduled event. Event objects are reused, so do not keep one after it is handled. */
 export interface Event {
   kind: number;
   node: number;
-  /** Of the event's own meaning. */
+  /** The meaning of `a`, `b` and `payload` depends on `kind`. */
   a: number;
   b: number;
   payload: unknown;

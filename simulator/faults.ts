@@ -9,7 +9,7 @@ export class Faults<Message, Operation extends Scheduled, Action> {
   readonly #faults: readonly Fault<Action>[];
   /** Faults that wait for a signal, since their time has come. */
   readonly #armed = new Set<number>();
-  /** What ends each fault that is in force. */
+  /** For each active fault, the function that heals it. */
   readonly #healers = new Map<number, () => void>();
   readonly counts: Record<string, number> = {};
   #isOver = false;

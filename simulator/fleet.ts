@@ -11,14 +11,14 @@ export interface Found {
   readonly traceHash: string;
 }
 
-/** What one or many runs came to. */
+/** The combined results of one or more runs. */
 export interface Tally {
   readonly seeds: number;
   readonly messages: number;
   readonly events: number;
   /** Virtual time of all runs together. */
   readonly simulatedUs: number;
-  /** How often what was reached, over all runs. */
+  /** The counters of `Outcome.stats`, summed over all runs. */
   readonly stats: Readonly<Record<string, number>>;
   /** Ascending by seed. */
   readonly failures: readonly Found[];
@@ -32,7 +32,7 @@ export interface Batch {
   readonly count: number;
 }
 
-/** What a worker is told when it is made. */
+/** The options that a worker receives when it is created. */
 export interface Assignment {
   readonly system: string;
   /** Name of a planted bug, or null. */

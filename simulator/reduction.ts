@@ -5,11 +5,11 @@ export const CALMS = ['latency', 'loss', 'duplication', 'reordering', 'bandwidth
 export type Calm = (typeof CALMS)[number];
 
 /**
- * What is left of the plan that a seed gives. It is small and says what was taken away, so that it fits on a command line; see
- * `formatReduction`. Every member is optional: left out means unchanged.
+ * Describes how to reduce the plan that a seed generates. It holds only the differences, so that it fits on a command
+ * line; see `formatReduction`. An omitted member means unchanged.
  */
 export interface Reduction {
-  /** Positions in the plan's list of those that stay, ascending. */
+  /** The positions of the kept items in the plan's list, ascending. */
   readonly faults?: readonly number[];
   readonly operations?: readonly number[];
   readonly calm?: readonly Calm[];

@@ -18,7 +18,7 @@ import { EventKind, World } from './world.ts';
 /** How often a healed system is asked whether it is at rest. */
 const LOOK_US: Micros = 50_000;
 
-/** Of a driver, what the world must know before there is one. */
+/** The functions on a driver's messages that the world needs before the driver is created. */
 export interface MessageFormat<Message> {
   /** For sizes on links with bandwidth. */
   bytesOf(message: Message): number;

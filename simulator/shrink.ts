@@ -16,7 +16,7 @@ export type Runner<P extends Plan> = (plan: P) => Outcome;
 export interface Shrunk<P extends Plan> {
   readonly reduction: Reduction;
   readonly plan: P;
-  /** Of the smaller plan; its failure breaks the same invariant. */
+  /** The outcome of the smaller plan. Its failure breaks the same invariant. */
   readonly outcome: Outcome & { readonly failure: Failure };
   readonly runs: number;
 }
@@ -66,7 +66,7 @@ class Search<P extends Plan> {
     this.#reduction = { faults: plan.faults.map((_, i) => i), operations: plan.operations.map((_, i) => i) };
   }
 
-  /** Of the smallest plan so far: whatever could be taken away. */
+  /** The size of the smallest plan so far: its faults, operations, nodes and parts of the weather that are not calm. */
   get size(): number {
     const { faults, operations, calm, nodes } = this.#reduction;
     return faults.length + operations.length + CALMS.length - (calm?.length ?? 0) + (nodes ?? this.#plan.nodes);
@@ -76,7 +76,7 @@ class Search<P extends Plan> {
     return this.#runs >= this.#options.runsMax || this.#options.isCancelled?.() === true;
   }
 
-  /** Keeps a reduction if the run still breaks the same invariant; says so. */
+  /** Keeps a reduction if the run still breaks the same invariant. Returns whether it was kept. */
   *#try(change: Reduction): Generator<undefined, boolean, undefined> {
     if (this.#isOver) return false;
     const reduction = { ...this.#reduction, ...change };
@@ -92,7 +92,7 @@ class Search<P extends Plan> {
     return true;
   }
 
-  /** What begins after the failure cannot have caused it. */
+  /** Drops the faults and operations that begin after the failure, since they cannot have caused it. */
   *dropWhatCameAfter(): Generator<undefined, void, undefined> {
     const { atUs } = this.#best.failure;
     const before = (list: List) => this.#reduction[list].filter((i) => this.#plan[list][i]!.atUs <= atUs);

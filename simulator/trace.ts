@@ -1,7 +1,7 @@
 import { StreamHash } from '../kit/hash.ts';
 import type { Micros, RunOptions } from './types.ts';
 
-/** What happened: a hash over every event, and on request the last ones as text. */
+/** The trace of a run: a hash over all events and, on request, the last events as text. */
 export class Trace {
   readonly #hash = new StreamHash();
   readonly #keep: number;

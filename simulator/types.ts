@@ -28,7 +28,7 @@ export interface NetworkWeather {
   readonly heldBack: Distribution;
   /** Messages of one link arrive in the order of sending (as over one connection), `reordering` aside. */
   readonly ordered: boolean;
-  /** Of each link; messages queue behind each other. Null: unbounded. */
+  /** The bandwidth of each link; messages queue behind each other. Null means unlimited. */
   readonly bytesPerSecond: number | null;
 }
 
@@ -43,11 +43,11 @@ export interface ClockWeather {
   readonly rate: number;
 }
 
-/** What holds for the whole run, until it is healed. */
+/** The network, disk and clock conditions of a run, which hold until it is healed. */
 export interface Weather {
   readonly network: NetworkWeather;
   readonly disk: DiskWeather;
-  /** Of the first nodes in order; a node beyond the list has a true clock. */
+  /** The clocks of the first nodes, in order. A node beyond the list has an accurate clock. */
   readonly clocks: readonly ClockWeather[];
 }
 
@@ -69,7 +69,7 @@ interface Begins {
   readonly on?: { readonly signal: string; readonly delayUs: Micros };
 }
 
-/** What is done to the run from outside. `forUs` after its beginning a fault is healed. */
+/** A fault injected into a run. It is healed `forUs` after it begins. */
 export type Fault<Action = unknown> = Begins &
   (
     | { readonly kind: 'crash'; readonly target: Target; readonly forUs: Micros }
@@ -150,7 +150,10 @@ export interface Plan<Setup = unknown, Operation extends Scheduled = Scheduled, 
   readonly recoverWithinUs: Micros;
 }
 
-/** What was found. `safety`: something happened that must never happen; `liveness`: something did not happen in time. */
+/**
+ * A broken invariant. `safety`: something happened that must never happen; `liveness`: something did not happen in
+ * time.
+ */
 export interface Failure {
   readonly kind: 'safety' | 'liveness';
   /** Name of the invariant. */
@@ -232,7 +235,7 @@ export interface Driver<Message, Operation extends Scheduled = Scheduled, Action
   healed(): void;
   /** Whether the system is well and at rest, after `healed`. */
   isAtRest(): boolean;
-  /** What is missing for `isAtRest`; the invariant that is broken by it. */
+  /** Explains why `isAtRest` is false, and names the invariant that this breaks. */
   whyNotAtRest(): { readonly invariant: string; readonly message: string };
   stats(): Readonly<Record<string, number>>;
 }

@@ -6,7 +6,7 @@ import { type Event, EventQueue } from './event_queue.ts';
 import { Network, NODES_MAX } from './network.ts';
 import type { Micros, NodeNumber, Weather } from './types.ts';
 
-/** What the queue holds; `event.node` is the node it is about, `a` the node's epoch when it was added. */
+/** The kinds of events in the queue. `event.node` is the node concerned, and `a` its epoch when the event was added. */
 export const EventKind = {
   deliver: 1,
   timer: 2,
@@ -23,16 +23,16 @@ export const EventKind = {
 /** A write to a full disk fails after this long. */
 const NO_SPACE_US = 50;
 
-/** What belongs to one node whatever runs on it. */
+/** The simulated machine of one node, independent of the system that runs on it. */
 export interface Machine {
   readonly clock: NodeClock;
   readonly disk: NodeDisk;
   isUp: boolean;
   /** How often it was started or crashed: timers, writes and connections of an earlier life are void. */
   epoch: number;
-  /** Faults that hold the process. */
+  /** The number of active faults that pause the process. */
   pauses: number;
-  /** What came for it meanwhile. */
+  /** The events that arrived while the process was paused. */
   held: Event[];
 }
 

@@ -29,7 +29,7 @@ try {
   process.exit(1);
 }`;
 
-/** What runs on one machine need. */
+/** The distributions of the tools that runs on a single machine need. */
 export const catalogue: readonly Distribution[] = [
   {
     name: 'k6',

@@ -35,7 +35,7 @@ export interface Tool {
   readonly folder?: string;
 }
 
-/** What is obtained at once. */
+/** A set of tools that are obtained together. */
 export interface Source<T extends Tool> {
   readonly name: string;
   /** The version that is obtained when none is found. */

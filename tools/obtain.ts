@@ -40,7 +40,7 @@ export interface ObtainedTool {
   readonly source: Source;
 }
 
-/** What is being done for one distribution, to be shown to a person. */
+/** The progress of obtaining one distribution, for display to the user. */
 export interface ToolProgress {
   /** `k6`, `prometheus + promtool`. */
   readonly label: string;
@@ -120,12 +120,12 @@ interface Way {
   readonly take: (directory: string) => Promise<void>;
 }
 
-/** What is to be obtained of a distribution. */
+/** A request to obtain some of a distribution's tools. */
 interface Order<D extends Distribution = Distribution> {
   readonly distribution: D;
   readonly names: readonly ToolName[];
   readonly label: string;
-  /** Grows with each way that fails. */
+  /** The failed attempts so far. */
   readonly tried: Attempt[];
 }
 
@@ -312,7 +312,7 @@ function fail(distribution: Distribution, tools: readonly ToolName[], attempts: 
   return { tools, attempts, remedy };
 }
 
-/** What lets a distribution be obtained. */
+/** Returns advice on the access or the programs that the user must provide to obtain a distribution. */
 function accessTo(distribution: Distribution): string {
   const github =
     'give access to github.com (HTTPS_PROXY, or GAMEDAY_MIRROR=<base URL that mirrors https://github.com>)';

@@ -1,7 +1,7 @@
 import pc from 'picocolors';
 import type { ToolProgress } from './obtain.ts';
 
-/** Where progress is written: `process.stderr`, or a test's stand-in. */
+/** The stream that progress is written to: `process.stderr`, or a test's stand-in. */
 export interface ProgressStream {
   readonly isTTY?: boolean;
   readonly columns?: number;

@@ -130,7 +130,7 @@ function httpClient({ environment, limits }: Surroundings): { dispatcher: Dispat
   return { dispatcher, [Symbol.asyncDispose]: () => dispatcher.destroy() };
 }
 
-/** Where Linux distributions keep what the system trusts: Debian, Red Hat, SUSE, Alpine. */
+/** The paths of the system's CA bundle on Debian, Red Hat, SUSE and Alpine. */
 const SYSTEM_CERTIFICATES = [
   '/etc/ssl/certs/ca-certificates.crt',
   '/etc/pki/tls/certs/ca-bundle.crt',

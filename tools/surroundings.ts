@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { cacheDirectory } from './cache.mjs';
 import type { Distribution, ReleasedDistribution, ToolName } from './catalogue.ts';
 
-/** What the machine gives: injected, so that tests can play another machine. */
+/** The machine's environment, platform and Node. They are injected, so that tests can simulate another machine. */
 export interface Surroundings {
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** `process.platform`-`process.arch`, the key of a distribution's archives. */

@@ -20,11 +20,11 @@ export interface SurveyRow {
   /** semver range that is accepted. */
   readonly accepts: string;
   readonly found?: LocatedTool;
-  /** Where it was looked for in vain before it was found. */
+  /** The places that were searched without finding the tool. */
   readonly attempts: readonly Attempt[];
-  /** What `obtain` would do next, in order; empty when it was found. */
+  /** The steps that `obtain` would try next, in order; empty if the tool was found. */
   readonly next: readonly string[];
-  /** It is here, or one of `next` can get it. */
+  /** Whether the tool was found, or a step in `next` can get it. */
   readonly obtainable: boolean;
 }
 
@@ -36,7 +36,7 @@ interface Way {
 /** Paths of the programs that obtain tools; undefined where one is not installed. */
 type Clients = Readonly<Record<'go' | 'npm' | 'conda', string | undefined>>;
 
-/** Where each tool of the catalogue is, without obtaining anything. */
+/** Locates each tool of the catalogue, without obtaining any. */
 export async function survey(surroundings: Surroundings = thisMachine()): Promise<SurveyRow[]> {
   const clients: Clients = {
     go: await findOnPath('go', surroundings),

@@ -1,9 +1,9 @@
 import type { Target } from '../targets.ts';
 
-/** Numbers of nodes that are to agree. */
+/** The network sizes, in nodes, at which agreement is measured. */
 export const SIZES = [100, 1_000, 10_000];
 
-/** What the consensus is meant to reach. */
+/** The performance targets of the Avalanche consensus. */
 export const TARGETS: readonly Target[] = [
   ...SIZES.flatMap((nodes): Target[] => [
     { metric: `queries_per_second_${nodes}`, of: 'ratio', is: 'at least', bound: 1 },

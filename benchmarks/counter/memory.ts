@@ -1,4 +1,4 @@
-/** What needs no server: the core beside the crate `crdts`. */
+/** Benchmarks that need no server: the counter core compared with the crate `crdts`. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { Metric } from '../../orchestrator/model/benchmark.ts';

@@ -23,7 +23,7 @@ export class Server implements AsyncDisposable {
     return new Server(cluster, directory);
   }
 
-  /** Where clients of NATS connect. */
+  /** The `host:port` that NATS clients connect to. */
   get address(): string {
     const { host, ports } = this.cluster.backing[0]!.place;
     return `${host}:${ports.client}`;

@@ -1,6 +1,6 @@
 import type { Target } from '../targets.ts';
 
-/** What the counters are meant to reach. */
+/** The performance targets of the counters. */
 export const TARGETS: readonly Target[] = [
   { metric: 'local_increments_per_second', of: 'ratio', is: 'at least', bound: 2 },
   { metric: 'merges_per_second', of: 'ratio', is: 'at least', bound: 2 },

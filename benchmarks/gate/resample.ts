@@ -7,7 +7,7 @@ import type { Figure, Side, Trial, Trials } from '../../orchestrator/model/gate.
 
 export interface Slowdown {
   readonly figure: Figure;
-  /** Of the time that the same work takes. */
+  /** The factor by which the same work takes longer. */
   readonly factor: number;
 }
 

@@ -12,7 +12,7 @@ const SECONDS = 60;
 const WRITES = 5000;
 const HOST = '127.0.0.1';
 
-/** What stands between one node and the relay. */
+/** A TCP proxy between one node and the relay, which can cut their connection. */
 class Gate {
   readonly #sockets = new Set<Socket>();
   #server: Server | null = null;

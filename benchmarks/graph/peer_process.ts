@@ -10,7 +10,7 @@ interface Written {
   readonly by: string;
 }
 
-/** What a peer does with its data. */
+/** The data store that a peer writes its elements to. */
 interface Store {
   write(id: string, written: Written): void;
 }

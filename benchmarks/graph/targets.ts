@@ -1,6 +1,6 @@
 import type { Target } from '../targets.ts';
 
-/** What the graph is meant to reach. */
+/** The performance targets of the graph. */
 export const TARGETS: readonly Target[] = [
   { metric: 'sync_p99_seconds', of: 'value', is: 'below', bound: 0.05 },
   { metric: 'burst_seconds', of: 'value', is: 'below', bound: 10 },

@@ -58,7 +58,7 @@ export class Writers implements AsyncDisposable {
     await until(all, { withinMs: 60_000, everyMs: 10, what: `${count} elements at all nodes` });
   }
 
-  /** What the last elements of others took to each node, in seconds, ascending. */
+  /** The times that recent elements took to reach each node from the other nodes, in seconds, ascending. */
   async latencies(): Promise<readonly number[]> {
     type History = {
       readonly history: readonly { readonly heardAt: string; readonly writtenAt: string; readonly by: string }[];

@@ -15,12 +15,12 @@ export interface HttpRequest {
 }
 
 export interface Api {
-  /** Of the adapter in `loadtests/bench.ts`. */
+  /** The name of the adapter in `loadtests/bench.ts`. */
   readonly name: string;
-  /** The counter of the nodes' metrics that counts fsyncs of the log; null for what has none. */
+  /** The name of the metric that counts a node's fsyncs of its log; null if the system has none. */
   readonly fsyncs: string | null;
   create(key: string): HttpRequest;
-  /** What an entry is read and changed by. @param answer to `create` */
+  /** Returns the identifier by which an entry is read and changed. @param answer the response to `create` */
   handle(key: string, answer: string): string;
   /** Gives an entry another value of 256 bytes. */
   change(handle: string, number: number): HttpRequest;

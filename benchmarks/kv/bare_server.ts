@@ -1,6 +1,6 @@
 /**
- * What the machine does at most, without a store: a bare HTTP server that answers each POST as the store would answer a write, and
- * a TLS server that sends back what it gets. Arguments: HTTP port, TLS port, files with key and certificate (PEM).
+ * Servers without a store, to measure the machine's upper limit: an HTTP server that answers each POST as the store
+ * answers a write, and a TLS echo server. Arguments: HTTP port, TLS port, key file and certificate file (PEM).
  */
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';

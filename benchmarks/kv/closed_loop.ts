@@ -12,9 +12,12 @@ export const CLOSED_LOOP_METRICS: readonly string[] = Object.values(WORKLOADS).f
   [...figures, ...besideGrpc].map(({ metric }) => metric),
 );
 
-/** Times what is measured: of a fresh process, and of one that has had another load. V8 still compiles after ten seconds of load. */
+/**
+ * The warm-up time as a multiple of the measured time: for a fresh process, and for one that has served another load.
+ * V8 is still compiling after ten seconds of load.
+ */
 const WARM_UP = { start: 5, another: 2 };
-/** What the system itself does beside the benchmark is below this. */
+/** The most CPU, in cores, that other processes may use without a note. An otherwise idle machine stays below it. */
 const OTHERS_CORES_MAX = 0.2;
 
 export interface ClosedLoop extends Findings {
@@ -24,10 +27,10 @@ export interface ClosedLoop extends Findings {
 
 type ByWorkload = Readonly<Partial<Record<WorkloadName, Measured>>>;
 
-/** What was measured at one cluster. */
+/** The measurements taken on one cluster. */
 interface Visit {
   readonly http: ByWorkload;
-  /** Of etcd, where there is Go. */
+  /** Measured only for etcd, and only if Go is installed. */
   readonly grpc: ByWorkload;
 }
 

@@ -1,4 +1,4 @@
-/** What the disk takes to make one record of a log durable. */
+/** Measures how long the disk takes to make one log record durable. */
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Findings } from '../bench.ts';

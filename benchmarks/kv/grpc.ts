@@ -38,7 +38,7 @@ export async function measureGrpc(binary: string, side: Side, load: Load, progra
   const fsyncs = (await side.fsyncs(programs.signal)) - fsyncsBefore;
   const result = parseGrpcResult(readFileSync(logFile, 'utf8'));
   if (result.failures > 0) throw new Error(`etcd by gRPC: ${result.failures} operations failed:\n${logTail(logFile)}`);
-  // What is used of the machine includes the warm-up.
+  // CPU usage and fsyncs include the warm-up, so scale them to the measured time.
   const share = load.seconds / (load.seconds + WARM_UP_SECONDS);
   return {
     ...result,

@@ -1,4 +1,4 @@
-/** What a node takes of a core when nobody asks anything. */
+/** Measures the CPU usage of a node that gets no requests. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Metric } from '../../orchestrator/model/benchmark.ts';
 import type { Findings } from '../bench.ts';
@@ -10,13 +10,16 @@ import { ENTRIES } from './workloads.ts';
 
 export const IDLE_METRICS: readonly string[] = ['idle_cpu_cores'];
 
-/** What is measured, and as long before it, after the last request: timers of connections, garbage, compilations. */
+/**
+ * The length of the measurement, and of the wait between the last request and the measurement. The wait lets connection
+ * timers, garbage collection and compilation finish.
+ */
 const IDLE_SECONDS = 60;
 
 export async function measureIdle(plan: Plan): Promise<Findings> {
   if (!usageIsKnown) return { metrics: [], notes: ['idle_cpu_cores was not measured: it is read from /proc'] };
   const { signal, onProgress } = plan.context;
-  // At the same time: two sides that do nothing are not in each other's way.
+  // Both sides run at the same time, since idle clusters do not disturb each other.
   await using kv = await plan.start('kv');
   await using etcd = await plan.start('etcd');
   const sides = [kv, etcd];

@@ -32,17 +32,17 @@ export interface LoadResult {
 
 export interface Measured extends LoadResult {
   readonly usage: Usage;
-  /** Of all nodes together. */
+  /** The number of fsyncs, summed over all nodes. */
   readonly fsyncs: number;
   /** How long the client's process ran. */
   readonly seconds: number;
 }
 
-/** Of what is measured, so long does each k6 do the same before. */
+/** The length of each k6 process's warm-up under the same load, as a share of the measured time. */
 const RAMP = 0.5;
-/** Of a scenario, in k6. */
+/** The shortest scenario that k6 accepts. */
 const SCENARIO_SECONDS_MIN = 1;
-/** More than this, and a rate says nothing about the system. */
+/** With a larger share of failed operations, a rate says nothing about the system. */
 const FAILED_SHARE_MAX = 0.001;
 
 export async function measureLoad(side: Side, load: Load, programs: Programs): Promise<Measured> {
@@ -81,7 +81,7 @@ export async function measureLoad(side: Side, load: Load, programs: Programs): P
     throw new Error(
       `${side.name}: ${result.failures} of ${total} operations failed; the end of k6's log:\n${logTail(logFile)}`,
     );
-  // What was used can only be seen of the whole: an operation takes its share, whether before or while it was measured.
+  // Usage is known only for the whole run, warm-up included, so scale it by the share of requests that were measured.
   const used = { ...usage, nodes: usage.nodes * share, client: usage.client * share };
   return { ...result, usage: used, fsyncs: fsyncs * share, seconds };
 }

@@ -7,7 +7,7 @@ export function orderOf(pair: number): readonly SideName[] {
   return pair % 2 === 0 ? SIDES : SIDES.toReversed();
 }
 
-/** What each side was measured at, one in each pair. */
+/** The measurements of each side, one per pair. */
 export type Series<T> = Readonly<Record<SideName, readonly T[]>>;
 
 export async function inPairs<T>(

@@ -18,7 +18,7 @@ export interface Plan {
   readonly context: BenchContext;
   readonly programs: Programs;
   readonly pairs: number;
-  /** Of one measurement under load. */
+  /** The duration of one measurement under load. */
   readonly seconds: number;
   /** A sentence for the notes: versions, and what every measurement has in common. */
   readonly conditions: string;

@@ -1,13 +1,16 @@
-/** What processes have used of the machine, from Linux' `/proc`. Elsewhere nothing is known, and the figures are left out. */
+/** Reads the resource usage of processes from Linux's `/proc`. On other systems these figures are left out. */
 import { readFileSync } from 'node:fs';
 
-/** `sysconf(_SC_CLK_TCK)` of every Linux that Node runs on: what `/proc/PID/stat` counts in, whatever the kernel's own tick. */
+/**
+ * The unit of `/proc/PID/stat`, in ticks per second: `sysconf(_SC_CLK_TCK)`. It is the same on every Linux that Node
+ * runs on, regardless of the kernel's own tick rate.
+ */
 const TICKS_PER_SECOND = 100;
 
 export interface CpuSeconds {
-  /** Of the process itself, all its threads. */
+  /** The CPU time of the process itself, over all its threads. */
   readonly own: number;
-  /** Of its children that have ended and were waited for. */
+  /** The CPU time of its children that have exited and were waited for. */
   readonly children: number;
 }
 
@@ -57,16 +60,16 @@ export function parseBusy(stat: string): number {
   return (user + nice + system + irq + softirq + steal) / TICKS_PER_SECOND;
 }
 
-/** What was used from one moment to another; every figure is in seconds of CPU time, and NaN where it cannot be known. */
+/** The CPU time used during an interval, in seconds. A figure that cannot be known is NaN. */
 export interface Usage {
   readonly nodes: number;
-  /** Of what ran beside the nodes and has ended. */
+  /** The CPU time of the child processes that ran beside the nodes and have exited. */
   readonly client: number;
-  /** Of everything that is not the benchmark's: while somebody else uses the machine, no figure is worth much. */
+  /** The CPU time of all processes outside the benchmark. Results are unreliable while they load the machine. */
   readonly others: number;
 }
 
-/** Begins now; the returned function tells what was used since. */
+/** Starts measuring. The returned function gives the usage since this call. */
 export function watchUsage(pids: readonly number[]): () => Usage {
   const look = () => ({
     nodes: cpuSecondsOf(pids),

@@ -1,4 +1,4 @@
-/** Where the nodes of the store spend their time under the write load: one CPU profile of each, and a summary. */
+/** Profiles the store's nodes under the write load: one CPU profile per node, and a summary. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';

@@ -13,7 +13,7 @@ export interface CpuProfile {
 
 export interface Share {
   readonly name: string;
-  /** Of the time in which the thread was busy. */
+  /** The share of the thread's busy time. */
   readonly share: number;
 }
 
@@ -21,7 +21,7 @@ export interface ProfileSummary {
   readonly seconds: number;
   /** Share of the time in which the thread waited for something to do. */
   readonly idle: number;
-  /** Greatest first, here and below. */
+  /** This list and the next two are sorted by share, largest first. */
   readonly rooms: readonly Share[];
   readonly files: readonly Share[];
   readonly functions: readonly Share[];
@@ -33,7 +33,7 @@ export interface Window {
 }
 
 const IDLE = '(idle)';
-/** What is less is left out of the tables. */
+/** Rows with a smaller share are left out of the tables. */
 const SHARE_MIN = 0.01;
 const FILES_MAX = 15;
 const FUNCTIONS_MAX = 20;

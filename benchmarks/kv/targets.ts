@@ -1,6 +1,6 @@
 import type { Target } from '../targets.ts';
 
-/** What the store is meant to reach beside etcd. */
+/** The performance targets of the store. Ratios are relative to etcd. */
 export const TARGETS: readonly Target[] = [
   { metric: 'writes_per_second', of: 'ratio', is: 'at least', bound: 2 },
   { metric: 'write_p99_seconds', of: 'ratio', is: 'below', bound: 1 },

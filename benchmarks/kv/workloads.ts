@@ -1,4 +1,4 @@
-/** What the sides are asked under load, and the figures that are taken of it. */
+/** The workloads that both sides run, and the figures measured for each. */
 
 import type { Metric } from '../../orchestrator/model/benchmark.ts';
 import { beside } from '../bench.ts';
@@ -6,7 +6,7 @@ import type { Load, Measured } from './load.ts';
 import { medianOf } from './pairs.ts';
 
 export const CLIENTS = 50;
-/** Entries that are read; many, so that no side answers from what it answered just now. */
+/** The number of entries that are read. It is large, so that no side can answer from a cache of recent reads. */
 export const ENTRIES = 5_000;
 
 export interface Figure {

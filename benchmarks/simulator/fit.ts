@@ -5,14 +5,14 @@ import { HARDWARE, type Hardware } from '../../simulator/cluster/hardware.ts';
 import { leastSquares } from './least_squares.ts';
 import { simulate } from './run.ts';
 
-/** Simulated for one figure, within these bounds of time. */
+/** The number of transactions simulated for one figure, and the bounds of the simulated time. */
 const SIMULATED = { transactions: 6000, secondsMin: 8, secondsMax: 40 };
-/** Of a peak, and as many before it: a second for each process, within these bounds. */
+/** The bounds of the duration of a peak load, and of its warm-up. Within them, each lasts one second per process. */
 const PEAK_SECONDS = { least: 3, most: 12 };
 
 /**
- * How much it counts that a factor differs from the last fit, beside a figure that is as far off. Thirty noisy figures do not decide twelve factors,
- * so those that a profile shows are held more tightly.
+ * The weight of a factor's deviation from the last fit, relative to an equal error in a figure. Thirty noisy figures
+ * cannot determine twelve factors, so the factors that a CPU profile shows are held more tightly.
  */
 const PRIOR = { profiled: 1, other: 0.12 };
 
@@ -41,7 +41,7 @@ export interface Model {
   readonly costs: CostTable;
 }
 
-/** What is fitted: each factor scales costs that were measured in proportion to each other. */
+/** The factors to fit. Each scales a group of costs that were measured in proportion to each other. */
 const FACTORS: readonly (readonly [prior: number, ...names: (keyof CostTable | keyof Hardware)[]])[] = [
   [PRIOR.profiled, 'attempt', 'verify'],
   [PRIOR.profiled, 'vertex', 'step'],

@@ -10,7 +10,7 @@ import { alone, beside, median } from '../bench.ts';
 export const PUBLISHED_METRICS = ['avalanche_2000_p50_seconds', 'polls_until_broken_3000'];
 
 const ATTACKS = 10;
-/** Of the honest nodes: about the largest majority that a quarter of all nodes can overturn. */
+/** About the largest majority, as a share of the honest nodes, that a quarter of all nodes can overturn. */
 const MAJORITY = 0.64;
 
 /** Avalanche's own parameters. */

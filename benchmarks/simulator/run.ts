@@ -12,12 +12,12 @@ export interface Setup extends Size {
   readonly mode: Mode;
   readonly network: string;
   readonly perSecond: number;
-  /** Beside that rate: so many clients, each of which sends a transaction when its last one is answered. */
+  /** The number of clients in addition to that rate. Each sends a transaction when its last one is answered. */
   readonly clients?: number;
   readonly seconds: number;
-  /** Of the same load before these; only its latencies count. */
+  /** The duration of a warm-up under the same load, before `seconds`. Its latencies count; its throughput does not. */
   readonly warmUpSeconds?: number;
-  /** After the load, for the last transactions. */
+  /** The time after the load in which the last transactions can finish. */
   readonly drainSeconds: number;
   readonly hardware?: Hardware;
   readonly costs?: CostTable;

@@ -43,7 +43,7 @@ export class Turns {
     await Promise.all(this.#cluster.nodes.map((node) => node.pause()));
   }
 
-  /** Of the turns since the last call. */
+  /** Returns the throughput and p95 latency of the turns since the last call. */
   figures(): Figures {
     const sorted = Float64Array.from(this.#latencies).sort();
     const seconds = this.#elapsedMs / 1000;

@@ -1,8 +1,8 @@
-/** Where in etcd's one space of keys the load's are. No import, since k6 and Node both read it. */
+/** The key prefixes that the load uses in etcd. This file imports nothing, because both k6 and Node load it. */
 
-/** Entries: what the history tells of. */
+/** The prefix of the entries, whose operations the history records. */
 export const ENTRIES = 'entries/';
-/** The first text after all that begin with `ENTRIES`. */
+/** The first key after all keys that begin with `ENTRIES`. */
 export const ENTRIES_END = 'entries0';
-/** By client: the number of its last write that was executed. See loadtests/client.ts. */
+/** The prefix of the markers. Each holds the number of one client's last executed write. See loadtests/client.ts. */
 export const MARKERS = 'markers/';

@@ -32,7 +32,10 @@ function nameOf({ index }: NodePlace): string {
   return `etcd-${index}`;
 }
 
-/** What all members call a peer: they share one list. With links it is a name, which each member's forward proxy knows. */
+/**
+ * A member's peer URL, which is the same for all members because they share one list. With links, its host is a name
+ * that each member's forward proxy resolves.
+ */
 function peerUrl({ index, host, ports }: NodePlace, { links }: ClusterPlan): string {
   return links === undefined ? `http://${host}:${ports.peer}` : `http://${peerHost(index)}:${ports.peer}`;
 }
@@ -98,7 +101,7 @@ export default {
   paths: { health: '/livez', ready: '/readyz', probe: '/health' },
   metrics: {
     path: '/metrics',
-    // What the shared dashboard calls HTTP requests are gRPC calls here, those of the JSON gateway among them.
+    // Maps gRPC calls, including those of the JSON gateway, to the HTTP request metrics of the shared dashboard.
     series: {
       http_requests_total:
         'label_replace(grpc_server_handled_total{grpc_type="unary"}, "status", "$1", "grpc_code", "(.+)")',

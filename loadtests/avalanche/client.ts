@@ -7,7 +7,7 @@ declare function open(path: string): string;
 /** The JSON body of a transaction. */
 export type SignedTransaction = string;
 
-/** Where a transaction is: `processing`, `accepted`, `final` or `rejected`. */
+/** A transaction's id and status. */
 export interface TransactionState {
   readonly id: string;
   readonly status: 'processing' | 'accepted' | 'final' | 'rejected';
@@ -15,7 +15,7 @@ export interface TransactionState {
 
 export type TransactionReply = JsonReply<TransactionState>;
 
-/** Of what lost against a rival, or came after it. */
+/** The HTTP status of a transaction that lost against a rival, or arrived after it. */
 export const CONFLICT = 409;
 const TIMEOUT = 408;
 /** The longest `Request-Timeout`. */
@@ -24,7 +24,10 @@ const WAIT_SECONDS_MAX = 30;
 /** Each line is in an array of its own. k6 freezes what it hands out, and would do that to a bare string letter by letter: 3 ms for a transaction. */
 export type Lines = readonly (readonly [line: string])[];
 
-/** One a line, in the memory of all users together. @param variable k6's, with the path */
+/**
+ * Loads one transaction per line into memory that all virtual users share.
+ * @param variable the k6 environment variable that holds the file's path
+ */
 export function signedTransactions(variable: string): Lines {
   const path = __ENV[variable];
   if (path === undefined) throw new Error(`${variable} is not set: transactions are signed by \`gameday run\``);

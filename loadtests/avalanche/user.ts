@@ -36,7 +36,7 @@ type Result = OperationResult<TransactionReply>;
 
 export class AvalancheUser extends VirtualUser {
   readonly #operations = this.newOperations();
-  /** What a process has refused, so that it has had no effect. */
+  /** The last spend, if a process refused it as overloaded. It had no effect, so it is sent again. */
   #refused: Spend | null = null;
   /** k6 makes a new object of many getters whenever `exec.scenario` is read. */
   #scenario: typeof exec.scenario | undefined;

@@ -12,7 +12,7 @@ export interface CounterValue {
   readonly name: string;
   /** Exact up to 2^53: scripts stay below it. */
   readonly value: number;
-  /** Of an operation: its idempotency key was known, and nothing was counted. */
+  /** In the response to a write: the idempotency key was already known, so nothing was counted. */
   readonly repeated?: boolean;
 }
 
@@ -48,7 +48,10 @@ export class CounterClient {
     return ok ? { once: reply.body?.repeated === true } : null;
   }
 
-  /** What the node knows: all that it has acknowledged itself, and of what others have, mostly all. */
+  /**
+   * Reads a counter at one node. The value includes every operation that this node acknowledged, but may lack some that
+   * other nodes acknowledged.
+   */
   get(counter: string, node?: number): CounterResult {
     const call = {
       method: 'GET',

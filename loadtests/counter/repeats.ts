@@ -1,4 +1,4 @@
-/** What is sent five times counts once. */
+/** Checks that an operation sent five times is counted once. */
 import { readLoadInput } from '../lib/environment.ts';
 import { loadOptions } from '../lib/options.ts';
 import { CounterUser } from './user.ts';

@@ -8,11 +8,11 @@ const SHARED = 8;
 /** Share of the operations that are on shared counters. */
 const ON_SHARED = 0.5;
 const AMOUNT_MAX = 10;
-/** One in so many writes subtracts. */
+/** The share of writes that subtract. */
 const DECREMENTS = 0.2;
-/** Of the acknowledged operations, the share that is looked for at once, at the node that acknowledged. */
+/** The share of acknowledged operations that are read back at once from the node that acknowledged them. */
 const LOOK_AT_ONCE = 0.1;
-/** Of the acknowledged operations, the share that is sent again with its key, to another node. */
+/** The share of acknowledged operations that are sent again, with the same key, to another node. */
 const REPEAT = 0.05;
 /** Target: three nodes agree within 2 s. */
 const CONVERGED_MS_MAX = 2000;
@@ -22,7 +22,7 @@ const REPEATS = 5;
 
 export class CounterUser extends VirtualUser {
   readonly #client: CounterClient;
-  /** For looks beside the operations. */
+  /** The client for verification requests, which do not count as operations. */
   readonly #lookout: CounterClient;
   #counters = 0;
   /** Null once the outcome of an operation on it is unknown. */

@@ -11,7 +11,7 @@ import type { OperationResult, Operations } from '../lib/operation.ts';
 export interface GraphElement {
   readonly id: string;
   readonly properties: { readonly value?: string };
-  /** Of an edge. */
+  /** Only edges have `from`, `to` and `missing`. */
   readonly from?: string;
   readonly to?: string;
   readonly missing?: readonly string[];
@@ -31,7 +31,9 @@ export class GraphClient {
   readonly #targets: readonly string[];
   readonly #operations: Operations;
   readonly #history: History | null;
-  /** Of the last answer: what comes next comes after it, whatever the clock of the node that is asked says. */
+  /**
+   * The `Graph-Time` of the last response. It orders the next request after that one, regardless of the node's clock.
+   */
   #time: string | undefined;
 
   /** @param history null to record nothing */
@@ -68,7 +70,10 @@ export class GraphClient {
     return this.#write('delete', id, null, call, node);
   }
 
-  /** What the node knows: all that it has acknowledged itself, and of what others have, mostly all. */
+  /**
+   * Reads a graph node from one replica. The result includes every write that this replica acknowledged, but may lack
+   * some that other replicas acknowledged.
+   */
   getNode(id: string, node?: number): GraphResult {
     return this.#read(id, { method: 'GET', path: `/nodes/${id}`, name: 'GET /nodes/:id' }, node);
   }

@@ -4,19 +4,19 @@ import { VirtualUser } from '../lib/virtual_user.ts';
 import { steadyMix, Workload } from '../lib/workload.ts';
 import { GraphClient, type GraphResult, isAbsent } from './client.ts';
 
-/** Of the creations, the share that is an edge between nodes of this user. */
+/** The share of creations that add an edge between two of this user's nodes. */
 const EDGES = 0.3;
-/** Of the reads, the share that goes to another node than the one that acknowledged: what it shows may be behind. */
+/** The share of reads that go to a node other than the one that acknowledged the write. Such a read may be stale. */
 const ELSEWHERE = 0.5;
 /** Target: everything is seen by all nodes within 2 s. */
 const VISIBLE_MS_MAX = 2000;
 
 export class GraphUser extends VirtualUser {
   readonly #client: GraphClient;
-  /** For looks beside the operations. */
+  /** The client for verification requests, which do not count as operations. */
   readonly #lookout: GraphClient;
   readonly #workload: Workload;
-  /** The last two that were created, to be joined by an edge. */
+  /** The last two graph nodes that this user created, to be joined by an edge. */
   #recent: readonly string[] = [];
 
   /** @param number k6's of the virtual user; 0 in setup() */

@@ -1,5 +1,5 @@
 /**
- * What the scripts do when they are not told how much. Pure data: the command line shows the same numbers.
+ * The default load sizes of the scripts. This file is pure data, so the command line can show the same numbers.
  */
 import type { LoadDefaults } from '../lib/environment.ts';
 
@@ -8,7 +8,7 @@ export const FLOOD = { count: 100, concurrency: 10 } satisfies LoadDefaults;
 /** Every write of a burst at once, `size` × `bursts` in all. */
 export const BURST = { count: 250, concurrency: 50, burst: { size: 50, pauseSeconds: 1 } } satisfies LoadDefaults;
 
-/** A quarter each. */
+/** Reads, creates, updates and deletes are a quarter of the operations each. */
 export const MIXED = { count: 200, concurrency: 10, readShare: 0.25 } satisfies LoadDefaults;
 
 export const STORM = { count: 500, concurrency: 50, readShare: 0.5 } satisfies LoadDefaults;

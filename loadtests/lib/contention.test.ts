@@ -3,7 +3,7 @@ import { Contention, sharedEntries } from './contention.ts';
 import { Random } from './random.ts';
 import { equalWrites, Workload } from './workload.ts';
 
-/** What one user does in 10,000 operations, as words. */
+/** Runs 10,000 operations of one user and returns a description of each. */
 function play(shared: number, readShare: number): string[] {
   const done: string[] = [];
   const random = new Random(1, 1);

@@ -5,7 +5,7 @@
 import type { LoadInput } from './environment.ts';
 import type { Step, Workload } from './workload.ts';
 
-/** What is needed of a `StoreUser`. */
+/** The part of a `StoreUser` that `Contention` needs. */
 export interface ContendingUser {
   readonly random: { float(): number; below(limit: number): number };
   readonly workload: Workload;
@@ -17,12 +17,15 @@ export interface ContendingUser {
 export interface ContentionOptions {
   /** Share of the operations that go to shared entries. */
   readonly shared: number;
-  /** Of those, the share that reads. */
+  /** Share of the operations on shared entries that are reads. */
   readonly readShare: number;
   readonly nodes: number;
 }
 
-/** Users for each shared entry, and how many there are at least and at most: fewer contend more, more show more kinds of luck. */
+/**
+ * Users per shared entry, and the bounds of the number of entries. Fewer entries give more contention; more entries
+ * give more varied interleavings.
+ */
 const USERS_PER_ENTRY = 4;
 const ENTRIES_MIN = 4;
 const ENTRIES_MAX = 32;

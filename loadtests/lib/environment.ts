@@ -1,6 +1,6 @@
 /**
- * What the orchestrator tells a load script: one JSON document in the variable `GAMEDAY_LOAD`. Nothing else is read from the
- * environment, so a run by hand needs this one variable (see README.md).
+ * The input that the orchestrator passes to a load script: one JSON document in the variable `GAMEDAY_LOAD`. Nothing
+ * else is read from the environment, so a run by hand needs only this variable (see README.md).
  */
 
 /** An objective of the scenario: durations in seconds, percentages as ratios, rates a second. */
@@ -24,7 +24,7 @@ export interface LoadInput {
   readonly ratePerSecond: number;
   /** With the profile `count` 0 when nothing sets a pace: each client begins as soon as it has the answer to the one before. */
   readonly durationSeconds: number;
-  /** Of the profile `count` only. */
+  /** The size of a closed-model load. Only the profile `count` has it. */
   readonly closed?: ClosedLoad;
   /** Share of the operations that are reads, in [0, 1], where the script lets it be chosen. */
   readonly readShare: number;
@@ -54,7 +54,7 @@ export interface ClosedLoad {
   readonly burst?: { readonly size: number; readonly pauseSeconds: number };
 }
 
-/** What a script takes when it is not told how much, as in a run by hand. */
+/** A script's defaults for a load whose size is not given, as in a run by hand. */
 export type LoadDefaults = ClosedLoad & { readonly readShare?: number };
 
 const DEADLINE_SECONDS_DEFAULT = 5;

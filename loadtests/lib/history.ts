@@ -1,7 +1,7 @@
 /**
- * What the clients saw, one line for each operation, for the checkers. k6 writes the console to a file of the run directory
- * (`--console-output history/<segment>.ndjson --log-format raw`): each line whole, in one write, before the next operation of
- * that virtual user begins, so that a k6 that is killed loses only what had no answer yet.
+ * Records the history for the checkers: one line per client operation. k6 writes the console to a file in the run
+ * directory (`--console-output history/<segment>.ndjson --log-format raw`). Each line is written whole, in one write,
+ * before the virtual user's next operation begins, so a killed k6 loses only unanswered operations.
  *
  * ```
  * {"header":{"version":1,"segment":0,"runId":"…"}}
@@ -9,7 +9,7 @@
  * {"clockStep":{"process":12,"at":ms,"milliseconds":-812}}
  * ```
  *
- * Pure: the clocks and the way out are given, so that it is tested without k6.
+ * Pure: the clocks and the output are injected, so that it is tested without k6.
  */
 import type { OperationResult, Reply } from './operation.ts';
 
@@ -19,12 +19,12 @@ export type RecordedOperation = 'create' | 'update' | 'delete' | 'read' | 'add';
 /** `absent`: the entry was not there, which is an observation. `unknown`: nobody knows whether it happened; open for ever. */
 export type RegisterOutcome = 'ok' | 'absent' | 'unknown';
 
-/** One operation before it is known when it was. */
+/** One operation, without its start and end times. */
 export interface Observation {
   readonly operation: RecordedOperation;
   /** Id of the entry; null for a create that was not answered. */
   readonly key: string | null;
-  /** What was written, or what was read. */
+  /** The value that was written or read. */
   readonly value: string | null;
   readonly outcome: RegisterOutcome;
 }

@@ -1,5 +1,5 @@
 /**
- * What the client measures itself. Names and labels as they arrive in Prometheus are listed in README.md.
+ * The client-side metrics. README.md lists their names and labels as they arrive in Prometheus.
  *
  * k6 sends a series only for seconds in which something was added to it, and `rate()` needs two samples in its window: so every
  * series of a counter is touched, with 0, whenever any of them is. Then "no failures" is a rate of 0 and not an absent series.

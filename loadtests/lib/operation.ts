@@ -4,7 +4,7 @@
  */
 import { type TracedAttempt, type Tracer, traceparentOf } from './tracing.ts';
 
-/** What came back from one attempt; `status` 0 means no response, and `errorCode` is k6's reason. */
+/** The result of one attempt. `status` 0 means no response, and `errorCode` is k6's reason. */
 export interface Reply {
   readonly status: number;
   readonly errorCode: number;

@@ -17,7 +17,7 @@ test('neighbouring streams are uniform and unrelated', () => {
   const second = draws(7, 2);
   const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
   expect(mean(first)).toBeCloseTo(0.5, 1);
-  // Of independent sequences the product has the mean 1/4.
+  // The product of two independent sequences has the mean 1/4.
   expect(mean(first.map((value, index) => value * (second[index] ?? 0)))).toBeCloseTo(0.25, 1);
 });
 

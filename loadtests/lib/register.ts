@@ -23,7 +23,10 @@ export interface RegisterRequest {
   readonly traceparent?: string;
 }
 
-/** What an operation's requests are answered with: 2xx it is done, 404 there is no such register, 5xx another node may do it. */
+/**
+ * Sends the requests of register operations. A status of 2xx means done, 404 that there is no such register, and 5xx
+ * that another node may be tried.
+ */
 export interface RegisterClient {
   write(request: RegisterRequest & { readonly value: string }): Reply;
   /** Has to show every write that was acknowledged before it began; in the model `replicated`, by the same node. `value` is null when the answer holds none. */
@@ -31,12 +34,12 @@ export interface RegisterClient {
 }
 
 export class RegisterUser extends StoreUser {
-  /** @param number k6's of the virtual user; 0 in setup() */
+  /** @param number k6's number of the virtual user; 0 in setup() */
   constructor(input: LoadInput, number: number, client: RegisterClient) {
     const { targets, readShare } = input;
     const connect = (operations: Operations, history: History | null) =>
       new RegisterStore(targets, client, operations, history);
-    // What is no read and no update creates; nothing is deleted.
+    // Every operation that is not a read or an update is a create; nothing is deleted.
     super(input, number, connect, { read: readShare, update: (1 - readShare) / 2, create: 1 });
   }
 

@@ -43,22 +43,23 @@ export interface StoreClient {
 }
 
 /**
- * Of the acknowledged writes, the share that is looked for at once, at another node. A user's next read is seconds away, when every
- * node has long applied the write: only a look within the same millisecond tells a confirmed read from one that was not.
+ * The share of acknowledged writes that are read back at once from another node. A user's next read is seconds away,
+ * when every node has long applied the write. Only a read within the same millisecond can tell a confirmed read from an
+ * unconfirmed one.
  */
 const LOOK_AT_ONCE = 0.1;
-/** Of the acknowledged creates, the share that is sent again with its idempotency key, as by a client that never saw the answer. */
+/** The share of acknowledged creates that are sent again with their idempotency key, as if the response was lost. */
 const REPEAT = 0.05;
 
 export class StoreUser extends VirtualUser {
   readonly #client: StoreClient;
-  /** For looks beside the operations: what they cost is not the system's answer to the load. */
+  /** The client for verification requests. They are not part of the load, so they do not count as operations. */
   readonly #lookout: StoreClient;
   readonly workload: Workload;
 
   /**
-   * @param number k6's of the virtual user; 0 in setup()
-   * @param connect makes a client that runs its operations by the one and records them in the other; null to record nothing
+   * @param number k6's number of the virtual user; 0 in setup()
+   * @param connect makes a client that uses `operations` and records in `history`; a null history records nothing
    */
   constructor(
     input: LoadInput,

@@ -1,4 +1,4 @@
-/** What every virtual user has, whatever it operates on: a pace, operations that retry, counts, and a history. */
+/** The base of every virtual user, for any system: pacing, operations with retries, metrics and a history. */
 import { sleep } from 'k6';
 import exec from 'k6/execution';
 import { plannedOperations } from '../profiles.ts';

@@ -27,7 +27,10 @@ export interface Mix {
   readonly create: number;
 }
 
-/** Of the writes, two in five update and half create. With half of them reads, acknowledged writes are looked for as often as they are made. */
+/**
+ * A mix in which 40% of the writes are updates and 50% are creates. When half of the operations are reads, acknowledged
+ * writes are read back as often as they are made.
+ */
 export function steadyMix(read = 0.5): Mix {
   return { read, update: (1 - read) * 0.4, create: (1 - read) * 0.5 };
 }
@@ -82,7 +85,7 @@ export class Workload {
   acknowledged(entry: AcknowledgedEntry): void {
     this.forget(entry);
     this.#entries.push(entry);
-    // Of a script that only creates: the oldest will not be looked for again.
+    // Bounds the list for a script that only creates: the oldest entry is not read again.
     if (this.#entries.length > ENTRIES_MAX) this.#entries.shift();
   }
 

@@ -16,7 +16,7 @@ import { ScenarioLoader } from './scenario/load.ts';
 /** Two folders above this file. */
 export const PROJECT_ROOT = resolve(import.meta.dirname, '../..');
 
-/** Where runbooks are in a home whose manifest does not say. */
+/** The directory of a home's runbooks, unless its manifest names another. */
 export const RUNBOOKS = 'docs/runbooks';
 
 export function scenarioLoader(

@@ -15,11 +15,11 @@ import { VERTEX_HEIGHTS_MAX } from '../../services/avalanche/core/types.ts';
 /** Certificates in one answer to somebody who is behind. */
 const CERTIFICATES_MAX = 8;
 
-/** What one write makes durable. */
+/** The data that one write makes durable. */
 export type Entry =
   | { readonly kind: 'vertices'; readonly vertices: readonly Vertex[] }
   | { readonly kind: 'reports'; readonly reports: readonly Report[] }
-  /** Signed by this node, or by others, and it has to know it after a start. */
+  /** A statement that the node must still know after a restart, signed by this node or by another. */
   | { readonly kind: 'binding'; readonly statement: Statement }
   | { readonly kind: 'certificate'; readonly certificate: Certificate }
   | { readonly kind: 'evidence'; readonly evidence: Evidence }
@@ -27,7 +27,7 @@ export type Entry =
 
 const BEGINNING: ChainSnapshot = { height: 0, last: '', accounts: [], settled: [], contested: [] };
 
-/** What a node has on its disk: as the product's archive answers, without its files. */
+/** A node's durable state. It answers like the product's archive, but uses no files. */
 export class Archive {
   readonly #vertices = new Map<Id, Vertex>();
   readonly #reports = new Map<Id, Report>();

@@ -14,13 +14,13 @@ interface Request {
   readonly nth: number;
   attempts: number;
   node: SimulatedNode | null;
-  /** Of the node, when it was asked: one that was started anew may have forgotten. */
+  /** The node's `life` when it was asked. A node that has restarted since may have lost the request. */
   life: number;
 }
 
 /**
- * Clients: each asks one process, and another one only when that has been down since without having told `processing`. What a process took must
- * not be lost otherwise.
+ * The simulated clients. Each asks one process, and asks another only if the first has gone down without having
+ * reported `processing`. In every other case a process must not lose a transaction that it took.
  */
 export class Clients {
   readonly #world: World<Letter>;

@@ -50,7 +50,7 @@ export class Conspiracy {
   readonly #scheduler: Scheduler;
   /** Null unless the adversary steers. */
   readonly steering: Steering | null;
-  /** Of the processes in which honest nodes and those of the adversary share a core. */
+  /** The adversary's nodes in each process whose core they share with honest nodes. */
   readonly #accomplices = new Map<SimulatedNode, Accomplices>();
   /** The nodes of each process, ascending. */
   readonly processes: readonly (readonly NodeIndex[])[];
@@ -117,7 +117,7 @@ export class Conspiracy {
     if (this.#isWatching) this.#insight.sees(node, statement);
   }
 
-  /** What has happened at an honest node. */
+  /** Tells the adversary about the transaction events of an honest node. */
   hears(events: readonly TransactionEvent[]): void {
     if (!this.#isWatching) return;
     for (const { type, transaction } of events)
@@ -125,7 +125,7 @@ export class Conspiracy {
       else if (type !== 'processing') this.#insight.decided(transaction);
   }
 
-  /** @returns what is stepped in the place of a node's core */
+  /** @returns the object that is stepped in place of the node's core */
   corrupt(node: SimulatedNode, core: Consensus): Stepped {
     const { polls, checkpoints, sharesCores } = this.#adversary;
     const { index } = node;

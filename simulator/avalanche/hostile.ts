@@ -17,22 +17,23 @@ import { simulatedDigest } from './digest.ts';
 import type { Insight, SeenReport } from './insight.ts';
 import { VertexAttacks } from './vertex_attacks.ts';
 
-/** Of its own statements so many are remembered. */
+/** The number of its own statements that a hostile node remembers. */
 const SAID_MAX = 4096;
 
 type Stated = Output['statements'][number];
 
 /**
- * Works against what honest nodes have accepted: reports its rivals, and when it leads proposes the reports that show it least. It votes for all
- * that anybody proposed, and against it, so that its stake counts on every side. The first of the accomplices also signs for all of them, as a
- * process can, so that their stake is in two statements.
+ * A node that works against the transactions that honest nodes have accepted. It reports their rivals, and as leader it
+ * proposes the reports that support them least. It votes both for and against every proposal, so that its stake counts
+ * on every side. The first accomplice also signs for all of them, as a process can, so that their stake is in two
+ * statements.
  */
 export class Hostile implements ConsensusNode {
   readonly #node: ConsensusNode;
   readonly #index: NodeIndex;
   readonly #insight: Insight;
   readonly #electorate: Electorate;
-  /** What it signed of its own accord; the node inside never hears of it. */
+  /** The ids of the statements that this wrapper made up. The wrapped node never receives them. */
   readonly #said = new Set<Id>();
 
   readonly #vertexAttacks: VertexAttacks;
@@ -84,7 +85,7 @@ export class Hostile implements ConsensusNode {
     return [stated];
   }
 
-  /** Of the rivals of what was accepted as many as go together. */
+  /** Builds a report with as many rivals of the adversary's targets as do not conflict with each other. */
   #report({ reporter, height }: Report, signers: Report['signers']): Report {
     const chosen: Id[] = [];
     for (const target of this.#insight.targets)
@@ -95,7 +96,7 @@ export class Hostile implements ConsensusNode {
     return { ...content, id: simulatedDigest.report(content), signature: UNSIGNED };
   }
 
-  /** Just enough reports, those first that show least of what was accepted. */
+  /** Proposes just enough reports, preferring those that show the fewest of the adversary's targets. */
   #propose(proposal: Proposal): Proposal {
     const { height, previous } = proposal.checkpoint;
     const byReporter = new Map<NodeIndex, Report>();

@@ -27,23 +27,23 @@ interface Seen {
   /** Null until it is in a vertex. */
   place: TransactionPlace | null;
   readonly rivals: Id[];
-  /** Of each set of rivals one: what the adversary would like to see accepted, and then reversed. */
+  /** True for one transaction in each set of rivals: the adversary wants it accepted and then reversed. */
   readonly isBait: boolean;
 }
 
-/** What the adversary knows: everything. */
+/** The adversary's view of the network, which is complete. */
 export class Insight {
   honest: readonly SimulatedNode[] = [];
-  /** In the order in which they came, signed. */
+  /** The signed vertices, in order of arrival. */
   readonly #said: Vertex[] = [];
   readonly #asked: Transaction[] = [];
   readonly #vertices = new Map<Id, Vertex>();
   readonly #transactions = new Map<Id, Seen>();
   readonly #spenders = new Map<string, Seen[]>();
   readonly #reports = new Map<Height, SeenReport[]>();
-  /** Have rivals, and are not decided. */
+  /** The undecided transactions that have rivals. */
   readonly #contested = new Set<Id>();
-  /** Those among them that honest nodes have accepted. */
+  /** The contested transactions that honest nodes have accepted. */
   readonly #accepted = new Set<Id>();
 
   /** A client is about to ask for it. */
@@ -59,12 +59,12 @@ export class Insight {
     } else if (statement.type === 'report') this.#addReport(node, statement.report);
   }
 
-  /** Of the last checkpoint that any honest node knows. */
+  /** The height of the last checkpoint that any honest node knows. */
   get height(): Height {
     return Math.max(...this.honest.map(({ core }) => core.height));
   }
 
-  /** One of those that came lately, or null when there is none. */
+  /** Returns a random recent transaction, or null if there is none. */
   someTransaction(random: Prng): Transaction | null {
     return lately(this.#asked, random);
   }
@@ -82,7 +82,7 @@ export class Insight {
     this.#accepted.delete(id);
   }
 
-  /** What the adversary works against: the contested transactions that were accepted, and the baits that may yet be. */
+  /** The transactions to attack: contested ones that were accepted, and baits that may still be accepted. */
   get targets(): readonly Id[] {
     const isLost = (id: Id) => this.rivalsOf(id).some((rival) => this.#accepted.has(rival));
     return [...this.#contested].filter((id) => this.#accepted.has(id) || (this.isBait(id) && !isLost(id)));

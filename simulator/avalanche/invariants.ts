@@ -33,7 +33,7 @@ function votedFor({ core, archive, index }: SimulatedNode): Transaction[] {
   return stored.flatMap(({ transactions }, place) => transactions.filter((_, bit) => (preferred[place]! >>> bit) & 1));
 }
 
-/** What one of the honest nodes was the first to hold final. */
+/** A final transaction, and the honest node that finalized it first. */
 interface Final {
   readonly transaction: Id;
   readonly by: NodeIndex;
@@ -59,9 +59,9 @@ export class Invariants {
   readonly #isAcceptanceSafe: boolean;
   readonly promises = new Promises((id) => this.#transactions.get(id)!);
   readonly #checkpoints = new Map<Height, { readonly id: Id; readonly by: NodeIndex }>();
-  /** Of the chain's state after each checkpoint. */
+  /** The hash of the chain's state after each checkpoint. */
   readonly #states = new Map<Height, string>();
-  /** Of each process that is down: what it would have voted for in its last moment. */
+  /** For each crashed process, the transactions that it would have voted for just before the crash. */
   readonly #votes = new Map<SimulatedNode, readonly Transaction[]>();
   readonly #heights = new Map<NodeIndex, Height>();
   /** With more than a third of the stake the adversary can finalize contradictions, and nobody promises that the others go on. */

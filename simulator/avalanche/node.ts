@@ -17,7 +17,10 @@ import type { AvalancheSetup, AvalancheVariation, Letter } from './types.ts';
 
 /** The disk's one file: everything that waits shares a sync. */
 const ARCHIVE = 0;
-/** Whatever bears it was signed by who says so: the adversary has no other way to get one than this file. */
+/**
+ * The stand-in for a valid signature. A statement with it is authentic: the adversary's nodes get it only by signing
+ * through this file.
+ */
 export const SIGNATURE = new Uint8Array([1]);
 
 /** The timers of a process. */
@@ -26,7 +29,7 @@ const OWN_MESSAGE = 1;
 /** A write that only waits for the earlier ones. */
 const BARRIER: Entry = { kind: 'reports', reports: [] };
 
-/** What is stepped: a core, or what the adversary has made of it. */
+/** The state machine that a node steps: a core, or the adversary's wrapper around one. */
 export interface Stepped {
   step(input: Input): Output | Spoken;
 }
@@ -44,7 +47,7 @@ export interface NodeParts {
 
 interface Waiting {
   readonly entry: Entry;
-  /** What happens once it is durable. */
+  /** Called once the entry is durable. */
   readonly then: (() => void) | null;
 }
 

@@ -18,17 +18,17 @@ const HONEST_AMONG_SYBILS = 4;
 /** Stake of an honest node among them, for one unit of each of theirs. */
 const SYBIL_ODDS = 50;
 
-/** What a plan is about. The share is that of the adversary's stake. */
+/** The theme of a plan. "Share" below means the adversary's share of the stake. */
 type Kind =
   /** Crashes, cuts and storms, and nodes that misbehave by a plain pattern. */
   | 'faults'
   /** An adversary that adapts, below a third, with faults beside it. */
   | 'adaptive'
-  /** One of the share for which the thresholds were chosen: what is accepted stays. */
+  /** An adversary with the share that the thresholds were chosen for: accepted transactions must stay accepted. */
   | 'acceptance'
-  /** One of that share, or with no node at all, that steers the delivery of each double spend. */
+  /** An adversary with that share, or with no node at all, that steers the delivery of each double spend. */
   | 'steered'
-  /** One that steers, too, and has most nodes but hardly any stake. */
+  /** An adversary that also steers, and has most of the nodes but hardly any stake. */
   | 'sybils'
   /** A process is away for many checkpoints, with a vertex that nobody else has. */
   | 'absence'
@@ -258,7 +258,8 @@ function generateFault(random: Prng, atUs: Micros): Fault<never> {
     case 0:
     case 1:
     case 2: {
-      // What it has just signed binds it when it is back, at a checkpoint that is still being agreed on.
+      // Crashes a node just after it signs. The statement must bind it after the restart, while the checkpoint is still
+      // open.
       const on = {
         signal: random.pick(['reported', 'voted', 'reported', 'voted', 'issued']),
         delayUs: random.integer(0, 30 * MS),

@@ -1,14 +1,14 @@
 import type { Id, Transaction, TransactionEvent } from '../../services/avalanche/core/types.ts';
 import type { SimulatedNode } from './node.ts';
 
-/** What one process has told of transactions, in all its lives. */
+/** The transaction statuses that one process has reported, across all its restarts. */
 interface Told {
   readonly processing: Set<Id>;
-  /** Those among them of which it has not told `final` or `rejected`. */
+  /** The transactions in `processing` that it has not yet reported as `final` or `rejected`. */
   readonly undecided: Set<Id>;
 }
 
-/** A process that tells `processing` promises to tell `final` or `rejected`, whatever happens to it in between. */
+/** A process that reports `processing` must later report `final` or `rejected`, even if it crashes in between. */
 export class Promises {
   readonly #transactionOf: (id: Id) => Transaction;
   readonly #told = new Map<SimulatedNode, Told>();

@@ -7,8 +7,8 @@ import { simulatedDigest } from './digest.ts';
 import type { AvalancheVariation } from './types.ts';
 
 /**
- * What a node goes on from after a crash: the last checkpoint that was final for it, although the snapshot on its disk is older. The product's
- * processes do the same (`services/avalanche/host/recovery.ts`).
+ * Restores a node after a crash to the last checkpoint that it had finalized, even if the snapshot on its disk is
+ * older. The product's processes do the same (`services/avalanche/host/recovery.ts`).
  */
 export function recover(
   archive: Archive,

@@ -6,11 +6,11 @@ import type { Micros } from '../types.ts';
 import type { Insight } from './insight.ts';
 import type { AvalancheSetup, Letter, Schedule } from './types.ts';
 
-/** Of a message that does not arrive. */
+/** The delay of a message that is never delivered. */
 export const NEVER: Micros = -1;
-/** Both halves of the honest nodes hear each other for so long, and then do not. */
+/** The length of a season. The two halves of the honest nodes are connected for one season and cut off for the next. */
 const SEASON_US: Micros = 400_000;
-/** What a node shall hear of second comes so much later. */
+/** The delay of a transaction that the adversary wants a node to hear of after its rival. */
 const SECOND_US: Micros = 200_000;
 
 interface SchedulerParts {
@@ -19,12 +19,12 @@ interface SchedulerParts {
   readonly electorate: Electorate;
   readonly insight: Insight;
   readonly random: Prng;
-  /** Of each node: which half of the honest ones it belongs to; null for one of the adversary's. */
+  /** For each node, the half of the honest nodes that it belongs to; null for the adversary's nodes. */
   readonly sides: readonly (0 | 1 | null)[];
   readonly processes: readonly (readonly NodeIndex[])[];
 }
 
-/** Says of each message how long the adversary holds it back, until everything is mended. */
+/** Decides how long the adversary delays each message, until all faults are healed. */
 export class Scheduler {
   readonly #parts: SchedulerParts;
   readonly #viewUs: Micros;

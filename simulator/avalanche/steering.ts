@@ -23,7 +23,7 @@ export class Steering {
   readonly #deceived = new Map<Id, ReadonlySet<NodeIndex>>();
   /** For each transaction, the process that a client gave it to. */
   readonly #issuers = new Map<Id, SimulatedNode>();
-  /** Of the latest poll: what each node counts, and how much accepts. */
+  /** The weight of each node in the latest poll, and the weight that the poll needs to succeed. */
   #weights: readonly number[] = [];
   #alpha = 0;
 
@@ -33,7 +33,7 @@ export class Steering {
     this.#hostile = hostile;
   }
 
-  /** How many baits it has chosen the hearers for. */
+  /** The number of baits for which the first recipients have been chosen. */
   get steered(): number {
     return this.#deceived.size;
   }

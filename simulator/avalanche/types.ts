@@ -14,24 +14,33 @@ import type {
 import type { Micros, Plan, Scheduled } from '../types.ts';
 
 /**
- * What the adversary's nodes answer in polls, beside the plain patterns. They see what every honest node prefers.
- * `hold`: whatever the asker prefers is right, so that it stays so and is accepted. `split`: what fewer honest nodes prefer than its rivals.
- * `divide`: one rival to half of the nodes, another to the others.
+ * The adversary's adaptive strategies in polls, in addition to the plain patterns. Its nodes see the preference of
+ * every honest node.
+ * - `hold`: vote for the asker's preference, so that the asker keeps and accepts it.
+ * - `split`: vote for the transaction that fewer honest nodes prefer than its rivals.
+ * - `divide`: vote for one rival to half of the nodes, and for another to the rest.
  */
 export type AdaptivePolls = 'hold' | 'split' | 'divide';
 
 /**
- * What they do about checkpoints, beside the plain patterns. `twins`: each runs twice, with one key, and either half of the honest nodes knows
- * one of the two (Bano and others, "Twins: BFT Systems Made Robust", 2021). `hostile`: they report what was accepted by nobody, propose the reports
- * that suit them, and vote for everything that there is.
+ * The adversary's adaptive strategies for checkpoints, in addition to the plain patterns.
+ * - `twins`: each of its nodes runs twice with one key, and each half of the honest nodes knows one of the two (Bano
+ *   and others, "Twins: BFT Systems Made Robust", 2021).
+ * - `hostile`: its nodes report transactions that nobody accepted, propose the reports that suit them, and vote for
+ *   everything.
  */
 export type AdaptiveCheckpoints = 'twins' | 'hostile';
 
 /**
- * What the adversary does to messages until everything is mended. `sides`: nothing passes between two halves of the honest nodes; `seasons`: only now
- * and then. `late`: ballots, and now and then all else, arrive when views are over. `ambush`: they come when it is too late for all but one. `siege`: each
- * honest node hears first what it shall prefer, so that a transaction may be accepted that a checkpoint can reverse. `steer`: the same, but the
- * adversary chooses when it has seen whom a poll asks, and needs no leader of its own; see `steering.ts`.
+ * How the adversary schedules messages until all faults are healed.
+ * - `sides`: no message passes between two halves of the honest nodes.
+ * - `seasons`: messages pass between the halves only at times.
+ * - `late`: ballots, and sometimes all other messages, arrive after their view is over.
+ * - `ambush`: in every second view ballots arrive too late, and only one node receives those that finalize.
+ * - `siege`: each honest node first hears of the transaction that the adversary wants it to prefer, so that a
+ *   transaction may be accepted that a checkpoint can reverse.
+ * - `steer`: like `siege`, but the adversary chooses after it has seen which nodes a poll asks, and needs no leader of
+ *   its own; see `steering.ts`.
  */
 export type Schedule = 'fair' | 'sides' | 'seasons' | 'late' | 'ambush' | 'siege' | 'steer';
 
@@ -74,7 +83,7 @@ export interface AvalancheOperation extends Scheduled {
 
 export type AvalanchePlan = Plan<AvalancheSetup, AvalancheOperation, never>;
 
-/** What processes send each other. */
+/** A message between processes. */
 export type Letter =
   | { readonly type: 'statement'; readonly statement: Statement }
   | {
@@ -88,7 +97,7 @@ export type Letter =
   | { readonly type: 'wantCertificates'; readonly from: NodeIndex; readonly height: Height }
   | { readonly type: 'certificates'; readonly certificates: readonly Certificate[] };
 
-/** What is different in a run with a planted bug. */
+/** The changes that plant a bug in a run. */
 export interface AvalancheVariation {
   readonly rules?: Partial<Rules>;
   /** Whether a node that starts again is told what it had signed. */

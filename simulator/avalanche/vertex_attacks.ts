@@ -19,7 +19,10 @@ const NOTHING: Trouble = { statements: [], messages: [] };
 const RARITY = 6;
 const CHAIN_MAX = 12;
 
-/** What the adversary does with vertices while there is trouble: it costs honest nodes time, and may cost clients their transactions. */
+/**
+ * The adversary's attacks with vertices, until the faults are healed. They cost honest nodes time, and may cost clients
+ * their transactions.
+ */
 export class VertexAttacks {
   readonly #index: NodeIndex;
   readonly #insight: Insight;

@@ -1,12 +1,12 @@
 import type { Micros } from '../types.ts';
 
-/** What the processes run on. `docs/guides/simulation.md` says how the costs were fitted. */
+/** The simulated hardware of the processes. `docs/guides/simulation.md` says how the costs were fitted. */
 export interface Hardware {
-  /** Of each machine. */
+  /** The number of cores of each machine. */
   readonly cores: number;
   /** All processes and their clients are on one machine; otherwise each process has its own. */
   readonly isShared: boolean;
-  /** All work takes so many times as long. */
+  /** Multiplies the duration of all work. */
   readonly costFactor: number;
   /** On a shared machine all work takes longer by this share, for each further process on a core: each finds the caches cold. */
   readonly crowding: number;
@@ -14,9 +14,9 @@ export interface Hardware {
   readonly wakeUs: Micros;
   /** Main thread, on each side: a write or a read of a TLS socket, and the envelope. */
   readonly messageUs: Micros;
-  /** The same, for its length. */
+  /** The main thread's speed for the bytes of a message, a cost in addition to `messageUs`. */
   readonly bytesPerUs: number;
-  /** Of k6, for a request. It counts only on a shared machine. */
+  /** The CPU time that k6 spends on one request. It counts only on a shared machine. */
   readonly clientUs: Micros;
   /** An fsync takes between a half and one and a half times this. */
   readonly syncUs: Micros;

@@ -28,7 +28,7 @@ export class Links {
   readonly #random: Prng;
   /** By sender and receiver. */
   readonly #disturbed = new Map<number, Disturbance>();
-  /** What each machine does to the messages that it receives. */
+  /** For each machine, the faults that apply to the messages that it receives. */
   readonly messageFaults: NodeFaultSet['messages'][];
   messages = 0;
   bytes = 0;
@@ -43,7 +43,7 @@ export class Links {
     this.messageFaults = Array.from({ length: count }, () => undefined);
   }
 
-  /** Of an empty message, without jitter. */
+  /** The round-trip time of an empty message, without jitter. */
   roundTripUs(a: number, b: number): Micros {
     const added = (from: number, to: number) => this.#disturbance(from, to)?.delayUs ?? 0;
     return a === b ? 0 : this.#distanceUs(a, b) + this.#distanceUs(b, a) + added(a, b) + added(b, a);

@@ -32,7 +32,7 @@ export class Machines {
   readonly #random: Prng;
   readonly #lives = new Uint16Array(NOBODY + 1);
   readonly #isUp = new Uint8Array(NOBODY + 1);
-  /** Of paused machines: their events. */
+  /** The events held back for each paused machine. */
   readonly #held = new Map<number, [code: number, value: number, reference: unknown][]>();
   readonly #hashes = new Int32Array(2);
   receiver: Receiver | null = null;

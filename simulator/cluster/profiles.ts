@@ -1,4 +1,4 @@
-/** Where machines are, and how far from each other. */
+/** Network profiles: the locations of machines and the round-trip times between them. */
 
 /** Machines are spread over the places in turn. */
 export interface NetworkProfile {
@@ -7,7 +7,7 @@ export interface NetworkProfile {
   readonly roundTripMs: readonly (readonly number[])[];
 }
 
-/** Within one place, unless a matrix says otherwise. */
+/** The round-trip time within one place, unless a matrix gives another. */
 const NEAR_MS = 0.09;
 const ROUND_TRIP_MS_MAX = 10_000;
 

@@ -3,11 +3,11 @@ import type { Micros } from '../types.ts';
 import type { Hardware } from './hardware.ts';
 
 const PARTS_MAX = 16;
-/** Of Node's pool. */
+/** The size of Node's thread pool. */
 const THREADS = 4;
 /** Work that is in the thread pool already when an urgent job comes, for each of 2 to 8 cores: 12 verifications, as `signatures/thread_share.ts` allows. */
 const POOLED_US = 2500;
-/** Once the pool is so far behind, a sync waits in it. */
+/** Once the pool's backlog exceeds this, a sync has to queue in the pool. */
 const POOL_FULL_US = 5000;
 
 /**
@@ -25,9 +25,9 @@ export class Resources {
   readonly #threadsFreeUs: Float64Array;
   /** For how long an urgent job waits at most. */
   readonly #pooledUs: Micros;
-  /** Of all cores of a machine; null when each thread has one to itself. */
+  /** For each machine, the time at which its cores have done all their work; null when each thread has its own core. */
   readonly #coresFreeUs: Float64Array | null;
-  /** Of the last sync that was planned. */
+  /** For each machine, the start and end of the last scheduled sync. */
   readonly #syncBeginUs: Float64Array;
   readonly #syncEndUs: Float64Array;
   /** Further threads of a process that can run at once. */
@@ -76,7 +76,7 @@ export class Resources {
     return doneUs;
   }
 
-  /** What it would cost to wake the main thread at a later time: nothing if it has work until then. */
+  /** The cost of waking the main thread at `atUs`; 0 if it is busy until then. */
   idleWakeUs(machine: number, atUs: Micros): Micros {
     return this.#mainFreeUs[machine]! < atUs ? this.#hardware.wakeUs : 0;
   }

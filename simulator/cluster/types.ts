@@ -1,4 +1,4 @@
-/** What a system provides so that `gameday run --backend simulator` can run its scenarios. */
+/** The interfaces that a system implements so that `gameday run --backend simulator` can run its scenarios. */
 import type { Metrics } from '../../kit/metrics.ts';
 import type { NodeFaultSet } from '../../kit/system.ts';
 import type { Micros } from '../types.ts';
@@ -18,7 +18,7 @@ export interface ClusterModel {
   readonly misbehaviours: readonly string[];
   /** Names of the parts for which main threads work, by their numbers in `Resources`. */
   readonly parts: readonly string[];
-  /** Of a process, until it serves. */
+  /** The shortest time from the start of a process until it serves requests. */
   readonly startUs: Micros;
   /** Why a mode cannot show this misbehaviour of so large a share; undefined when it can. */
   refusal(mode: Mode, misbehaviour: string, share: number): string | undefined;
@@ -49,11 +49,11 @@ export interface ModelSystem {
   figures(): ModelFigures;
 }
 
-/** Of a whole run. Times are in seconds, and NaN where nothing got that far. */
+/** The figures of a whole run. Times are in seconds, and NaN if no transaction reached that stage. */
 export interface ModelFigures {
   readonly accepted: Quantiles;
   readonly final: Quantiles;
-  /** What the time to accepted consists of around its p95, by name; empty if that is not followed. */
+  /** The components of the time to acceptance around its p95, by name; empty if they are not tracked. */
   readonly terms: Readonly<Record<string, number>>;
   readonly vertices: number;
   /** Estimates for one process. */

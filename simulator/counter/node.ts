@@ -37,7 +37,7 @@ export class SimulatedNode {
   #author: Author<SimulatedOperation> | null = null;
   #ticket = 0;
   #sentAt = 0;
-  /** What is on the disk; operations without an answer to give. */
+  /** The operations in the journal on disk. No client waits for an answer to them. */
   #journal: Operation[] = [];
   #journaled = 0;
   #lives = 0;
@@ -84,7 +84,7 @@ export class SimulatedNode {
     this.#author = null;
   }
 
-  /** What a reader is told: what was counted, and what this node has promised to. */
+  /** The value that a read returns: the applied operations, plus those that this node has promised to count. */
   value(name: string): bigint {
     return (this.replica.counters.get(name)?.value() ?? 0n) + (this.#author?.promised(name) ?? 0n);
   }
@@ -116,7 +116,7 @@ export class SimulatedNode {
   }
 
   timer(): void {
-    // What was not answered may not have arrived, and what did not come was lost.
+    // An unanswered message may not have arrived, so treat it as lost. Then ask again for missing entries.
     if (this.#world.now - this.#sentAt >= this.#setup.patienceUs) this.#author!.lost();
     this.#follow();
     this.#flush();

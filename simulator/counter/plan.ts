@@ -5,7 +5,7 @@ import type { CounterAction, CounterOperation, CounterPlan, CounterSetup } from 
 
 const MS = 1000;
 const SPAN_US = 6_000 * MS;
-/** What a double holds of digits to the base of four. */
+/** The number of base-4 digits that a double holds exactly. */
 const DIGITS = 26;
 const COUNTERS_MAX = 12;
 

@@ -12,7 +12,10 @@ export interface Tracked {
   by: NodeNumber;
 }
 
-/** What each counter may hold: every operation has a digit of its own, so the value tells how often it was counted. */
+/**
+ * The reference model that checks counter values. Each operation has its own base-4 digit, so a value shows how often
+ * each operation was counted.
+ */
 export class Reference {
   readonly #operations = new Map<number, Tracked[]>();
   /** By sequence: the state that all replicas have there. */

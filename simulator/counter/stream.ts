@@ -17,12 +17,13 @@ interface Stored {
 type Publish = Extract<CounterMessage, { readonly type: 'publish' }>;
 
 const LOG = 0;
-/** So many entries are sent for one request; the rest when the node asks again. */
+/** The most entries sent for one request. The node has to ask again for the rest. */
 const ENTRIES_MAX = 200;
 
 /**
- * What the nodes need of JetStream, with `sync_interval: always`: one order of messages, each of which is on the disk before it is
- * acknowledged and before anybody sees it; compare and set by subject; ids that are known for a while; deletion of what is old.
+ * A model of the JetStream features that the nodes use, with `sync_interval: always`: one order of messages, each
+ * durable before it is acknowledged or delivered; compare-and-set by subject; message ids that are remembered for a
+ * while; and deletion of old messages.
  */
 export class SimulatedStream {
   readonly #world: World<CounterMessage>;
@@ -33,7 +34,7 @@ export class SimulatedStream {
   /** The newest two. */
   #snapshots: { readonly sequence: number; readonly bytes: Uint8Array }[] = [];
   #waiting: Publish[] = [];
-  /** What a sync that is under way makes durable. */
+  /** The messages that the sync in progress makes durable. */
   #writing: readonly Publish[] = [];
   readonly #followers = new Set<NodeNumber>();
 
@@ -62,7 +63,7 @@ export class SimulatedStream {
     this.#write();
   }
 
-  /** What was not durable is gone; so are all connections. */
+  /** Drops all connections, and the messages that had not reached the disk. */
   crash(): void {
     const share = this.#world.remains(SERVER, LOG);
     // Messages that reached the disk are there at the next start, though nobody was told.

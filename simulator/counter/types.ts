@@ -11,11 +11,11 @@ export interface CounterSetup {
   readonly snapshotMessages: number;
   /** The server knows the ids of messages for so long. */
   readonly duplicateWindowUs: Micros;
-  /** A node sends again what was not answered in this time, and asks for what did not come. */
+  /** After this long, a node resends unanswered messages and asks for missing entries. */
   readonly patienceUs: Micros;
   /** A client gives up waiting for a node after this long. */
   readonly attemptUs: Micros;
-  /** Of a node's answers to clients: the client never gets it. */
+  /** Share of the nodes' answers that never reach the client. */
   readonly answerLoss: number;
   /** Share of the messages that nobody can read once they are stored. */
   readonly unreadable: number;
@@ -59,7 +59,7 @@ export type CounterMessage =
   | { readonly type: 'snapshot'; readonly bytes: Uint8Array }
   | { readonly type: 'store'; readonly sequence: number; readonly bytes: Uint8Array };
 
-/** What is different in a run with a planted bug; made anew for each run. */
+/** The changes that plant a bug in a run. Create a new variation for each run. */
 export interface CounterVariation {
   /** Whether the server compares `after` with the end of the subject. */
   readonly compares?: boolean;

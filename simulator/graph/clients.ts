@@ -16,7 +16,7 @@ interface Request extends StarRequest {
   isUncertain: boolean;
 }
 
-/** What a client that does one thing after the other knows. */
+/** The state of a client that runs its operations one at a time. */
 interface Session {
   readonly waiting: GraphOperation[];
   isBusy: boolean;

@@ -19,7 +19,7 @@ export class GraphDriver extends StarDriver<GraphMessage, GraphOperation, never,
     this.clients = new Clients(world, setup, this.#reference, this.nodes, (target) => this.find(target));
   }
 
-  /** What the relay hears, all others hear: it keeps nothing. */
+  /** Delivers a message. The relay forwards each message to all nodes but its sender, and stores nothing. */
   deliver(to: NodeNumber, message: GraphMessage, sameLife: boolean): void {
     // Connections end with the process.
     if (!sameLife) return;

@@ -3,7 +3,8 @@ import type { Replica } from '../../services/graph/core/replica.ts';
 import { InvariantError, type NodeNumber } from '../types.ts';
 
 /**
- * What one element is, as simply as it can be said: of what was made in lives that nobody has ended the last, and over that all changes in those lives, in their order.
+ * Computes an element's state in the simplest possible way: takes the last creation in a life that nobody has removed,
+ * and applies the changes of all such lives in order.
  */
 function resolved(entries: readonly Entry[]): string {
   const sorted = entries.toSorted(compare);
@@ -32,12 +33,15 @@ interface Shape {
   readonly to?: string;
 }
 
-/** Everything that was ever written, and by whom it was acknowledged: what each node must show, and what all show in the end. */
+/**
+ * The reference model: every write, and the node that acknowledged it. It determines the state that each node must
+ * show, and the state that all nodes must show in the end.
+ */
 export class Reference {
   readonly #known = new Map<string, Map<string, Entry>>();
-  /** What each node has told a client of. */
+  /** The entries that each node has acknowledged to a client. */
   readonly #acknowledged = new Map<NodeNumber, Entry[]>();
-  /** By session: what the client has written last to its own element. */
+  /** By session: the last value that the client wrote to its own element. */
   readonly #sessions = new Map<string, number | null>();
   acknowledgements = 0;
   reads = 0;

@@ -4,11 +4,11 @@ import type { Micros, NodeNumber, Plan, Scheduled, Target } from '../types.ts';
 export interface GraphSetup {
   /** By which the nodes' clocks differ, beside what the weather says: in turn none, so much ahead, and so much behind. */
   readonly skewUs: Micros;
-  /** A node says so often what it has. */
+  /** The interval at which a node announces its state to the others. */
   readonly helloUs: Micros;
   /** A client gives up waiting for a node after this long, and asks the next one. */
   readonly attemptUs: Micros;
-  /** Of a node's answers to clients: the client never gets it. */
+  /** Share of the nodes' answers that never reach the client. */
   readonly answerLoss: number;
 }
 
@@ -32,16 +32,16 @@ export type GraphPlan = Plan<GraphSetup, GraphOperation, never>;
 /** `to`: a node, or the relay, which tells all others. */
 export type GraphMessage = { readonly letter: Letter; readonly sender: NodeNumber };
 
-/** What is different in a run with a planted bug. */
+/** The changes that plant a bug in a run. */
 export interface GraphVariation {
   /** When a node answers a client: once the change is on its disk, or as soon as it has begun to write. */
   readonly acknowledges?: 'stored' | 'begun';
-  /** Whether nodes compare what they have. */
+  /** Whether nodes compare their states. */
   readonly compares?: boolean;
   /** Whether a node's clock goes on from the latest time that it has heard of. */
   readonly hears?: boolean;
-  /** Whether what was removed is remembered. */
+  /** Whether removals are remembered. */
   readonly remembers?: boolean;
-  /** Whether what was replaced stays on the disk until that which has replaced it is there. */
+  /** Whether a replaced entry stays on the disk until its replacement is stored. */
   readonly keeps?: boolean;
 }

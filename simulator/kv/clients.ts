@@ -21,10 +21,10 @@ export const ClientTimer = { timeout: 101, again: 102 } as const;
 interface Request {
   readonly operation: KvOperation;
   readonly tracked: Tracked;
-  /** Where the attempts go round, first one included. */
+  /** The position of the node to ask next, modulo the number of nodes. Each attempt advances it. */
   place: number;
   attempts: number;
-  /** `unknown`: nobody will ever tell the client what became of it. */
+  /** `unknown`: the client will never learn the outcome of the request. */
   state: 'open' | 'answered' | 'unknown';
 }
 

@@ -93,7 +93,7 @@ export class Coverage {
     }
     this.#receiving.delete(node.id);
     this.counts['raft.snapshotsInstalled'] += 1;
-    // What it had beyond the last committed entry it knows, and is now gone, had lost.
+    // The node's log conflicts with the snapshot, so its entries after the last applied one are discarded.
     if (node.log.last > node.appliedIndex && node.log.at(snapshot.index) !== snapshot.term)
       this.counts['rare.suffixReplacedBySnapshot'] += 1;
     this.#world.signal('snapshotInstalled', node.id);

@@ -8,13 +8,13 @@ const MS = 1000;
 const LEADER: Target = { role: 'leader', nth: 0 };
 const SIGNALLED: Target = { role: 'signalled', nth: 0 };
 
-/** What a schedule is drawn with: its generator, and the time at which it begins. */
+/** The inputs for generating a schedule: the random generator and the start time. */
 interface Draw {
   readonly random: Prng;
   readonly atUs: Micros;
 }
 
-/** A few things that go wrong together, so that a situation is reached in which bugs of this kind show. */
+/** A combination of faults that leads to a situation in which one kind of bug shows. */
 type Schedule = (draw: Draw) => readonly KvFault[];
 
 function anybody(random: Prng): Target {
@@ -390,7 +390,7 @@ const SCHEDULES: readonly Schedule[] = [
   pause,
 ];
 
-/** What goes wrong in one run: up to eight schedules at random times. */
+/** Generates the faults of one run: up to eight schedules at random times. */
 export function generateFaults(random: Prng, fromUs: Micros, toUs: Micros): KvFault[] {
   const count = random.integer(1, 9);
   const faults = Array.from({ length: count }, () => {

@@ -30,12 +30,12 @@ export function violated(invariant: string, message: string): never {
  * election looks at a whole log.
  */
 export class Invariants {
-  /** What was committed at each index, as the first node that knew of it had it; index 0 is empty. */
+  /** The committed entry at each index, taken from the first node that knew of the commit. Index 0 is empty. */
   readonly committed: (Entry | null)[] = [null];
   /** For each index a term in which it was committed at the latest: the leaders of this term and later ones have the entry. */
   readonly #committedIn: Term[] = [0];
   readonly stability: Stability | null;
-  /** Those in force where the last committed entry stands. */
+  /** The voters of the membership in effect at the last committed entry. */
   #voters: readonly NodeId[];
   readonly #nodes: ReadonlyMap<NodeId, SimulatedNode>;
   readonly #onCommit: (entry: Entry) => void;

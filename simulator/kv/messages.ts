@@ -3,7 +3,7 @@ import type { Entry, Message } from '../../services/kv/core/raft/types.ts';
 import { decodeCommand } from '../../services/kv/core/store/command.ts';
 import type { MessageFormat } from '../run.ts';
 
-/** What a message takes on the wire beside its data, about. */
+/** The approximate size of a message on the wire, excluding its data. */
 const HEAD_BYTES = 48;
 
 const TYPES: Readonly<Record<Message['type'], number>> = {

@@ -54,7 +54,7 @@ export interface NodeWatcher {
   restored(node: SimulatedNode, snapshot: SnapshotMeta): void;
 }
 
-/** What a start found on the disk. */
+/** The data that a node found on its disk when it started. */
 export interface Found {
   readonly snapshot: StoredSnapshot | null;
   readonly entries: readonly Entry[];
@@ -198,7 +198,7 @@ export class SimulatedNode {
     else this.#reads.begin(deadlineMs, answer, reject);
   }
 
-  // What happens to it
+  // Events from the world
 
   timer(what: number, data: unknown): void {
     switch (what) {

@@ -21,7 +21,7 @@ interface Intention {
   readonly remove: readonly NodeId[];
 }
 
-/** What the operator sees and does. */
+/** The operator's interface to the cluster. */
 export interface Cluster {
   readonly nodes: ReadonlyMap<NodeId, SimulatedNode>;
   leader(): SimulatedNode | null;
@@ -31,8 +31,8 @@ export interface Cluster {
 }
 
 /**
- * Whoever runs the cluster: replaces nodes that lost their data (under a new id, as learner and then as voter in one change of voters), and
- * carries out the plan's actions. It asks the leader, again and again until the wish is fulfilled.
+ * The simulated operator. It replaces nodes that lost their data (under a new id, as learner and then as voter in one
+ * change of voters), and carries out the plan's actions. It repeats each request to the leader until it takes effect.
  */
 export class Operator {
   readonly #world: World<Message>;

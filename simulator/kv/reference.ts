@@ -3,7 +3,7 @@ import { type Command, decodeCommand } from '../../services/kv/core/store/comman
 import type { ApplyResult, KVEntry, Outcome } from '../../services/kv/core/store/types.ts';
 import { violated } from './invariants.ts';
 
-/** What a request of a client is to the reference; `index` is that of its first effect. */
+/** A client's request as the reference tracks it. `index` is the log index of its first effect. */
 export interface Tracked {
   readonly name: string;
   readonly idempotencyKey: string | undefined;
@@ -20,7 +20,7 @@ interface Attempt {
   index: LogIndex;
 }
 
-/** What applying the command at an index must give. */
+/** The expected result of applying the command at one index. */
 interface Expected {
   readonly requestId: string;
   readonly outcome: Outcome;
@@ -47,7 +47,7 @@ export class Reference {
   /** By log index; null where there is no command. */
   readonly #expected: (Expected | null)[] = [null];
   readonly #versions = new Map<string, Version[]>();
-  /** What each idempotency key gave. */
+  /** The result recorded for each idempotency key. */
   readonly #remembered = new Map<string, Expected>();
   readonly #hashes: (string | undefined)[] = [];
   /** Up to here the order is fixed by answers that clients have. */
@@ -185,7 +185,7 @@ export class Reference {
       .join(', ');
   }
 
-  /** What every node must hold in the end. */
+  /** The final value of each entry, which every node must hold at the end of the run. */
   *finalState(): Iterable<readonly [string, string | null]> {
     for (const [id, versions] of this.#versions) yield [id, versions.at(-1)!.value];
   }

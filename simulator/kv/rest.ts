@@ -14,7 +14,7 @@ interface ClusterView {
   leader(): SimulatedNode | null;
 }
 
-/** What a mended cluster still lacks to be well and at rest, and which promise of liveness that is; null when nothing. */
+/** Returns the liveness invariant that a healed cluster does not meet yet, and why; null if the cluster is at rest. */
 export function whatIsMissing(driver: ClusterView): { readonly invariant: string; readonly message: string } | null {
   const leader = driver.leader();
   if (leader === null) return { invariant: 'leader', message: 'nobody leads' };

@@ -31,13 +31,13 @@ export interface Recovered {
 }
 
 /**
- * What one node has durably stored, as objects: the log in segments of records, and the newest snapshot. A restart turns the records
- * into bytes with the product's encoder, damages them as the crash did, and has the product's replay read them; so recovery is the real
- * one, and costs nothing while nodes run.
+ * One node's durable state, as objects: the log in segments of records, and the newest snapshot. A restart turns the
+ * records into bytes with the product's encoder, damages them as the crash did, and reads them with the product's
+ * replay. So recovery uses the real code, and costs nothing while nodes run.
  */
 export class StoredLog {
   snapshot: StoredSnapshot | null = null;
-  /** The one before it is kept too, so that a leader can go on sending it. */
+  /** The previous snapshot is kept too, so that a leader can go on sending it. */
   previous: StoredSnapshot | null = null;
   /** The durable log by index; also of a node whose data was lost, as it was then. */
   readonly durable = new TermTable();
@@ -46,9 +46,9 @@ export class StoredLog {
   #recordNext = 1;
   #hardState: HardState = { term: 0, vote: null, commit: 0 };
   #incoming: Uint8Array[] = [];
-  /** What a power cut left of a record: its writes, and how much of it. */
+  /** The record that a power cut tore, and the share of its bytes that reached the disk. */
   #torn: { readonly record: LogRecord; readonly share: number } | null = null;
-  /** Where a bit was changed, as a share of what may be. */
+  /** The position of a flipped bit, as a share of the bytes that may be damaged; null if no bit was flipped. */
   #flipped: number | null = null;
 
   constructor(segmentRecords: number) {
@@ -122,7 +122,7 @@ export class StoredLog {
     this.#flipped = null;
   }
 
-  /** What a start finds. @throws StorageCorruptError */
+  /** Recovers the stored state, as a node does when it starts. @throws StorageCorruptError */
   recover(keptEntries: number): Recovered {
     this.#incoming = [];
     const replay = new SegmentsReplay(CLUSTER);
@@ -132,7 +132,7 @@ export class StoredLog {
       replay.take(segmentName(sequence), sequence, files[i]!, i === files.length - 1);
     const tornBytes = replay.segments.at(-1)?.tornBytes ?? 0;
     this.#torn = null;
-    // It was in bytes that mean nothing; later segments are new.
+    // Replay succeeded, so any flipped bit was in bytes that do not matter. Later segments are new.
     this.#flipped = null;
     const meta = this.snapshot?.meta ?? null;
     const { restored, reset } = restore(replay.log, meta, keptEntries, 'wal');

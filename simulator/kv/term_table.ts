@@ -4,7 +4,7 @@ import type { Entry, LogIndex, Term } from '../../services/kv/core/raft/types.ts
 export class TermTable {
   /** 0 where nothing is known. */
   #terms = new Int32Array(256);
-  /** What a snapshot at this index stands for is held. */
+  /** The index of the node's snapshot. All entries up to it count as held. */
   base: LogIndex = 0;
   last: LogIndex = 0;
 

@@ -20,7 +20,7 @@ export interface KvSetup {
   readonly rememberedMax: number;
   /** A client gives up waiting for a node after this long, and asks another one if the request has an idempotency key. */
   readonly attemptUs: Micros;
-  /** Of a node's answers to clients: the client never gets it. */
+  /** Share of the nodes' answers that never reach the client. */
   readonly answerLoss: number;
   /** A lost connection is noticed: what cannot be sent is refused at once. */
   readonly connectionsBreak: boolean;
@@ -31,7 +31,7 @@ export interface KvOperation extends Scheduled {
   readonly type: 'create' | 'update' | 'delete' | 'read';
   /** Which entry. */
   readonly register: number;
-  /** What is written; null for `delete` and `read`. */
+  /** The value to write; null for `delete` and `read`. */
   readonly value: string | null;
   /** The node that is asked first; later attempts go round. */
   readonly node: Target;
@@ -39,7 +39,7 @@ export interface KvOperation extends Scheduled {
   readonly idempotent: boolean;
 }
 
-/** What an operator does. */
+/** An action of the operator. */
 export type KvAction =
   | { readonly type: 'transfer'; readonly to: Target }
   | { readonly type: 'snapshot'; readonly node: Target }
@@ -67,8 +67,8 @@ export interface CoreParts {
 }
 
 /**
- * What is different in a run with a planted bug. Every member left out means: as in production. A variation lives as long as one run, so
- * its closures may keep state; make a new one for each run.
+ * The changes that plant a bug in a run. An omitted member means the production behaviour. A variation lives as long as
+ * one run, so its closures may keep state; make a new one for each run.
  */
 export interface KvVariation {
   /** Rules of Raft that are replaced. */
@@ -77,7 +77,7 @@ export interface KvVariation {
   readonly makeCore?: (parts: CoreParts) => Core;
   /** Wraps the store; `chunks` is null for an empty one. Default `new KvStore` and `KvStore.restore`. */
   readonly makeStore?: (chunks: Iterable<Uint8Array> | null, options: StoreOptions) => Store;
-  /** When what waits for the disk is released: `synced` is right; `written` as soon as the write was begun. */
+  /** When the outputs that wait for the disk are released: `synced` is correct; `written` is when the write begins. */
   readonly release?: 'synced' | 'written';
   /** Changes what a node finds at a restart. */
   readonly restored?: (restored: Restored | null, node: NodeId) => Restored | null;

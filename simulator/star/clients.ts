@@ -17,7 +17,7 @@ export interface AskedNode<Asked> {
 }
 
 export interface StarRequest {
-  /** Of the node that is asked next, counted on and on. */
+  /** The position of the node to ask next, modulo the number of nodes. Each attempt advances it. */
   place: number;
   attempts: number;
   isOpen: boolean;
@@ -65,7 +65,7 @@ export abstract class StarClients<Request extends StarRequest, Node extends Aske
   /** The attempt may have had an effect, or may yet have. */
   protected abstract unanswered(request: Request): void;
 
-  /** Where a request begins. */
+  /** The position of the node that a request asks first. */
   protected placeOf(target: Target): number {
     const at = this.#find(target);
     return Math.max(

@@ -5,9 +5,9 @@ import { generateWeather } from '../weather.ts';
 export const START_US: Micros = 200_000;
 const RECOVER_WITHIN_US: Micros = 20_000_000;
 
-/** What a system has of its own in a plan; each is drawn from a generator of its own. */
+/** The system-specific parts of a plan. Each is drawn from its own random generator. */
 export interface StarPlanParts<Setup, Operation extends Scheduled, Action> {
-  /** Of the system. */
+  /** The name of the system. */
   readonly name: string;
   /** From the first request to the time when everything is mended. */
   readonly spanUs: Micros;

@@ -10,7 +10,10 @@ const SEEDS = 25;
 const MANY_SEEDS = 1000;
 const LONG_PATIENCE_MS = 1_800_000;
 
-/** What has to happen in a run on average, by its name in `Outcome.stats`: one in which nothing does is always safe. */
+/**
+ * The minimum mean count per run of each event, by its name in `Outcome.stats`. A run in which nothing happens is
+ * always safe, so it proves nothing.
+ */
 type Means = Readonly<Record<string, number>>;
 
 /** Defines the test that the first seeds of a simulated system hold. */

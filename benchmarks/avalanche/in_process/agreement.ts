@@ -59,19 +59,19 @@ function poll({ conflicts, red, blue }: Voter, voters: readonly Voter[], sampler
   }
   const isRed = conflicts.record(red, reds);
   const isBlue = conflicts.record(blue, blues);
-  // What a node stores is durable at once here.
+  // There is no disk here, so a node's writes are durable at once.
   for (const id of conflicts.takeRemembered()) conflicts.stored(id);
   return isRed || isBlue;
 }
 
 export interface Speed {
-  /** In a second of this process's own time, so that other work on the machine does not count. */
+  /** Per second of this process's CPU time, so that other work on the machine does not count. */
   readonly queriesPerSecond: number;
-  /** Of each agreement. */
+  /** The number of rounds that each agreement took. */
   readonly rounds: readonly number[];
 }
 
-/** One agreement after the other, for so many seconds at least. */
+/** Runs one agreement after another for at least `seconds`. */
 export function agreeRepeatedly(nodes: number, seconds: number, seed: number): Speed {
   const random = new Prng(seed);
   const rounds: number[] = [];

@@ -1,4 +1,4 @@
-/** What needs a NATS server, and is measured inside one process: messages, durable increments, three nodes that agree. */
+/** In-process benchmarks that need a NATS server: messages, durable increments and convergence of three nodes. */
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, headers, type NatsConnection } from '@nats-io/transport-node';
 import { createLogger } from '../../../kit/logger.ts';
@@ -34,7 +34,10 @@ async function timed(times: number, step: (place: number) => unknown): Promise<Q
 
 const PAYLOAD = new Uint8Array(64);
 
-/** Of 2,000 messages of 64 bytes, one after the other: handed to the client; known to the server; on its disk. */
+/**
+ * Measures the latency of 2,000 sequential messages of 64 bytes: until the client library has a message (`core`), until
+ * the server has it (`flushed`), and until it is on the server's disk (`acknowledged`).
+ */
 export async function messageLatencies(
   server: string,
 ): Promise<Record<'core' | 'flushed' | 'acknowledged', Quantiles>> {

@@ -1,10 +1,10 @@
-/** What an answer of the gateway says about the fate of the request. Pure. */
+/** Pure functions that derive the outcome of a request from the gateway's response. */
 
 /** gRPC's CANCELLED: the member gave the request up, and its entry may be in the log all the same. */
 const CLIENT_CLOSED_REQUEST = 499;
 const UNAVAILABLE = 503;
 
-/** To a client that counts on 4xx being final, a request that was given up is one that may be asked again. */
+/** Maps a cancelled request to 503: the client treats 4xx as final, but a cancelled request may be retried. */
 export function statusOf(status: number): number {
   return status === CLIENT_CLOSED_REQUEST ? UNAVAILABLE : status;
 }

@@ -138,7 +138,7 @@ function readReply(id: string, response: RefinedResponse<'text'>): StoreReply {
   return { ...reply, body: { id, key: id, value: encoding.b64decode(found.value ?? '', 'std', 's') } };
 }
 
-/** What was acknowledged is what was sent: the answer to a write does not repeat it. */
+/** Builds the acknowledged entry from the request, because the response to a write does not repeat it. */
 function withEntry(result: OperationResult<WriteReply>, id: string, value: string): StoreResult {
   const entry: StoredEntry | null = result.ok ? { id, key: id, value } : null;
   return { ...result, reply: { ...result.reply, body: entry } };

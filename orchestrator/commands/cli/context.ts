@@ -24,7 +24,7 @@ export interface Context {
   readonly isCalledByNpm?: boolean;
 }
 
-/** Where the command was typed, and how. */
+/** The directory in which the command was run, the project's root, and whether npm started the command. */
 export type Place = Pick<Context, 'root' | 'workingDirectory' | 'isCalledByNpm'>;
 
 /** The program's name as the user must type it. Outside a clone or an npm project, npx might download the package. */

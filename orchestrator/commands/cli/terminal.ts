@@ -1,4 +1,4 @@
-/** Where the CLI writes: results to stdout, progress and errors to stderr. */
+/** The CLI's output: results go to stdout, progress and errors to stderr. */
 import pc from 'picocolors';
 
 export interface OutputStream {

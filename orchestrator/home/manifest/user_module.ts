@@ -29,7 +29,7 @@ async function importByJiti(file: string): Promise<{ readonly default?: unknown 
   const exported = await createJiti(import.meta.url, { alias: { ...OWN_MODULES }, fsCache: false }).import<object>(
     file,
   );
-  // Where an ES module has no default export, jiti has the module itself in its place.
+  // If an ES module has no default export, jiti returns the module itself as `default`. The copy drops that.
   return isEsModule(file) && !Object.keys(exported).includes('default') ? { ...exported } : exported;
 }
 

@@ -1,4 +1,4 @@
-/** What the work of a process costs, in both modes. `docs/guides/simulation.md` says how it was measured. */
+/** The CPU costs of a process's work, in both modes. `docs/guides/simulation.md` says how they were measured. */
 
 import type { Prng } from '../../../kit/prng.ts';
 import type { SignedStatement } from '../../../services/avalanche/core/statements.ts';
@@ -29,21 +29,21 @@ const TICKS = 7;
 
 /** In microseconds. */
 export const COSTS = {
-  /** Of a further thread: one attempt to sign with ML-DSA-65, a verification, and a commit with each transaction in it. */
+  /** Thread pool: one ML-DSA-65 signing attempt, a verification, a commit, and each transaction in a commit. */
   attempt: 231,
   verify: 251,
   commit: 215,
   committed: 4.9,
-  /** Of other threads: the garbage collector and RocksDB, for each transaction, and in one burst. */
+  /** Background threads (the garbage collector and RocksDB): the work per transaction, and the length of one burst. */
   cleanUp: 79.7,
   burst: 186_000,
-  /** All others are of the main thread. To hand a job to a further thread, and to take its result. */
+  /** All remaining costs are on the main thread. `job` hands a job to the thread pool and takes its result. */
   job: 12.9,
   request: 86.2,
   vertex: 129,
   transaction: 12.9,
   statement: 36.5,
-  /** Of the core: an input, each transaction of a vertex, and each transaction and report of a checkpoint. */
+  /** The core: one input, each transaction of a vertex, and each transaction and report of a checkpoint. */
   step: 12.9,
   intake: 3.49,
   final: 5.13,
@@ -120,12 +120,12 @@ export class Costs {
     return resources.sync(this.#process, us === 0 ? atUs : resources.compute(this.#process, atUs, 1, us, true));
   }
 
-  /** What is written now. */
+  /** Returns the time at which a write that is issued now becomes durable. */
   sync(): Micros {
     return this.write(this.#resources.freeAt(this.#process), 0);
   }
 
-  /** Statements of other processes. */
+  /** Returns the time at which this many statements of other processes are verified. */
   check(statements: number): Micros {
     return this.#verify(this.#work(AGREEMENT, statements * (this.#us.statement + this.#us.job)), statements);
   }
@@ -243,7 +243,7 @@ function sum<Item>(items: readonly Item[], of: (item: Item) => number): number {
 const PROCESS_BYTES = 600e6;
 /** The two TLS connections with each other process, nearly all of it in Node and OpenSSL. */
 const PEER_BYTES = 350e3;
-/** What its core holds for each transaction that is not final, and for each node of the network. */
+/** The memory that a core needs for each transaction that is not final, and for each node of the network. */
 const CORE_BYTES = { transaction: 800, peer: 40 };
 
 /** An estimate for one process. @param open transactions of the whole network that are not final */

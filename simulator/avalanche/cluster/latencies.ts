@@ -12,7 +12,7 @@ const TERMS = [
 /** The terms are the mean of the transactions between these ranks. */
 const AROUND_P95 = [0.94, 0.96] as const;
 
-/** Of all transactions, from their submission, at the process that took them. */
+/** The latencies of all transactions, measured from submission at the process that took them. */
 export class Latencies {
   readonly accepted: Micros[] = [];
   readonly final: Micros[] = [];

@@ -12,7 +12,7 @@ import type { Requests } from './requests.ts';
 
 export type { Answer, Client } from './client.ts';
 
-/** What all processes share, in both modes. */
+/** The state that all processes share, in both modes. */
 export interface Network {
   readonly machines: Machines;
   readonly hostNodes: number;

@@ -18,7 +18,7 @@ export class PollingNetwork {
   readonly #sampler: StakeSampler;
   readonly #random: Prng;
   readonly #members: { readonly conflicts: Conflicts; readonly sides: readonly [Candidate, Candidate] }[];
-  /** What each honest node preferred when the round began. */
+  /** The side that each honest node preferred when the round began. */
   #answers: readonly Side[] = [];
 
   /** @param supporters honest nodes that prefer side 0, the first ones; the others prefer side 1 */
@@ -30,7 +30,7 @@ export class PollingNetwork {
     this.#random = random;
     this.#members = Array.from({ length: this.honest }, (_, node) => {
       const conflicts = new Conflicts(parameters);
-      // What a node hears of first it prefers.
+      // A node prefers the transaction that it hears of first.
       const first = conflicts.add(RIVALS[node < supporters ? 0 : 1]);
       const second = conflicts.add(RIVALS[node < supporters ? 1 : 0]);
       return { conflicts, sides: node < supporters ? [first, second] : [second, first] };

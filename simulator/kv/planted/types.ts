@@ -6,13 +6,13 @@ import type { KvVariation } from '../types.ts';
  */
 export interface PlantedBug {
   readonly name: string;
-  /** What the mistaken program does, to complete the sentence "a program in which …". */
+  /** The faulty behaviour, worded to complete the sentence "a program in which …". */
   readonly mistake: string;
-  /** What forbids it; sections are those of Ongaro's thesis. */
+  /** The rule that forbids the mistake. Section numbers refer to Ongaro's thesis. */
   readonly forbiddenBy: string;
-  /** The invariants of which one must be the first to notice. */
+  /** The first invariant to fail must be one of these. */
   readonly caughtBy: readonly string[];
-  /** From seed 1 on, it is noticed within so many seeds. */
+  /** The bug must be caught within this many seeds, starting from seed 1. */
   readonly seedsMax: number;
   /** Made anew for every run, since it may keep state. */
   readonly variation: () => KvVariation;

@@ -17,10 +17,10 @@ interface IncomingParts {
   readonly turn: (input: Input | null) => void;
 }
 
-/** What `services/avalanche/host/incoming.ts` does with the envelopes of other processes, and what that costs. */
+/** Handles envelopes from other processes as `services/avalanche/host/incoming.ts` does, and charges the costs. */
 export class Incoming {
   readonly #parts: IncomingParts;
-  /** Vertices that are being verified and stored, with what waits for each. */
+  /** Vertices that are being verified and stored, with the callbacks that wait for each. */
   readonly #arriving = new Map<Id, (() => void)[]>();
 
   constructor(parts: IncomingParts) {

@@ -20,7 +20,10 @@ import type { Said } from './messages.ts';
 const ASK_AGAIN_US = 100_000;
 const TICK: Input = { type: 'tick' };
 const NO_LOOSE = new Map<never, never>();
-/** What a report shows is in the `Ledger`. Its one tip is there so that it differs from the empty report of an equivocator. */
+/**
+ * A stub of the graph: the `Ledger` holds the contents of reports. The single tip makes a report differ from the empty
+ * report of an equivocator.
+ */
 const GRAPH: RoundParts['graph'] = {
   tips: () => ['shown'],
   loose: () => NO_LOOSE,
@@ -40,7 +43,7 @@ export class Checkpoints {
   #round: Round;
   /** For the height after this round. */
   #early: Said[] = [];
-  /** What it has said in this round. */
+  /** The statements that this process has signed in this round. */
   readonly #said = new Map<Id, Said>();
   #shown: Shown | undefined;
   #askedUs: Micros = -ASK_AGAIN_US;
@@ -163,7 +166,7 @@ export class Checkpoints {
     };
   }
 
-  /** What `Consensus` does with its round. */
+  /** Steps the round as `Consensus` does. */
   #stepRound(input: Input): Output {
     const { tick } = this.#process;
     const round = this.#round;

@@ -16,7 +16,7 @@ import type { Entry } from '../../../cluster/types.ts';
 import type { Micros } from '../../../types.ts';
 import { BYTES } from '../costs.ts';
 
-/** What a process has of a vertex. */
+/** The states of a vertex at one process. */
 export const [ON_ITS_WAY, MISSED, STORING, KNOWN] = [0, 1, 2, 3];
 
 /** A vertex, once for all processes. It has no parents and never becomes void. */
@@ -49,7 +49,7 @@ export class SharedVertex implements Vertex {
   }
 }
 
-/** What the nodes of a process prefer when they report. */
+/** The vertices and transactions that the nodes of a process prefer when they report. */
 export interface Shown {
   /** The first `count` of these, with all their transactions. The list only grows. */
   readonly vertices: readonly SharedVertex[];
@@ -57,11 +57,11 @@ export interface Shown {
   readonly transactions: readonly Transaction[];
 }
 
-/** What is kept of a checkpoint. */
+/** The summary that the ledger keeps of a checkpoint. */
 export interface Decision {
   readonly id: Id;
   readonly height: Height;
-  /** Of its certificate. */
+  /** The size of the checkpoint's certificate. */
   readonly bytes: number;
   readonly ballots: number;
   readonly reports: number;

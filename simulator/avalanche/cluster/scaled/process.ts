@@ -31,7 +31,7 @@ export class ScaledProcess implements Process, Host {
   readonly relays: Relays;
   readonly checkpoints: Checkpoints;
   batches!: Batches<Transaction>;
-  /** Of its hostile nodes, and how many of its nodes lie in polls. */
+  /** The attacks of this process's hostile nodes, and the number of its nodes that lie in polls. */
   attacks: Attacks = {};
   liars = 0;
   tick = 0;
@@ -138,7 +138,7 @@ export class ScaledProcess implements Process, Host {
     }
   }
 
-  /** What a client sends again may be in a vertex already. */
+  /** Issues a vertex with the new transactions of a batch. A resubmitted transaction may be in a vertex already. */
   #issue(batch: readonly Transaction[]): void {
     const { ledger } = this.network;
     const news: Transaction[] = [];

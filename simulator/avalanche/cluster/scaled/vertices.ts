@@ -111,7 +111,7 @@ export class Vertices {
     for (const visit of this.#early.splice(0)) this.stored(visit);
   }
 
-  /** What was not durable is missed. */
+  /** Marks every open vertex that was not yet durable here as missed. */
   crash(): void {
     const { network, index } = this.#process;
     this.#blockedUs = this.#durableUs = 0;
