@@ -5,7 +5,7 @@ import type { SystemManifest } from '../../../kit/system.ts';
 import { systemTools } from '../../home/manifest/systems.ts';
 import { GamedayError } from '../../model/error.ts';
 import { FAULT_KINDS, FAULTS } from '../../model/fault_kinds.ts';
-import { withoutPassword } from '../../model/node_address.ts';
+import { baseUrl } from '../../model/node_address.ts';
 import type { Backend, ClusterDriver } from '../../run/backend.ts';
 import { LIVE_FEATURES, liveSource } from '../../run/live_run.ts';
 import { commaSeparated } from '../flag_values.ts';
@@ -27,7 +27,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
     heading: 'On nodes that are already running:',
     options: () => [targetsOption()],
     choosing: ['--targets'],
-    recorded: ({ targets }) => ({ targets: targets?.map(withoutPassword).join(',') }),
+    recorded: ({ targets }) => ({ targets: targets?.map(withoutCredentials).join(',') }),
   },
   alsoChosenBy: 'processes',
   isDefaultFor: ({ manifest, scenario }) => manifest.start === undefined && scenario.simulator === undefined,
@@ -43,6 +43,12 @@ export const elsewhere: Backend<ElsewhereFlags> = {
     return liveSource(hookDriver(manifest));
   },
 };
+
+/** Parses the target, because `withoutPassword` misses the password in a valid URL such as `http:/me:secret@host`. */
+function withoutCredentials(target: string): string {
+  const { username, password } = new URL(target);
+  return username === '' && password === '' ? target : baseUrl(target).replace('//', '//…@');
+}
 
 export function targetsOption(): Option {
   return new Option(
