@@ -49,7 +49,8 @@ export async function drillCommand(command: Context, names: readonly string[], f
     throw new GamedayError('USAGE', `name alerts, or give --all: \`${programName(command)} drill --list\` shows them`);
   if (names.length > 0 && flags.all) throw new GamedayError('USAGE', 'give either names of alerts or --all');
   const { context, choice } = await chooseBackend(command, flags, { alerts: names });
-  const loaded = await loadDrills(context, choice, planDrills(await drilledRules(context, names), names));
+  const load = loaderByName(context, choice);
+  const loaded = await loadDrills(load, planDrills(await drilledRules(context, names), names));
   // A manifest's file brings a home of its own; a name chooses among the systems of one home.
   const isChosen = ({ scenario }: LoadedScenario) =>
     names.length > 0 ||
@@ -61,7 +62,7 @@ export async function drillCommand(command: Context, names: readonly string[], f
     note(context, 'no alert has a drill here, so nothing is proven: name one in the annotation `drill` of its rule');
     return EXIT.inconclusive;
   }
-  const healthy = flags.healthy ? await loadHealthy(context, choice, drills) : [];
+  const healthy = flags.healthy ? await loadHealthy(load, drills) : [];
   const routes = flags.page ? routesOf(context, flags) : undefined;
   const plans = await planAll(context, choice, [...healthy, ...drills.map(({ loaded }) => loaded)], flags);
   showPlan(context, drills, healthy);
@@ -105,28 +106,27 @@ async function drilledRules(context: Context, names: readonly string[]): Promise
   return new Map([...rules].filter(([, named]) => named.some(({ annotations }) => here.has(annotations.drill ?? ''))));
 }
 
-async function loadDrills(context: Context, choice: BackendChoice, drills: readonly Drill[]): Promise<LoadedDrill[]> {
+type LoadByName = (name: string) => Promise<LoadedScenario>;
+
+/** All scenarios share one loader, so that each system's rules are read and checked once. */
+function loaderByName({ root, systems, catalogue }: Context, choice: BackendChoice): LoadByName {
+  const loader = scenarioLoader(root, systems);
+  return (name) => {
+    const [entry] = catalogue.find([name], systems.home);
+    return loader.load(entry!.file, choice.scenarioOptions({ ci: true, timeScale: 1 }));
+  };
+}
+
+async function loadDrills(load: LoadByName, drills: readonly Drill[]): Promise<LoadedDrill[]> {
   // One after the other: mistakes are reported in the order of the rules.
   const found: LoadedDrill[] = [];
-  for (const drill of drills) found.push({ ...drill, loaded: await loadScenario(context, choice, drill.scenario) });
+  for (const drill of drills) found.push({ ...drill, loaded: await load(drill.scenario) });
   return found;
 }
 
-async function loadHealthy(
-  context: Context,
-  choice: BackendChoice,
-  drills: readonly Drill[],
-): Promise<LoadedScenario[]> {
+async function loadHealthy(load: LoadByName, drills: readonly Drill[]): Promise<LoadedScenario[]> {
   const names = [...new Set(drills.map(({ scenario }) => healthyBeside(scenario)))];
-  return Promise.all(names.map((name) => loadScenario(context, choice, name)));
-}
-
-function loadScenario(context: Context, choice: BackendChoice, name: string): Promise<LoadedScenario> {
-  const [entry] = context.catalogue.find([name], context.systems.home);
-  return scenarioLoader(context.root, context.systems).load(
-    entry!.file,
-    choice.scenarioOptions({ ci: true, timeScale: 1 }),
-  );
+  return Promise.all(names.map(load));
 }
 
 async function planAll(
