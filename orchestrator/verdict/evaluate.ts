@@ -8,7 +8,7 @@ import { type Criterion, isExcused } from '../model/scenario.ts';
 import { noticeMs } from '../model/scrape_times.ts';
 import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
 import type { FaultWindow, NoRuleData, RuleData, RuleFacts, RunFacts } from './inputs.ts';
-import { machineReason } from './machine.ts';
+import { gapCause, machineReason } from './machine.ts';
 import { activeFaults, at, describeFiring, describeMissing } from './sentence.ts';
 import { cutTo, intersect, lengthOf, longest, subtract, union } from './spans.ts';
 
@@ -437,15 +437,19 @@ class Judgement {
     const scope = this.#unpaused(spans);
     const [missed] = intersect(this.data.missedEvaluations, scope);
     if (missed !== undefined) {
-      return inconclusive(
-        `Prometheus missed evaluations of its group from ${at(missed.from, this.#run.loading)} to ${at(missed.to, this.#run.loading)}: it was stopped, or this machine was too busy; see logs/prometheus.log`,
-      );
+      const advice = 'it was stopped, or this machine was too busy; see logs/prometheus.log';
+      return this.#gap('Prometheus missed evaluations of its group', missed, advice);
     }
     const gap = this.#run.scrapeGaps.find((candidate) => intersect([candidate], scope).length > 0);
-    if (gap === undefined) return null;
-    return inconclusive(
-      `no scrape of ${gap.target} from ${at(gap.from, this.#run.loading)} to ${at(gap.to, this.#run.loading)}: what happened then is unknown`,
-    );
+    return gap === undefined ? null : this.#gap(`no scrape of ${gap.target}`, gap, 'what happened then is unknown');
+  }
+
+  /** Describes a gap in monitoring, with the machine's load as its cause if that was measured. */
+  #gap(what: string, gap: Span, advice: string): Conclusion {
+    const { loading, machine, faults } = this.#run;
+    const seen = `${what} from ${at(gap.from, loading)} to ${at(gap.to, loading)}`;
+    const cause = machine === undefined ? null : gapCause(machine, gap, faults);
+    return inconclusive(cause === null ? `${seen}: ${advice}` : `${seen}; ${cause}: repeat it on a quiet machine`);
   }
 
   #pendingAtEnd(scope: readonly Span[]): Conclusion | null {

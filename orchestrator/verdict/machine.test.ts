@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { judgeCriterion } from './evaluate.ts';
 import type { MachineSeries } from './inputs.ts';
 import { machineReason } from './machine.ts';
+import { type Case, conclude, gap, SILENT } from './testing/judgement.ts';
 
 const LATENCY = { description: 'took {{ $value | humanizeDuration }}' };
 const rule = { expr: 'x > 1', forMs: 0, spanMs: 0, annotations: LATENCY };
@@ -88,4 +89,17 @@ test('a later firing on an idle machine is not hidden by it', () => {
     result: 'fail',
     reason: expect.stringContaining('9 s'),
   });
+});
+
+test.each([
+  ['scrapes', { run: { scrapeGaps: [{ ...gap(45, 49), target: 'the orchestrator' }] } }],
+  ['evaluations', { data: { missedEvaluations: [gap(45, 49)] } }],
+])('a gap in %s names the machine as its cause only if the run was starved', (_, withGap: Case) => {
+  const outsideGap = (value: number) => points(value).filter(([at]) => at < 45_000 || at > 49_000);
+  const on = (machine: MachineSeries) => conclude(SILENT, { ...withGap, run: { ...withGap.run, machine } });
+  expect(on(series({ waiting: outsideGap(0.7), others: outsideGap(0.8) }))).toMatchObject({
+    result: 'inconclusive',
+    reason: expect.stringMatching(/from \+45 s to \+49 s; other programs used 80 % .*: repeat it on a quiet machine$/),
+  });
+  expect(on(BUSY)).toMatchObject({ result: 'inconclusive', reason: expect.not.stringContaining('quiet machine') });
 });

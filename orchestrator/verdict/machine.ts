@@ -26,6 +26,8 @@ const STARVED_MIN = 0.5;
 const ON_DEADLINES = /k6_operations_total|k6_dropped_iterations_total|:operations:/;
 /** A delay of the machine explains a measured time if it is at least this share of it. */
 const SHARE_MAX = 0.5;
+/** Three samples of the machine's load on each side. */
+const AROUND_GAP_MS = 3000;
 
 /**
  * Reads the machine's series, which are empty if the run recorded none.
@@ -67,6 +69,11 @@ export function starvation(machine: MachineSeries, span: Span, faults: readonly 
   return intersect([span], faults).length === 0
     ? busy(machine, span, { waiting: STARVED_MIN, others: STARVED_MIN })
     : null;
+}
+
+/** Describes a lack of CPU that explains a gap in monitoring. The gap has no samples, so those around it are used. */
+export function gapCause(machine: MachineSeries, { from, to }: Span, faults: readonly FaultWindow[]): string | null {
+  return starvation(machine, { from: from - AROUND_GAP_MS, to: to + AROUND_GAP_MS }, faults);
 }
 
 function busy(machine: MachineSeries, span: Span, from: { readonly waiting: number; readonly others: number }) {
