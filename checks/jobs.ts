@@ -13,9 +13,9 @@ export const JOBS: readonly Job[] = [
   { when: 'pull request', command: 'npm test -- --strict', mode: 'test' },
   {
     when: 'pull request',
-    command: 'npm run test:full -- --strict --only essential',
+    command: 'npm run test:full -- --strict --only slow --only essential',
     mode: 'full',
-    only: ['essential'],
+    only: ['slow', 'essential'],
   },
   {
     when: 'nightly',

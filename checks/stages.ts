@@ -123,10 +123,12 @@ const rules: Stage = {
 const unit = jest(
   'unit',
   [`--maxWorkers=${availableParallelism() + 1}`],
-  (path) => !/\.(integration|timed|full|kubernetes)\.test\.ts$/.test(path),
+  (path) => !/\.(integration|slow|timed|full|kubernetes)\.test\.ts$/.test(path),
 );
 // They wait for processes most of the time: more at once than there are cores.
 const integration = jest('integration', ['--maxWorkers=4'], (path) => path.endsWith('.integration.test.ts'));
+/** They need many seconds of a processor, so pull requests run them after `npm test`. */
+const slow = jest('slow', ['--maxWorkers=4'], (path) => path.endsWith('.slow.test.ts'));
 /** They judge how fast something is, which another test beside them would spoil. */
 const timed = jest('timed', ['--runInBand'], (path) => path.endsWith('.timed.test.ts'));
 /** Long tests that install, build, or use all the CPU and disk they can get. A run next to them misses scrapes, and is inconclusive. */
@@ -188,6 +190,7 @@ export const everything: readonly Stage[] = [
   tools,
   rules,
   integration,
+  slow,
   timed,
   essential,
   heavy,

@@ -5,6 +5,6 @@ cd "$(dirname "$0")/.."
 base=${1:-origin/main}
 [ $# -eq 0 ] || shift
 npm test -- --strict "$@"
-npm run test:full -- --strict --only essential "$@"
+npm run test:full -- --strict --only slow --only essential "$@"
 ci/gameday.sh run kv/smoke counter/smoke graph/smoke avalanche/smoke --ci
 ci/gameday.sh gate --base "$(git merge-base "$base" HEAD)" --inconclusive warn

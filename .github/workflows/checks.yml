@@ -44,7 +44,7 @@ jobs:
       - uses: actions/checkout@v6
         with: { fetch-depth: 0, persist-credentials: false }
       - uses: ./.github/actions/setup
-      - run: npm run test:full -- --strict --only essential
+      - run: npm run test:full -- --strict --only slow --only essential
 
   gate:
     runs-on: ubuntu-latest

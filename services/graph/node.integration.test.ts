@@ -6,7 +6,7 @@ import { WebSocket } from 'ws';
 import type { NodeProcess } from '../../kit/testing/node_process.ts';
 import { until } from '../../kit/until.ts';
 import { everywhere, type GraphClient, type Properties } from './client.ts';
-import { type GraphProcess, TestCluster } from './testing/cluster.ts';
+import { type GraphProcess, settled, TestCluster } from './testing/cluster.ts';
 
 const cluster = new TestCluster();
 let relay: NodeProcess;
@@ -20,16 +20,6 @@ beforeAll(async () => {
   nodes = processes.map(({ client }) => client);
 });
 afterAll(() => cluster.close());
-
-/** Whether all nodes have the same operations and show the same graph. */
-async function agree(clients: readonly GraphClient[]): Promise<boolean> {
-  const all = await Promise.all(clients.map((node) => node.status()));
-  return new Set(all.map(({ operations, stateHash }) => operations.digest + stateHash)).size === 1;
-}
-
-async function settled(clients: readonly GraphClient[] = nodes): Promise<void> {
-  await until(() => agree(clients), { everyMs: 50, what: 'one state at all nodes' });
-}
 
 test('what is written at one node is soon everywhere, whatever the id looks like', async () => {
   const ids = ['plain', '🙂'.repeat(256), 'a#b', '>', '~user', '{"#":"soul"}', 'ä/ö?&', '__proto__', '...'];
@@ -103,7 +93,7 @@ test('changes of different properties at different nodes all stay; of one id, cr
   await Promise.all(nodes.map((node, place) => node.createNode({ id: 'twice', type: `t${place}` })));
   expect(new Set(await Promise.all(nodes.map(async (node) => (await node.node('twice'))!.type))).size).toBe(3);
   await relay.start().ready();
-  await settled();
+  await settled(nodes);
   expect((await nodes[0]!.node('shared'))!.properties).toMatchObject({ p0: 0, p1: 1, p2: 2 });
 });
 
@@ -123,7 +113,7 @@ test('a node that is killed while it is written to has all that it confirmed, an
   await Promise.all(writing);
   await nodes[1]!.createNode({ id: 'meanwhile', type: 'load' });
   await victim.start().ready();
-  await settled();
+  await settled(nodes);
   for (const node of nodes) {
     expect((await node.node('meanwhile'))?.id).toBe('meanwhile');
     const there = new Set((await pagesOf(node)).map(({ id }) => id));
@@ -135,14 +125,14 @@ test('what a node brings back that the others have replaced meanwhile is not tak
   const [one, two, away] = processes as [GraphProcess, GraphProcess, GraphProcess];
   await one.client.createNode({ id: 'replaced', type: 't', properties: { x: 1 } });
   await one.client.changeNode('replaced', { x: 2 });
-  await settled();
+  await settled(nodes);
   await away.kill('SIGTERM');
   await one.client.changeNode('replaced', { x: 3 });
   await settled([one.client, two.client]);
   const superseded = () => two.metric('graph_operations_heard_total{outcome="superseded"}');
   const before = { superseded: await superseded(), synced: await two.metric('graph_sync_duration_seconds_count') };
   await away.start().ready();
-  await settled();
+  await settled(nodes);
   expect(await superseded()).toBeGreaterThan(before.superseded);
   expect(await two.metric('graph_sync_duration_seconds_count')).toBe(before.synced);
 });
@@ -178,50 +168,6 @@ test('what a process writes whose clock is an hour ahead arrives at once, and la
   await everywhere([...nodes, early.client], async (node) => (await node.node('future'))?.properties.by === 'b');
   expect(await processes[0]!.metric('graph_clock_ahead_seconds')).toBeGreaterThan(3500);
   await early.kill();
-});
-
-test('what was removed is forgotten after a while, and a node that was away for longer may not bring it back', async () => {
-  const own = await cluster.relay().start().ready();
-  const flags = { 'retention-seconds': 3 };
-  const [one, two, away] = ['one', 'two', 'away'].map((name) => cluster.node(name, own, flags).start()) as [
-    GraphProcess,
-    GraphProcess,
-    GraphProcess,
-  ];
-  await Promise.all([one, two, away].map((node) => node.ready()));
-  await one.client.createNode({ id: 'gone', type: 't' });
-  await settled([one.client, two.client, away.client]);
-  // Stop gracefully: writes of other nodes reach this node's disk only a moment after they are visible.
-  await away.kill('SIGTERM');
-  await one.client.removeNode('gone');
-  const forgotten = async () => (await two.client.status()).operations.count === 0;
-  await until(forgotten, { everyMs: 100, what: 'forgetting' });
-  await away.start();
-  const isParted = async (node: GraphProcess, from: RegExp) => from.test((await node.readiness())?.reason ?? '');
-  await until(() => isParted(away, /^parted from (one, two|two, one): offline for longer/), {
-    what: 'a node that says why it stays away',
-  });
-  await until(() => isParted(two, /^parted from away/), { what: 'a node that says who is not let in' });
-  expect(await away.readiness()).toMatchObject({ ready: false });
-  expect(await two.readiness()).toMatchObject({ ready: true });
-  await away.client.createNode({ id: 'alone', type: 't' });
-  await one.client.createNode({ id: 'together', type: 't' });
-  await everywhere([two.client], async (node) => (await node.node('together')) !== null);
-  expect((await two.client.nodes()).map(({ id }) => id)).toEqual(['together']);
-});
-
-// GUN numbers peers at each relay: two nodes with the same number at different relays must not be taken for one.
-test('with two relays every change arrives, also when one of them ends', async () => {
-  const { relays, clients } = await cluster.withTwoRelays();
-  const arrive = async (name: string) => {
-    for (const [place, writer] of clients.entries()) {
-      const { id } = await writer.createNode({ id: `${name}${place}`, type: 't' });
-      await everywhere(clients, async (node) => (await node.node(id)) !== null);
-    }
-  };
-  await arrive('both');
-  await relays[0]!.kill();
-  await arrive('one');
 });
 
 test('a relay with a token takes nobody else, and passes on nothing but texts under their own hash', async () => {

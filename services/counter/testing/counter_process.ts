@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { NodeProcess } from '../../../kit/testing/node_process.ts';
+import { until } from '../../../kit/until.ts';
 import type { CounterNodeStatus } from '../api.ts';
 
 /** A real `counter_node`. */
@@ -32,4 +33,12 @@ export class CounterProcess extends NodeProcess {
     const response = await fetch(`${this.url}/counters/${name}`);
     return ((await response.json()) as { value?: number }).value;
   }
+}
+
+/** Resolves when the node shows the value. */
+export async function sees(node: CounterProcess, name: string, value: number): Promise<void> {
+  const seen: (number | undefined)[] = [];
+  await until(async () => seen[seen.push(await node.value(name)) - 1] === value, {
+    what: () => `${value} at ${node.url}, last ${seen.at(-1)},`,
+  });
 }

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NodeProcess } from '../../../kit/testing/node_process.ts';
 import { freePorts } from '../../../kit/testing/ports.ts';
+import { until } from '../../../kit/until.ts';
 import { GraphClient } from '../client.ts';
 
 const MAIN = join(import.meta.dirname, '../main.ts');
@@ -65,4 +66,13 @@ export class TestCluster {
     await Promise.all(this.#processes.map((each) => each.kill()));
     rmSync(this.directory, { recursive: true, force: true });
   }
+}
+
+/** Resolves when all nodes have the same operations and show the same graph. */
+export async function settled(clients: readonly GraphClient[]): Promise<void> {
+  const agree = async () => {
+    const all = await Promise.all(clients.map((node) => node.status()));
+    return new Set(all.map(({ operations, stateHash }) => operations.digest + stateHash)).size === 1;
+  };
+  await until(agree, { everyMs: 50, what: 'one state at all nodes' });
 }
