@@ -1,4 +1,4 @@
-/** Validates the output of the commands that need a cluster or take long. json_schema.test.ts has the others. */
+/** Validates the output of the commands that need a cluster or take long. json_schema.slow.test.ts has the others. */
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { Playground, portForUp } from '../../orchestrator/testing/cli.ts';

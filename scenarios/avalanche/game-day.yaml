@@ -20,7 +20,7 @@ objectives:
 
 faults:
   # With a fifth of the stake away, a transaction is answered when it is final. After its start, the process has to catch up first.
-  - { name: process-dies, at: 30s, kill: node:1, heal_after: 25s, objectives: { acceptance_p95: 5s } }
+  - { name: process-dies, at: 30s, kill: node:1, heal_after: 25s, objectives: { acceptance_p95: 3s } }
 
 criteria:
   - { alert: AvalancheFinalitySlow, expect: silent, outside: faults }
