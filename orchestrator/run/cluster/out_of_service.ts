@@ -6,6 +6,8 @@ const OUT_OF_SERVICE_MS = 5000;
 const POLL_MS = 100;
 /** If Gameday's own event loop stalls for longer, a probe can time out although the node answers. */
 const STALL_MS = 500;
+/** How long to try for a probe without a stall. */
+const STALLED_MS_MAX = 30_000;
 
 interface Probed {
   readonly name: string;
@@ -13,16 +15,20 @@ interface Probed {
 }
 
 /**
- * Resolves when the node is no longer ready, and rejects if it stays ready.
+ * Resolves when the node is no longer ready, and rejects if it stays ready. A probe during a stall counts for neither.
  * @param what completes the error message `node 1 still answers 5 s after …`
  */
 export async function untilOutOfService(node: Probed, what: string, signal: AbortSignal): Promise<void> {
-  const deadline = performance.now() + OUT_OF_SERVICE_MS;
+  const startedMs = performance.now();
   for (;;) {
     const { isReady, hasStalled } = await probe(node);
-    if (!isReady && !hasStalled) return;
-    if (performance.now() > deadline) {
-      if (!isReady) return;
+    const waitedMs = performance.now() - startedMs;
+    if (hasStalled) {
+      if (waitedMs > STALLED_MS_MAX)
+        throw new Error(`this machine is too busy to tell whether ${node.name} still answers after ${what}`);
+    } else if (!isReady) {
+      return;
+    } else if (waitedMs > OUT_OF_SERVICE_MS) {
       throw new Error(`${node.name} still answers ${OUT_OF_SERVICE_MS / 1000} s after ${what}`);
     }
     await delay(POLL_MS, undefined, { signal });
