@@ -26,7 +26,8 @@ export function withCredentials({ elsewhere }: Pick<SystemManifest, 'elsewhere'>
 
 /** Hides the password and the query of one address, which need not be a valid URL. */
 export function withoutPassword(text: string): string {
-  return text.replaceAll(/\/\/.*@/gs, '//…@').replaceAll(/(\/\/[^\s?"]*\?)[^\s"]+/g, '$1…');
+  // A URL parser takes any number of slashes after `http:`, and backslashes too.
+  return text.replaceAll(/(?<=https?:).*@|\/\/.*@/gis, '//…@').replaceAll(/(\/\/[^\s?"]*\?)[^\s"]+/g, '$1…');
 }
 
 /** The URL of a target as it is written. */

@@ -44,7 +44,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
   },
 };
 
-/** Parses the target, because `withoutPassword` misses the password in a valid URL such as `http:/me:secret@host`. */
+/** The target must stay usable for a repeat, so it is parsed: `withoutPassword` would also cut at an `@` in its path. */
 function withoutCredentials(target: string): string {
   const { username, password } = new URL(target);
   return username === '' && password === '' ? target : baseUrl(target).replace('//', '//…@');

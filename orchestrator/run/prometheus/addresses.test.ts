@@ -36,3 +36,10 @@ test("the path of a node's URL comes before that of its metrics, unless they hav
 test('a password with a slash and a space is hidden, too', () => {
   expect(withoutPassword('http://me:m/y s3cret@host:80/')).toBe('http://…@host:80/');
 });
+
+test.each(['http:/me:s3cret@host:80/?q', 'http:me:s3cret@host:80/?q', 'HTTP:\\\\me:s3cret@host:80/?q'])(
+  'the password of %s is hidden, although the URL lacks its two slashes',
+  (text) => {
+    expect(withoutPassword(text).toLowerCase()).toBe('http://…@host:80/?…');
+  },
+);
