@@ -127,7 +127,7 @@ const unit = jest(
 );
 // They wait for processes most of the time: more at once than there are cores.
 const integration = jest('integration', ['--maxWorkers=4'], (path) => path.endsWith('.integration.test.ts'));
-/** They need many seconds of a processor, so pull requests run them after `npm test`. */
+/** Tests that need much processor time. Pull requests run them after `npm test`. */
 const slow = jest('slow', ['--maxWorkers=4'], (path) => path.endsWith('.slow.test.ts'));
 /** They judge how fast something is, which another test beside them would spoil. */
 const timed = jest('timed', ['--runInBand'], (path) => path.endsWith('.timed.test.ts'));

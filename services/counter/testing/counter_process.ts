@@ -37,8 +37,10 @@ export class CounterProcess extends NodeProcess {
 
 /** Resolves when the node shows the value. */
 export async function sees(node: CounterProcess, name: string, value: number): Promise<void> {
-  const seen: (number | undefined)[] = [];
-  await until(async () => seen[seen.push(await node.value(name)) - 1] === value, {
-    what: () => `${value} at ${node.url}, last ${seen.at(-1)},`,
-  });
+  let last: number | undefined;
+  const showsValue = async () => {
+    last = await node.value(name);
+    return last === value;
+  };
+  await until(showsValue, { what: () => `${value} at ${node.url}, last ${last},` });
 }
