@@ -6,6 +6,17 @@ export type StoredEntries =
   | Iterable<{ readonly key: string; readonly value: string }>
   | AsyncIterable<{ readonly key: string; readonly value: string }>;
 
+/** One step of a transaction on lists. A list that nobody has appended to is empty. */
+export type TransactionStep =
+  | { readonly operation: 'append'; readonly key: string; readonly value: string }
+  | { readonly operation: 'read'; readonly key: string };
+
+/** One answer for each step: the list that a read saw. The answer to an append is ignored. */
+export type TransactionAnswers = readonly (readonly (string | number)[] | null | undefined)[];
+
+/** The messages of a log, oldest first. */
+export type LogMessages = Iterable<string> | AsyncIterable<string>;
+
 /** A call that rejects, or does not end in time, has an unknown outcome. */
 export interface Connection {
   /** Stores the value under the key. Resolves only when the system has acknowledged the write. */
@@ -13,6 +24,20 @@ export interface Connection {
   /** The value under the key; null or undefined if there is none. The workload `register` needs it. */
   read?(key: string): Promise<string | null | undefined>;
   readAll(): StoredEntries | Promise<StoredEntries>;
+  /** Stores the value only if the key holds `expected`. Resolves with whether it did. */
+  compareAndSet?(key: string, expected: string, value: string): Promise<boolean>;
+  /** Further ways to do what `write` does, by name, such as in a batch. A scenario's `mix` names them. */
+  readonly writes?: Readonly<Record<string, (key: string, value: string) => Promise<unknown>>>;
+  /** Further ways to do what `read` does, by name, such as by a scan. */
+  readonly reads?: Readonly<Record<string, (key: string) => Promise<string | null | undefined>>>;
+  /** Runs the steps as one transaction. Resolves with `aborted` only if it has certainly not committed. */
+  transaction?(steps: readonly TransactionStep[]): Promise<TransactionAnswers | 'aborted'>;
+  /** Adds a message to the end of a log or a queue. Resolves when the system has acknowledged it. */
+  append?(name: string, message: string): Promise<unknown>;
+  /** The whole log, from this node's own copy if the system allows that. */
+  readLog?(name: string): LogMessages | Promise<LogMessages>;
+  /** Removes the next message from a queue and returns it; null or undefined if the queue is empty. */
+  take?(name: string): Promise<string | null | undefined>;
   /** The node's role: `leader` if it takes writes that others copy, otherwise any other word. A node that answers is ready. */
   role?(): Promise<string>;
   /** What the fault `operate` can run on the node, by name, such as `promote`. */

@@ -3,6 +3,7 @@
  * the file that `--system` names: a user's own system is one more file of this shape. `docs/guides/manifest.md` explains each field.
  */
 
+import type { ByParameters, Claims, SearchSpace } from './claims.ts';
 import type { Connection } from './connection.ts';
 
 export type { Connection, StoredEntries } from './connection.ts';
@@ -375,6 +376,8 @@ export interface SystemManifest {
   readonly nodeFaults?: NodeFaults;
   /** Absent: no history is checked, nothing is read after the load. */
   readonly checkers?: SystemCheckers;
+  readonly claims?: ByParameters<Claims>;
+  readonly search?: ByParameters<SearchSpace>;
   /** Operations that an operator may run on a running node, by name, such as `resync`. Each rejects if the system refuses it. */
   readonly operations?: Readonly<Record<string, (nodeUrl: string, nodeUrls: readonly string[]) => Promise<void>>>;
   /**

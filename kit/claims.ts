@@ -1,0 +1,35 @@
+/** What a manifest says its system promises, and what `gameday search` may try against that. */
+import type { ParameterValues } from './system.ts';
+
+/** From the weakest to the strongest. */
+export const ISOLATION_LEVELS = [
+  'read-uncommitted',
+  'read-committed',
+  'snapshot-isolation',
+  'serializable',
+  'strict-serializable',
+] as const;
+export type IsolationLevel = (typeof ISOLATION_LEVELS)[number];
+
+/** The promises that the checkers hold a system to. */
+export interface Claims {
+  /** The isolation level of `transaction`. The workload `list-append` needs it. */
+  readonly isolation?: IsolationLevel;
+  /** How often a log or a queue holds or delivers an acknowledged message; `exactly-once` when absent. */
+  readonly delivery?: 'exactly-once' | 'at-least-once';
+  /** Whether messages keep their order; true when absent. */
+  readonly ordered?: boolean;
+}
+
+/** The limits of `gameday search`. Each list is, when absent, all that the system offers. */
+export interface SearchSpace {
+  /** Ready-made workloads by name. */
+  readonly workloads?: readonly string[];
+  /** The kinds of fault that the system claims to survive. */
+  readonly faults?: readonly string[];
+  /** The values to try, by parameter. `--set` fixes one. Other parameters keep their defaults. */
+  readonly parameters?: Readonly<Record<string, readonly string[]>>;
+}
+
+/** A field of the manifest that may depend on the run's parameters. */
+export type ByParameters<T> = T | ((parameters: ParameterValues) => T);

@@ -1,0 +1,30 @@
+/** A trial: a scenario that is run without Prometheus, and of which only the safety checkers are asked. */
+
+/** What one checker found wrong. */
+export interface Objection {
+  /** The checker's name, such as `durability`. */
+  readonly checker: string;
+  /** The alert that fires for it in an ordinary run. */
+  readonly alert: string;
+  /** A clause: `13 acknowledged writes are lost`. */
+  readonly text: string;
+  /** When the first operation that proves it began, in milliseconds from the start of the load. */
+  readonly firstAtMs?: number;
+}
+
+export interface TrialResult {
+  readonly objections: readonly Objection[];
+  /** The checkers that had a result. */
+  readonly judged: readonly string[];
+  /** Why a checker had none, by its name. */
+  readonly undecided: Readonly<Record<string, string>>;
+  /** The operations in the history. */
+  readonly operations: number;
+  /** The number of faults that took effect, by kind. */
+  readonly faults: Readonly<Record<string, number>>;
+  /** Why the trial broke off or is not valid, such as a node that did not start. */
+  readonly problem?: string;
+  readonly seconds: number;
+  /** The folder with its history and logs. The caller removes it. */
+  readonly directory: string;
+}
