@@ -2,29 +2,55 @@ import type { SystemCheckers } from '../../kit/system.ts';
 
 /** The operations of a history and the checkers' results. Times are epoch milliseconds unless a name says otherwise. */
 
-/** `add` applies to counters; its value is a signed integer. */
-export const OPERATION_KINDS = ['create', 'update', 'delete', 'read', 'add'] as const;
+/**
+ * `add` applies to counters; its value is a signed integer. `append` and `take` apply to logs and queues: the key is
+ * the name, and the value the message.
+ */
+export const OPERATION_KINDS = [
+  'create',
+  'update',
+  'delete',
+  'read',
+  'add',
+  'compare_and_set',
+  'transaction',
+  'append',
+  'take',
+] as const;
 export type OperationKind = (typeof OPERATION_KINDS)[number];
 
 /**
- * `absent`: the operation completed and found no entry. `unknown`: the operation may have taken effect, or may do so
- * later.
+ * `absent`: the operation completed and found no entry, or an empty queue. `unknown`: the operation may have taken
+ * effect, or may do so later. `refused`: it completed and certainly changed nothing. A compare-and-set is refused only
+ * if the entry did not hold the expected value, and a transaction if it was aborted.
  */
-export const OPERATION_OUTCOMES = ['ok', 'absent', 'unknown'] as const;
+export const OPERATION_OUTCOMES = ['ok', 'absent', 'unknown', 'refused'] as const;
 export type OperationOutcome = (typeof OPERATION_OUTCOMES)[number];
 
+/** A step of a transaction on lists. The list of a read is null if the transaction got no answer. */
+export type Step =
+  | readonly [kind: 'append', key: string, value: string]
+  | readonly [kind: 'read', key: string, list: readonly string[] | null];
+
 /**
- * One client operation on one register or counter, as a line of `history/*.ndjson`. Definite failures are not recorded.
+ * One client operation, as a line of `history/*.ndjson`. Requests that certainly did not arrive are not recorded.
  * Intervals are closed: an operation that ends at `t` and one that starts at `t` are concurrent.
  */
 export interface Operation {
   /** The number of the sequential client that issued the operation. */
   readonly process: number;
   readonly operation: OperationKind;
-  /** The id of the entry; null for a create that got no response, and therefore no id. */
+  /** The id of the entry; null for a transaction, and for a create that got no response and therefore no id. */
   readonly key: string | null;
-  /** The value that was written or read; null for `delete`, for the outcome `absent`, and for an unknown read. */
+  /**
+   * The value that was read, or written, or was to be written. Null for `delete` and `transaction`, for the outcome
+   * `absent`, and for an unknown `read` or `take`.
+   */
   readonly value: string | null;
+  /** Only of a `compare_and_set`: the value that the entry has to hold; null if there has to be no entry. */
+  readonly expected?: string | null;
+  /** Only of a `transaction`. */
+  readonly steps?: readonly Step[];
   readonly start: number;
   /** Null exactly when the outcome is unknown: such an operation stays open for ever. */
   readonly end: number | null;

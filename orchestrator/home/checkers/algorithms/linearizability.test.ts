@@ -270,7 +270,7 @@ describe('what cannot be concluded', () => {
 
   test('a search that runs out of time is no answer', async () => {
     const history = historyOf(impossible);
-    const here = checkLinearizabilityAtOnce(history, 0);
+    const here = checkLinearizabilityAtOnce(history, { timeLimitMs: 0 });
     expect(here.linearizable).toBe('unknown');
     expect(here.reason).toBe('1 of 1 keys not decided, e.g. k: the search ran out of time');
     expect((await checkLinearizability(history, { workers: 1, timeLimitMs: 200 })).linearizable).toBe('unknown');

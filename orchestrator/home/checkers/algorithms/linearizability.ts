@@ -9,12 +9,19 @@ import { searchOnThreads } from './search_threads.ts';
 import { WindowFinder } from './window.ts';
 import { UNDECIDED, VIOLATED, Zones } from './zones.ts';
 
-export interface LinearizabilityOptions {
+export interface CheckOptions {
+  /** The time limit for all keys together. Default: a minute. */
+  readonly timeLimitMs?: number;
+  /** The memory that the search may take in one thread. */
+  readonly memoryLimitBytes?: number;
+  /** Whether to find the smallest window of the first violations. Default: true. */
+  readonly describe?: boolean;
+}
+
+export interface LinearizabilityOptions extends CheckOptions {
   /** Threads for keys that need a search. Default: one for each processor. */
   readonly workers?: number;
   readonly signal?: AbortSignal;
-  /** The time limit for all keys together. Default: a minute. */
-  readonly timeLimitMs?: number;
 }
 
 const TIME_LIMIT_MS = 60_000;
@@ -47,8 +54,8 @@ export async function checkLinearizability(
 }
 
 /** Like {@link checkLinearizability}, but synchronous and without threads: for histories of a few thousand operations. */
-export function checkLinearizabilityAtOnce(history: History, timeLimitMs = TIME_LIMIT_MS): LinearizabilityResult {
-  const check = new Check(history, timeLimitMs);
+export function checkLinearizabilityAtOnce(history: History, options: CheckOptions = {}): LinearizabilityResult {
+  const check = new Check(history, options.timeLimitMs ?? TIME_LIMIT_MS);
   if (!check.isVoid) check.decideAll();
   return check.conclude();
 }

@@ -61,6 +61,6 @@ async function answersOf(thread: Worker, signal: AbortSignal | undefined): Promi
 
 /** The numeric columns only. The names of a history would be copied for every thread. */
 function numbersOf(columns: Columns): Columns {
-  const { length, kinds, outcomes, keys, values, starts, ends, keyCount, valueCount } = columns;
-  return { length, kinds, outcomes, keys, values, starts, ends, keyCount, valueCount };
+  const { length, kinds, outcomes, keys, values, expected, starts, ends, keyCount, valueCount } = columns;
+  return { length, kinds, outcomes, keys, values, expected, starts, ends, keyCount, valueCount };
 }

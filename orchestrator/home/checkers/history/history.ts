@@ -1,31 +1,39 @@
 /** A history in memory: columns of numbers, which workers share without a copy. A million operations take about 50 MB. */
 import { type ClockStep, OPERATION_KINDS, OPERATION_OUTCOMES, type Operation } from '../../../model/checkers.ts';
-import { ValueNumbers } from './value_numbers.ts';
+import { problemOf } from './problem.ts';
+import { type Steps, StepsBuilder, stepsAt } from './steps.ts';
+import { NONE, ValueNumbers } from './value_numbers.ts';
 
 export const CREATE = 0;
 export const UPDATE = 1;
 export const DELETE = 2;
 export const READ = 3;
 export const ADD = 4;
+export const COMPARE_AND_SET = 5;
+export const TRANSACTION = 6;
+export const APPEND = 7;
+export const TAKE = 8;
 
 export const OK = 0;
 export const ABSENT = 1;
 export const UNKNOWN = 2;
+export const REFUSED = 3;
 
-/** No key, no value. */
-export const NONE = -1;
+export { NONE };
 
 /** The numbers that checkers need, one row per operation. {@link History} adds the names for reports. */
 export interface Columns {
   readonly length: number;
-  /** {@link CREATE} … {@link ADD} */
+  /** {@link CREATE} … {@link TAKE} */
   readonly kinds: Uint8Array;
-  /** {@link OK}, {@link ABSENT}, {@link UNKNOWN} */
+  /** {@link OK}, {@link ABSENT}, {@link UNKNOWN}, {@link REFUSED} */
   readonly outcomes: Uint8Array;
   /** Number of the key, or {@link NONE}. */
   readonly keys: Int32Array;
   /** Number of the pair of key and value, or {@link NONE}: equal texts under different keys have different numbers. */
   readonly values: Int32Array;
+  /** Of a compare-and-set: the number of the value that it expects, or {@link NONE} if it expects no entry. */
+  readonly expected: Int32Array;
   /** Milliseconds since any fixed moment. */
   readonly starts: Float64Array;
   /** Infinity for an operation of unknown outcome. */
@@ -39,6 +47,7 @@ export interface History extends Columns {
   readonly nodes: Int32Array;
   readonly keyNames: readonly string[];
   readonly valueNames: readonly string[];
+  readonly steps: Steps;
   readonly files: number;
   readonly truncatedLines: number;
   readonly clockSteps: readonly ClockStep[];
@@ -54,13 +63,16 @@ export function clockReason({ clockSteps: [step] }: History): string | null {
 /** Converts a row back into an operation. */
 export function operationAt(history: History, row: number): Operation {
   const key = history.keys[row]!;
-  const value = history.values[row]!;
+  const kind = history.kinds[row]!;
+  const nameOf = (value: number) => (value === NONE ? null : history.valueNames[value]!);
   const end = history.ends[row]!;
   return {
     process: history.processes[row]!,
-    operation: OPERATION_KINDS[history.kinds[row]!]!,
+    operation: OPERATION_KINDS[kind]!,
     key: key === NONE ? null : history.keyNames[key]!,
-    value: value === NONE ? null : history.valueNames[value]!,
+    value: nameOf(history.values[row]!),
+    ...(kind === COMPARE_AND_SET && { expected: nameOf(history.expected[row]!) }),
+    ...(kind === TRANSACTION && { steps: stepsAt(history, row) }),
     start: history.starts[row]!,
     end: end === Number.POSITIVE_INFINITY ? null : end,
     outcome: OPERATION_OUTCOMES[history.outcomes[row]!]!,
@@ -75,37 +87,8 @@ export function historyOf(operations: Iterable<Operation>): History {
   return builder.finish();
 }
 
-/** Describes why an operation is invalid. Undefined if it is valid. */
-export function problemOf(operation: Operation): string | undefined {
-  const { operation: kind, key, value, start, end, outcome } = operation;
-  if (!OPERATION_KINDS.includes(kind)) return `operation ${kind}: requires one of ${OPERATION_KINDS.join(', ')}`;
-  if (!OPERATION_OUTCOMES.includes(outcome))
-    return `outcome ${outcome}: requires one of ${OPERATION_OUTCOMES.join(', ')}`;
-  if (!Number.isInteger(operation.process)) return `process ${operation.process}: requires an integer`;
-  if (!Number.isInteger(operation.node)) return `node ${operation.node}: requires an integer`;
-  if (!Number.isFinite(start)) return `start ${start}: requires milliseconds`;
-  if (outcome === 'unknown') {
-    if (end !== null) return `end ${end} with outcome unknown: requires null, since it stays open`;
-  } else if (end === null || !Number.isFinite(end) || end < start)
-    return `start ${start}, end ${end}: requires start ≤ end`;
-  if (key === null ? !(kind === 'create' && outcome === 'unknown') : typeof key !== 'string')
-    return `key ${key}: requires a text; only a create whose outcome is unknown may have none`;
-  if ((kind === 'create' || kind === 'add') && outcome === 'absent') return `a ${kind} cannot find its entry absent`;
-  const hasValue = kind === 'read' ? outcome === 'ok' : kind !== 'delete' && (outcome !== 'absent' || value !== null);
-  if (kind === 'add' && !/^-?\d{1,16}$/.test(value ?? '')) return `value ${value} of an add: requires a whole number`;
-  if (hasValue ? typeof value !== 'string' : value !== null)
-    return `value ${value} of a ${kind} with outcome ${outcome}: requires ${hasValue ? 'a text' : 'null'}`;
-  return undefined;
-}
-
-const KIND_NUMBERS: Readonly<Record<string, number>> = {
-  create: CREATE,
-  update: UPDATE,
-  delete: DELETE,
-  read: READ,
-  add: ADD,
-};
-const OUTCOME_NUMBERS: Readonly<Record<string, number>> = { ok: OK, absent: ABSENT, unknown: UNKNOWN };
+const KIND_NUMBERS = new Map(OPERATION_KINDS.map((kind, number) => [kind, number]));
+const OUTCOME_NUMBERS = new Map(OPERATION_OUTCOMES.map((outcome, number) => [outcome, number]));
 
 /** Takes operations one after the other and numbers their keys and values. */
 export class HistoryBuilder {
@@ -114,6 +97,7 @@ export class HistoryBuilder {
   #outcomes = new Uint8Array(1024);
   #keys = new Int32Array(1024);
   #values = new Int32Array(1024);
+  #expected = new Int32Array(1024);
   #processes = new Int32Array(1024);
   #nodes = new Int32Array(1024);
   #starts = new Float64Array(1024);
@@ -121,6 +105,7 @@ export class HistoryBuilder {
   readonly #keyNumbers = new Map<string, number>();
   readonly #keyNames: string[] = [];
   readonly #valueNumbers = new ValueNumbers();
+  readonly #steps = new StepsBuilder((key) => this.#keyNumber(key), this.#valueNumbers);
   /** Rows of creates without a key. */
   readonly #keyless: number[] = [];
 
@@ -133,21 +118,24 @@ export class HistoryBuilder {
     if (problem !== undefined) throw new RangeError(problem);
     if (this.#length === this.#kinds.length) this.#grow();
     const row = this.#length++;
-    const { key, value } = operation;
-    this.#kinds[row] = KIND_NUMBERS[operation.operation]!;
-    this.#outcomes[row] = OUTCOME_NUMBERS[operation.outcome]!;
+    const { key, value, expected, steps } = operation;
+    this.#kinds[row] = KIND_NUMBERS.get(operation.operation)!;
+    this.#outcomes[row] = OUTCOME_NUMBERS.get(operation.outcome)!;
     this.#processes[row] = operation.process;
     this.#nodes[row] = operation.node;
     this.#starts[row] = operation.start;
     this.#ends[row] = operation.end ?? Number.POSITIVE_INFINITY;
+    this.#expected[row] = NONE;
+    this.#steps.add(steps);
     if (key === null) {
       this.#keys[row] = NONE;
-      this.#values[row] = this.#valueNumbers.add(value ?? '');
-      this.#keyless.push(row);
+      this.#values[row] = value === null ? NONE : this.#valueNumbers.add(value);
+      if (value !== null) this.#keyless.push(row);
       return;
     }
     const keyNumber = this.#keyNumber(key);
     this.#keys[row] = keyNumber;
+    if (typeof expected === 'string') this.#expected[row] = this.#valueNumbers.numberOf(keyNumber, expected);
     // An update that found no entry wrote nothing, so its value is not recorded.
     this.#values[row] =
       value === null || operation.outcome === 'absent' ? NONE : this.#valueNumbers.numberOf(keyNumber, value);
@@ -162,6 +150,7 @@ export class HistoryBuilder {
       outcomes: shared(Uint8Array, this.#outcomes, length),
       keys: shared(Int32Array, this.#keys, length),
       values: shared(Int32Array, this.#values, length),
+      expected: shared(Int32Array, this.#expected, length),
       starts: shared(Float64Array, this.#starts, length),
       ends: shared(Float64Array, this.#ends, length),
       processes: this.#processes.slice(0, length),
@@ -170,6 +159,7 @@ export class HistoryBuilder {
       valueCount: this.#valueNumbers.names.length,
       keyNames: this.#keyNames.slice(),
       valueNames: this.#valueNumbers.names.slice(),
+      steps: this.#steps.finish(),
       ...origin,
     };
     this.#placeKeyless(history);
@@ -211,6 +201,7 @@ export class HistoryBuilder {
     this.#outcomes = grown(new Uint8Array(size), this.#outcomes);
     this.#keys = grown(new Int32Array(size), this.#keys);
     this.#values = grown(new Int32Array(size), this.#values);
+    this.#expected = grown(new Int32Array(size), this.#expected);
     this.#processes = grown(new Int32Array(size), this.#processes);
     this.#nodes = grown(new Int32Array(size), this.#nodes);
     this.#starts = grown(new Float64Array(size), this.#starts);

@@ -10,6 +10,8 @@ import { readHistory } from './read_history.ts';
 
 const HEADER = '{"header":{"version":1,"segment":0,"runId":"r"}}';
 const line = (operation: Operation) => JSON.stringify(operation);
+const transaction = (steps: unknown, outcome = 'ok') =>
+  ({ ...op('create a 5-8'), operation: 'transaction', key: null, value: null, steps, outcome }) as Operation;
 const all = (history: History) => Array.from({ length: history.length }, (_, row) => operationAt(history, row));
 
 describe('readHistory', () => {
@@ -37,6 +39,26 @@ describe('readHistory', () => {
     const keyless: Operation = { ...op('create z 1-?'), key: null };
     const file = await written([HEADER, ...[...operations, keyless].map(line), ''].join('\n'));
     expect(all(await readHistory(file))).toEqual([...operations, keyless]);
+  });
+
+  test('gives back comparisons, messages and transactions', async () => {
+    const lists = [['1', '2', '3'], ['1'], ['2', '1'], [], ['1', '2', '3', '4'], ['1', '1'], ['1', '3'], null];
+    const operations = [
+      ...['swap a b 1-2', 'refused a c 3-4', 'swap absent d 5-?'].map(op),
+      transaction([['append', 'x', '1'], ...lists.map((list) => ['read', 'x', list]), ['read', 'y', ['1']]]),
+      ...['append m 1-2', 'take m 3-4', 'take absent 5-6', 'take 7-?'].map(op),
+      transaction([['append', 'y', '2']], 'refused'),
+    ];
+    const file = await written([HEADER, ...operations.map(line), ''].join('\n'));
+    expect(all(await readHistory(file))).toEqual(operations);
+  });
+
+  test('keeps a list that many transactions read once, and takes numbers for texts', async () => {
+    const reads = [[1, 2, 3], ['1', '2'], [2], ['1', '2', '3']].map((list) => transaction([['read', 7, list]]));
+    const history = await readHistory(await written([HEADER, ...reads.map(line)].join('\n')));
+    expect([...history.steps.items]).toEqual([3, 2, 4, 3]);
+    expect([...history.steps.listLengths]).toEqual([0, 1, 2, 3, 1]);
+    expect(all(history)[0]!.steps).toEqual([['read', '7', ['1', '2', '3']]]);
   });
 
   test('takes several files for one history', async () => {
@@ -83,6 +105,14 @@ describe('readHistory', () => {
     [`${HEADER}\n${line({ ...op('create a 5-8'), key: null })}\n`, 'file:2: key null: requires a text'],
     [`${HEADER}\n${line({ ...op('read a 5-8'), value: null })}\n`, 'file:2: value null of a read with outcome ok'],
     [`${HEADER}\n${line(op('create absent 5-8'))}\n`, 'file:2: a create cannot find its entry absent'],
+    [`${HEADER}\n${line({ ...op('read a 5-8'), outcome: 'refused' })}\n`, 'file:2: a read cannot be refused'],
+    [`${HEADER}\n${line({ ...op('swap a b 5-8'), expected: undefined })}\n`, 'file:2: expected undefined of a compare'],
+    [`${HEADER}\n${line({ ...op('update b 5-8'), expected: 'a' })}\n`, 'file:2: only a compare_and_set has `expected`'],
+    [`${HEADER}\n${line({ ...op('update b 5-8'), steps: [] })}\n`, 'file:2: only a transaction has `steps`'],
+    [`${HEADER}\n${line(transaction(undefined))}\n`, 'file:2: steps undefined of a transaction: requires a list'],
+    [`${HEADER}\n${line(transaction([['write', 'x', '1']]))}\n`, 'file:2: step 1, ["write","x","1"]: requires'],
+    [`${HEADER}\n${line(transaction([['read', 'x', [null]]]))}\n`, 'file:2: step 1, ["read","x",[null]]: requires'],
+    [`${HEADER}\n${line({ ...transaction([]), key: 'k' })}\n`, 'file:2: key k of a transaction: requires null'],
     [`${HEADER}\n{"operation":"increment"}\n`, 'file:2: operation increment: requires one of create, update'],
   ])('%j is refused', async (text, message) => {
     expect(await complaint(text)).toContain(message);

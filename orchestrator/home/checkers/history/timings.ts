@@ -101,7 +101,7 @@ function ofOperationLine(line: string): Timing | undefined {
   const { process, operation, start, end } = parsed<Operation>(line);
   // Process 0 is setup().
   if (typeof start !== 'number' || !process) return undefined;
-  const kind = operation === 'read' ? 'read' : 'write';
+  const kind = operation === 'read' || operation === 'take' ? 'read' : 'write';
   if (end == null || !Number.isFinite(end - start)) return { kind, start, ms: null, outcome: 'unknown' };
   // A recorded end is a millisecond later than the measured one.
   return { kind, start, ms: Math.max(0, end - start - 1), outcome: 'ok' };

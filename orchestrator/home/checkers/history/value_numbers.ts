@@ -1,3 +1,6 @@
+/** No key, no value, no list. */
+export const NONE = -1;
+
 /** A key with more values gets a map. Most keys have one or two, and a map for each would take most of a history's memory. */
 const LISTED_MAX = 8;
 const END = -1;
