@@ -3,10 +3,13 @@
  * the file that `--system` names: a user's own system is one more file of this shape. `docs/guides/manifest.md` explains each field.
  */
 
+import type { SystemCheckers } from './checkers.ts';
 import type { ByParameters, Claims, SearchSpace } from './claims.ts';
 import type { Connection } from './connection.ts';
 
-export type { Connection, StoredEntries } from './connection.ts';
+export type { ReportedState, SystemCheckers } from './checkers.ts';
+export type { ByParameters, Claims, IsolationLevel, SearchSpace } from './claims.ts';
+export type { Connection, LogMessages, StoredEntries, TransactionAnswers, TransactionStep } from './connection.ts';
 
 /** The address, ports and data directory of one node of a running cluster. */
 export interface NodePlace {
@@ -145,40 +148,6 @@ export interface NodeFaults {
   apply(nodeUrl: string, token: string, set: NodeFaultSet): Promise<void>;
   /** Returns the faults that are in force. */
   read(nodeUrl: string, token: string): Promise<NodeFaultSet>;
-}
-
-/** How the checkers look at a system once the load is over (`orchestrator/home/checkers`). */
-export interface SystemCheckers {
-  /**
-   * What clients operate on. `register`: entries by id, each of which holds one value, and whose reads are linearizable. `replicated`: the same where
-   * reads may be behind what other nodes have acknowledged. `counter`: numbers that are only ever added to, and whose reads may be behind.
-   * `ledger`: entries that are written once and never change; every node is read. `set`: no key is written twice, so lost writes are counted exactly.
-   */
-  readonly model: 'register' | 'replicated' | 'counter' | 'ledger' | 'set';
-  /** Every entry, by reads at this node that show all that was acknowledged before. Rejects when they cannot all be had. */
-  readAll(nodeUrl: string, signal: AbortSignal): AsyncIterable<{ readonly key: string; readonly value: string }>;
-  /**
-   * The hash of the whole state of this node, and the index of the last entry of the log in it; both of one moment. Absent: whether
-   * the nodes' states diverge is not judged.
-   */
-  state?(nodeUrl: string, signal: AbortSignal): Promise<ReportedState>;
-}
-
-/** The answer of `SystemCheckers.state`. Only `gameday verify` reads the optional fields. */
-export interface ReportedState {
-  readonly appliedIndex: number;
-  readonly hash: string;
-  /**
-   * The hash at the newest index at which every node takes one; `index` is 0 before the first. Under constant writes the nodes are
-   * rarely at the same applied index, and are compared here.
-   */
-  readonly checkpoint?: { readonly index: number; readonly hash: string };
-  /** The node's position in the cluster when absent. */
-  readonly nodeId?: number;
-  /** Such as `candidate`. When absent, `SystemManifest.roles.leader` tells leader from follower. */
-  readonly role?: string;
-  /** The number of stored entries. */
-  readonly entries?: number;
 }
 
 export interface PortPlan {
@@ -376,7 +345,9 @@ export interface SystemManifest {
   readonly nodeFaults?: NodeFaults;
   /** Absent: no history is checked, nothing is read after the load. */
   readonly checkers?: SystemCheckers;
+  /** What the system promises, such as its isolation level. */
   readonly claims?: ByParameters<Claims>;
+  /** What `gameday search` may try. */
   readonly search?: ByParameters<SearchSpace>;
   /** Operations that an operator may run on a running node, by name, such as `resync`. Each rejects if the system refuses it. */
   readonly operations?: Readonly<Record<string, (nodeUrl: string, nodeUrls: readonly string[]) => Promise<void>>>;

@@ -1,10 +1,11 @@
 /** The interface of a checker. A new one is a file in `kinds/`, a line in `list.ts` and an alert rule. */
-import type { SystemCheckers } from '../../../kit/system.ts';
+import type { Model, SystemCheckers } from '../../../kit/checkers.ts';
+import type { Claims } from '../../../kit/claims.ts';
 import type { Occurrences, Operation, Violation } from '../../model/checkers.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { History } from './history/history.ts';
 
-export type Model = SystemCheckers['model'];
+export type { EntryModel, Model } from '../../../kit/checkers.ts';
 
 /** The time that nodes get to catch up after the last heal. No scenario's objective allows a longer recovery. */
 export const EQUAL_WITHIN_MS = 30_000;
@@ -17,6 +18,8 @@ interface CheckerBase<R> {
   readonly name: string;
   /** The name in the report. */
   readonly title: string;
+  /** The alert that fires when it finds something wrong. */
+  readonly alert: string;
   /** The terminal's status line while the checker runs. */
   readonly progress: string;
   /** The models that it applies to. Default: all. */
@@ -34,7 +37,7 @@ interface CheckerBase<R> {
 
 /** A checker of recorded operations. `gameday recheck` runs it again on the stored files. */
 export interface HistoryChecker<R = unknown> extends CheckerBase<R> {
-  /** With `final reads` it has no result unless the nodes' entries could be read after the load. */
+  /** With `final reads` it has no result unless the nodes could be read after the load. */
   readonly input: 'history' | 'final reads';
   check(input: HistoryInput): R | Promise<R>;
   tally(result: R): Tally;
@@ -57,9 +60,14 @@ export interface NodesChecker<R = unknown> extends CheckerBase<R> {
 
 export interface HistoryInput {
   readonly model: Model;
+  /** The manifest's `claims` for the run's parameters. */
+  readonly claims: Claims;
   /** The operations of all clients, followed by the final reads, whose process is `FINAL_READER`. */
   readonly history: History;
-  /** The entries after the load: one state if the nodes agree, otherwise each that differs. Empty if unreadable. */
+  /**
+   * The entries after the load: one state if the nodes agree, otherwise each that differs. Empty if they could not be
+   * read, and in a model that has no entries.
+   */
   readonly finalStates: readonly NodeEntries[];
   /** With fewer acknowledged writes, a clean result proves nothing. Default: 1. */
   readonly writesMin?: number;

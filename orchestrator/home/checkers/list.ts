@@ -18,6 +18,11 @@ export const CHECKERS_IN_RUN_ORDER: readonly Checker[] = [
   ...CHECKERS.filter(({ input }) => input !== 'nodes'),
 ];
 
+/** The checkers that a run's record may have results of, in the order of the report. */
+export function checkersOf(_record: CheckersRecord | undefined): readonly Checker[] {
+  return CHECKERS;
+}
+
 export function appliesTo({ models }: Checker, model: Model): boolean {
   return models?.includes(model) ?? true;
 }

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { validRange } from 'semver';
 import { literal, optional, union, type ZodType } from 'zod';
+import { ENTRY_MODELS } from '../../../kit/checkers.ts';
 import { messageOf } from '../../../kit/errors.ts';
 import { listText } from '../../../kit/list_text.ts';
 import {
@@ -20,6 +21,7 @@ import { suggestion } from '../../model/problems.ts';
 import { parseExpression, selectorsOf } from '../rules/expression.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { COUNT_MAX, completeManifest } from './complete.ts';
+import { CLAIMS, promiseMistakes, SEARCH } from './schema_claims.ts';
 import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from './schema_messages.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from './targets.ts';
 
@@ -127,11 +129,13 @@ const FIELDS = {
   ),
   checkers: optional(
     object({
-      model: oneOf(['register', 'counter', 'replicated', 'ledger', 'set']),
+      model: oneOf(ENTRY_MODELS),
       readAll: callable('(nodeUrl, signal) => AsyncIterable<{ key, value }>'),
       state: optional(callable('(nodeUrl, signal) => Promise<{ appliedIndex, hash }>')),
     }),
   ),
+  claims: optional(CLAIMS),
+  search: optional(SEARCH),
   operations: optional(record(callable('(nodeUrl, nodeUrls) => Promise<void>'))),
   rejoin: optional(callable(`(node, plan, id) ${COMMAND}`)),
   release: optional(
@@ -169,7 +173,12 @@ export function manifestProblems(exported: unknown, home: string): string[] {
   const shape = schemaMistakes(MANIFEST_SHAPE, exported).map(withoutPassword);
   if (shape.length > 0) return shape;
   const manifest = completeManifest(exported as System, home);
-  return [...startMistakes(exported as System), ...inconsistencies(manifest), ...lostFiles(manifest, home)];
+  return [
+    ...startMistakes(exported as System),
+    ...inconsistencies(manifest),
+    ...promiseMistakes(manifest, manifest.parameters ?? {}),
+    ...lostFiles(manifest, home),
+  ];
 }
 
 /** The rules between `start` and the fields that depend on it. */

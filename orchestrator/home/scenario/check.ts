@@ -129,7 +129,16 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
 }
 
 /** Operations that the checkers hold within Node's heap of 4 GB. docs/guides/soaks.md has the figures. */
-const HISTORY_MAX = { register: 5e6, replicated: 5e6, ledger: 1e6, set: 1e6, counter: 10e6 };
+const HISTORY_MAX = {
+  register: 5e6,
+  replicated: 5e6,
+  ledger: 1e6,
+  set: 1e6,
+  counter: 10e6,
+  'list-append': 1e6,
+  log: 1e6,
+  queue: 1e6,
+};
 
 function* historySize({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   const { history, closed, ratePerSecond, durationMs, profile } = scenario.load;

@@ -9,6 +9,7 @@ import { parameterValues } from '../../model/parameters.ts';
 import { formatProblem, nearest, type Problem, suggestion } from '../../model/problems.ts';
 import type { LoadPlan, Scenario } from '../../model/scenario.ts';
 import { ownTargets } from '../../model/targets.ts';
+import { checkPromises } from '../manifest/claims.ts';
 import { hasOwnNodeAlert } from '../manifest/systems.ts';
 import { checkScenario } from './check.ts';
 import type { AlertShape } from './check_input.ts';
@@ -115,6 +116,7 @@ export class ScenarioLoader {
       parameters: parameterValues(manifest, options.set, source.parameters),
       ownTargets: ownTargets(manifest),
     });
+    await checkPromises(manifest, resolved.parameters);
     const script = await this.#surroundings.readScript?.(manifest, resolved.load, options, at);
     const scenario = { ...resolved, load: script?.load ?? resolved.load };
     const namesNodeAlert = [...scenario.criteria, ...(scenario.notJudged ?? [])].some(

@@ -133,38 +133,24 @@ export function isSame(one: FinalState['entries'], other: FinalState['entries'])
   return one.size === other.size && [...one].every(([key, value]) => other.get(key) === value);
 }
 
-/**
- * Writes the final states as a history: a read of each stored entry, and of each known key that is missing. The
- * clients' operations must explain these reads.
- */
-export function writeFinalReads(file: string, runId: string, states: readonly FinalState[], known: readonly string[]) {
+/** The final states as operations: a read of each stored entry, and of each known key that is missing. */
+export function* readsOf(states: readonly FinalState[], known: readonly string[]): Iterable<Operation> {
+  for (const { entries, start, end, node } of states)
+    for (const key of [...entries.keys(), ...known.filter((key) => !entries.has(key))]) {
+      const value = entries.get(key) ?? null;
+      const outcome = value === null ? 'absent' : 'ok';
+      yield { process: FINAL_READER, operation: 'read', start, end, node, key, value, outcome };
+    }
+}
+
+/** Writes the final reads as a history. The clients' operations must explain them. */
+export function writeFinalReads(file: string, runId: string, reads: Iterable<Operation>): void {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, `${JSON.stringify({ header: { version: 1, segment: 0, runId } })}\n`);
-  for (const { entries, start, end, node } of states) {
-    const lineOf = (key: string) => {
-      const value = entries.get(key) ?? null;
-      const read: Operation = {
-        process: FINAL_READER,
-        operation: 'read',
-        start,
-        end,
-        node,
-        key,
-        value,
-        outcome: value === null ? 'absent' : 'ok',
-      };
-      return `${JSON.stringify(read)}\n`;
-    };
-    const keys = [...entries.keys(), ...known.filter((key) => !entries.has(key))];
-    for (let from = 0; from < keys.length; from += LINES_AT_ONCE)
-      appendFileSync(
-        file,
-        keys
-          .slice(from, from + LINES_AT_ONCE)
-          .map(lineOf)
-          .join(''),
-      );
-  }
+  const lines: string[] = [];
+  for (const read of reads)
+    if (lines.push(`${JSON.stringify(read)}\n`) === LINES_AT_ONCE) appendFileSync(file, lines.splice(0).join(''));
+  appendFileSync(file, lines.join(''));
 }
 
 /** Reads the final states back from a file that `writeFinalReads` wrote. */
@@ -172,7 +158,8 @@ export async function storedFinalStates(file: string, signal: AbortSignal): Prom
   const history = await readHistory(file, signal);
   const states = new Map<number, Map<string, string>>();
   for (let row = 0; row < history.length; row++) {
-    const { node, key, value } = operationAt(history, row);
+    const { operation, node, key, value } = operationAt(history, row);
+    if (operation !== 'read') continue;
     if (!states.has(node)) states.set(node, new Map());
     if (key !== null && value !== null) states.get(node)!.set(key, value);
   }

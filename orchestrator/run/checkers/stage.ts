@@ -7,7 +7,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
-import type { SystemCheckers, SystemManifest } from '../../../kit/system.ts';
+import type { Claims, SystemCheckers, SystemManifest } from '../../../kit/system.ts';
 import {
   type Cases,
   type Checker,
@@ -20,26 +20,19 @@ import {
 import { workloadWritesMin } from '../../home/checkers/history/answered.ts';
 import type { History } from '../../home/checkers/history/history.ts';
 import { HistoryReader } from '../../home/checkers/history/read_history.ts';
-import { DURABILITY_BY_MODEL } from '../../home/checkers/kinds/durability.ts';
 import { appliesTo, CHECKERS, missingHook } from '../../home/checkers/list.ts';
 import type { CheckerName, CheckersRecord } from '../../model/checkers.ts';
 import type { RunRecord } from '../../model/record.ts';
-import { entriesAtBridge } from '../../programs/bridge_api.ts';
-import { earlierKeys } from './earlier_keys.ts';
-import {
-  FINAL_FILE,
-  type FinalReadsOptions,
-  type FinalState,
-  type ReadNode,
-  readFinalStates,
-  writeFinalReads,
-} from './final_reads.ts';
-import { readAtLeader, rolesAtBridge } from './leader_reads.ts';
+import type { FinalReads } from './final_reader.ts';
+import { FINAL_READERS } from './final_readers.ts';
+import { FINAL_FILE, type ReadNode, writeFinalReads } from './final_reads.ts';
 import { hasNothingSucceeded, readCounts, whyIncomplete } from './load_counts.ts';
 import type { CheckerMetrics } from './metrics.ts';
 
 export interface CheckersStageOptions {
   readonly checkers: SystemCheckers;
+  /** The manifest's `claims` for the run's parameters. */
+  readonly claims?: Claims | undefined;
   readonly nodes: readonly ReadNode[];
   readonly runDirectory: string;
   readonly runId: string;
@@ -76,6 +69,7 @@ export function expectedCheckers({ checkers: hooks }: SystemManifest): readonly 
 
 /** Rejects only when aborted. */
 export async function runCheckers(options: CheckersStageOptions): Promise<CheckersResult> {
+  const { claims } = options;
   const { model } = options.checkers;
   const stage = new CheckersStage(options);
   const checkers = CHECKERS.filter((checker) => appliesTo(checker, model));
@@ -86,7 +80,7 @@ export async function runCheckers(options: CheckersStageOptions): Promise<Checke
     if (checker.input !== 'nodes')
       await stage.run(checker, () => checkHistory(checker, recorded, options.runDirectory));
   const { results, problems, finalReads } = stage;
-  return { model, history: historyRecord(recorded), finalReads, ...ALWAYS_RECORDED, ...results, problems };
+  return { model, claims, history: historyRecord(recorded), finalReads, ...ALWAYS_RECORDED, ...results, problems };
 }
 
 function checkNodes(checker: NodesChecker, options: CheckersStageOptions): Promise<Outcome> {
@@ -170,17 +164,19 @@ class CheckersStage {
 
   /** Reads the clients' history, then all entries of the nodes, and adds those to the history as the final reads. */
   async collect(): Promise<Recorded | NoResult> {
-    const { checkers, runDirectory, runId, signal } = this.#options;
+    const { checkers, claims = {}, runDirectory, runId, signal } = this.#options;
     const clients = await this.#orProblem(() => this.#readClientHistory());
     if ('problem' in clients) return clients;
-    const common = { model: checkers.model, writesMin: this.#writesMin(clients), signal };
-    const finalStates = await this.#orProblem(() => this.#readFinalStates(clients));
-    if ('problem' in finalStates) {
-      const finalProblem = { problem: `the final state could not be read: ${finalStates.problem}` };
+    const common = { model: checkers.model, claims, writesMin: this.#writesMin(clients), signal };
+    const final = await this.#orProblem(() => this.#readFinal(clients));
+    if ('problem' in final) {
+      const finalProblem = { problem: `the final state could not be read: ${final.problem}` };
       return { ...common, history: clients, finalStates: [], finalProblem };
     }
+    const { operations, states: finalStates = [], text } = final;
+    this.finalReads = text;
     return this.#orProblem(async () => {
-      writeFinalReads(join(runDirectory, FINAL_FILE), runId, finalStates, clients.keyNames);
+      writeFinalReads(join(runDirectory, FINAL_FILE), runId, operations);
       const history = await this.#reader.read(this.#paths([FINAL_FILE]), signal);
       return { ...common, history, finalStates };
     });
@@ -208,34 +204,12 @@ class CheckersStage {
     return 'problem' in counts ? undefined : workloadWritesMin(clients, counts.iterations_begun);
   }
 
-  async #readFinalStates(history: History): Promise<readonly FinalState[]> {
-    const { checkers, nodes, signal, onProgress, equalWithinMs = EQUAL_WITHIN_MS } = this.#options;
+  #readFinal(history: History): Promise<FinalReads> {
+    const { checkers, claims = {}, onProgress, equalWithinMs = EQUAL_WITHIN_MS, ...rest } = this.#options;
+    const read = FINAL_READERS[checkers.model];
+    if (read === undefined) throw new Error(`the model ${checkers.model} has no final reads`);
     onProgress('reading all entries');
-    const options = {
-      checkers,
-      nodes,
-      signal,
-      select: this.#selector(history),
-      equalWithinMs,
-      known: history.keyCount,
-    };
-    if (checkers.readAll !== entriesAtBridge) return readFinalStates(options);
-    const { states, text } = await readAtLeader({
-      ...options,
-      roles: () => rolesAtBridge(nodes[0]!.bridgeUrl!, signal),
-      lacksWrites: (state) => DURABILITY_BY_MODEL[checkers.model](history, [state]).lostWrites > 0,
-    });
-    this.finalReads = text;
-    return states;
-  }
-
-  /** Leaves out the entries that were, or may have been, there before the load. */
-  #selector(history: History): FinalReadsOptions['select'] {
-    const { ranBefore, workload, runDirectory } = this.#options;
-    if (!ranBefore && workload === undefined) return (entries) => entries;
-    const earlier = earlierKeys(runDirectory);
-    if (earlier === undefined) return (entries) => entriesOfLoad(entries, history);
-    return (entries) => new Map([...entries].filter(([key]) => !earlier.has(key)));
+    return read({ ...rest, checkers, claims, equalWithinMs, history });
   }
 
   #paths(files: readonly string[]): string[] {
@@ -251,11 +225,4 @@ class CheckersStage {
       return { problem: messageOf(error) };
     }
   }
-}
-
-/** The entries whose key or value is in the history. The value matters because an unanswered create has no key. */
-function entriesOfLoad(entries: FinalState['entries'], { keyNames, valueNames }: History): FinalState['entries'] {
-  const keys = new Set(keyNames);
-  const values = new Set(valueNames);
-  return new Map([...entries].filter(([key, value]) => keys.has(key) || values.has(value)));
 }

@@ -71,13 +71,14 @@ export async function recheckHistory(
     return [{ text: 'the operations of this run cannot be checked again: its history was deleted', same: false }];
   const history = await readHistory(files, signal);
   const finalFile = join(runDirectory, FINAL_FILE);
-  const finalStates = existsSync(finalFile) ? await storedFinalStates(finalFile, signal) : [];
+  const hasFinalReads = existsSync(finalFile);
   // The oldest records name no model.
-  const model = record.checkers?.model ?? 'register';
+  const { model = 'register', claims = {} } = record.checkers ?? {};
+  const finalStates = hasFinalReads ? await storedFinalStates(finalFile, signal) : [];
   const results: StoredHistoryResult[] = [];
   for (const checker of checkers) {
-    if (checker.input === 'final reads' && finalStates.length === 0) continue;
-    const again = await checker.check({ model, history, finalStates, signal });
+    if (checker.input === 'final reads' && !hasFinalReads) continue;
+    const again = await checker.check({ model, claims, history, finalStates, signal });
     const recorded = recordedResult(record.checkers, checker);
     const { found } = checker.tally(again);
     const compared = compare(checker.tally(again), checker.tally(recorded));

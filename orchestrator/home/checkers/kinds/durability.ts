@@ -1,11 +1,12 @@
 /** Checks that no acknowledged write is missing from the entries that the nodes hold after the load. */
+import { ENTRY_MODELS, type EntryModel } from '../../../../kit/checkers.ts';
 import { counted, grouped } from '../../../../kit/counted.ts';
 import type { DurabilityResult } from '../../../model/checkers.ts';
 import { checkDurability } from '../algorithms/durability.ts';
 import { checkLedger } from '../algorithms/ledger.ts';
 import { checkSet, lostRows } from '../algorithms/set.ts';
 import { checkCounted } from '../algorithms/sums.ts';
-import { type Checker, type Model, type NodeEntries, summaryOf } from '../checker.ts';
+import { type Checker, type NodeEntries, summaryOf } from '../checker.ts';
 import { withoutWrites } from '../history/answered.ts';
 import { type History, operationAt } from '../history/history.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
@@ -15,7 +16,7 @@ const LOST_WRITES_FILE = 'lost-writes.ndjson';
 
 type CheckStates = (history: History, finalStates: readonly NodeEntries[]) => DurabilityResult;
 
-export const DURABILITY_BY_MODEL: Readonly<Record<Model, CheckStates>> = {
+export const DURABILITY_BY_MODEL: Readonly<Record<EntryModel, CheckStates>> = {
   register: atWorstNode(checkDurability),
   replicated: atWorstNode(checkDurability),
   counter: atWorstNode(checkCounted),
@@ -26,9 +27,11 @@ export const DURABILITY_BY_MODEL: Readonly<Record<Model, CheckStates>> = {
 export const durability: Checker<DurabilityResult> = {
   name: 'durability',
   title: 'Durability',
+  alert: 'AcknowledgedWriteLost',
   progress: 'checking that no acknowledged write is lost',
+  models: ENTRY_MODELS,
   input: 'final reads',
-  check: ({ model, history, finalStates }) => DURABILITY_BY_MODEL[model](history, finalStates),
+  check: ({ model, history, finalStates }) => DURABILITY_BY_MODEL[model as EntryModel](history, finalStates),
   whyVacuous: ({ history, writesMin }) => withoutWrites(history, writesMin),
   cases({ model, history, finalStates }) {
     if (model !== 'set') return undefined;

@@ -10,6 +10,7 @@ import { occurrencesOf } from '../history/occurrences.ts';
 export const linearizability: Checker<LinearizabilityResult> = {
   name: 'linearizability',
   title: 'Linearizability',
+  alert: 'NotLinearizable',
   progress: 'checking linearizability',
   models: ['register'],
   input: 'history',

@@ -14,6 +14,7 @@ const CHECK_BY_MODEL: Partial<Record<Model, typeof checkSums>> = { counter: chec
 export const reads: Checker<ReadsResult> = {
   name: 'reads',
   title: 'Possible reads',
+  alert: 'ImpossibleRead',
   progress: 'checking that every read was possible',
   models: ['counter', 'replicated', 'set'],
   input: 'history',

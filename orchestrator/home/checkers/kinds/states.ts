@@ -16,6 +16,7 @@ const RESULTS = { equal: 'pass', different: 'fail', 'not comparable': 'inconclus
 export const states: Checker<StateComparison> = {
   name: 'states',
   title: 'Equal states',
+  alert: 'StatesDiverged',
   progress: 'comparing the states of the nodes',
   models: ['register', 'replicated', 'counter', 'ledger'],
   requires: { hook: 'state', question: 'whether the nodes have the same state' },

@@ -1,0 +1,35 @@
+/** The interface of a model's final reads. A new one is a file beside this one and a line in `final_readers.ts`. */
+import type { Claims, SystemCheckers } from '../../../kit/system.ts';
+import type { NodeEntries } from '../../home/checkers/checker.ts';
+import type { History } from '../../home/checkers/history/history.ts';
+import type { Operation } from '../../model/checkers.ts';
+import type { ReadNode } from './final_reads.ts';
+
+/** Reads what the system holds after the load. Rejects, with the reason, if that cannot be told. */
+export type FinalReader = (input: FinalReaderInput) => Promise<FinalReads>;
+
+export interface FinalReaderInput {
+  /** The operations of the clients. */
+  readonly history: History;
+  readonly checkers: SystemCheckers;
+  readonly claims: Claims;
+  /** Without those that a fault has taken away for good. */
+  readonly nodes: readonly ReadNode[];
+  readonly runDirectory: string;
+  /** True if the nodes were not started for this run. They may then hold what its load did not write. */
+  readonly ranBefore: boolean;
+  /** The name of the load's ready-made workload, if it has one. */
+  readonly workload?: string | undefined;
+  /** How long to wait for nodes that are behind. */
+  readonly equalWithinMs: number;
+  readonly signal: AbortSignal;
+}
+
+export interface FinalReads {
+  /** They are stored, and added to the history. Their process is `FINAL_READER`. */
+  readonly operations: Iterable<Operation>;
+  /** In a model with entries: see `HistoryInput.finalStates`. */
+  readonly states?: readonly NodeEntries[];
+  /** Where they were read: `read at node 1, which leads`. */
+  readonly text?: string;
+}

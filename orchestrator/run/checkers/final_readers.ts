@@ -1,0 +1,12 @@
+/** The final reads of each model. */
+import type { Model } from '../../../kit/checkers.ts';
+import { readEntries } from './entry_reads.ts';
+import type { FinalReader } from './final_reader.ts';
+
+export const FINAL_READERS: Readonly<Partial<Record<Model, FinalReader>>> = {
+  register: readEntries,
+  replicated: readEntries,
+  counter: readEntries,
+  ledger: readEntries,
+  set: readEntries,
+};
