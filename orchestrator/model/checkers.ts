@@ -1,4 +1,4 @@
-import type { SystemCheckers } from '../../kit/system.ts';
+import type { Claims, SystemCheckers } from '../../kit/system.ts';
 
 /** The operations of a history and the checkers' results. Times are epoch milliseconds unless a name says otherwise. */
 
@@ -196,6 +196,8 @@ export interface StateComparison {
 export interface CheckersRecord {
   /** The consistency model from the system's manifest, which selects the checkers. */
   readonly model: SystemCheckers['model'];
+  /** The manifest's `claims` for the run's parameters. Absent if it has none. */
+  readonly claims?: Claims;
   readonly history: {
     readonly operations: number;
     readonly files: number;

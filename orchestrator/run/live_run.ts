@@ -6,6 +6,7 @@
 import { join } from 'node:path';
 import { messageOf } from '../../kit/errors.ts';
 import { programFolders } from '../../tools/programs/obtain.ts';
+import { claimsOf } from '../home/manifest/claims.ts';
 import { isProbed } from '../home/manifest/connected.ts';
 import { ruleFilesOfRun, toolPaths } from '../home/manifest/systems.ts';
 import { seriesRules } from '../home/rules/series_rules.ts';
@@ -354,6 +355,7 @@ class LiveRun {
     const { id, path } = this.#journal.directory;
     const checkers = await runCheckers({
       checkers: loaded.manifest.checkers,
+      claims: claimsOf(loaded.manifest, loaded.scenario.parameters),
       nodes: remainingNodes(this.#cluster!.nodes, this.#journal.record.faults),
       clockSteps,
       signal,
