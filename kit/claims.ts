@@ -1,11 +1,15 @@
 /** What a manifest says its system promises, and what `gameday search` may try against that. */
 import type { ParameterValues } from './system.ts';
 
-/** From the weakest to the strongest. */
+/**
+ * From the weakest to the strongest, as Adya defines them (1999). `repeatable-read` differs from `serializable` only
+ * for reads by predicate. What PostgreSQL calls REPEATABLE READ is `snapshot-isolation`.
+ */
 export const ISOLATION_LEVELS = [
   'read-uncommitted',
   'read-committed',
   'snapshot-isolation',
+  'repeatable-read',
   'serializable',
   'strict-serializable',
 ] as const;
