@@ -32,7 +32,11 @@ function damage(random: Prng): (step: ListStep) => ListStep {
     if (step[0] === 'append' || random.float() > 0.15) return step;
     const list = [...(step[2] ?? [])];
     const removed = list.splice(random.integer(0, list.length + 1), random.integer(0, 2));
-    list.splice(random.integer(0, list.length + 1), 0, ...[[], removed, [1 + random.integer(0, 4)]][random.integer(0, 3)]!);
+    list.splice(
+      random.integer(0, list.length + 1),
+      0,
+      ...[[], removed, [1 + random.integer(0, 4)]][random.integer(0, 3)]!,
+    );
     return ['read', step[1], list];
   };
 }
@@ -61,7 +65,11 @@ function arbitrary(random: Prng): Transaction[] {
 }
 
 /** Whether the method finds every violation of the level in this history. */
-function isComplete(history: readonly Transaction[], level: IsolationLevel, { anomalies }: TransactionsResult): boolean {
+function isComplete(
+  history: readonly Transaction[],
+  level: IsolationLevel,
+  { anomalies }: TransactionsResult,
+): boolean {
   if (level === 'read-uncommitted') return anomalies.every(({ type }) => type !== 'incompatible-order');
   if (level !== 'snapshot-isolation') return true;
   // The order of two appends to one list that nobody read is open, and both may be impossible.

@@ -67,7 +67,9 @@ function anomaliesOf({ byType }: Cases, isolation: IsolationLevel): Anomaly[] {
 
 /** Says why a history can show nothing; null if it can. */
 function whyEmpty({ transactions }: Steps, { isCommitted }: Versions): string | null {
-  const hasRead = transactions.some(({ outcome, steps }) => outcome === 'ok' && steps.some(([kind]) => kind === 'read'));
+  const hasRead = transactions.some(
+    ({ outcome, steps }) => outcome === 'ok' && steps.some(([kind]) => kind === 'read'),
+  );
   if (!hasRead) return 'no committed transaction reads a list, so nothing shows what the others did';
   const hasAppend = transactions.some(
     ({ steps }, index) => isCommitted[index] === 1 && steps.some(([kind]) => kind === 'append'),

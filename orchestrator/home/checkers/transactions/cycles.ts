@@ -147,7 +147,13 @@ function findRealTimeCycles(
       isGoal: (place) => endOf(place >> 1) < start,
     });
     if (path === null) continue;
-    const back: Hop = { source: path.at(-1)!.target, target: node, kind: 'realtime', sourceStep: NONE, targetStep: NONE };
+    const back: Hop = {
+      source: path.at(-1)!.target,
+      target: node,
+      kind: 'realtime',
+      sourceStep: NONE,
+      targetStep: NONE,
+    };
     const cycle = [back, ...path];
     for (const { source } of cycle) isOnCycle[source] = 1;
     found(cycle);

@@ -32,7 +32,9 @@ export class Words {
 
   intermediate(read: number, seen: number, unseen: number): AnomalyExample {
     const [first, second] = [this.#steps.element(seen), this.#steps.element(unseen)];
-    return said(`${this.#read(read)}, in the middle of ${this.#who(seen)}, which appended ${first} and then ${second}.`);
+    return said(
+      `${this.#read(read)}, in the middle of ${this.#who(seen)}, which appended ${first} and then ${second}.`,
+    );
   }
 
   withoutOwn(read: number, own: readonly number[]): AnomalyExample {
@@ -85,7 +87,8 @@ export class Words {
     const shown = hops.slice(0, LINKS_SHOWN);
     const omitted = hops.length - shown.length;
     const first = this.#name(hops[0]!.source);
-    const rest = omitted > 0 ? [`So it goes on through ${counted(omitted, 'more transaction')}, back to ${first}.`] : [];
+    const rest =
+      omitted > 0 ? [`So it goes on through ${counted(omitted, 'more transaction')}, back to ${first}.`] : [];
     const links = shown.map((hop, index) => this.#link(hop, hops.at(index - 1)!));
     return {
       sentences: [...shown.map((hop) => this.#hop(hop)), ...rest, `So ${first} comes before itself.`],

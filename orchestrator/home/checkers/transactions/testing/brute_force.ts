@@ -7,7 +7,10 @@ type State = ReadonlyMap<ListItem, readonly ListItem[]>;
 /** Whether all acknowledged transactions, and any of unknown outcome, can commit in an order that the level allows. */
 export function isPossible(history: readonly Transaction[], level: IsolationLevel): boolean {
   const extend = (states: readonly State[], waiting: readonly Transaction[]): boolean => {
-    if (waiting.every(({ outcome }) => outcome !== 'ok') && (level !== 'read-uncommitted' || hasOneOrder(states.at(-1)!)))
+    if (
+      waiting.every(({ outcome }) => outcome !== 'ok') &&
+      (level !== 'read-uncommitted' || hasOneOrder(states.at(-1)!))
+    )
       return true;
     return waiting.some((next) => {
       const others = waiting.filter((other) => other !== next);
@@ -25,7 +28,8 @@ export function isPossible(history: readonly Transaction[], level: IsolationLeve
         return (list ?? []).filter((element) => final.includes(element)).every((element, at) => element === final[at]);
       }),
     );
-  const candidates = level === 'read-uncommitted' ? acknowledged : history.filter(({ outcome }) => outcome !== 'refused');
+  const candidates =
+    level === 'read-uncommitted' ? acknowledged : history.filter(({ outcome }) => outcome !== 'refused');
   return extend([new Map()], candidates);
 }
 
