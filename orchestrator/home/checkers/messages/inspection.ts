@@ -1,0 +1,76 @@
+/** Collects what the checkers of logs and queues find, and turns it into a result. */
+import type { Claims } from '../../../../kit/claims.ts';
+import type { Operation } from '../../../model/checkers.ts';
+import {
+  MESSAGE_MISTAKES,
+  type MessageFindings,
+  type MessageMistake,
+  type MessagesResult,
+} from '../../../model/messages.ts';
+import { occurrencesOf } from '../history/occurrences.ts';
+
+const DESCRIBED_MAX = 20;
+
+export type MessageClaims = Pick<Claims, 'delivery' | 'ordered'>;
+
+interface Case {
+  /** The append of the message, if the case has one. */
+  readonly append?: Operation | undefined;
+  describe(): string;
+}
+
+export class Inspection {
+  readonly isOrdered: boolean;
+  readonly allowsRepeats: boolean;
+  readonly counts = { operations: 0, acknowledged: 0, names: 0, delivered: 0, repeated: 0, excused: 0 };
+  readonly cases: Readonly<Record<MessageMistake, Case[]>> = {
+    lost: [],
+    duplicated: [],
+    neverSent: [],
+    reordered: [],
+    disagreeing: [],
+  };
+  /** Why finding nothing does not show that nothing is wrong. */
+  doubt: string | null = null;
+  readonly #begin = performance.now();
+
+  constructor({ delivery = 'exactly-once', ordered = true }: MessageClaims) {
+    this.isOrdered = ordered;
+    this.allowsRepeats = delivery === 'at-least-once';
+  }
+
+  /** Notes a message that came more often than it was sent. */
+  repeat(repeated: Case): void {
+    if (this.allowsRepeats) this.counts.repeated += 1;
+    else this.cases.duplicated.push(repeated);
+  }
+
+  /** The appends of all cases of the mistake, earliest first. */
+  appendsOf(mistake: MessageMistake): Operation[] {
+    return this.cases[mistake].flatMap(({ append }) => append ?? []).sort((a, b) => a.start - b.start);
+  }
+
+  result(): MessagesResult {
+    const isWrong = MESSAGE_MISTAKES.some((mistake) => this.cases[mistake].length > 0);
+    const reason = isWrong ? null : this.doubt;
+    return {
+      valid: reason === null ? !isWrong : 'unknown',
+      reason,
+      ...this.counts,
+      isOrdered: this.isOrdered,
+      lost: this.#findings('lost'),
+      duplicated: this.#findings('duplicated'),
+      neverSent: this.#findings('neverSent'),
+      reordered: this.#findings('reordered'),
+      disagreeing: this.#findings('disagreeing'),
+      seconds: (performance.now() - this.#begin) / 1000,
+    };
+  }
+
+  #findings(mistake: MessageMistake): MessageFindings {
+    const cases = this.cases[mistake];
+    const examples = cases.slice(0, DESCRIBED_MAX).map((each) => each.describe());
+    const occurrences = occurrencesOf(this.appendsOf(mistake));
+    return { count: cases.length, examples, ...(occurrences && { occurrences }) };
+  }
+}
