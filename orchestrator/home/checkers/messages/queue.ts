@@ -94,7 +94,10 @@ function inspectMissing(inspection: Inspection, queue: Queue, overtaken: readonl
   counts.excused += missing.length - beyond;
   if (!isDrained && beyond > 0)
     inspection.doubt ??= `${queue.text} was not drained, so ${counted(beyond, 'message')} may be lost or still in it`;
-  const candidates = [...unexplained.filter(isMissing).map(({ late }) => late), ...atAnyTime.slice(unknownStarts.length)];
+  const candidates = [
+    ...unexplained.filter(isMissing).map(({ late }) => late),
+    ...atAnyTime.slice(unknownStarts.length),
+  ];
   const lost = isDrained ? candidates.slice(candidates.length - beyond) : [];
   for (const { append, message } of lost)
     cases.lost.push({ append, describe: () => lostText(queue, message, missing.length) });
