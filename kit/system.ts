@@ -296,6 +296,8 @@ export interface SystemManifest {
   readonly sidecars?: Readonly<Record<string, (node: NodePlace, plan: ClusterPlan) => NodeCommand>>;
   /** Opens a client's connection to a node that speaks no HTTP. Gameday serves it to k6, and uses it for probes and checkers. */
   connect?(node: NodePlace, plan: ClusterPlan): Connection | Promise<Connection>;
+  /** With `workloads`, only ready-made workloads use `connect`. Scripts and all else reach the nodes as if there were none. */
+  readonly connectFor?: 'everything' | 'workloads';
   /** `isolated` gives each node a network namespace and an address of its own. */
   readonly network?: 'isolated';
   /** The services of a Compose file that are the nodes. */

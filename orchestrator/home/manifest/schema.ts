@@ -58,6 +58,7 @@ const FIELDS = {
   ),
   user: optional(text('the name of an account')),
   connect: optional(callable('(node, plan) => { write, read, readAll, role }')),
+  connectFor: optional(oneOf(['everything', 'workloads'])),
   network: optional(oneOf(['isolated'])),
   compose: optional(
     object({
@@ -185,6 +186,8 @@ export function manifestProblems(exported: unknown, home: string): string[] {
 function* startMistakes(system: System): Iterable<string> {
   if (system.start !== undefined && system.ports === undefined)
     yield "it has `start` but no `ports`: name the ports that a node listens on, such as `ports: ['client']`";
+  if (system.connectFor !== undefined && system.connect === undefined)
+    yield 'it has `connectFor`, which needs `connect`';
   for (const field of ['setUp', 'sidecars', 'user'] as const)
     if (system[field] !== undefined && system.start === undefined) yield `it has \`${field}\`, which needs \`start\``;
 }

@@ -10,6 +10,7 @@ import { formatProblem, nearest, type Problem, suggestion } from '../../model/pr
 import type { LoadPlan, Scenario } from '../../model/scenario.ts';
 import { ownTargets } from '../../model/targets.ts';
 import { checkPromises } from '../manifest/claims.ts';
+import { forWorkloads } from '../manifest/connected.ts';
 import { hasOwnNodeAlert } from '../manifest/systems.ts';
 import { checkScenario } from './check.ts';
 import type { AlertShape } from './check_input.ts';
@@ -106,7 +107,8 @@ export class ScenarioLoader {
 
   async #checked(source: ScenarioSource, at: Locator, options: ScenarioOptions): Promise<Checked> {
     const written = await this.#surroundings.manifest(source.system);
-    const manifest = withWorkloadCheckers(written, source.load.workload);
+    const { workload } = source.load;
+    const manifest = withWorkloadCheckers(workload === undefined ? written : forWorkloads(written), workload);
     const alerts = new Map((await this.#surroundings.alerts(written)).map((alert) => [alert.name, alert]));
     const hostNodes = manifest.hosting?.default;
     const addresses = manifest.elsewhere?.targets.length;
