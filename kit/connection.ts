@@ -17,13 +17,16 @@ export type TransactionAnswers = readonly (readonly (string | number)[] | null |
 /** The messages of a log, oldest first. */
 export type LogMessages = Iterable<string> | AsyncIterable<string>;
 
-/** A call that rejects, or does not end in time, has an unknown outcome. */
+/**
+ * A connection has `write` and `readAll`, or `transaction`, or `append`, or several of these. A call that rejects, or
+ * does not end in time, has an unknown outcome.
+ */
 export interface Connection {
   /** Stores the value under the key. Resolves only when the system has acknowledged the write. */
-  write(key: string, value: string): Promise<unknown>;
+  write?(key: string, value: string): Promise<unknown>;
   /** The value under the key; null or undefined if there is none. The workload `register` needs it. */
   read?(key: string): Promise<string | null | undefined>;
-  readAll(): StoredEntries | Promise<StoredEntries>;
+  readAll?(): StoredEntries | Promise<StoredEntries>;
   /** Stores the value only if the key holds `expected`. Resolves with whether it did. */
   compareAndSet?(key: string, expected: string, value: string): Promise<boolean>;
   /** Further ways to do what `write` does, by name, such as in a batch. A scenario's `mix` names them. */
@@ -38,6 +41,8 @@ export interface Connection {
   readLog?(name: string): LogMessages | Promise<LogMessages>;
   /** Removes the next message from a queue and returns it; null or undefined if the queue is empty. */
   take?(name: string): Promise<string | null | undefined>;
+  /** How far the node has applied its log, and a hash of its own copy at that index. */
+  state?(): Promise<{ readonly appliedIndex: number; readonly hash: string }>;
   /** The node's role: `leader` if it takes writes that others copy, otherwise any other word. A node that answers is ready. */
   role?(): Promise<string>;
   /** What the fault `operate` can run on the node, by name, such as `promote`. */

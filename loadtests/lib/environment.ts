@@ -32,6 +32,12 @@ export interface LoadInput {
   readonly workload?: string;
   /** To which nodes the clients of a workload send. When absent, to the leader if there is one at the start. */
   readonly sendTo?: 'leader' | 'any';
+  /** The number of keys that the clients of a workload share. */
+  readonly keys?: number;
+  /** The size to which the bridge pads the values of a workload. */
+  readonly valueBytes?: number;
+  /** The weights of a workload's kinds of operation, by name. */
+  readonly mix?: Readonly<Record<string, number>>;
   /** Whether every operation is written to the console, for the checkers (see history.ts). Costs k6 60 to 80 µs of CPU each. */
   readonly history: boolean;
   /** Whether a node may be behind what another one has acknowledged, as in the model `replicated`; no when absent. */
@@ -61,6 +67,7 @@ export interface ClosedLoad {
 /** A script's defaults for a load whose size is not given, as in a run by hand. */
 export type LoadDefaults = ClosedLoad & { readonly readShare?: number };
 
+export const LOAD_DEFAULTS: LoadDefaults = { count: 100, concurrency: 10 };
 const DEADLINE_SECONDS_DEFAULT = 5;
 const READ_SHARE_DEFAULT = 0.5;
 /** The profile of the closed model; all others are in profiles.ts. */
@@ -118,6 +125,10 @@ function share(document: Record<string, unknown>, field: string, fallback: numbe
   throw new Error(`GAMEDAY_LOAD: ${field} = ${value}: expected a share from 0 to 1`);
 }
 
+function weights(mix: Record<string, unknown>): Record<string, number> {
+  return Object.fromEntries(Object.keys(mix).map((name) => [name, number(mix, name, 0)]));
+}
+
 function closedLoad(document: Record<string, unknown>, defaults: LoadDefaults): ClosedLoad {
   const given = (document.closed ?? {}) as Record<string, unknown>;
   const concurrency = whole(given, 'concurrency', defaults.concurrency);
@@ -139,7 +150,7 @@ function closedLoad(document: Record<string, unknown>, defaults: LoadDefaults): 
  */
 export function readLoadInput(
   variables: Readonly<Record<string, string | undefined>>,
-  defaults: LoadDefaults = { count: 100, concurrency: 10 },
+  defaults: LoadDefaults = LOAD_DEFAULTS,
 ): LoadInput {
   const json = variables.GAMEDAY_LOAD;
   if (json === undefined) {
@@ -163,6 +174,9 @@ export function readLoadInput(
     traceShare: document.traceShare === undefined ? undefined : share(document, 'traceShare', 0),
     workload: document.workload === undefined ? undefined : text(document, 'workload'),
     sendTo: document.sendTo === 'any' || document.sendTo === 'leader' ? document.sendTo : undefined,
+    keys: document.keys === undefined ? undefined : whole(document, 'keys'),
+    valueBytes: document.valueBytes === undefined ? undefined : whole(document, 'valueBytes'),
+    mix: document.mix === undefined ? undefined : weights(document.mix as Record<string, unknown>),
     history: document.history !== false,
     readsMayLag: document.readsMayLag === true ? true : undefined,
     summaryByOutcome: document.summaryByOutcome === true,

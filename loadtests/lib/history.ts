@@ -19,10 +19,16 @@
 import type { AttemptOutcome, OperationResult, Reply } from './operation.ts';
 
 /** `add` is of counters, and its value a signed whole number. */
-export type RecordedOperation = 'create' | 'update' | 'delete' | 'read' | 'add';
+export type RecordedOperation = 'create' | 'update' | 'delete' | 'read' | 'add' | 'compare_and_set' | 'transaction' | 'append' | 'take';
 
-/** `absent`: the entry was not there, which is an observation. `unknown`: nobody knows whether it happened; open for ever. */
-export type RegisterOutcome = 'ok' | 'absent' | 'unknown';
+/** A step of a transaction. The list of a read is null unless the transaction has committed. */
+export type RecordedStep = readonly ['append', string, string] | readonly ['read', string, readonly string[] | null];
+
+/**
+ * `absent`: the entry was not there, which is an observation. `refused`: it completed and changed nothing. `unknown`:
+ * nobody knows whether it happened; open for ever.
+ */
+export type RegisterOutcome = 'ok' | 'absent' | 'refused' | 'unknown';
 
 /** One operation, without its start and end times. */
 export interface Observation {
@@ -31,6 +37,10 @@ export interface Observation {
   readonly key: string | null;
   /** The value that was written or read. */
   readonly value: string | null;
+  /** Only of `compare_and_set`. */
+  readonly expected?: string;
+  /** Only of `transaction`. */
+  readonly steps?: readonly RecordedStep[];
   readonly outcome: RegisterOutcome;
 }
 
@@ -56,6 +66,9 @@ const CLOCK_SLEW = 0.001;
 /** A look at both clocks that was interrupted for longer says nothing about either. */
 const LOOK_MS_MAX = 2;
 
+/** A process is sequential, so operations that are sent at once get numbers that no virtual user has. */
+const PROCESSES_APART = 1_000_000;
+
 export class History {
   readonly #options: HistoryOptions;
   #isLastUnknown = false;
@@ -76,20 +89,30 @@ export class History {
    * @param observe null when nothing was observed and nothing can have happened: a definite refusal is no operation
    */
   run<R extends Reply>(perform: () => OperationResult<R>, observe: (result: OperationResult<R>) => Observation | null) {
-    const { process, clocks, write } = this.#options;
+    return this.runAll(perform, (result) => [observe(result)]);
+  }
+
+  /** Like `run`, for operations that are sent to one node at once. Each has the start and the end of them all. */
+  runAll<Result extends { readonly node: number }>(
+    perform: () => Result,
+    observe: (result: Result) => readonly (Observation | null)[],
+  ): Result {
+    const { clocks, write } = this.#options;
     // Once an operation is enough: a step between two of them shows at the end of the second.
     if (this.#offset === null) this.#watchClock();
     const start = clocks.wall();
     const result = perform();
-    const end = clocks.wall() + 1;
+    const answeredAt = clocks.wall() + 1;
     this.#watchClock();
-    const observation = observe(result);
-    this.#isLastUnknown = observation?.outcome === 'unknown';
-    if (observation !== null) {
-      const { operation, key, value, outcome } = observation;
-      const known = outcome === 'unknown' ? null : end;
-      write(JSON.stringify({ process, operation, key, value, start, end: known, outcome, node: result.node }));
-    }
+    const { node } = result;
+    observe(result).forEach((observation, place) => {
+      this.#isLastUnknown = observation?.outcome === 'unknown';
+      if (observation === null) return;
+      const { operation, key, value, expected, steps, outcome } = observation;
+      const process = this.#options.process + place * PROCESSES_APART;
+      const end = outcome === 'unknown' ? null : answeredAt;
+      write(JSON.stringify({ process, operation, key, value, expected, steps, start, end, outcome, node }));
+    });
     return result;
   }
 

@@ -1,35 +1,54 @@
-/** Single requests to the bridge, which serves a manifest's `connect` by HTTP. `url` is the base URL of one node. */
-import http from 'k6/http';
+/** Requests to the bridge, which serves a manifest's `connect` by HTTP. `url` is the base URL of one node. */
+import http, { type RefinedResponse } from 'k6/http';
 import type { Reply } from '../lib/operation.ts';
 import type { Roles } from './leader_route.ts';
+import type { Call } from './workload.ts';
 
 /** The bridge has not passed the request on to the node. */
 export const NOT_SENT = 503;
 /** The bridge says when the driver's time is over. k6 waits this much longer, to hear it. */
 const ANSWER_MS = 250;
 const ROLES_TIMEOUT = '1s';
+const METHODS_TIMEOUT = '6s';
 
-export interface EntryReply extends Reply {
+export interface CallReply extends Reply {
   /** Null unless the status is 200. */
-  readonly value: string | null;
+  readonly answer: unknown;
 }
 
-/** Writes `value`, or reads if that is null. */
-export function askEntry(url: string, key: string, value: string | null, timeoutSeconds: number): EntryReply {
-  const timeoutMs = Math.max(1, Math.round(timeoutSeconds * 1000));
-  const response = http.request(value === null ? 'GET' : 'PUT', `${url}/entries/${encodeURIComponent(key)}`, value, {
-    headers: { 'gameday-timeout-ms': String(timeoutMs) },
-    timeout: `${timeoutMs + ANSWER_MS}ms`,
-    tags: { name: '/entries/:key' },
-    responseType: 'text',
-  });
-  const { status, timings } = response;
+export interface CallLimits {
+  readonly timeoutSeconds: number;
+  /** The size to which the bridge pads values. */
+  readonly valueBytes: number | undefined;
+}
+
+/** Sends the calls at once, and returns a reply for each. */
+export function askCalls(url: string, calls: readonly Call<never>[], limits: CallLimits): CallReply[] {
+  const timeoutMs = Math.max(1, Math.round(limits.timeoutSeconds * 1000));
+  const headers: Record<string, string> = { 'gameday-timeout-ms': String(timeoutMs) };
+  if (limits.valueBytes !== undefined) headers['gameday-value-size'] = String(limits.valueBytes);
+  const timeout = `${timeoutMs + ANSWER_MS}ms`;
+  const requests = calls.map(({ method, arguments: given }) => ({
+    method: 'POST',
+    url: `${url}/calls/${encodeURIComponent(method)}`,
+    body: JSON.stringify(given),
+    params: { headers, timeout, tags: { name: `/calls/${method}` }, responseType: 'text' as const },
+  }));
+  if (requests.length > 1) return http.batch(requests).map((response) => replyOf(response as TextResponse));
+  return requests.map((each) => replyOf(http.post(each.url, each.body, each.params)));
+}
+
+type TextResponse = RefinedResponse<'text'>;
+
+function replyOf({ status, timings, error_code: errorCode, body }: TextResponse): CallReply {
+  // An answer that was cut off has a status, too.
+  const isCutOff = status === 200 && errorCode !== 0;
   return {
-    status,
-    errorCode: response.error_code,
+    status: isCutOff ? 0 : status,
+    errorCode,
     seconds: (Math.max(timings.blocked, timings.connecting) + timings.duration) / 1000,
     definite: status === NOT_SENT,
-    value: status === 200 ? (response.body ?? '') : null,
+    answer: status === 200 && !isCutOff ? JSON.parse(body!) : null,
   };
 }
 
@@ -37,4 +56,13 @@ export function askEntry(url: string, key: string, value: string | null, timeout
 export function askRoles(url: string): Roles {
   const response = http.get(`${url}/roles`, { timeout: ROLES_TIMEOUT, tags: { name: '/roles' } });
   return response.status === 200 ? (response.json() as (string | null)[]) : [];
+}
+
+/** The methods of the first node that states them; none if no node does. */
+export function askMethods(urls: readonly string[]): readonly string[] {
+  for (const url of urls) {
+    const response = http.get(`${url}/methods`, { timeout: METHODS_TIMEOUT, tags: { name: '/methods' } });
+    if (response.status === 200) return response.json('calls') as string[];
+  }
+  return [];
 }

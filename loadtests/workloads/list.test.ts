@@ -1,48 +1,46 @@
 import { expect, test } from '@jest/globals';
-import { Random } from '../lib/random.ts';
+import { FakeWorkloadStore } from '../testing/workload_store.ts';
 import { register } from './kinds/register.ts';
-import { WORKLOADS } from './list.ts';
-import type { Store, Write } from './workload.ts';
+import { set } from './kinds/set.ts';
+import { choicesOf, choose, type Mix } from './mix.ts';
+import type { Workload } from './workload.ts';
 
-/** A store in which each write takes two attempts. */
-function storeOf(isAcknowledged = true) {
-  const attempts: Write[] = [];
-  const reads: string[] = [];
-  let names = 0;
-  const store: Store = {
-    random: new Random(1, 1),
-    readShare: 0.5,
-    newName: () => `name-${++names}`,
-    write(next) {
-      attempts.push(next(), next());
-      return isAcknowledged ? attempts.at(-1)! : null;
-    },
-    read: (key) => void reads.push(key),
-  };
-  return { store, attempts, reads };
+const CALLS = ['write', 'read', 'readAll', 'compareAndSet', 'writes.batch', 'reads.scan'];
+
+/** The store after 400 operations of one client. */
+function after(workload: Workload, mix: Mix, keys = 8): FakeWorkloadStore {
+  const store = new FakeWorkloadStore(keys);
+  const shared = workload.setUp(store);
+  const choices = choicesOf(workload, mix, CALLS);
+  for (let count = 0; count < 400; count++) workload.operate(store, shared, choose(choices, store.random.float()));
+  return store;
 }
 
-test.each(WORKLOADS.map((each) => [each.name, each] as const))(
-  '%s repeats no value, creates no key twice, and uses only keys whose create was acknowledged',
-  (_, workload) => {
-    const { store, attempts, reads } = storeOf();
-    const shared = workload.setUp(store);
-    for (let count = 0; count < 100; count++) workload.operate(store, shared);
-    const keysOf = (kind: string, writes: Write[]) =>
-      writes.flatMap((each) => (each.operation === kind ? each.key : []));
-    const created = keysOf('create', attempts);
-    const acknowledged = keysOf(
-      'create',
-      attempts.filter((_, place) => place % 2 === 1),
-    );
-    expect(attempts.length).toBeGreaterThan(50);
-    expect(new Set(attempts.map(({ value }) => value)).size).toBe(attempts.length);
-    expect(new Set(created).size).toBe(created.length);
-    expect(acknowledged).toEqual(expect.arrayContaining([...keysOf('update', attempts), ...reads]));
-    expect(reads.length > 0).toBe(workload.hasReads);
-  },
-);
+test.each<[string, Workload, Mix]>([
+  ['set', set, { write: 1, batch: 1 }],
+  ['register', register, { read: 1, write: 1, compare_and_set: 1, batch: 1, scan: 1 }],
+])('%s repeats no value, creates no key twice, and uses only keys whose create was acknowledged', (_, workload, mix) => {
+  const { lines, methods } = after(workload, mix);
+  const written = lines.filter(({ operation }) => operation !== 'read');
+  const creates = lines.filter(({ operation }) => operation === 'create');
+  const acknowledged = creates.flatMap(({ key, outcome }) => (outcome === 'ok' ? key : []));
+  const used = lines.flatMap(({ operation, key }) => (operation === 'create' ? [] : key));
+  expect(written.length).toBeGreaterThan(200);
+  expect(new Set(written.map(({ value }) => value)).size).toBe(written.length);
+  expect(new Set(creates.map(({ key }) => key)).size).toBe(creates.length);
+  expect(acknowledged).toEqual(expect.arrayContaining(used));
+  expect(methods.size).toBe(Object.keys(mix).length);
+});
+
+test.each([1, 1000])('with %i keys, comparisons succeed often and are refused often', (keys) => {
+  const { lines, counted } = after(register, { compare_and_set: 1 }, keys);
+  const outcomes = lines.flatMap(({ operation, outcome }) => (operation === 'compare_and_set' ? outcome : []));
+  expect(outcomes.filter((outcome) => outcome === 'ok').length).toBeGreaterThan(240);
+  expect(outcomes.filter((outcome) => outcome === 'refused').length).toBeGreaterThan(60);
+  expect(counted).toBe(400);
+});
 
 test('register gives up if its keys cannot be created', () => {
-  expect(() => register.setUp(storeOf(false).store)).toThrow('could not create its keys');
+  const store = Object.assign(new FakeWorkloadStore(8), { performMany: () => [] });
+  expect(() => register.setUp(store)).toThrow('could not create its keys: only 0 of 8');
 });

@@ -1,38 +1,50 @@
 /** The k6 script of every ready-made workload. `GAMEDAY_LOAD` names the workload. */
-import { readLoadInput } from '../lib/environment.ts';
+import { LOAD_DEFAULTS, readLoadInput } from '../lib/environment.ts';
 import { loadOptions } from '../lib/options.ts';
-import { askRoles } from './bridge.ts';
+import { askMethods, askRoles } from './bridge.ts';
 import { leadersOf } from './leader_route.ts';
 import { workloadNamed } from './list.ts';
-import { WorkloadUser } from './user.ts';
+import { type Choice, choicesOf, choose, ownMix, ownReadShare } from './mix.ts';
+import { AT_ONCE, WorkloadUser } from './user.ts';
 
-const input = readLoadInput(__ENV);
-const workload = workloadNamed(input.workload)!;
-if (workload === undefined) throw new Error(`GAMEDAY_LOAD: workload = ${input.workload}: there is no such workload`);
+/** The set-up of a system that makes fewer keys a second is given up. */
+const KEYS_PER_SECOND_MIN = 10;
 
-// A workload's set-up gives up by itself, after a number of deadlines.
-export const options = { ...loadOptions(input), setupTimeout: `${Math.ceil(60 + 20 * input.deadlineSeconds)}s` };
+const { workload: name } = readLoadInput(__ENV);
+const workload = workloadNamed(name)!;
+if (workload === undefined) throw new Error(`GAMEDAY_LOAD: workload = ${name}: there is no such workload`);
+const given = readLoadInput(__ENV, { ...LOAD_DEFAULTS, readShare: ownReadShare(workload) });
+const input = { ...given, keys: given.keys ?? workload.keys ?? 0 };
+
+export const options = {
+  ...loadOptions(input),
+  // A workload's set-up gives up by itself, after a number of deadlines.
+  setupTimeout: `${Math.ceil(60 + 20 * input.deadlineSeconds + input.keys / KEYS_PER_SECOND_MIN)}s`,
+  batchPerHost: AT_ONCE,
+};
 
 interface Start {
   /** The nodes that lead before the load; null if clients send to any node. */
   readonly leaders: readonly number[] | null;
+  readonly choices: readonly Choice[];
   readonly shared: unknown;
 }
 
 export function setup(): Start {
   const found = leadersOf(askRoles(input.targets[0]!));
-  const { sendTo = found.length > 0 ? 'leader' : 'any' } = input;
+  const { sendTo = found.length > 0 ? 'leader' : 'any', mix = ownMix(workload, input.readShare) } = input;
   const leaders = sendTo === 'leader' ? found : null;
+  const choices = choicesOf(workload, mix, askMethods(input.targets));
   const first = new WorkloadUser(input, 0, leaders);
   first.begin();
-  return { leaders, shared: workload.setUp(first) };
+  return { leaders, choices, shared: workload.setUp(first) };
 }
 
 // k6 runs this module once for each virtual user, so this is the user's own.
 let user: WorkloadUser | undefined;
 
-export default function operation({ leaders, shared }: Start): void {
+export default function operation({ leaders, choices, shared }: Start): void {
   user ??= new WorkloadUser(input, __VU, leaders);
   const store = user;
-  store.iterate(() => workload.operate(store, shared));
+  store.iterate(() => workload.operate(store, shared, choose(choices, store.random.float())));
 }

@@ -1,33 +1,33 @@
 /** The virtual user of every workload: it chooses the node, retries, counts and records. */
 import type { LoadInput } from '../lib/environment.ts';
-import { type Observation, readObservation, writeObservation } from '../lib/history.ts';
+import type { Observation } from '../lib/history.ts';
 import { type Attempt, isUncertain, type OperationResult, type Operations } from '../lib/operation.ts';
 import { VirtualUser } from '../lib/virtual_user.ts';
-import { askEntry, askRoles, type EntryReply, NOT_SENT } from './bridge.ts';
+import { askCalls, askRoles, type CallReply, NOT_SENT } from './bridge.ts';
 import { LeaderRoute } from './leader_route.ts';
-import type { Store, Write } from './workload.ts';
+import type { Answered, Call, Store } from './workload.ts';
 
 /** The reply while no node leads: the client has nobody to send to. */
-const NO_LEADER: EntryReply = { status: NOT_SENT, errorCode: 0, seconds: 0, definite: true, value: null };
-const NOT_FOUND = 404;
+const NO_LEADER: CallReply = { status: NOT_SENT, errorCode: 0, seconds: 0, definite: true, answer: null };
+/** The operations that `performMany` sends at once. */
+export const AT_ONCE = 16;
 
 export class WorkloadUser extends VirtualUser implements Store {
-  readonly readShare: number;
+  readonly keys: number;
+  readonly client: number;
   readonly #operations: Operations;
   /** Null with `send_to: any`. */
   readonly #route: LeaderRoute | null;
-  /** False in setup(), whose operations are no part of the load. */
-  readonly #isCounted: boolean;
 
   /**
-   * @param number k6's number of the virtual user; 0 in setup()
+   * @param number k6's number of the virtual user; 0 in setup(), whose operations are no part of the load
    * @param leaders the nodes that led at the start; null to send to any node
    */
   constructor(input: LoadInput, number: number, leaders: readonly number[] | null) {
     super(input, number);
-    this.readShare = input.readShare;
-    this.#isCounted = number > 0;
-    this.#operations = this.#isCounted ? this.newOperations() : this.newOperations(() => {});
+    this.keys = input.keys ?? 0;
+    this.client = number;
+    this.#operations = number > 0 ? this.newOperations() : this.newOperations(() => {});
     const roles = () => askRoles(input.targets[0]!);
     this.#route = leaders && new LeaderRoute({ roles, now: () => Date.now() / 1000, random: this.random }, leaders);
   }
@@ -36,29 +36,44 @@ export class WorkloadUser extends VirtualUser implements Store {
     return this.nextKey();
   }
 
-  write(next: () => Write): Write | null {
-    let write: Write | undefined;
-    const { ok, seconds, uncertain } = this.#run((attempt) => {
-      write = next();
-      const { operation, key, value } = write;
-      return this.#send(attempt, key, value, (result) => writeObservation(operation, key, value, result));
+  perform<C extends Call<never>>(next: () => C, { isPreparation } = { isPreparation: false }): Answered<C> | null {
+    let call = next();
+    let isSent = false;
+    const { ok, reply, seconds, uncertain } = this.#run((attempt) => {
+      if (isSent) call = next();
+      isSent = true;
+      return this.#send(attempt, [call])[0]!;
     });
-    if (uncertain) this.history?.noteUnknown();
-    if (this.#isCounted) this.metrics.operation('write', ok, seconds);
-    return ok ? write! : null;
+    const answer = reply.answer as never;
+    if (uncertain && call.unanswered !== null) this.history?.noteUnknown();
+    if (this.client > 0) {
+      const isPossible = ok ? call.isPossible?.(answer) : undefined;
+      if (!(ok && isPreparation))
+        this.metrics.operation(call.isRead ? 'read' : 'write', isPossible ?? ok, seconds);
+      if (isPossible !== undefined) this.metrics.check(isPossible);
+    }
+    return ok ? { call, answer } : null;
   }
 
-  read(key: string): void {
-    const { ok, reply, seconds } = this.#run((attempt) =>
-      this.#send(attempt, key, null, (result) => readObservation(key, result.reply.value, result)),
-    );
-    if (!this.#isCounted) return;
-    this.metrics.operation('read', ok, seconds);
-    // Others write the key too, so only the history tells whether the value is right. That it has one, each client knows.
-    if (ok || reply.status === NOT_FOUND) this.metrics.check(ok);
+  performMany<C extends Call<never>>(count: number, next: () => C): Answered<C>[] {
+    const answered: Answered<C>[] = [];
+    // The bridge opens connections one at a time, so the first calls must not wait for each other.
+    for (let size = 1; answered.length < count; size = Math.min(2 * size, AT_ONCE)) {
+      const before = answered.length;
+      this.#run((attempt) => {
+        const calls = Array.from({ length: Math.min(size, count - answered.length) }, next);
+        const replies = this.#send(attempt, calls);
+        for (const [place, { status, answer }] of replies.entries())
+          if (status === 200) answered.push({ call: calls[place]!, answer: answer as never });
+        if (answered.length === before) size = 1;
+        return replies.find(({ status }) => status === 200) ?? replies[0]!;
+      });
+      if (answered.length === before) break;
+    }
+    return answered;
   }
 
-  #run(send: (attempt: Attempt) => EntryReply): OperationResult<EntryReply> {
+  #run(send: (attempt: Attempt) => CallReply): OperationResult<CallReply> {
     const route = this.#route;
     if (route === null) return this.#operations.run(send);
     return this.#operations.runAt(
@@ -67,18 +82,16 @@ export class WorkloadUser extends VirtualUser implements Store {
     );
   }
 
-  /** Makes one attempt, and records it as an operation of its own. */
-  #send(
-    { node, timeoutSeconds }: Attempt,
-    key: string,
-    value: string | null,
-    observe: (result: OperationResult<EntryReply>) => Observation | null,
-  ): EntryReply {
-    const perform = (): OperationResult<EntryReply> => {
-      const reply = askEntry(this.input.targets[node]!, key, value, timeoutSeconds);
-      const ok = reply.status === 200;
-      return { ok, reply, node, seconds: reply.seconds, attempts: 1, uncertain: !ok && isUncertain(reply) };
-    };
-    return (this.history === null ? perform() : this.history.run(perform, observe)).reply;
+  /** Makes one attempt at each call, and records each as an operation of its own. */
+  #send({ node, timeoutSeconds }: Attempt, calls: readonly Call<never>[]): CallReply[] {
+    const { targets, valueBytes } = this.input;
+    const perform = () => ({ node, replies: askCalls(targets[node]!, calls, { timeoutSeconds, valueBytes }) });
+    if (this.history === null) return perform().replies;
+    return this.history.runAll(perform, ({ replies }) => calls.map((call, at) => observed(call, replies[at]!))).replies;
   }
+}
+
+function observed(call: Call<never>, reply: CallReply): Observation | null {
+  if (reply.status === 200) return call.answered(reply.answer as never);
+  return isUncertain(reply) ? call.unanswered : null;
 }

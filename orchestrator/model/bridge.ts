@@ -1,4 +1,5 @@
 /** What the orchestrator and the bridge say to each other. The bridge serves a manifest's `connect` over HTTP. */
+import type { TransactionStep } from '../../kit/connection.ts';
 import { listText } from '../../kit/list_text.ts';
 import type { ClusterPlan } from '../../kit/system.ts';
 import type { Span } from './verdict.ts';
@@ -14,6 +15,12 @@ export const LEADER_METRIC = 'gameday_role_leader';
 
 /** The keys of Gameday's own writes begin with this. They are left out of the final reads. */
 export const PROBE_PREFIX = 'gameday-probe-';
+
+/** The log or queue to which Gameday's own messages go. */
+export const PROBE_LOG = 'gameday-probe';
+
+/** The request header with the number of bytes to which the bridge pads the values of a call. */
+export const VALUE_SIZE_HEADER = 'gameday-value-size';
 
 /** The request header that limits a call, in milliseconds. */
 export const TIMEOUT_HEADER = 'gameday-timeout-ms';
@@ -41,10 +48,26 @@ export interface BridgeState {
   readonly mistake?: string | undefined;
 }
 
-/** What a connection offers besides `write` and `readAll`: the answer to `GET /nodes/N/methods`. */
+/** The methods that `POST /nodes/N/calls/METHOD` calls: their arguments, and the answer as the bridge passes it on. */
+export interface Calls {
+  write(key: string, value: string): null;
+  read(key: string): string | null;
+  compareAndSet(key: string, expected: string, value: string): boolean;
+  /** For each step, the list that a read saw, or null for an append. */
+  transaction(steps: readonly TransactionStep[]): readonly (readonly string[] | null)[] | 'aborted';
+  append(name: string, message: string): null;
+  readLog(name: string): readonly string[];
+  take(name: string): string | null;
+  [way: `writes.${string}`]: Calls['write'];
+  [way: `reads.${string}`]: Calls['read'];
+}
+
+/** What a connection offers: the answer to `GET /nodes/N/methods`. */
 export interface ConnectionMethods {
-  readonly read: boolean;
+  /** Those of `Calls` that it has, such as `write` and `writes.batch`, and `readAll`. */
+  readonly calls: readonly string[];
   readonly role: boolean;
+  readonly state: boolean;
   readonly operations: readonly string[];
 }
 

@@ -1,23 +1,62 @@
 /** Requests to the bridge. Each uses a new connection and no proxy. */
 import { type IncomingMessage, request } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { LEADER, TIMEOUT_HEADER } from '../model/bridge.ts';
+import { type Calls, type ConnectionMethods, LEADER, TIMEOUT_HEADER } from '../model/bridge.ts';
 
 /** How much longer than its call to the driver the bridge may take to answer. */
 const MARGIN_MS = 1000;
 const ROLE_MS = 1000;
+const METHODS_MS = 10_000;
+/** The statuses after which the driver may have got the call. */
+const SENT = [500, 502, 504];
 
 interface BridgeRequest {
   readonly method?: 'GET' | 'POST';
+  readonly body?: string;
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The body of a successful answer. Rejects with the driver's message, or says that the bridge does not answer. */
-export async function askBridge(url: string, { method = 'GET', timeoutMs, signal }: BridgeRequest): Promise<string> {
+/** A request to the bridge has failed. The message is the driver's, or says that the bridge does not answer. */
+export class BridgeCallError extends Error {
+  /** False if the driver has certainly not got the call. Otherwise its outcome is unknown. */
+  readonly isSent: boolean;
+
+  constructor(message: string, isSent: boolean, cause?: unknown) {
+    super(message, { cause });
+    this.isSent = isSent;
+  }
+}
+
+/** The body of a successful answer. @throws BridgeCallError */
+export async function askBridge(
+  url: string,
+  { method = 'GET', body, timeoutMs, signal }: BridgeRequest,
+): Promise<string> {
   const deadline = AbortSignal.timeout(timeoutMs + MARGIN_MS);
   const limit = signal === undefined ? deadline : AbortSignal.any([signal, deadline]);
-  return text(await send(url, method, { [TIMEOUT_HEADER]: String(timeoutMs) }, limit));
+  const response = await send(url, method, { [TIMEOUT_HEADER]: String(timeoutMs) }, limit, body);
+  return text(response).catch((cause: unknown) => Promise.reject(unanswered(cause)));
+}
+
+/**
+ * Calls a method of the node's connection.
+ * @param url the node's URL at the bridge
+ * @throws BridgeCallError
+ */
+export async function callAtBridge<Method extends keyof Calls>(
+  url: string,
+  method: Method,
+  given: Parameters<Calls[Method]>,
+  limits: Pick<BridgeRequest, 'timeoutMs' | 'signal'>,
+): Promise<ReturnType<Calls[Method]>> {
+  const call = { ...limits, method: 'POST', body: JSON.stringify(given) } as const;
+  return JSON.parse(await askBridge(`${url}/calls/${encodeURIComponent(method)}`, call));
+}
+
+/** What the node's connection offers. @param url the node's URL at the bridge */
+export async function methodsAtBridge(url: string, signal?: AbortSignal): Promise<ConnectionMethods> {
+  return JSON.parse(await askBridge(`${url}/methods`, { timeoutMs: METHODS_MS, signal }));
 }
 
 /** Whether the node says now that it is the leader. @param url the node's URL at the bridge */
@@ -25,20 +64,32 @@ export async function isLeaderAtBridge(url: string): Promise<boolean> {
   return (await askBridge(`${url}/ready`, { timeoutMs: ROLE_MS })) === LEADER;
 }
 
-/** Everything that the node stores. Rejects if the list is not complete. @param url the node's URL at the bridge */
-export async function* entriesAtBridge(
+/**
+ * Every entry that the node stores; none if its connection cannot write entries. Rejects if the list is not complete.
+ * @param url the node's URL at the bridge
+ */
+export function entriesAtBridge(
   url: string,
   signal: AbortSignal,
 ): AsyncIterable<{ readonly key: string; readonly value: string }> {
-  const response = await send(`${url}/entries`, 'GET', {}, signal);
+  return linesOf(`${url}/entries`, signal);
+}
+
+/** The messages of a log, oldest first. Rejects if the list is not complete. @param url the node's URL at the bridge */
+export function logAtBridge(url: string, name: string, signal: AbortSignal): AsyncIterable<string> {
+  return linesOf(`${url}/logs/${encodeURIComponent(name)}`, signal);
+}
+
+async function* linesOf<Item>(url: string, signal: AbortSignal): AsyncIterable<Item> {
+  const response = await send(url, 'GET', {}, signal);
   let rest = '';
   for await (const chunk of response.setEncoding('utf8')) {
     const lines = (rest + chunk).split('\n');
     rest = lines.pop()!;
     for (const line of lines) {
-      const entry = JSON.parse(line) as { readonly key: string; readonly value: string } | { readonly error: string };
-      if ('error' in entry) throw new Error(entry.error);
-      yield entry;
+      const item = JSON.parse(line) as Item & { readonly error?: string };
+      if (item.error !== undefined) throw new BridgeCallError(item.error, true);
+      yield item;
     }
   }
 }
@@ -48,12 +99,18 @@ async function send(
   method: string,
   headers: Readonly<Record<string, string>>,
   signal: AbortSignal,
+  body?: string,
 ): Promise<IncomingMessage> {
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     request(url, { method, headers, signal, agent: false }, resolve)
-      .on('error', (cause) => reject(new Error("Gameday's bridge to the driver does not answer", { cause })))
-      .end();
+      .on('error', (cause) => reject(unanswered(cause)))
+      .end(body);
   });
   if (response.statusCode === 200) return response;
-  throw new Error((JSON.parse(await text(response)) as { readonly error: string }).error);
+  const { error } = JSON.parse(await text(response)) as { readonly error: string };
+  throw new BridgeCallError(error, SENT.includes(response.statusCode!));
+}
+
+function unanswered(cause: unknown): BridgeCallError {
+  return new BridgeCallError("Gameday's bridge to the driver does not answer", true, cause);
 }

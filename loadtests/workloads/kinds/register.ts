@@ -1,33 +1,70 @@
 /**
- * All clients read and write the same few keys. Each key is created once and no value is written twice, so
+ * All clients read and write the same keys. Each key is created once and no value is written twice, so
  * linearizability is decided without a search, however many writes have an unknown outcome.
  */
+import { compareAndSet, read, write } from '../calls.ts';
 import type { Store, Workload } from '../workload.ts';
 
-const KEYS = 8;
-/** A k6 process of a long load may begin during a fault. It gives up after so many creates have failed. */
+/** A k6 process of a long load may begin during a fault. It gives up after so many deadlines without a new key. */
 const FAILURES_MAX = 6;
+/** The share of the comparisons that expect a value which the key should no longer hold. */
+const OUTDATED_SHARE = 0.25;
 
-export const register: Workload<readonly string[]> = {
+interface Registers {
+  readonly keys: readonly string[];
+  /** By key, the last two values that this client has seen, the newer one first. */
+  readonly seen: Record<string, readonly [string, string?]>;
+}
+
+export const register: Workload<Registers> = {
   name: 'register',
   model: 'register',
-  hasReads: true,
-  setUp: createKeys,
-  operate(store, keys) {
+  needs: ['write', 'read', 'readAll'],
+  kinds: {
+    read: { method: 'read', weight: 1, isRead: true },
+    write: { method: 'write', weight: 1 },
+    compare_and_set: { method: 'compareAndSet', weight: 0 },
+  },
+  keys: 8,
+  hasValueSize: true,
+  setUp: (store) => ({ keys: createKeys(store), seen: {} }),
+  operate(store, { keys, seen }, { kind, method }) {
     const key = keys[store.random.below(keys.length)]!;
-    if (store.random.float() < store.readShare) store.read(key);
-    else store.write(() => ({ operation: 'update', key, value: store.newName() }));
+    const note = (value: string | null | undefined) => {
+      const last = seen[key]?.[0];
+      if (typeof value === 'string' && value !== last) seen[key] = [value, last];
+    };
+    if (kind === 'read') note(store.perform(() => read(key, method))?.answer);
+    else if (kind === 'write')
+      note(store.perform(() => write({ operation: 'update', key, value: store.newName() }, method))?.call.value);
+    else compare(store, key, seen[key]?.[1], note);
   },
 };
 
+/**
+ * Most comparisons expect what a read has just shown, and succeed unless another client is quicker. The others are
+ * refused even where no client is in the way.
+ */
+function compare(store: Store, key: string, outdated: string | undefined, note: (value: string) => void): void {
+  let expected = outdated ?? store.newName();
+  if (store.random.float() >= OUTDATED_SHARE) {
+    const current = store.perform(() => read(key), { isPreparation: true });
+    if (current === null) return;
+    if (current.answer !== null) note(current.answer);
+    expected = current.answer ?? expected;
+  }
+  const result = store.perform(() => compareAndSet(key, expected, store.newName()));
+  if (result?.answer) note(result.call.value);
+}
+
 function createKeys(store: Store): string[] {
   const keys: string[] = [];
-  let failures = 0;
-  while (keys.length < KEYS) {
-    const created = store.write(() => ({ operation: 'create', key: store.newName(), value: store.newName() }));
-    if (created !== null) keys.push(created.key);
-    else if (++failures === FAILURES_MAX)
-      throw new Error(`the workload register could not create its keys: ${failures} writes were not acknowledged`);
+  const create = () => write({ operation: 'create', key: store.newName(), value: store.newName() });
+  for (let failures = 0; failures < FAILURES_MAX; failures++) {
+    for (const { call } of store.performMany(store.keys - keys.length, create)) keys.push(call.key);
+    if (keys.length === store.keys) return keys;
   }
-  return keys;
+  throw new Error(
+    `the workload register could not create its keys: only ${keys.length} of ${store.keys} writes were acknowledged`,
+  );
 }

@@ -40,7 +40,7 @@ export function* workloadProblems({ scenario, manifest, at }: CheckInput): Itera
     yield at.problem(['load', 'workload'], `unknown workload "${name}": ${expected}`);
     return;
   }
-  if (workload.hasReads) return;
+  if (Object.values(workload.kinds).some(({ isRead }) => isRead)) return;
   const noReads = `the workload ${name} makes no reads during the load`;
   if (readShare !== undefined) yield at.problemOfName(['load', 'read_share'], `${noReads}: leave \`read_share\` out`);
   for (const objective of Object.keys(scenario.objectives).filter((each) => /^read_p\d+$/.test(each)))

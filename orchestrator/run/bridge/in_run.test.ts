@@ -3,8 +3,8 @@ import { isLeaderAtBridge } from '../../programs/bridge_api.ts';
 import { lackOf } from './in_run.ts';
 
 const manifest = { roles: { leader: isLeaderAtBridge } };
-const bare = { read: false, role: false, operations: [] };
-const full = { read: true, role: true, operations: ['promote'] };
+const bare = { calls: [], state: false, role: false, operations: [] };
+const full = { calls: [], state: false, role: true, operations: ['promote'] };
 const kill = (target: string) => ({ name: 'x', kind: 'kill' as const, target, parameters: {} });
 const operate = (as: string) => ({ name: 'x', kind: 'operate' as const, target: 'any', parameters: { as } });
 

@@ -7,14 +7,14 @@ import { type ConnectionMethods, LEADER, LEADER_METRIC } from '../../model/bridg
 import { GamedayError } from '../../model/error.ts';
 import { suggestion } from '../../model/problems.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
-import { askBridge, isLeaderAtBridge } from '../../programs/bridge_api.ts';
+import { isLeaderAtBridge, methodsAtBridge } from '../../programs/bridge_api.ts';
 import { LATENCY_OBJECTIVE } from '../../verdict/traffic.ts';
 import type { Cluster } from '../cluster/types.ts';
 import type { Journal } from '../journal.ts';
 import { bottleneckOf, delayOf } from './bottleneck.ts';
 import type { Bridge } from './bridge.ts';
+import { lacksOfLoad } from './workload_needs.ts';
 
-const METHODS_MS = 10_000;
 const ROLE_TARGETS = [LEADER, 'follower', 'followers'];
 
 /** Exports the roles, and records the bridge's address. Does nothing without a bridge. */
@@ -43,11 +43,13 @@ export async function assertMethods({ bridge, nodes }: Cluster, { scenario, mani
   const methods = await Promise.all(nodes.map(({ index }) => methodsOf(bridge, index)));
   const lacks = scenario.faults.flatMap((fault) => lackOf(fault, manifest, methods) ?? []);
   if (lacks.length > 0) throw new GamedayError('MANIFEST_ANSWER', lacks.join('\n'));
+  const ofLoad = new Set(methods.flatMap(({ calls }) => lacksOfLoad(scenario.load, calls)));
+  if (ofLoad.size > 0) throw new GamedayError('LOAD_FAILED', [...ofLoad].join('\n'));
 }
 
 async function methodsOf(bridge: Bridge, index: number): Promise<ConnectionMethods> {
   try {
-    return JSON.parse(await askBridge(`${bridge.urlOf(index)}/methods`, { timeoutMs: METHODS_MS }));
+    return await methodsAtBridge(bridge.urlOf(index));
   } catch (error) {
     await bridge.verify();
     throw new GamedayError('CLUSTER_START', `node ${index} was ready, but now: ${messageOf(error)}`);

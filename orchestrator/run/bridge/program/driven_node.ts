@@ -4,9 +4,11 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection } from '../../../../kit/system.ts';
 import { within } from '../../../../kit/within.ts';
 import { type ConnectionMethods, LEADER, PROBE_PREFIX } from '../../../model/bridge.ts';
-import { checkedEntries, checkedRole, checkedValue, checkedWrite, type Entry, mistakeIn } from './mistakes.ts';
+import { MethodCall, methodsOf, Unsupported } from './methods.ts';
+import { checkedEntries, checkedMessages, checkedRole, checkedState, type Entry, mistakeIn } from './mistakes.ts';
 import { paced } from './pacing.ts';
-import { type CallError, Pool } from './pool.ts';
+import { unpadded } from './padding.ts';
+import { CallError, Pool } from './pool.ts';
 import type { Session } from './session.ts';
 
 const ROLE_EVERY_MS = 100;
@@ -19,9 +21,6 @@ const PROBE_CONNECTIONS = 4;
 const OPERATOR_CONNECTIONS = 4;
 /** The reader of all entries sets its own limit, and then goes away. */
 const READ_ALL_MS = 3_600_000;
-
-/** The connection lacks an optional method. */
-export class Unsupported extends Error {}
 
 export interface DrivenNodeOptions {
   readonly open: () => Promise<Session>;
@@ -39,6 +38,7 @@ export class DrivenNode {
   readonly #roles: Pool;
   readonly #probes: Pool;
   readonly #operator: Pool;
+  #methods: ConnectionMethods | undefined;
   #hasRole = false;
   #role: string | null = null;
   #askedAt = 0;
@@ -47,7 +47,11 @@ export class DrivenNode {
 
   constructor(options: DrivenNodeOptions) {
     const { connections, onCrowded } = options;
-    const open = paced(options.open);
+    const open = paced(async () => {
+      const session = await options.open();
+      this.#methods = methodsOf(session.connection);
+      return session;
+    });
     this.#options = options;
     this.#load = new Pool({ open, size: connections, refusesStale: true, onCrowded });
     this.#roles = new Pool({ open, size: ROLE_CONNECTIONS });
@@ -55,38 +59,55 @@ export class DrivenNode {
     this.#operator = new Pool({ open, size: OPERATOR_CONNECTIONS });
   }
 
-  async write(key: string, value: string, timeoutMs: number): Promise<void> {
-    await this.#call(this.#load, 'write', timeoutMs, (connection) => checkedWrite(connection.write(key, value)));
+  /** A call of the load. @throws Unsupported, CallError */
+  call(call: MethodCall, timeoutMs: number): Promise<unknown> {
+    return this.#perform(this.#load, call, timeoutMs);
   }
 
-  async read(key: string, timeoutMs: number): Promise<string | undefined> {
-    const answer = await this.#call(this.#load, 'read', timeoutMs, async (connection) =>
-      connection.read === undefined ? null : checkedValue(await connection.read(key)),
-    );
-    if (answer === null) throw new Unsupported('the connection has no `read`');
-    return answer;
-  }
-
-  /** Passes on every entry except those of probes. */
+  /** Passes on every entry except those of probes. A connection without `readAll` has written none. */
   readAll(onEntry: (entry: Entry) => unknown, signal: AbortSignal): Promise<void> {
-    const read = async (connection: Connection) => {
-      for await (const entry of checkedEntries(await connection.readAll()))
-        if (!entry.key.startsWith(PROBE_PREFIX)) await onEntry(entry);
-    };
-    return this.#call(this.#operator, 'readAll', READ_ALL_MS, (connection) =>
-      within(READ_ALL_MS, '`readAll`', () => read(connection), signal),
+    return this.#stream('readAll', signal, async (connection) => {
+      if (connection.readAll === undefined) return;
+      for await (const { key, value } of checkedEntries(await connection.readAll()))
+        if (!key.startsWith(PROBE_PREFIX)) await onEntry({ key, value: unpadded(value) });
+    });
+  }
+
+  async readLog(name: string, onMessage: (message: string) => unknown, signal: AbortSignal): Promise<void> {
+    if (this.#methods?.calls.includes('readLog') === false) throw unsupported('readLog');
+    await this.#stream('readLog', signal, async (connection) => {
+      for await (const message of checkedMessages(await connection.readLog!(name))) await onMessage(unpadded(message));
+    });
+  }
+
+  async state(timeoutMs: number): Promise<object> {
+    const state = await this.#call(this.#operator, 'state', timeoutMs, async (connection) =>
+      connection.state === undefined ? undefined : checkedState(await connection.state()),
     );
+    if (state === undefined) throw unsupported('state');
+    return state;
   }
 
-  /** Writes an entry of Gameday's own. */
-  async probe(timeoutMs: number): Promise<void> {
-    await this.#call(this.#probes, 'write', timeoutMs, writeProbe);
+  /** Writes something of Gameday's own, and returns its key. */
+  async probe(timeoutMs: number): Promise<string> {
+    const key = probeKey();
+    const call = MethodCall.probe(writerOf(await this.methods(timeoutMs, this.#probes)), key);
+    if ((await this.#perform(this.#probes, call, timeoutMs)) === 'aborted')
+      throw new CallError('rejected', '`transaction` was aborted');
+    return key;
   }
 
-  /** Like `probe`, and then reads the entry. Any text will do, since reads may lag. */
-  async trial(timeoutMs: number): Promise<void> {
-    const key = await this.#call(this.#probes, 'write', timeoutMs, writeProbe);
-    await this.#call(this.#probes, 'read', timeoutMs, async (connection) => checkedValue(await connection.read?.(key)));
+  /**
+   * Like `probe`, and then calls further methods. Any answer will do, since reads may lag.
+   * @param names by default `read`, if the connection has it
+   */
+  async trial(timeoutMs: number, names?: readonly string[]): Promise<void> {
+    const key = await this.probe(timeoutMs);
+    for (const name of names ?? this.#methods!.calls.filter((each) => each === 'read')) {
+      // A write may be a plain insert, and a comparison needs an entry.
+      const call = MethodCall.probe(name, name === 'compareAndSet' || name.startsWith('read') ? key : probeKey());
+      await this.#perform(this.#probes, call, timeoutMs);
+    }
   }
 
   /** Asks the node for its role now. Without `role`, it must answer a read, or else a write, and the result is undefined. */
@@ -94,7 +115,8 @@ export class DrivenNode {
     return this.#call(this.#roles, 'role', timeoutMs, async (connection) => {
       this.#hasRole = connection.role !== undefined;
       if (connection.role !== undefined) return checkedRole(await connection.role());
-      await (connection.read === undefined ? writeProbe(connection) : connection.read(`${PROBE_PREFIX}0`));
+      if (connection.read !== undefined) await connection.read(`${PROBE_PREFIX}0`);
+      else await MethodCall.probe(writerOf(methodsOf(connection)), probeKey()).on(connection);
       return undefined;
     });
   }
@@ -116,16 +138,13 @@ export class DrivenNode {
     return this.#hasRole;
   }
 
-  methods(timeoutMs: number): Promise<ConnectionMethods> {
-    return this.#call(this.#operator, 'connect', timeoutMs, ({ read, role, operations = {} }) => ({
-      read: read !== undefined,
-      role: role !== undefined,
-      operations: Object.keys(operations),
-    }));
+  /** Those of the connection that was opened last, so a node that is down has them, too. */
+  async methods(timeoutMs: number, pool = this.#operator): Promise<ConnectionMethods> {
+    return this.#methods ?? this.#call(pool, 'connect', timeoutMs, methodsOf);
   }
 
   async operate(name: string, timeoutMs: number): Promise<void> {
-    const { operations } = await this.methods(timeoutMs);
+    const { operations } = await this.#call(this.#operator, 'connect', timeoutMs, methodsOf);
     if (!operations.includes(name))
       throw new Unsupported(`the connection has no operation "${name}": it has ${operations.join(', ') || 'none'}`);
     await this.#call(this.#operator, `operations.${name}`, timeoutMs, (connection) => connection.operations![name]!());
@@ -153,6 +172,18 @@ export class DrivenNode {
     );
   }
 
+  async #perform(pool: Pool, call: MethodCall, timeoutMs: number): Promise<unknown> {
+    const answer = await this.#call(pool, call.name, timeoutMs, (connection) => call.on(connection));
+    if (answer === undefined) throw unsupported(call.name);
+    return answer;
+  }
+
+  #stream(name: string, signal: AbortSignal, read: (connection: Connection) => Promise<void>): Promise<void> {
+    return this.#call(this.#operator, name, READ_ALL_MS, (connection) =>
+      within(READ_ALL_MS, `\`${name}\``, () => read(connection), signal),
+    );
+  }
+
   async #call<T>(pool: Pool, name: string, timeoutMs: number, work: (connection: Connection) => T | PromiseLike<T>) {
     try {
       return await pool.call(name, timeoutMs, work);
@@ -167,8 +198,15 @@ export class DrivenNode {
 }
 
 /** Each probe has a new key: a blocked write may hold the lock of its key, and `write` may be a plain insert. */
-async function writeProbe(connection: Connection): Promise<string> {
-  const key = PROBE_PREFIX + randomBytes(8).toString('hex');
-  await checkedWrite(connection.write(key, '1'));
-  return key;
+function probeKey(): string {
+  return PROBE_PREFIX + randomBytes(8).toString('hex');
+}
+
+/** The method by which a probe writes. Every connection has one of them. */
+function writerOf({ calls }: ConnectionMethods): string {
+  return ['write', 'append', 'transaction'].find((name) => calls.includes(name))!;
+}
+
+function unsupported(name: string): Unsupported {
+  return new Unsupported(`the connection has no \`${name}\``);
 }

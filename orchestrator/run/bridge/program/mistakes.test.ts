@@ -29,7 +29,7 @@ test.each<[string, () => unknown]>([
 ])('%s', (message, check) => expect(check).toThrow(message));
 
 test('an empty text is a value, and null is none', () => {
-  expect(['', null, undefined].map(checkedValue)).toEqual(['', undefined, undefined]);
+  expect(['', null, undefined].map((each) => checkedValue(each))).toEqual(['', undefined, undefined]);
 });
 
 test('entries come as an object, a Map, rows or a stream', async () => {

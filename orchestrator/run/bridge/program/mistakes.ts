@@ -1,6 +1,6 @@
 /** Tells a mistake in the manifest's `connect` from a failure of the system, and checks what its methods return. */
 import { inspect } from 'node:util';
-import type { Connection } from '../../../../kit/system.ts';
+import type { Connection, TransactionStep } from '../../../../kit/connection.ts';
 
 /** The manifest is wrong. A retry cannot help, and the system is not to blame. */
 export class Mistake extends Error {}
@@ -11,6 +11,8 @@ export interface Entry {
 }
 
 const SHOWN_MAX = 80;
+const FUNCTIONS = ['write', 'read', 'readAll', 'compareAndSet', 'transaction', 'append', 'readLog', 'take', 'state', 'role', 'close'] satisfies (keyof Connection)[];
+const GROUPS = ['writes', 'reads', 'operations'] satisfies (keyof Connection)[];
 
 function wrong(what: string, answer: unknown, expected: string): Mistake {
   const shown = inspect(answer, { depth: 0, breakLength: Number.POSITIVE_INFINITY });
@@ -45,29 +47,75 @@ export function checkedConnection(answer: unknown): Connection {
   if (typeof answer !== 'object' || answer === null)
     throw wrong('`connect`', answer, 'an object with `write` and `readAll`');
   const given = answer as Readonly<Record<string, unknown>>;
-  const missing = ['write', 'readAll'].filter((name) => given[name] === undefined);
+  const hasEntries = given.write !== undefined || (given.transaction ?? given.append) === undefined;
+  const missing = hasEntries ? ['write', 'readAll'].filter((name) => given[name] === undefined) : [];
   if (missing.length > 0) {
     const names = missing.map((name) => `\`${name}\``).join(' and ');
-    throw new Mistake(`the connection that \`connect\` returns lacks ${names}: see docs/guides/connect.md`);
+    const others = given.write === undefined ? ', and has neither `transaction` nor `append`' : '';
+    throw new Mistake(`the connection that \`connect\` returns lacks ${names}${others}: see docs/guides/connect.md`);
   }
-  const methods = ['write', 'read', 'readAll', 'role', 'close'].map((name) => [name, given[name]] as const);
-  const operations = Object.entries(given.operations ?? {}).map(([name, it]) => [`operations.${name}`, it] as const);
-  for (const [name, method] of [...methods, ...operations])
+  const methods = FUNCTIONS.map((name) => [name, given[name]] as const);
+  for (const [name, method] of [...methods, ...GROUPS.flatMap((group) => membersOf(group, given[group]))])
     if (method !== undefined && typeof method !== 'function')
       throw new Mistake(`\`${name}\` of the connection is not a function`);
   return answer as Connection;
 }
 
-/** A write that does not return its promise would be acknowledged before the system has seen it. */
-export function checkedWrite(answer: unknown): PromiseLike<unknown> {
-  if (typeof (answer as Partial<PromiseLike<unknown>> | undefined)?.then === 'function')
-    return answer as PromiseLike<unknown>;
-  throw wrong('`write`', answer, 'a promise that resolves when the system has acknowledged the write');
+function membersOf(group: string, members: unknown = {}): (readonly [string, unknown])[] {
+  if (typeof members !== 'object' || Array.isArray(members))
+    throw new Mistake(`\`${group}\` of the connection is not an object of functions by name`);
+  return Object.entries(members ?? {}).map(([name, member]) => [`${group}.${name}`, member]);
 }
 
-export function checkedValue(answer: unknown): string | undefined {
+/** A write that does not return its promise would be acknowledged before the system has seen it. */
+export function checkedWrite(answer: unknown, method = 'write'): PromiseLike<unknown> {
+  if (typeof (answer as Partial<PromiseLike<unknown>> | undefined)?.then === 'function')
+    return answer as PromiseLike<unknown>;
+  throw wrong(`\`${method}\``, answer, 'a promise that resolves when the system has acknowledged the write');
+}
+
+export function checkedValue(answer: unknown, method = 'read'): string | undefined {
   if (typeof answer === 'string' || answer === null || answer === undefined) return answer ?? undefined;
-  throw wrong('`read`', answer, 'a text, or null if there is none');
+  throw wrong(`\`${method}\``, answer, 'a text, or null if there is none');
+}
+
+/** Any object would count as true, also a driver's answer that says no. */
+export function checkedFlag(answer: unknown): boolean {
+  if (typeof answer === 'boolean') return answer;
+  throw wrong('`compareAndSet`', answer, 'true if it has stored the value, or false');
+}
+
+/** For each step, the list that a read saw, or null for an append. */
+export function checkedLists(answer: unknown, steps: readonly TransactionStep[]): (string[] | null)[] | 'aborted' {
+  if (answer === 'aborted') return answer;
+  if (!Array.isArray(answer) || answer.length !== steps.length)
+    throw wrong('`transaction`', answer, `an array with one answer for each of its ${steps.length} steps, or "aborted"`);
+  return steps.map(({ operation }, at) => {
+    if (operation === 'append') return null;
+    const list: unknown = answer[at] ?? [];
+    if (Array.isArray(list) && list.every((each) => typeof each === 'string' || typeof each === 'number'))
+      return list.map(String);
+    throw wrong('a read of `transaction`', list, 'an array of texts or numbers, or null if the list is empty');
+  });
+}
+
+export async function* checkedMessages(answer: unknown): AsyncIterable<string> {
+  if (typeof answer !== 'object' || answer === null || !isIterable(answer))
+    throw wrong('`readLog`', answer, 'an array or a stream of messages');
+  for await (const message of answer as AsyncIterable<unknown>) {
+    if (typeof message !== 'string') throw wrong('`readLog`', message, 'a text as each message');
+    yield message;
+  }
+}
+
+function isIterable(answer: object): boolean {
+  return Symbol.iterator in answer || Symbol.asyncIterator in answer;
+}
+
+export function checkedState(answer: unknown): { readonly appliedIndex: number; readonly hash: string } {
+  const { appliedIndex, hash } = (answer ?? {}) as Readonly<Record<string, unknown>>;
+  if (Number.isSafeInteger(appliedIndex) && typeof hash === 'string') return { appliedIndex: Number(appliedIndex), hash };
+  throw wrong('`state`', answer, '{ appliedIndex: a whole number, hash: a text }');
 }
 
 export function checkedRole(answer: unknown): string {
@@ -78,8 +126,7 @@ export function checkedRole(answer: unknown): string {
 export async function* checkedEntries(answer: unknown): AsyncIterable<Entry> {
   if (typeof answer !== 'object' || answer === null)
     throw wrong('`readAll`', answer, 'values by key, or rows of { key, value }');
-  const isList = Symbol.iterator in answer || Symbol.asyncIterator in answer;
-  for await (const row of isList ? (answer as AsyncIterable<unknown>) : Object.entries(answer)) {
+  for await (const row of isIterable(answer) ? (answer as AsyncIterable<unknown>) : Object.entries(answer)) {
     // A Map gives pairs, too.
     const { key, value } = Array.isArray(row) ? { key: row[0], value: row[1] } : ((row ?? {}) as Partial<Entry>);
     if (typeof key !== 'string' || typeof value !== 'string')

@@ -2,8 +2,9 @@
 import { once } from 'node:events';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { messageOf } from '../../../../kit/errors.ts';
-import { type BridgeState, TIMEOUT_HEADER } from '../../../model/bridge.ts';
-import { type DrivenNode, Unsupported } from './driven_node.ts';
+import { type BridgeState, TIMEOUT_HEADER, VALUE_SIZE_HEADER } from '../../../model/bridge.ts';
+import type { DrivenNode } from './driven_node.ts';
+import { BadCall, MethodCall, Unsupported } from './methods.ts';
 import { CallError, type Outcome } from './pool.ts';
 import type { StrainWatch } from './strain_watch.ts';
 
@@ -11,6 +12,7 @@ const TIMEOUT_MS = 5000;
 const TIMEOUT_MS_MAX = 3_600_000;
 const VALUE_BYTES_MAX = 16 * 1024 * 1024;
 const STATUSES: Readonly<Record<Outcome, number>> = { unsent: 503, rejected: 502, late: 504 };
+const JSON_TYPE = 'application/json';
 const NODE_PATH = /^\/nodes\/(\d+)\/([a-z]+)(?:\/(.+))?$/;
 const LOOPBACK_HOST = /^(127\.0\.0\.1|localhost):\d+$/;
 
@@ -43,6 +45,7 @@ export function bridgeRoutes(served: Served): RequestListener {
 function statusOf(error: unknown): number {
   if (error instanceof CallError) return STATUSES[error.outcome];
   if (error instanceof Refusal) return error.status;
+  if (error instanceof BadCall) return 400;
   return error instanceof Unsupported ? 501 : 500;
 }
 
@@ -59,15 +62,23 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
   const node = served.nodes[Number(index)];
   const timeoutMs = timeoutOf(request);
   switch (node && `${method} ${resource}${name === undefined ? '' : '/NAME'}`) {
+    case 'POST calls/NAME': {
+      const call = new MethodCall(decoded(name!), jsonOf(await bodyOf(request)), valueSizeOf(request));
+      return answer(response, JSON.stringify(await node!.call(call, timeoutMs)), 200, JSON_TYPE);
+    }
     case 'PUT entries/NAME':
-      await node!.write(decoded(name!), await bodyOf(request), timeoutMs);
+      await node!.call(new MethodCall('write', [decoded(name!), await bodyOf(request)]), timeoutMs);
       return answer(response, '');
     case 'GET entries/NAME': {
-      const value = await node!.read(decoded(name!), timeoutMs);
-      return value === undefined ? answer(response, { error: 'no such entry' }, 404) : answer(response, value);
+      const value = (await node!.call(new MethodCall('read', [decoded(name!)]), timeoutMs)) as string | null;
+      return value === null ? answer(response, { error: 'no such entry' }, 404) : answer(response, value);
     }
     case 'GET entries':
-      return streamEntries(node!, response);
+      return stream(response, (send, signal) => node!.readAll(send, signal));
+    case 'GET logs/NAME':
+      return stream(response, (send, signal) => node!.readLog(decoded(name!), send, signal));
+    case 'GET state':
+      return answer(response, await node!.state(timeoutMs));
     case 'GET role': {
       const role = await node!.role();
       return role === null ? answer(response, { error: 'the node does not answer' }, 503) : answer(response, role);
@@ -83,6 +94,9 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
       return answer(response, '');
     case 'POST trial':
       await node!.trial(timeoutMs);
+      return answer(response, '');
+    case 'POST trial/NAME':
+      await node!.trial(timeoutMs, [decoded(name!)]);
       return answer(response, '');
     case 'POST operations/NAME':
       await node!.operate(decoded(name!), timeoutMs);
@@ -100,22 +114,45 @@ function stateOf({ nodes, strainWatch, mistake }: Served, isWatched: boolean): B
   return { roles: nodes.some(({ hasRole }) => hasRole) ? roles : [], mistake: mistake() };
 }
 
-function answer(response: ServerResponse, body: string | object, status = 200): void {
-  const isText = typeof body === 'string';
+function answer(
+  response: ServerResponse,
+  body: string | object,
+  status = 200,
+  type = typeof body === 'string' ? 'text/plain; charset=utf-8' : JSON_TYPE,
+): void {
   response.statusCode = status;
-  response.setHeader('content-type', isText ? 'text/plain; charset=utf-8' : 'application/json');
-  response.end(isText ? body : JSON.stringify(body));
+  response.setHeader('content-type', type);
+  response.end(typeof body === 'string' ? body : JSON.stringify(body));
 }
 
-async function streamEntries(node: DrivenNode, response: ServerResponse): Promise<void> {
+/** Answers with a line of JSON for each item that `read` sends. */
+async function stream(
+  response: ServerResponse,
+  read: (send: (item: unknown) => unknown, signal: AbortSignal) => Promise<void>,
+): Promise<void> {
   const gone = new AbortController();
   response.once('close', () => gone.abort());
   response.setHeader('content-type', 'application/x-ndjson');
-  await node.readAll(
-    (entry) => response.write(`${JSON.stringify(entry)}\n`) || once(response, 'drain', { signal: gone.signal }),
+  await read(
+    (item) => response.write(`${JSON.stringify(item)}\n`) || once(response, 'drain', { signal: gone.signal }),
     gone.signal,
   );
   response.end();
+}
+
+function valueSizeOf({ headers }: IncomingMessage): number {
+  const given = headers[VALUE_SIZE_HEADER];
+  const size = Number(given ?? 0);
+  if (Number.isInteger(size) && size >= 0 && size <= VALUE_BYTES_MAX) return size;
+  throw new Refusal(400, `${VALUE_SIZE_HEADER} is "${given}": expected 0 to ${VALUE_BYTES_MAX}`);
+}
+
+function jsonOf(body: string): unknown {
+  try {
+    return JSON.parse(body);
+  } catch {
+    throw new Refusal(400, 'the body is not JSON: expected an array of the arguments');
+  }
 }
 
 function timeoutOf({ headers }: IncomingMessage): number {

@@ -1,0 +1,143 @@
+/** The methods of a connection that a load can call. For each: its arguments, the check of its answer, and a harmless call. */
+import { inspect } from 'node:util';
+import type { Connection, TransactionStep } from '../../../../kit/connection.ts';
+import { type ConnectionMethods, PROBE_LOG } from '../../../model/bridge.ts';
+import { checkedFlag, checkedLists, checkedMessages, checkedValue, checkedWrite } from './mistakes.ts';
+import { padded, unpadded } from './padding.ts';
+
+/** A `value` is padded, and a `name` is not. */
+type Parameter = 'name' | 'value' | 'steps';
+
+interface Method {
+  readonly parameters: readonly Parameter[];
+  /** What the bridge answers, given what the driver has returned. @throws Mistake */
+  answer(returned: unknown, name: string, given: readonly unknown[]): Promise<unknown>;
+  /** Arguments that touch only Gameday's own data. @param key a new one for a probe */
+  probe(key: string): readonly unknown[];
+}
+
+const acknowledged: Method['answer'] = async (returned, name) => {
+  await checkedWrite(returned, name);
+  return null;
+};
+
+const valueOrNull: Method['answer'] = async (returned, name) => {
+  const value = checkedValue(await returned, name);
+  return value === undefined ? null : unpadded(value);
+};
+
+const METHODS: Readonly<Record<string, Method>> = {
+  write: { parameters: ['name', 'value'], answer: acknowledged, probe: (key) => [key, '1'] },
+  read: { parameters: ['name'], answer: valueOrNull, probe: (key) => [key] },
+  compareAndSet: {
+    parameters: ['name', 'value', 'value'],
+    answer: async (returned) => checkedFlag(await returned),
+    probe: (key) => [key, '1', '2'],
+  },
+  transaction: {
+    parameters: ['steps'],
+    async answer(returned, _, [steps]) {
+      const lists = checkedLists(await returned, steps as readonly TransactionStep[]);
+      return lists === 'aborted' ? lists : lists.map((list) => list?.map(unpadded) ?? null);
+    },
+    probe: (key) => [
+      [
+        { operation: 'append', key, value: '1' },
+        { operation: 'read', key },
+      ],
+    ],
+  },
+  append: { parameters: ['name', 'value'], answer: acknowledged, probe: (key) => [PROBE_LOG, key] },
+  readLog: {
+    parameters: ['name'],
+    async answer(returned) {
+      const messages = [];
+      for await (const message of checkedMessages(await returned)) messages.push(unpadded(message));
+      return messages;
+    },
+    probe: () => [PROBE_LOG],
+  },
+  take: { parameters: ['name'], answer: valueOrNull, probe: () => [PROBE_LOG] },
+};
+
+/** The groups of further ways, with the method that each does the work of. */
+const WAYS = { writes: 'write', reads: 'read' } as const;
+const WAY = /^(writes|reads)\.(.+)$/;
+
+/** The request names no method, or has the wrong arguments for it. */
+export class BadCall extends Error {}
+
+/** The connection lacks an optional method. */
+export class Unsupported extends Error {}
+
+export function methodsOf(connection: Connection): ConnectionMethods {
+  const { role, state, operations = {} } = connection;
+  const own = [...Object.keys(METHODS), 'readAll'].filter((name) => connection[name as keyof Connection] !== undefined);
+  const ways = (['writes', 'reads'] as const).flatMap((group) =>
+    Object.entries(connection[group] ?? {}).flatMap(([name, way]) => (way === undefined ? [] : `${group}.${name}`)),
+  );
+  return {
+    calls: [...own, ...ways],
+    role: role !== undefined,
+    state: state !== undefined,
+    operations: Object.keys(operations),
+  };
+}
+
+/** One call of one method, ready for any connection. */
+export class MethodCall {
+  readonly name: string;
+  readonly #method: Method;
+  readonly #given: readonly unknown[];
+
+  /** @param valueSize the bytes to which values are padded @throws BadCall */
+  constructor(name: string, given: unknown, valueSize = 0) {
+    this.name = name;
+    this.#method = methodNamed(name);
+    const { parameters } = this.#method;
+    const fits = Array.isArray(given) && given.length === parameters.length;
+    if (!fits || !parameters.every((parameter, at) => isArgument(parameter, given[at])))
+      throw new BadCall(`\`${name}\` takes [${parameters.join(', ')}], not ${inspect(given, SHORT)}`);
+    this.#given = valueSize === 0 ? given : parameters.map((each, at) => paddedArgument(each, given[at], valueSize));
+  }
+
+  /** A call that touches only Gameday's own data. */
+  static probe(name: string, key: string): MethodCall {
+    return new MethodCall(name, methodNamed(name).probe(key));
+  }
+
+  /** Resolves with the checked answer, or with undefined if the connection lacks the method. */
+  async on(connection: Connection): Promise<unknown> {
+    const [, group, name = this.name] = WAY.exec(this.name) ?? [];
+    const owner = (group === undefined ? connection : connection[group as keyof typeof WAYS]) as
+      | Readonly<Record<string, ((...given: readonly unknown[]) => unknown) | undefined>>
+      | undefined;
+    if (owner?.[name] === undefined || name in Object.prototype) return undefined;
+    return this.#method.answer(owner[name](...this.#given), this.name, this.#given);
+  }
+}
+
+const SHORT = { depth: 2, maxArrayLength: 4, maxStringLength: 40, breakLength: Number.POSITIVE_INFINITY };
+
+function methodNamed(name: string): Method {
+  const [, group] = WAY.exec(name) ?? [];
+  const known = group === undefined ? name : WAYS[group as keyof typeof WAYS];
+  if (Object.hasOwn(METHODS, known)) return METHODS[known]!;
+  throw new BadCall(`there is no method "${name}": see docs/guides/connect.md`);
+}
+
+function isArgument(parameter: Parameter, given: unknown): boolean {
+  return parameter === 'steps' ? Array.isArray(given) && given.every(isStep) : typeof given === 'string';
+}
+
+function isStep(step: unknown): boolean {
+  const { operation, key, value } = (step ?? {}) as Readonly<Record<string, unknown>>;
+  return typeof key === 'string' && (operation === 'read' || (operation === 'append' && typeof value === 'string'));
+}
+
+function paddedArgument(parameter: Parameter, given: unknown, size: number): unknown {
+  if (parameter !== 'steps') return parameter === 'value' ? padded(given as string, size) : given;
+  return (given as readonly TransactionStep[]).map((step) =>
+    step.operation === 'append' ? { ...step, value: padded(step.value, size) } : step,
+  );
+}

@@ -1,0 +1,43 @@
+/** What a connection lacks for a scenario's workload. Pure. */
+import { listText } from '../../../kit/list_text.ts';
+import { WORKLOADS, workloadNamed } from '../../../loadtests/workloads/list.ts';
+import { choicesOf, isOffered, kindNamed, kindsOffered, type Mix, ownMix } from '../../../loadtests/workloads/mix.ts';
+import type { Workload } from '../../../loadtests/workloads/workload.ts';
+import { suggestion } from '../../model/problems.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
+
+type Load = Pick<LoadPlan, 'workload' | 'mix' | 'readShare'>;
+
+/** A sentence for each lack. @param calls the connection's methods */
+export function lacksOfLoad(load: Load, calls: readonly string[]): string[] {
+  const workload = workloadNamed(load.workload);
+  if (workload === undefined) return [];
+  const own = load.mix === undefined ? methodsOfLoad(load, calls) : workload.needs;
+  const missing = own.filter((method) => !calls.includes(method)).map((method) => `\`${method}\``);
+  if (missing.length === 0) return Object.keys(used(load.mix)).flatMap((name) => lackOfKind(workload, name, calls) ?? []);
+  const others = WORKLOADS.filter((each) => isOffered(each, calls)).map(({ name }) => name);
+  const instead = others.length === 0 ? '' : `, or use the workload ${others.join(' or ')}`;
+  const lack = `the workload ${workload.name} needs ${listText(missing)}, which the connection lacks`;
+  return [`${lack}: add ${missing.length === 1 ? 'it' : 'them'} in the manifest's \`connect\`${instead}`];
+}
+
+/** The methods that the load calls, if every name of its mix stands for one. */
+export function methodsOfLoad({ workload: name, mix, readShare }: Load, calls: readonly string[]): string[] {
+  const workload = workloadNamed(name);
+  if (workload === undefined) return [];
+  const chosen = choicesOf(workload, mix ?? ownMix(workload, readShare), calls).map(({ method }) => method);
+  return [...new Set([...workload.needs, ...chosen])];
+}
+
+function used(mix: Mix = {}): Mix {
+  return Object.fromEntries(Object.entries(mix).filter(([, weight]) => weight > 0));
+}
+
+function lackOfKind(workload: Workload, name: string, calls: readonly string[]): string | undefined {
+  const method = kindNamed(workload, name, calls)?.method;
+  if (method !== undefined && calls.includes(method)) return undefined;
+  if (method !== undefined)
+    return `\`mix\` names ${name}, but the connection has no \`${method}\`: add it in the manifest's \`connect\``;
+  const offered = kindsOffered(workload, calls);
+  return `\`mix\` names "${name}", but with this connection the workload ${workload.name} has ${listText(offered)}${suggestion(name, offered)}`;
+}
