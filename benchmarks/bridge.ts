@@ -54,7 +54,7 @@ export const bridge: Bench = {
     const opening = Array.from({ length: CLIENTS }, async () => manifest.connect!(plan.nodes[0]!, plan));
     try {
       const connections = await Promise.all(opening);
-      const direct: Side = { pid: process.pid, write: (client, key) => connections[client]!.write(key, VALUE) };
+      const direct: Side = { pid: process.pid, write: (client, key) => connections[client]!.write!(key, VALUE) };
       const bridged: Side = {
         pid: registry.processes.find(({ name }) => name === BRIDGE)!.pid,
         write: (_, key) => put(`${nodes[0]!.bridgeUrl}/entries/${key}`, agent),

@@ -1,7 +1,8 @@
 /**
- * Load profiles, all in one place. Each but one is an open model: operations start when they are due, whether or not earlier ones
+ * Load profiles, all in one place. Each but two is an open model: operations start when they are due, whether or not earlier ones
  * have been answered, so a slow system cannot slow its own measurement down (no coordinated omission). The profile `count` is a
  * closed model, for "so many operations, so many at a time": there the share of successes is what is asked, not the latency.
+ * In the profile `loop`, so many clients go on for a duration, as fast as they are answered.
  */
 import type { ClosedLoad, LoadInput } from './lib/environment.ts';
 import { COUNT } from './lib/environment.ts';
@@ -34,6 +35,14 @@ export interface ClosedModelScenario {
   readonly vus: number;
   readonly iterations: number;
   readonly maxDuration: string;
+  readonly gracefulStop: string;
+}
+
+/** A k6 scenario with the executor `constant-vus`. */
+export interface LoopScenario {
+  readonly executor: 'constant-vus';
+  readonly vus: number;
+  readonly duration: string;
   readonly gracefulStop: string;
 }
 
@@ -105,7 +114,7 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
 
 /** The fields that set the size of a load. Without `segment` it is the whole load. */
 export type LoadSize = Pick<LoadInput, 'profile' | 'ratePerSecond' | 'durationSeconds' | 'closed'> &
-  Partial<Pick<LoadInput, 'segment'>>;
+  Partial<Pick<LoadInput, 'segment' | 'clients'>>;
 
 type LoadShape = LoadSize & Pick<LoadInput, 'deadlineSeconds'>;
 
@@ -118,8 +127,9 @@ function shape(input: LoadSize): Shape {
   return profile(input.ratePerSecond, input.durationSeconds, input.segment ?? 0);
 }
 
-/** How many operations the profile starts in all: its count, or the area under its rate. */
+/** How many operations the profile starts in all: its count, or the area under its rate. A loop plans none. */
 export function plannedOperations(input: LoadSize): number {
+  if (input.clients !== undefined) return 0;
   if (input.closed !== undefined) return input.closed.count;
   const { rateFrom, stages } = shape(input);
   let from = rateFrom;
@@ -151,7 +161,11 @@ export function highestRate(input: LoadSize): number {
 }
 
 /** The k6 scenario of the input's profile. */
-export function loadScenario(input: LoadShape): OpenModelScenario | ClosedModelScenario {
+export function loadScenario(input: LoadShape): OpenModelScenario | ClosedModelScenario | LoopScenario {
+  if (input.clients !== undefined) {
+    const duration = `${Math.round(input.durationSeconds * 1000)}ms`;
+    return { executor: 'constant-vus', vus: input.clients, duration, gracefulStop: gracefulStop(input) };
+  }
   return input.closed === undefined ? openModel(input) : closedModel(input, input.closed);
 }
 

@@ -26,6 +26,8 @@ export interface LoadInput {
   readonly durationSeconds: number;
   /** The size of a closed-model load. Only the profile `count` has it. */
   readonly closed?: ClosedLoad;
+  /** Only of the profile `loop`. `ratePerSecond` is then a cap for all of them together, or 0. */
+  readonly clients?: number;
   /** Share of the operations that are reads, in [0, 1], where the script lets it be chosen. */
   readonly readShare: number;
   /** A name in `workloads/list.ts`, for the script of the ready-made workloads. */
@@ -70,8 +72,10 @@ export type LoadDefaults = ClosedLoad & { readonly readShare?: number };
 export const LOAD_DEFAULTS: LoadDefaults = { count: 100, concurrency: 10 };
 const DEADLINE_SECONDS_DEFAULT = 5;
 const READ_SHARE_DEFAULT = 0.5;
-/** The profile of the closed model; all others are in profiles.ts. */
+/** The profile of so many operations by so many clients. The open ones are in profiles.ts. */
 export const COUNT = 'count';
+/** The profile of a closed loop: so many clients for a duration. */
+export const LOOP = 'loop';
 
 function number(document: Record<string, unknown>, field: string, min: number, fallback?: number): number {
   const value = document[field] ?? fallback;
@@ -160,6 +164,7 @@ export function readLoadInput(
   const deadlineSeconds = number(document, 'deadlineSeconds', 0.1, DEADLINE_SECONDS_DEFAULT);
   const profile = text(document, 'profile');
   const counted = profile === COUNT;
+  const isLoop = profile === LOOP;
   return {
     runId: text(document, 'runId'),
     segment: number(document, 'segment', 0, 0),
@@ -167,9 +172,10 @@ export function readLoadInput(
     seed: number(document, 'seed', 0),
     targets: targets(document),
     profile,
-    ratePerSecond: counted ? 0 : number(document, 'ratePerSecond', Number.MIN_VALUE),
+    ratePerSecond: counted ? 0 : number(document, 'ratePerSecond', isLoop ? 0 : Number.MIN_VALUE),
     durationSeconds: counted ? number(document, 'durationSeconds', 0, 0) : number(document, 'durationSeconds', 1),
     closed: counted ? closedLoad(document, defaults) : undefined,
+    clients: isLoop ? whole(document, 'clients') : undefined,
     readShare: share(document, 'readShare', defaults.readShare ?? READ_SHARE_DEFAULT),
     traceShare: document.traceShare === undefined ? undefined : share(document, 'traceShare', 0),
     workload: document.workload === undefined ? undefined : text(document, 'workload'),

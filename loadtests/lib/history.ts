@@ -19,7 +19,16 @@
 import type { AttemptOutcome, OperationResult, Reply } from './operation.ts';
 
 /** `add` is of counters, and its value a signed whole number. */
-export type RecordedOperation = 'create' | 'update' | 'delete' | 'read' | 'add' | 'compare_and_set' | 'transaction' | 'append' | 'take';
+export type RecordedOperation =
+  | 'create'
+  | 'update'
+  | 'delete'
+  | 'read'
+  | 'add'
+  | 'compare_and_set'
+  | 'transaction'
+  | 'append'
+  | 'take';
 
 /** A step of a transaction. The list of a read is null unless the transaction has committed. */
 export type RecordedStep = readonly ['append', string, string] | readonly ['read', string, readonly string[] | null];

@@ -9,6 +9,7 @@ import type { AttemptOutcome } from './operation.ts';
 import { Operations } from './operation.ts';
 import { Pace } from './pace.ts';
 import { Random } from './random.ts';
+import { RateCap } from './rate_cap.ts';
 import { Tracer } from './tracing.ts';
 
 /** k6's: goes to the file of `--console-output`. */
@@ -23,6 +24,8 @@ export class VirtualUser {
   protected readonly history: History | null;
   readonly random: Random;
   readonly #pace: Pace | null;
+  readonly #cap: RateCap | null;
+  #startedAt: number | undefined;
   #k6: typeof exec.instance | undefined;
   #writes = 0;
 
@@ -47,6 +50,7 @@ export class VirtualUser {
     };
     this.history = input.history ? new History({ process: number, clocks, write }) : null;
     this.#pace = this.#newPace();
+    this.#cap = this.#newCap();
   }
 
   /** In setup(): the first line of the history, and every series at 0. */
@@ -61,7 +65,8 @@ export class VirtualUser {
       const { iterationInTest, startTime } = exec.scenario;
       this.#pace.wait(iterationInTest, startTime / 1000);
     }
-    this.metrics.iteration(run);
+    const isDue = this.#cap?.wait(this.#startSeconds()) ?? true;
+    this.metrics.iteration(isDue ? run : () => {});
   }
 
   /** @param onAttempt told of every attempt; those of looks beside the operations are not counted */
@@ -85,6 +90,18 @@ export class VirtualUser {
   #instance(): typeof exec.instance {
     this.#k6 ??= exec.instance;
     return this.#k6;
+  }
+
+  #startSeconds(): number {
+    this.#startedAt ??= exec.scenario.startTime / 1000;
+    return this.#startedAt;
+  }
+
+  /** Null unless the load is a closed loop with a rate. */
+  #newCap(): RateCap | null {
+    const { clients, ratePerSecond, durationSeconds } = this.input;
+    if (clients === undefined || ratePerSecond === 0) return null;
+    return new RateCap({ clients, ratePerSecond, durationSeconds, now: () => Date.now() / 1000, sleep });
   }
 
   /** Null when every operation is due at once, or when the executor says when. */

@@ -20,6 +20,10 @@ export class FakeWorkloadStore implements Store {
     this.keys = keys;
   }
 
+  get operationNumber(): number {
+    return this.counted;
+  }
+
   newName(): string {
     return `name-${++this.#names}`;
   }

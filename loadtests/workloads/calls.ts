@@ -46,7 +46,11 @@ export function read(key: string, method = 'read'): Call<string | null> {
   };
 }
 
-export function compareAndSet(key: string, expected: string, value: string): Call<boolean> & { readonly value: string } {
+export function compareAndSet(
+  key: string,
+  expected: string,
+  value: string,
+): Call<boolean> & { readonly value: string } {
   const line = { operation: 'compare_and_set', key, value, expected } as const;
   const observe = (isSet: boolean) => ({ outcome: isSet ? 'ok' : 'refused' }) as const;
   return { value, ...changing('compareAndSet', [key, expected, value], line, observe) };

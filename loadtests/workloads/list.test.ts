@@ -19,18 +19,21 @@ function after(workload: Workload, mix: Mix, keys = 8): FakeWorkloadStore {
 test.each<[string, Workload, Mix]>([
   ['set', set, { write: 1, batch: 1 }],
   ['register', register, { read: 1, write: 1, compare_and_set: 1, batch: 1, scan: 1 }],
-])('%s repeats no value, creates no key twice, and uses only keys whose create was acknowledged', (_, workload, mix) => {
-  const { lines, methods } = after(workload, mix);
-  const written = lines.filter(({ operation }) => operation !== 'read');
-  const creates = lines.filter(({ operation }) => operation === 'create');
-  const acknowledged = creates.flatMap(({ key, outcome }) => (outcome === 'ok' ? key : []));
-  const used = lines.flatMap(({ operation, key }) => (operation === 'create' ? [] : key));
-  expect(written.length).toBeGreaterThan(200);
-  expect(new Set(written.map(({ value }) => value)).size).toBe(written.length);
-  expect(new Set(creates.map(({ key }) => key)).size).toBe(creates.length);
-  expect(acknowledged).toEqual(expect.arrayContaining(used));
-  expect(methods.size).toBe(Object.keys(mix).length);
-});
+])(
+  '%s repeats no value, creates no key twice, and uses only keys whose create was acknowledged',
+  (_, workload, mix) => {
+    const { lines, methods } = after(workload, mix);
+    const written = lines.filter(({ operation }) => operation !== 'read');
+    const creates = lines.filter(({ operation }) => operation === 'create');
+    const acknowledged = creates.flatMap(({ key, outcome }) => (outcome === 'ok' ? key : []));
+    const used = lines.flatMap(({ operation, key }) => (operation === 'create' ? [] : key));
+    expect(written.length).toBeGreaterThan(200);
+    expect(new Set(written.map(({ value }) => value)).size).toBe(written.length);
+    expect(new Set(creates.map(({ key }) => key)).size).toBe(creates.length);
+    expect(acknowledged).toEqual(expect.arrayContaining(used));
+    expect(methods.size).toBe(Object.keys(mix).length);
+  },
+);
 
 test.each([1, 1000])('with %i keys, comparisons succeed often and are refused often', (keys) => {
   const { lines, counted } = after(register, { compare_and_set: 1 }, keys);

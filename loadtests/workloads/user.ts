@@ -1,4 +1,5 @@
 /** The virtual user of every workload: it chooses the node, retries, counts and records. */
+import exec from 'k6/execution';
 import type { LoadInput } from '../lib/environment.ts';
 import type { Observation } from '../lib/history.ts';
 import { type Attempt, isUncertain, type OperationResult, type Operations } from '../lib/operation.ts';
@@ -32,6 +33,10 @@ export class WorkloadUser extends VirtualUser implements Store {
     this.#route = leaders && new LeaderRoute({ roles, now: () => Date.now() / 1000, random: this.random }, leaders);
   }
 
+  get operationNumber(): number {
+    return this.client === 0 ? 0 : exec.scenario.iterationInTest;
+  }
+
   newName(): string {
     return this.nextKey();
   }
@@ -48,8 +53,7 @@ export class WorkloadUser extends VirtualUser implements Store {
     if (uncertain && call.unanswered !== null) this.history?.noteUnknown();
     if (this.client > 0) {
       const isPossible = ok ? call.isPossible?.(answer) : undefined;
-      if (!(ok && isPreparation))
-        this.metrics.operation(call.isRead ? 'read' : 'write', isPossible ?? ok, seconds);
+      if (!(ok && isPreparation)) this.metrics.operation(call.isRead ? 'read' : 'write', isPossible ?? ok, seconds);
       if (isPossible !== undefined) this.metrics.check(isPossible);
     }
     return ok ? { call, answer } : null;

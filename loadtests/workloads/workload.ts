@@ -2,7 +2,6 @@
  * The interface of a ready-made workload. A new one is a file in `kinds/` and a line in `list.ts`. These files import
  * nothing of k6, because the orchestrator reads them too.
  */
-import type { SystemCheckers } from '../../kit/system.ts';
 import type { Observation } from '../lib/history.ts';
 
 /** @typeParam Shared what `setUp` hands to every client, as JSON */
@@ -10,9 +9,11 @@ export interface Workload<Shared = unknown> {
   /** The value of `load.workload` in a scenario. */
   readonly name: string;
   /** The model by which the checkers judge its history. */
-  readonly model: SystemCheckers['model'];
+  readonly model: 'register' | 'set' | 'list-append' | 'log' | 'queue';
   /** The methods of the connection that it needs with any mix: those of its set-up and of the final reads. */
   readonly needs: readonly string[];
+  /** The fields of the manifest's `claims` without which its history cannot be judged. */
+  readonly claims?: readonly 'isolation'[];
   /** The kinds of operation that a scenario's `mix` may name. */
   readonly kinds: Readonly<Record<string, Kind>>;
   /** The number of keys unless the scenario has `keys`. Absent if that cannot be chosen. */
@@ -70,6 +71,8 @@ export interface Store {
   readonly keys: number;
   /** The client's number, from 1; 0 in the set-up. */
   readonly client: number;
+  /** How many operations all clients of this k6 process have begun before this one; 0 in the set-up. */
+  readonly operationNumber: number;
   /** A key or a value that nobody has used, in any run: letters, digits and hyphens. */
   newName(): string;
   /**

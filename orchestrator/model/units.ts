@@ -28,6 +28,11 @@ export function parseDataRate(text: string): number | undefined {
   return match ? Number(match[1]) * BYTES[match[2]!]! : undefined;
 }
 
+/** `4KB` → 4000 (bytes). */
+export function parseSize(text: string): number | undefined {
+  return parseDataRate(`${text}/s`);
+}
+
 /** `-1.5s` → -1500 (milliseconds). */
 export function parseOffset(text: string): number | undefined {
   const size = parseDuration(text.replace(/^[+-]/, ''));

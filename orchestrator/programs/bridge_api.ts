@@ -89,7 +89,7 @@ async function* linesOf<Item>(url: string, signal: AbortSignal): AsyncIterable<I
     for (const line of lines) {
       const item = JSON.parse(line) as Item & { readonly error?: string };
       if (item.error !== undefined) throw new BridgeCallError(item.error, true);
-      yield item;
+      yield item as Item;
     }
   }
 }

@@ -1,4 +1,5 @@
 /** The load of a scenario in a few words. */
+import { counted } from '../../kit/counted.ts';
 import { type LoadPlan, percent } from '../model/scenario.ts';
 import { formatSeconds } from './format.ts';
 
@@ -9,9 +10,11 @@ export function loadName({ script, workload, sendTo }: LoadPlan): string {
 }
 
 /** Describes a load, such as `150/s for 60 s` or `500 operations, 50 at a time`. */
-export function formatLoad({ ratePerSecond, durationMs, closed, ofPeak, own }: LoadPlan): string {
+export function formatLoad({ ratePerSecond, durationMs, closed, ofPeak, own, clients }: LoadPlan): string {
   const seconds = formatSeconds(durationMs / 1000);
   if (own !== undefined && ratePerSecond === 0) return `the script's own${durationMs === 0 ? '' : `, for ${seconds}`}`;
+  if (clients !== undefined)
+    return `${counted(clients, 'client')}${ratePerSecond === 0 ? '' : `, at most ${ratePerSecond}/s,`} for ${seconds}`;
   if (ofPeak !== undefined) return `up to ${percent(ofPeak)} of the peak for ${seconds}`;
   if (closed === undefined) return `${ratePerSecond}/s for ${seconds}`;
   const { count, concurrency, burst } = closed;

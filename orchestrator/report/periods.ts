@@ -64,8 +64,8 @@ function faults(record: RunRecord, load: Span): NamedSpan[] {
 
 /** The mean rate that the profile asks for in a span. NaN for a load without a rate. */
 export function offeredIn(record: RunRecord, { from, to }: Span): number {
-  const { profile, ratePerSecond, durationMs, closed, own } = record.scenario.load;
-  if ((closed ?? own) !== undefined) return Number.NaN;
+  const { profile, ratePerSecond, durationMs, closed, own, clients } = record.scenario.load;
+  if ((closed ?? own ?? clients) !== undefined) return Number.NaN;
   const size = { profile, ratePerSecond, durationSeconds: durationMs / 1000 };
   let sum = 0;
   for (let sample = 0; sample < RATE_SAMPLES; sample += 1)

@@ -123,7 +123,7 @@ test('writes, reads, and all entries without those of probes', async () => {
   expect(await ask(at(1, '/entries/b'), '2')).toBe('502 {"error":"`write` failed: not the leader"}');
   const entries = await Array.fromAsync(entriesAtBridge(at(0, ''), signal));
   expect(entries).toContainEqual({ key: 'a/ä', value: 'ö' });
-  expect(readFileSync(join(directory, 'node_0/entries'), 'utf8')).toMatch(/^gameday-probe-/);
+  expect(readFileSync(join(directory, 'node_0/entries'), 'utf8')).toContain('"gameday-probe-');
   expect(entries.filter(({ key }) => key.startsWith('gameday-probe-'))).toEqual([]);
 });
 

@@ -47,8 +47,12 @@ export interface LoadSource {
   readonly script?: string;
   readonly workload?: string;
   readonly send_to?: 'leader' | 'any';
+  readonly keys?: number;
+  /** A number of bytes, or a size such as `4KB`. */
+  readonly value_size?: number | string;
+  readonly mix?: Readonly<Record<string, number>>;
   readonly profile: string;
-  /** The arrival rate of an open load. Absent with the profile `count`. */
+  /** The arrival rate of an open load, or the cap of a closed loop. Absent with the profile `count`. */
   readonly rate?: string;
   readonly of_peak?: string;
   readonly own_core?: boolean;

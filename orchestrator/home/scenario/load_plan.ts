@@ -1,8 +1,9 @@
 /** Turns a scenario's `load` into a plan, and computes how long the load may take. */
 
+import { LOOP } from '../../../loadtests/lib/environment.ts';
 import { parseDuration } from '../../model/duration.ts';
 import type { ClosedLoad, LoadPlan } from '../../model/scenario.ts';
-import { parsePercent, parseRate } from '../../model/units.ts';
+import { parsePercent, parseRate, parseSize } from '../../model/units.ts';
 import type { LoadSource, OverlaySource } from './document.ts';
 import { parsed } from './parsed.ts';
 import { WORKLOAD_SCRIPT } from './workload.ts';
@@ -21,7 +22,7 @@ export function loadPlan(source: LoadSource, overlay: OverlaySource['load'], tim
   const durationMs = durationText === undefined ? 0 : Math.round(parsed(durationText, parseDuration) * timeScale);
   const shared = {
     script,
-    ...(workload !== undefined && { workload, sendTo: source.send_to }),
+    ...(workload !== undefined && { workload, sendTo: source.send_to, ...shapeOf(source) }),
     profile,
     durationMs,
     deadlineMs: parsed(source.deadline, parseDuration),
@@ -31,6 +32,11 @@ export function loadPlan(source: LoadSource, overlay: OverlaySource['load'], tim
     ...segment(overlay?.segment ?? source.segment, durationMs, timeScale),
     readShare: source.read_share === undefined ? undefined : parsed(source.read_share, parsePercent),
   };
+  if (profile !== 'count' && source.concurrency !== undefined) {
+    const cap = overlay?.rate ?? source.rate;
+    const ratePerSecond = cap === undefined ? 0 : parsed(cap, parseRate);
+    return { ...shared, profile: LOOP, clients: source.concurrency, ratePerSecond };
+  }
   if (profile !== 'count' && source.rate === undefined)
     return { ...shared, profile: 'script', ratePerSecond: 0, own: { limitMs: durationMs } };
   if (profile !== 'count') {
@@ -39,6 +45,10 @@ export function loadPlan(source: LoadSource, overlay: OverlaySource['load'], tim
   }
   const closed = closedLoad(source, overlay, durationText === undefined ? 1 : timeScale);
   return { ...shared, ratePerSecond: durationMs === 0 ? 0 : closed.count / (durationMs / 1000), closed };
+}
+
+function shapeOf({ keys, value_size: size, mix }: LoadSource): Pick<LoadPlan, 'keys' | 'valueBytes' | 'mix'> {
+  return { keys, mix, valueBytes: typeof size === 'string' ? Math.round(parsed(size, parseSize)) : size };
 }
 
 function closedLoad(source: LoadSource, overlay: OverlaySource['load'], timeScale: number): ClosedLoad {

@@ -14,7 +14,8 @@ export function lacksOfLoad(load: Load, calls: readonly string[]): string[] {
   if (workload === undefined) return [];
   const own = load.mix === undefined ? methodsOfLoad(load, calls) : workload.needs;
   const missing = own.filter((method) => !calls.includes(method)).map((method) => `\`${method}\``);
-  if (missing.length === 0) return Object.keys(used(load.mix)).flatMap((name) => lackOfKind(workload, name, calls) ?? []);
+  if (missing.length === 0)
+    return Object.keys(used(load.mix)).flatMap((name) => lackOfKind(workload, name, calls) ?? []);
   const others = WORKLOADS.filter((each) => isOffered(each, calls)).map(({ name }) => name);
   const instead = others.length === 0 ? '' : `, or use the workload ${others.join(' or ')}`;
   const lack = `the workload ${workload.name} needs ${listText(missing)}, which the connection lacks`;

@@ -32,11 +32,10 @@ export class LinesClient extends EventEmitter {
     return new LinesClient(socket);
   }
 
-  /** The words must have no spaces. */
-  send<Answer>(...words: string[]): Promise<Answer> {
+  send<Answer>(command: string, ...given: unknown[]): Promise<Answer> {
     const call = deferred<unknown>();
     this.#pending.push(call);
-    this.#socket.write(`${words.join(' ')}\n`);
+    this.#socket.write(`${JSON.stringify([command, ...given])}\n`);
     return call.promise as Promise<Answer>;
   }
 }

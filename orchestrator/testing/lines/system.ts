@@ -1,5 +1,6 @@
 /** A system without HTTP and without metrics, which Gameday reaches only through `connect`. */
 import { join } from 'node:path';
+import type { TransactionAnswers } from '../../../kit/connection.ts';
 import type { System } from '../../../kit/system.ts';
 import { LinesClient } from './driver.ts';
 
@@ -8,8 +9,12 @@ export default {
   name: 'lines',
   nodes: 2,
   ports: ['lines'],
-  start: ({ index, dataDirectory }, { nodes }) => [
+  // `store.ts` lists the defects.
+  parameters: { defect: 'none' },
+  claims: { isolation: 'strict-serializable' },
+  start: ({ index, dataDirectory }, { nodes, parameters }) => [
     ...[process.execPath, '--no-warnings', join(import.meta.dirname, 'node.ts'), dataDirectory, index],
+    parameters.defect!,
     ...nodes.map(({ host, ports }) => `${host}:${ports.lines}`),
   ],
   async connect({ host, ports }) {
@@ -18,6 +23,13 @@ export default {
       write: (key, value) => client.send('SET', key, value),
       read: (key) => client.send<string | null>('GET', key),
       readAll: () => client.send<Record<string, string>>('ALL'),
+      compareAndSet: (key, expected, value) => client.send<boolean>('CAS', key, expected, value),
+      writes: { again: (key, value) => client.send('SET', key, value) },
+      reads: { scan: async (key) => (await client.send<Record<string, string>>('ALL'))[key] },
+      transaction: (steps) => client.send<TransactionAnswers | 'aborted'>('TRANSACT', steps),
+      append: (name, message) => client.send('APPEND', name, message),
+      readLog: (name) => client.send<string[]>('LIST', name),
+      take: (name) => client.send<string | null>('TAKE', name),
       role: () => client.send<string>('ROLE'),
       operations: { promote: () => client.send('PROMOTE') },
     };

@@ -105,7 +105,9 @@ function difference({ summary }: Load, record: RunRecord): string[] {
   // k6 drops an iteration when all its clients are busy.
   const dropped = totalOf(summary, 'dropped_iterations');
   const isOwn = record.scenario.load.own !== undefined;
-  const planned = isOwn ? totalOf(summary, 'iterations') + dropped : record.load!.planned;
+  // The clients of a closed loop make as many operations as are answered.
+  const isLoop = record.scenario.load.clients !== undefined;
+  const planned = isOwn || isLoop ? totalOf(summary, 'iterations') + dropped : record.load!.planned;
   if (planned === undefined) return [];
   const planner = isOwn ? 'the script' : 'the scenario';
   const isJudged = isDrill(record) || summary.thresholds.some(({ metric }) => metric.startsWith('dropped_iterations'));

@@ -11,7 +11,19 @@ export interface Entry {
 }
 
 const SHOWN_MAX = 80;
-const FUNCTIONS = ['write', 'read', 'readAll', 'compareAndSet', 'transaction', 'append', 'readLog', 'take', 'state', 'role', 'close'] satisfies (keyof Connection)[];
+const FUNCTIONS = [
+  'write',
+  'read',
+  'readAll',
+  'compareAndSet',
+  'transaction',
+  'append',
+  'readLog',
+  'take',
+  'state',
+  'role',
+  'close',
+] satisfies (keyof Connection)[];
 const GROUPS = ['writes', 'reads', 'operations'] satisfies (keyof Connection)[];
 
 function wrong(what: string, answer: unknown, expected: string): Mistake {
@@ -89,7 +101,11 @@ export function checkedFlag(answer: unknown): boolean {
 export function checkedLists(answer: unknown, steps: readonly TransactionStep[]): (string[] | null)[] | 'aborted' {
   if (answer === 'aborted') return answer;
   if (!Array.isArray(answer) || answer.length !== steps.length)
-    throw wrong('`transaction`', answer, `an array with one answer for each of its ${steps.length} steps, or "aborted"`);
+    throw wrong(
+      '`transaction`',
+      answer,
+      `an array with one answer for each of its ${steps.length} steps, or "aborted"`,
+    );
   return steps.map(({ operation }, at) => {
     if (operation === 'append') return null;
     const list: unknown = answer[at] ?? [];
@@ -114,7 +130,8 @@ function isIterable(answer: object): boolean {
 
 export function checkedState(answer: unknown): { readonly appliedIndex: number; readonly hash: string } {
   const { appliedIndex, hash } = (answer ?? {}) as Readonly<Record<string, unknown>>;
-  if (Number.isSafeInteger(appliedIndex) && typeof hash === 'string') return { appliedIndex: Number(appliedIndex), hash };
+  if (Number.isSafeInteger(appliedIndex) && typeof hash === 'string')
+    return { appliedIndex: Number(appliedIndex), hash };
   throw wrong('`state`', answer, '{ appliedIndex: a whole number, hash: a text }');
 }
 
