@@ -73,6 +73,17 @@ export interface LoadPlan {
   readonly workload?: string;
   /** The nodes to which a workload's clients send. If absent, a run chooses before its load, and records the choice. */
   readonly sendTo?: 'leader' | 'any';
+  /** The number of keys that a workload's clients share. If absent, the workload's own applies. */
+  readonly keys?: number;
+  /** The size to which the bridge pads a workload's values. */
+  readonly valueBytes?: number;
+  /** The weights of a workload's kinds of operation, by name. If absent, the workload's own apply. */
+  readonly mix?: Readonly<Record<string, number>>;
+  /**
+   * Set with the profile `loop`: so many clients, each with one operation at a time, go on for `durationMs`.
+   * `ratePerSecond` is then their cap, or 0.
+   */
+  readonly clients?: number;
   /** The script's path from the home, if `script` is not simply a path under `loadtests/`. */
   readonly scriptPath?: string;
   /** Name of a load profile in `loadtests/`, or `script` with `own`. */

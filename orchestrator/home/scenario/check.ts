@@ -17,7 +17,7 @@ import { PARAMETER_CHECKS } from './check_parameters.ts';
 import type { Path } from './document.ts';
 import { FAULT_OBJECTIVE_CHECKS } from './fault_objectives.ts';
 import { scriptFolder } from './folders.ts';
-import { workloadProblems } from './workload.ts';
+import { loopOperationsMax, workloadProblems } from './workload.ts';
 
 export type { AlertShape } from './check_input.ts';
 
@@ -105,12 +105,13 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
   const path = (field: 'rate' | 'duration') =>
     scenario.overlay === 'ci' && source.ci?.load?.[field] !== undefined ? ['ci', 'load', field] : ['load', field];
   const paced = (closed ?? own) === undefined || source.load.duration !== undefined || durationMs > 0;
+  const isUncapped = scenario.load.clients !== undefined && source.load.rate === undefined;
   if (paced && (durationMs <= 0 || durationMs > DURATION_MAX_MS))
     yield at.problem(
       path('duration'),
       `the load lasts ${durationLiteral(durationMs)}: expected more than 0s and at most 7d`,
     );
-  else if ((paced && own === undefined && ratePerSecond <= 0) || ratePerSecond > RATE_MAX)
+  else if ((paced && own === undefined && !isUncapped && ratePerSecond <= 0) || ratePerSecond > RATE_MAX)
     yield at.problem(
       path('rate'),
       `the load has a rate of ${ratePerSecond}/s: expected more than 0/s and at most ${RATE_MAX}/s`,
@@ -143,13 +144,14 @@ const HISTORY_MAX = {
 function* historySize({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   const { history, closed, ratePerSecond, durationMs, profile } = scenario.load;
   if (!history || manifest.checkers === undefined || durationMs > DURATION_MAX_MS || ratePerSecond > RATE_MAX) return;
-  if (closed === undefined && !Object.hasOwn(PROFILES, profile)) return;
-  const planned = closed?.count ?? plannedOperations({ profile, ratePerSecond, durationSeconds: durationMs / 1000 });
+  const counted = closed?.count ?? loopOperationsMax(scenario.load);
+  if (counted === undefined && !Object.hasOwn(PROFILES, profile)) return;
+  const planned = counted ?? plannedOperations({ profile, ratePerSecond, durationSeconds: durationMs / 1000 });
   const most = HISTORY_MAX[manifest.checkers.model];
   if (planned <= most) return;
   yield at.problem(
     ['load'],
-    `the load has ${planned.toLocaleString('en')} operations, and the checkers take ${most.toLocaleString('en')}: shorten it, lower its rate, or set \`history: false\``,
+    `the load has ${scenario.load.clients === undefined ? '' : 'up to '}${planned.toLocaleString('en')} operations, and the checkers take ${most.toLocaleString('en')}: shorten it, lower its rate, or set \`history: false\``,
   );
 }
 

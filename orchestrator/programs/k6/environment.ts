@@ -25,6 +25,11 @@ export interface LoadInput {
   /** The name of a ready-made workload, and the nodes to which its clients send. */
   readonly workload?: string;
   readonly sendTo?: LoadPlan['sendTo'];
+  /** The shape of a workload, and the clients of the profile `loop`. */
+  readonly keys?: number;
+  readonly valueBytes?: number;
+  readonly mix?: LoadPlan['mix'];
+  readonly clients?: number;
   /** Whether every operation is recorded. */
   readonly history: boolean;
   /** Whether a node may lag behind a write that another node has acknowledged. */
@@ -54,7 +59,7 @@ export interface LoadEnvironmentOptions {
 
 export function loadInput(options: LoadEnvironmentOptions): LoadInput {
   const { scenario } = options;
-  const { closed, readShare } = scenario.load;
+  const { closed, readShare, keys, valueBytes, mix, clients } = scenario.load;
   return {
     runId: options.runId,
     segment: options.segment,
@@ -67,6 +72,10 @@ export function loadInput(options: LoadEnvironmentOptions): LoadInput {
     readShare,
     workload: scenario.load.workload,
     sendTo: scenario.load.sendTo,
+    keys,
+    valueBytes,
+    mix,
+    clients,
     traceShare: options.traceShare,
     history: scenario.load.history,
     readsMayLag: scenario.load.readsMayLag,

@@ -25,9 +25,3 @@ test('send_to: leader is refused without a leader', async () => {
   await expect(choose(load, 'master')).rejects.toThrow('no node\'s `role()` has said "leader"');
   await expect(choose(load, 'leader', NO_ROLE)).rejects.toThrow('returns no `role()`: add it, or use `send_to: any`');
 });
-
-test('only a workload that reads needs `read`', async () => {
-  const methods = { read: false, role: true };
-  await expect(choose({ workload: 'register' }, 'leader', methods)).rejects.toThrow('register needs `read(key)`');
-  expect(await choose({ workload: 'set' }, 'leader', methods)).toBe('leader');
-});

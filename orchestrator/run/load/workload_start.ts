@@ -1,21 +1,19 @@
 /** What a run finds out before a ready-made workload begins. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { workloadNamed } from '../../../loadtests/workloads/list.ts';
-import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
+import { LEADER } from '../../model/bridge.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
-import { askBridge } from '../../programs/bridge_api.ts';
+import { methodsAtBridge } from '../../programs/bridge_api.ts';
 import { noteEarlierKeys } from '../checkers/earlier_keys.ts';
 import { rolesAtBridge } from '../checkers/leader_reads.ts';
 import type { LoadContext } from './context.ts';
 
-const ANSWER_MS = 10_000;
 /** A write has succeeded by now, but `role()` may say so later. A system without leaders spends this time in vain. */
 const ELECTION_MS = 3000;
 const POLL_MS = 100;
 
 /**
- * Checks that the connection offers what the workload needs, and records to which nodes its clients send.
+ * Records to which nodes the clients of a workload send.
  * @throws LOAD_FAILED
  */
 export async function routeWorkload({ options, journal, targets }: LoadContext): Promise<void> {
@@ -27,17 +25,12 @@ export async function routeWorkload({ options, journal, targets }: LoadContext):
 
 /** @param url of any node at the bridge @throws LOAD_FAILED */
 export async function chooseSendTo(
-  { workload, sendTo }: Pick<LoadPlan, 'workload' | 'sendTo'>,
+  { sendTo }: Pick<LoadPlan, 'workload' | 'sendTo'>,
   url: string,
   signal: AbortSignal,
   electionMs = ELECTION_MS,
 ): Promise<'leader' | 'any'> {
-  const methods = JSON.parse(await askBridge(`${url}/methods`, { timeoutMs: ANSWER_MS, signal })) as ConnectionMethods;
-  if (workloadNamed(workload)?.hasReads && !methods.read)
-    throw new GamedayError(
-      'LOAD_FAILED',
-      `the workload ${workload} needs \`read(key)\`, and the manifest's \`connect\` returns none: add it, or use the workload set`,
-    );
+  const methods = await methodsAtBridge(url, signal);
   if (sendTo === 'any') return sendTo;
   if (methods.role && (await hasLeader(url, electionMs, signal))) return 'leader';
   if (sendTo === undefined) return 'any';
