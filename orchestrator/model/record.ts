@@ -185,6 +185,8 @@ export interface RunRecord {
   readonly paging?: PagingRecord;
   /** Reasons found during the run that make it inconclusive, such as a jump of the clock. */
   readonly inconclusive: readonly string[];
+  /** With `judge: safety`: a sentence for each node that ended by itself or was not ready again; absent if there is none. */
+  readonly casualties?: readonly string[];
   /** The checkers' results; absent if the checkers did not run. */
   readonly checkers?: CheckersRecord & {
     /** Why a checker has no result, by its name. */

@@ -34,6 +34,8 @@ export interface Scenario {
    */
   readonly lookBackMs?: Readonly<Record<string, number>>;
   readonly faults: readonly FaultPlan[];
+  /** With `safety`, only the checkers decide: neither objectives, nor k6's thresholds, nor other alerts. */
+  readonly judge?: 'safety';
   /** The criteria from the file, followed by the default criteria for all other alerts. */
   readonly criteria: readonly Criterion[];
   /** The expectation for alerts without their own criterion; absent if they are not judged. */
@@ -174,8 +176,11 @@ export interface FaultPlan {
   readonly objectives?: Readonly<Record<string, Objective | null>>;
   /** The time of the first injection. With `after` this is the earliest time, since injecting takes a while. */
   readonly atMs: number;
-  /** Set if the fault starts `waitMs` after another one is in force. */
-  readonly after?: { readonly fault: string; readonly waitMs: number };
+  /**
+   * Set if the fault starts `waitMs` after another one is in force. With `isEachTime` it follows every injection of that one,
+   * and has its `repeat`.
+   */
+  readonly after?: { readonly fault: string; readonly waitMs: number; readonly isEachTime?: true };
   /** For a permanent fault, the rest of the load. */
   readonly healAfterMs: number;
   /** Set for `heal_after: never`: the fault is undone only after the judged time. */
@@ -211,6 +216,8 @@ export interface OtherAlerts {
   readonly expect: 'silent';
   readonly outside?: string;
   readonly stretch?: 'auto';
+  /** If present, only these alerts are meant. */
+  readonly only?: readonly string[];
 }
 
 export interface AlertNotJudged {

@@ -1,5 +1,7 @@
 /** A trial: a scenario that is run without Prometheus, and of which only the safety checkers are asked. */
 
+import type { ConnectionMethods } from './bridge.ts';
+
 /** What one checker found wrong. */
 export interface Objection {
   /** The checker's name, such as `durability`. */
@@ -24,6 +26,12 @@ export interface TrialResult {
   readonly faults: Readonly<Record<string, number>>;
   /** Why the trial broke off or is not valid, such as a node that did not start. */
   readonly problem?: string;
+  /** A sentence for each node that ended by itself, or was not ready again. They are also in `problem`. */
+  readonly casualties?: readonly string[];
+  /** What the manifest's `connect` offers; absent without it, or if the nodes did not start. */
+  readonly methods?: ConnectionMethods;
+  /** Whether a node was seen to lead. */
+  readonly hasLeader?: boolean;
   readonly seconds: number;
   /** The folder with its history and logs. The caller removes it. */
   readonly directory: string;

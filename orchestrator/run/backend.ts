@@ -101,6 +101,8 @@ export interface Source {
   readonly namespaces?: readonly Namespace[];
   /** Writes rules, series and `run.json` to the run directory, and removes everything else that it created. */
   gather(run: RunContext): Promise<void>;
+  /** Lends the driver of its nodes, and removes afterwards what it made for them. Without it, the source makes no trials. */
+  drive?(run: RunContext, use: (driver: ClusterDriver) => Promise<void>): Promise<void>;
 }
 
 /** The state of one run that a `Source` works with. */

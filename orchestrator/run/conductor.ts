@@ -95,7 +95,7 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
   try {
     if (options.backend.features.includes('realNodes')) await reportLimits(run);
     await options.killedRun?.lastSeen();
-    run = { ...run, tools: await obtainRunTools(run) };
+    run = { ...run, tools: await obtainRunTools(run, options, judgingTools(options)) };
     await options.source.gather(run);
     await judgeRun(run);
     await pageStretched(options, journal, run.registry, run.tools);
@@ -117,16 +117,24 @@ async function reportLimits({ options, journal }: RunContext): Promise<void> {
   for (const text of limits) emit({ type: 'limit', text });
 }
 
-async function obtainRunTools({ options, journal }: ConductedRun): Promise<Tools> {
-  const names = new Set<ToolName>([...options.source.tools, 'prometheus']);
-  if (options.routes !== undefined) names.add('alertmanager');
+function judgingTools({ routes }: RunOptions): ToolName[] {
+  return routes === undefined ? ['prometheus'] : ['prometheus', 'alertmanager'];
+}
+
+/** Obtains the manifest's programs, the tools of the source and `more`, and records their versions. */
+export async function obtainRunTools(
+  { options, journal }: Pick<RunContext, 'options' | 'journal'>,
+  { source, backend }: PlannedRun,
+  more: readonly ToolName[] = [],
+): Promise<Tools> {
+  const names = new Set<ToolName>([...source.tools, ...more]);
   const obtaining: ObtainOptions = {
     signal: options.signal,
     onProgress: (progress) => options.emit({ type: 'tool', progress }),
   };
   const { manifest, scenario } = options.loaded;
   // The programs come first, because a wrong version should not show only after Prometheus was built.
-  const wanted = options.backend.features.includes('realNodes') ? programsOf(manifest, scenario.parameters) : [];
+  const wanted = backend.features.includes('realNodes') ? programsOf(manifest, scenario.parameters) : [];
   if (wanted.length > 0) journal.update({ programs: await obtainPrograms(wanted, obtaining) });
   const tools = await obtain([...names], obtaining);
   journal.update({ tools: Object.fromEntries([...tools.values()].map(({ name, version }) => [name, version])) });

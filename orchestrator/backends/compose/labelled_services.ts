@@ -4,9 +4,9 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
-import type { Source, StoredRun } from '../../run/backend.ts';
+import type { ClusterDriver, Source, StoredRun } from '../../run/backend.ts';
 import type { RunDirectory } from '../../run/directory.ts';
-import { liveSource } from '../../run/live_run.ts';
+import { liveSource, runLive } from '../../run/live_run.ts';
 import { hookDriver } from '../elsewhere/backend.ts';
 import { composeOf, REMOVE_BY_HAND } from './containers.ts';
 
@@ -15,7 +15,7 @@ const CONTAINERS = 'containers.txt';
 
 export function labelledSource({ manifest, home }: LoadedScenario): Source {
   const driver = hookDriver(manifest);
-  const live = liveSource({
+  const noting: ClusterDriver = {
     ...driver,
     async start(options, run) {
       const cluster = await driver.start(options, run);
@@ -27,20 +27,18 @@ export function labelledSource({ manifest, home }: LoadedScenario): Source {
       }
       return cluster;
     },
-  });
-  return {
-    tools: live.tools,
-    async gather(run) {
-      const file = fileOf(run.journal.directory);
-      writeFileSync(file, '');
-      try {
-        await live.gather(run);
-      } finally {
-        // If Docker could not remove the containers, the file stays for `down --all`.
-        if (!(await ownsContainers(file, manifest.name, home).catch(() => true))) rmSync(file);
-      }
-    },
   };
+  const drive: NonNullable<Source['drive']> = async (run, use) => {
+    const file = fileOf(run.journal.directory);
+    writeFileSync(file, '');
+    try {
+      await use(noting);
+    } finally {
+      // If Docker could not remove the containers, the file stays for `down --all`.
+      if (!(await ownsContainers(file, manifest.name, home).catch(() => true))) rmSync(file);
+    }
+  };
+  return { ...liveSource(noting), drive, gather: (run) => drive(run, (lent) => runLive(run, lent)) };
 }
 
 /** See `Backend.cleanUp`. */

@@ -141,11 +141,11 @@ class ElsewhereNode implements ClusterNode {
   }
 
   async disconnect(): Promise<void> {
-    await this.#hook('disconnect', 'running');
+    await this.#hook('disconnect');
   }
 
   async connect(): Promise<void> {
-    await this.#hook('connect', 'running');
+    await this.#hook('connect');
   }
 
   logTail(): string {
@@ -197,14 +197,15 @@ class ElsewhereNode implements ClusterNode {
     throw this.#unsupported('told to misbehave');
   }
 
-  async #hook(name: Hook, state: NodeState): Promise<unknown> {
+  /** @param state the node's state afterwards, if the hook changes it */
+  async #hook(name: Hook, state?: NodeState): Promise<unknown> {
     const { elsewhere } = this.#manifest;
     if (elsewhere?.[name] === undefined)
       throw new Error(`the manifest of ${this.#manifest.name} has no \`elsewhere.${name}\``);
     const work = () => elsewhere[name]!(this.index);
     const limitMs = HOOK_MS + (name === 'stop' ? stopTimeoutMs(this.#manifest) : 0);
     const result = await this.#withTimeout(`elsewhere.${name}(${this.index})`, limitMs, work);
-    this.#state = state;
+    this.#state = state ?? this.#state;
     return result;
   }
 

@@ -8,7 +8,7 @@ import type { Backend, ClusterDriver, RunContext, Source } from '../../run/backe
 import { needsLinks } from '../../run/faults/run_faults.ts';
 import { LIVE_FEATURES, liveSource, runLive } from '../../run/live_run.ts';
 import { ProcessCluster } from './cluster.ts';
-import { isIsolated, isolationObstacle, runIsolated } from './isolated.ts';
+import { inNamespaces, isIsolated, isolationObstacle } from './isolated.ts';
 import { Orphan } from './orphan.ts';
 import { assertOwnMounts, diskObstacle, ownDiskBytes, removeDisksOf } from './own_disks.ts';
 import { manifestOf, obtainPreviousVersion } from './previous_version.ts';
@@ -38,10 +38,14 @@ export function processSource(loaded: LoadedScenario): Source {
       return ProcessCluster.start({ ...options, diskBytes, earlier: await earlierManifest(run) });
     },
   };
+  const live = liveSource(driver);
+  const isolated: Pick<Source, 'gather' | 'drive'> = {
+    gather: (run) => inNamespaces(run, driver, (inside) => watchable(run, inside, (watched) => runLive(run, watched))),
+    drive: (run, use) => inNamespaces(run, driver, use),
+  };
   return {
-    ...liveSource(driver),
-    gather: (run) =>
-      hasOwnNetwork ? watchable(run, driver, (watched) => runIsolated(run, watched)) : runLive(run, driver),
+    ...live,
+    ...(hasOwnNetwork && isolated),
     namespaces: [
       ...(hasOwnNetwork ? ['network' as const] : []),
       ...(diskBytes === undefined ? [] : ['mount' as const]),

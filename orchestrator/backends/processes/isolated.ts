@@ -3,14 +3,13 @@ import type { PortPlan } from '../../../kit/system.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
 import { isAlwaysIsolated, isFilterFault, isolationOf } from '../../model/isolation.ts';
-import { namespaceAvailable, THIS_MACHINE } from '../../programs/namespaces/availability.ts';
+import { type Machine, namespaceAvailable, THIS_MACHINE } from '../../programs/namespaces/availability.ts';
 import { GATEWAY, NodeNetwork } from '../../programs/namespaces/node_network.ts';
 import { isInOwn } from '../../programs/namespaces/own.ts';
 import { type Entrance, openEntrance, relayTo } from '../../programs/relay.ts';
 import type { ClusterDriver, RunContext } from '../../run/backend.ts';
 import type { Cluster, ClusterOptions } from '../../run/cluster/types.ts';
 import { filterFaults } from '../../run/faults/nftables.ts';
-import { runLive } from '../../run/live_run.ts';
 import { LoopbackWatch } from './loopback_watch.ts';
 
 /** A new namespace has no listeners, so all ports are free. They differ between nodes, as they do on loopback. */
@@ -24,13 +23,13 @@ export function isIsolated(subject: Subject, machine = THIS_MACHINE): boolean {
   const obstacle = isolationObstacle(subject, machine);
   if (obstacle !== undefined) throw new GamedayError('FAULT_UNAVAILABLE', obstacle);
   const isolation = isolationOf(subject.manifest, subject.scenario.faults);
-  return isolation === 'needed' || (isolation === 'preferred' && namespaceAvailable('network', machine) === true);
+  return isolation === 'needed' || (isolation === 'preferred' && networkAvailable(machine) === true);
 }
 
 /** The reason why the scenario needs namespaces and cannot have them. */
 export function isolationObstacle({ manifest, scenario }: Subject, machine = THIS_MACHINE): string | undefined {
   if (isolationOf(manifest, scenario.faults) !== 'needed') return undefined;
-  const available = namespaceAvailable('network', machine);
+  const available = networkAvailable(machine);
   if (available === true) return undefined;
   const obstacle = (asker: string) =>
     `${scenario.id} cannot run here: ${asker} needs a network namespace for each node, but ${available}`;
@@ -40,8 +39,17 @@ export function isolationObstacle({ manifest, scenario }: Subject, machine = THI
   return obstacle(`the fault "${name}" (${kind})`) + proxies;
 }
 
-/** A live run in which `driver` starts the nodes in namespaces, and nftables injects the faults of the network. */
-export async function runIsolated(run: RunContext, driver: ClusterDriver): Promise<void> {
+/** A process gets a network of its own only after that was tried, and trying again would slow each trial down. */
+function networkAvailable(machine: Machine): true | string {
+  return isInOwn('network') || namespaceAvailable('network', machine);
+}
+
+/** Lends a driver that starts the nodes of `driver` in namespaces, and whose faults of the network nftables injects. */
+export async function inNamespaces(
+  run: RunContext,
+  driver: ClusterDriver,
+  use: (driver: ClusterDriver) => Promise<void>,
+): Promise<void> {
   if (!isInOwn('network'))
     throw new GamedayError('USAGE', 'its nodes need network namespaces, which only `run`, `start` and `drill` make');
   let network: NodeNetwork | undefined;
@@ -66,10 +74,10 @@ export async function runIsolated(run: RunContext, driver: ClusterDriver): Promi
     return watch.during(driver.start({ ...options, network, ports, otlpEndpoint, openLinks: undefined }, run));
   };
   try {
-    await runLive(run, { start, faults: (nodes) => ({ ...driver.faults?.(nodes), ...filterFaults(network!) }) });
+    await use({ start, faults: (nodes) => ({ ...driver.faults?.(nodes), ...filterFaults(network!) }) });
   } finally {
-    // The network ends with this process, which makes only one run.
     spans?.close();
+    await network?.close();
   }
 }
 

@@ -282,11 +282,12 @@ export class ProcessNode implements ClusterNode {
     this.#sidecars.adopt();
   }
 
-  /** SIGKILL; resolves when all processes are gone. */
+  /** SIGKILL; resolves when all processes are gone. A stall of the disk ends after the signal, so no waiting write is made. */
   async kill(): Promise<void> {
     const incarnation = this.#requireIncarnation('be killed');
     this.#ending = incarnation;
-    const [own, others] = await Promise.all([incarnation.kill(), this.#sidecars.end((sidecar) => sidecar.kill())]);
+    const killing = [incarnation.kill(), this.#sidecars.end((sidecar) => sidecar.kill())] as const;
+    const [own, others] = await Promise.all([...killing, this.disk?.endStall()]);
     this.#processCount = others.reduce((sum, count) => sum + count, own);
     this.#incarnation = undefined;
   }
@@ -299,7 +300,8 @@ export class ProcessNode implements ClusterNode {
     this.#ending = incarnation;
     this.#processCount = this.processIds().length;
     const end = (each: Incarnation) => each.terminate(graceMs, interruption);
-    const endings = await Promise.all([incarnation && end(incarnation), this.#sidecars.end(end)]);
+    const ending = Promise.all([incarnation && end(incarnation), this.#sidecars.end(end)]);
+    const [endings] = await Promise.all([ending, this.disk?.endStall()]);
     if (this.#incarnation === incarnation) this.#incarnation = undefined;
     return endings.flat().includes('killed') ? 'killed' : 'in order';
   }
@@ -400,13 +402,16 @@ export class ProcessNode implements ClusterNode {
     return untilOutOfService({ name: this.name, readiness }, what, signal);
   }
 
-  /** Without a path, a node counts as ready when its port accepts connections, which the kernel does for a paused process, too. */
+  /**
+   * Whether the paused processes hold the node's port. That is known sooner than a missing answer, and a node without a path
+   * seems ready even so, because the kernel accepts its connections.
+   */
   #isPortPaused(): boolean {
     const { paths, ports } = this.#options.manifest;
-    if (paths?.ready !== undefined || paths?.health !== undefined) return false;
     const port = this.place.ports[ports[0]!.name]!;
     // `portOwner` does not see into a node's network namespace.
     if (listeningPorts(this.processIds())?.includes(port)) return true;
+    if (paths?.ready !== undefined || paths?.health !== undefined) return false;
     const owner = portOwner(port);
     return owner !== undefined && this.processIds().includes(owner.pid);
   }

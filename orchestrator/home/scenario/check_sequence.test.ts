@@ -19,6 +19,27 @@ ${faults.map((fault) => `  - { ${fault} }\n`).join('')}${more}`;
 const CUT = 'name: cut, at: 2s, partition: leader, heal_after: never';
 const DIES = 'name: dies, after: cut, wait: 4s, kill: same, heal_after: never';
 const PROMOTE = 'name: promote, after: dies, operate: any, as: promote';
+const ROUNDS = 'name: stall, at: 2s, disk_stall: any, heal_after: 500ms, every: 1500ms, count: 20';
+const BLOW = 'name: blow, after: stall, wait: 100ms, kill: same, heal_after: 300ms';
+
+test('a fault follows each injection of a repeated one, also through another', async () => {
+  const cut = 'name: cut, after: blow, partition: same, heal_after: 2s';
+  const { faults } = (await load(scenario([cut, ROUNDS, BLOW]), {}, system)).scenario;
+  const repeat = { everyMs: 1500, count: 20 };
+  expect(faults).toMatchObject([
+    { atMs: 2100, repeat, after: { isEachTime: true } },
+    { atMs: 2000, repeat },
+    { atMs: 2100, repeat, after: { isEachTime: true } },
+  ]);
+});
+
+test.each(['pause', 'disk_stall'].flatMap((first) => ['kill', 'power_failure'].map((second) => [first, second])))(
+  '%s may end in %s',
+  async (first, second) => {
+    const faults = [ROUNDS.replace('disk_stall', first), BLOW.replace('kill', second)];
+    expect(await mistakes(scenario(faults), {}, system)).toBe('no mistake');
+  },
+);
 
 test('faults follow each other in any order of the file, and a permanent one lasts as long as the load', async () => {
   const loaded = await load(scenario([PROMOTE, DIES, CUT]), { timeScale: 0.5 }, system);
@@ -68,11 +89,15 @@ const MISTAKES: readonly [string[], string, string?][] = [
   [['name: a, kill: any, heal_after: 1s'], 'has no field "at", which is required'],
   [['name: a, at: 1s, kill: any'], 'has no field "heal_after", which is required'],
   [[CUT.replace('never', 'nevr')], 'such as 500ms, 30s or 1m30s, or never'],
-  [[CUT.replace('never', '1s, every: 5s, count: 2'), DIES], '"cut" is injected several times'],
+  [[CUT.replace('never', '1s, every: 5s, count: 2'), DIES], 'follows each injection of "cut", so it must be healed'],
+  [[ROUNDS, `${BLOW}, every: 2s, count: 2`], 'follows it each time: leave out `every` and `count`'],
+  [[ROUNDS.replace('count: 20', 'count: 39'), BLOW.replace('300ms', '1s')], 'injection of fault "blow" ends at 1m100ms'],
+  [[ROUNDS, BLOW.replace('kill', 'pause')], 'the nodes of "stall" wait for their disks then'],
+  [[ROUNDS.replace('disk_stall', 'kill'), BLOW], 'the nodes of "stall" do not run then'],
   [[CUT.replace('leader', 'same')], 'the target `same` needs `after`'],
   [[CUT.replace('leader', '[[node:0], [node:1, node:2]]'), DIES], '"cut" has no nodes as its target'],
   [[CUT.replace('partition', 'pause'), DIES], 'the nodes of "cut" do not run then'],
-  [[CUT.replace('partition', 'disk_stall'), DIES], 'can be neither stopped nor killed'],
+  [[CUT.replace('partition', 'disk_stall'), DIES], 'wait for their disks then'],
   [[CUT.replace('partition', 'disk_full'), DIES.replace('kill', 'power_failure')], 'one fault at a time'],
   [[CUT, DIES.replace('4s', '58s')], 'starts at 1m, but the load lasts only 1m'],
   [[`${CUT}, every: 5s, count: 2`], 'never healed cannot repeat'],

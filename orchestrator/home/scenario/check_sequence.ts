@@ -1,8 +1,7 @@
 /** Checks faults that follow another one (`after`), and faults that are never healed. */
-import type { SystemManifest } from '../../../kit/system.ts';
-import { FAULTS, type FaultKind, familyOf } from '../../model/fault_kinds.ts';
 import { processesOf } from '../../model/hosting.ts';
-import { losesNodes, mayStayUnhealed, stopsNodes } from '../../model/permanent_faults.ts';
+import { whyNotDuring } from '../../model/overlap.ts';
+import { losesNodes, mayStayUnhealed } from '../../model/permanent_faults.ts';
 import { type Problem, suggestion } from '../../model/problems.ts';
 import { processesIn } from '../../model/process_share.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
@@ -44,8 +43,11 @@ function* predecessors({ scenario: { faults }, at }: CheckInput): Iterable<Probl
       yield at.problem(path, `the scenario has no fault "${wanted}"${suggestion(wanted, others)}`);
     else if (circle !== undefined)
       yield at.problem(path, `the faults wait for each other (${circle.join(' after ')}): give one of them \`at\``);
-    else if (before.repeat !== undefined)
-      yield at.problem(path, `fault "${wanted}" is injected several times: \`after\` needs one that is injected once`);
+    else if (before.repeat !== undefined && !fault.after.isEachTime)
+      yield at.problem(
+        path,
+        `fault "${wanted}" is injected several times, and this one follows it each time: leave out \`every\` and \`count\``,
+      );
   }
 }
 
@@ -71,20 +73,11 @@ function* sameTargets({ scenario: { faults }, manifest, at }: CheckInput): Itera
     else if (before.groups !== undefined || before.kind === 'silence')
       yield at.problem(path, `fault "${before.name}" has no nodes as its target: name the nodes instead of \`same\``);
     else if (before.isPermanent || after.waitMs < before.healAfterMs) {
-      const why = whyUnstrikable(before, kind, manifest);
-      if (why !== undefined) yield at.problem(path, `${why}: choose others, or \`wait\` until it is healed`);
+      const why = whyNotDuring(before.kind, kind, manifest, before.isPermanent);
+      if (why === undefined) continue;
+      yield at.problem(path, `the nodes of "${before.name}" ${why}: choose others, or \`wait\` until it is healed`);
     }
   }
-}
-
-/** Why a fault of this kind cannot strike the nodes of `before` while that is in force. */
-function whyUnstrikable(before: FaultPlan, kind: FaultKind, manifest: SystemManifest): string | undefined {
-  const nodes = `the nodes of "${before.name}"`;
-  if (stopsNodes(before.kind)) return `${nodes} do not run then`;
-  if (before.kind === 'disk_stall' && (stopsNodes(kind) || FAULTS[kind].restartsNode))
-    return `${nodes} wait for their disks then, and can be neither stopped nor killed`;
-  const takesDisk = (each: FaultKind) => FAULTS[each].needsOwnDisk && familyOf(each, manifest) === 'disk';
-  return takesDisk(before.kind) && takesDisk(kind) ? `the disks of ${nodes} take one fault at a time` : undefined;
 }
 
 function* quorums({ scenario, at }: CheckInput): Iterable<Problem> {
@@ -110,6 +103,8 @@ function* permanence({ scenario, at }: CheckInput): Iterable<Problem> {
     const path = ['faults', index, 'heal_after'];
     if (fault.kind === 'operate') yield at.problem(path, 'an operation has nothing to heal: leave `heal_after` out');
     else if (!mayStayUnhealed(fault.kind)) yield at.problem(path, `${fault.kind} must be healed: give it a duration`);
+    else if (fault.after?.isEachTime)
+      yield at.problem(path, `it follows each injection of "${fault.after.fault}", so it must be healed: give it a duration`);
     else if (fault.repeat !== undefined)
       yield at.problem(path, 'a fault that is never healed cannot repeat: leave out `every` and `count`');
     else if (losesNodes(fault.kind) && strikesAll(fault, processes))

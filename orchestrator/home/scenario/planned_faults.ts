@@ -1,12 +1,28 @@
 import type { FaultPlan } from '../../model/scenario.ts';
 
-/** Gives each fault with `after` its earliest start, and each permanent fault the rest of the load. */
+/** Gives each fault with `after` its earliest start and the rounds of the fault that it follows, and each permanent fault the rest of the load. */
 export function onLoadClock(faults: readonly FaultPlan[], loadMs: number): FaultPlan[] {
   const byName = new Map(faults.map((fault) => [fault.name, fault]));
   return faults.map((fault) => {
     const atMs = earliestStart(fault, byName);
-    return { ...fault, atMs, healAfterMs: fault.isPermanent ? Math.max(0, loadMs - atMs) : fault.healAfterMs };
+    const repeat = fault.repeat === undefined ? repetitionBefore(fault, byName) : undefined;
+    return {
+      ...fault,
+      atMs,
+      healAfterMs: fault.isPermanent ? Math.max(0, loadMs - atMs) : fault.healAfterMs,
+      ...(repeat && { repeat, after: { ...fault.after!, isEachTime: true as const } }),
+    };
   });
+}
+
+/** The repetition of the nearest fault that this one follows and that has one. */
+function repetitionBefore(fault: FaultPlan, byName: ReadonlyMap<string, FaultPlan>): FaultPlan['repeat'] {
+  let link: FaultPlan | undefined = fault;
+  for (let steps = 0; link?.after !== undefined && steps < byName.size; steps += 1) {
+    link = byName.get(link.after.fault);
+    if (link?.repeat !== undefined) return link.repeat;
+  }
+  return undefined;
 }
 
 /** 0 for a fault that follows an unknown one or a circle, which the checks report. */

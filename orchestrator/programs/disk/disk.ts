@@ -4,6 +4,7 @@ import { rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
 import { GamedayError } from '../../model/error.ts';
+import type { DiskFault } from '../../model/overlap.ts';
 import { type FileList, type FileLoss, hasNewWrites, listFiles, lossesBetween } from './file_list.ts';
 import { DiskImage } from './image.ts';
 import { Filler, freeze, pathOf, shutDown, syncAll } from './operations.ts';
@@ -23,7 +24,8 @@ export class Disk {
   readonly #image: DiskImage;
   readonly #bytes: number;
   #synced: FileList = new Map();
-  #fault: 'without power' | 'stalled' | 'full' | undefined;
+  #fault: DiskFault | undefined;
+  #endStall: (() => Promise<void>) | undefined;
   #thawed: Promise<unknown> = Promise.resolve();
 
   /** @param folder the node's data directory */
@@ -31,6 +33,10 @@ export class Disk {
     mkdirSync(dirname(folder), { recursive: true });
     this.#image = new DiskImage(folder);
     this.#bytes = bytes;
+  }
+
+  get fault(): DiskFault | undefined {
+    return this.#fault;
   }
 
   /**
@@ -89,8 +95,11 @@ export class Disk {
     };
   }
 
-  /** Blocks every write. Resolves with the function that ends this. */
-  async stall(): Promise<() => Promise<void>> {
+  /**
+   * Blocks every write. Resolves with the function that ends this, unless `endStall` has.
+   * @param beforeThaw called while the writes still wait
+   */
+  async stall(beforeThaw?: () => void): Promise<() => Promise<void>> {
     let onThawed = () => {};
     const thaw = await this.#begin('stalled', () => {
       this.#thawed = new Promise<void>((resolve) => {
@@ -101,17 +110,35 @@ export class Disk {
       onThawed();
       throw error;
     });
-    return async () => {
+    const end = async () => {
       try {
-        await thaw();
-      } catch (error) {
-        // The holder may have been killed with the disk still frozen.
-        if (!(await this.#image.thaw())) throw new Error(`something else ended the stall: ${messageOf(error)}`);
+        beforeThaw?.();
       } finally {
-        this.#fault = undefined;
-        onThawed();
+        await this.#thaw(thaw).finally(onThawed);
       }
     };
+    let ended: Promise<void> | undefined;
+    this.#endStall = () => (ended ??= end());
+    return this.#endStall;
+  }
+
+  /**
+   * Ends the stall, if there is one: a process that waits for the disk obeys no signal. Never rejects, since the function
+   * from `stall` reports a failure.
+   */
+  async endStall(): Promise<void> {
+    await this.#endStall?.().catch(() => undefined);
+  }
+
+  async #thaw(byHolder: () => Promise<unknown>): Promise<void> {
+    try {
+      await byHolder();
+    } catch (error) {
+      // The holder may have been killed with the disk still frozen.
+      if (!(await this.#image.thaw())) throw new Error(`something else ended the stall: ${messageOf(error)}`);
+    } finally {
+      this.#fault = undefined;
+    }
   }
 
   /** Takes all free space, and what becomes free later. Resolves, once a write was refused, with the function that gives it back. */
@@ -146,7 +173,7 @@ export class Disk {
     if (this.#image.exists) await this.#image.dissolve();
   }
 
-  async #begin<T>(fault: 'without power' | 'stalled' | 'full', inject: () => Promise<T>): Promise<T> {
+  async #begin<T>(fault: DiskFault, inject: () => Promise<T>): Promise<T> {
     if (this.#fault !== undefined)
       throw new Error(`the disk is ${this.#fault} already, and takes one fault at a time: move the faults apart`);
     this.#fault = fault;

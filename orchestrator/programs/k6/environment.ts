@@ -53,8 +53,8 @@ export interface LoadEnvironmentOptions {
   readonly targets: readonly string[];
   readonly scenario: Scenario;
   readonly traceShare?: number;
-  /** Base URL of the Prometheus that receives what k6 measures. */
-  readonly prometheusUrl: string;
+  /** Base URL of the Prometheus that receives what k6 measures; undefined if there is none. */
+  readonly prometheusUrl: string | undefined;
 }
 
 export function loadInput(options: LoadEnvironmentOptions): LoadInput {
@@ -92,14 +92,15 @@ function closedInput({ count, concurrency, burst }: ClosedLoad): NonNullable<Loa
 
 /** Variables for the k6 process, on top of the orchestrator's own environment. */
 export function loadEnvironment(options: LoadEnvironmentOptions): Record<string, string> {
+  const own = { GAMEDAY_LOAD: JSON.stringify(loadInput(options)), K6_NO_USAGE_REPORT: 'true' };
+  if (options.prometheusUrl === undefined) return own;
   return {
-    GAMEDAY_LOAD: JSON.stringify(loadInput(options)),
+    ...own,
     K6_PROMETHEUS_RW_SERVER_URL: `${options.prometheusUrl}/api/v1/write`,
     // The default turns trends into gauges, which cannot be aggregated over segments or nodes.
     K6_PROMETHEUS_RW_TREND_AS_NATIVE_HISTOGRAM: 'true',
     // Without stale markers the last sample of a finished test lives on for five minutes.
     K6_PROMETHEUS_RW_STALE_MARKERS: 'true',
     K6_PROMETHEUS_RW_PUSH_INTERVAL: '1s',
-    K6_NO_USAGE_REPORT: 'true',
   };
 }

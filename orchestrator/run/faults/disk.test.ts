@@ -27,6 +27,7 @@ function strikeOn(...traits: readonly Traits[]) {
       wasWritten: async () => !isIdle,
       cutPower: () => (failsCut ? Promise.reject(new Error('no disk')) : step('cut')().then(() => restore)),
       stall: async () => step('thaw'),
+      endStall: async () => undefined,
       fill: async () => step('free'),
     };
     const node = {

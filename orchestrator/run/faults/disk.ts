@@ -41,6 +41,7 @@ function diskOf({ name, disk }: ClusterNode): Disk {
 async function failPower(strike: Strike, start: Start): Promise<Heal> {
   const { nodes } = strike;
   const restores = new Map<ClusterNode, () => Promise<PowerLoss>>();
+  const wasPaused = new Set(nodes.filter(({ state }) => state === 'paused'));
   const killAndRestore = async (node: ClusterNode) => {
     const restore = restores.get(node)!;
     restores.delete(node);
@@ -49,13 +50,16 @@ async function failPower(strike: Strike, start: Start): Promise<Heal> {
   };
   const undo = async (node: ClusterNode) => {
     if (restores.has(node)) await killAndRestore(node);
-    await (node.state === 'stopped' ? start(node) : node.resume());
+    if (node.state === 'stopped') await start(node);
+    else if (!wasPaused.has(node)) await node.resume();
   };
   try {
     const began = performance.now();
     stopAtOnce(nodes);
     strike.struck();
-    await inTurns(nodes, (node) => node.pause());
+    // A process that waits for a stalled disk stops only after the thaw, and answers nobody in between.
+    await forAll(nodes, (node) => diskOf(node).endStall());
+    await inTurns(nodes, async (node) => wasPaused.has(node) || node.pause());
     const written = await inTurns(nodes, (node) => diskOf(node).wasWritten());
     await inTurns(nodes, async (node) => restores.set(node, await diskOf(node).cutPower()));
     const losses = await inTurns(nodes, killAndRestore);
@@ -122,26 +126,29 @@ function unusedDisks(nodes: readonly ClusterNode[], written: readonly boolean[])
   return { noEffect: `${namesOf(nodes)} wrote nothing to disk since the load began: ${WHERE_DATA_BELONG}` };
 }
 
+/** A fault that ends a node ends its stall early. */
 async function stall(strike: Strike): Promise<Heal> {
-  const thaw = await injectIntoEach(strike, (node) => diskOf(node).stall());
   const waiting = new Set<ClusterNode>();
-  const look = () => {
-    const unseen = strike.nodes.filter((node) => !waiting.has(node));
+  const frozen = new Set(strike.nodes);
+  const look = (nodes: Iterable<ClusterNode>) => {
+    const unseen = [...nodes].filter((node) => !waiting.has(node));
     const table = unseen.length === 0 ? undefined : readProcessTable();
     for (const node of unseen) if (node.processIds?.(table).some(waitsForThaw)) waiting.add(node);
   };
-  const timer = setInterval(look, LOOK_MS).unref();
-  const lookAndThaw = async () => {
+  const thaw = await injectIntoEach(strike, (node) =>
+    diskOf(node).stall(() => {
+      frozen.delete(node);
+      look([node]);
+    }),
+  );
+  const timer = setInterval(() => look(frozen), LOOK_MS).unref();
+  let ended: Promise<void> | undefined;
+  const end = () => {
     clearInterval(timer);
     strike.signal.removeEventListener('abort', endEarly);
-    try {
-      look();
-    } finally {
-      await thaw();
-    }
+    ended ??= thaw();
+    return ended;
   };
-  let ended: Promise<void> | undefined;
-  const end = () => (ended ??= lookAndThaw());
   // An interrupted run first waits for the heals in progress, and one that starts a node waits for its disk.
   const endEarly = () => void end().catch(() => undefined);
   if (strike.signal.aborted) endEarly();

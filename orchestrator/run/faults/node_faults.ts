@@ -85,6 +85,8 @@ export class NodeFaultState {
   readonly #parts = new Map<number, Map<string, NodeFaultSet>>();
   /** The request that is in flight to each node. */
   readonly #inFlight = new Map<number, Promise<void>>();
+  /** For each node: settles when it has taken its faults after its last start, before which it may not listen. */
+  readonly #restarts = new Map<number, Promise<unknown>>();
 
   /** Registers faults that an earlier command left on the node, so that later changes keep them. */
   assume(node: ClusterNode, part: NodeFaultSet): void {
@@ -106,7 +108,10 @@ export class NodeFaultState {
   /** Removes a fault. A stopped or paused node is updated later, by `restarted`. */
   async remove(node: ClusterNode, name: string): Promise<void> {
     this.forget(node, name);
-    if (node.state === 'running') await this.#send(node);
+    await this.#restarts.get(node.index);
+    if (node.state !== 'running') return;
+    // Another fault may strike the node meanwhile.
+    await this.#send(node).catch((error: unknown) => node.state === 'running' && Promise.reject(error));
   }
 
   /** Removes a fault without contacting the node, for a process that is about to be replaced. */
@@ -118,6 +123,12 @@ export class NodeFaultState {
   async restarted(node: ClusterNode): Promise<void> {
     // A node that never had such a fault may have no fault endpoint.
     if (!this.#parts.has(node.index)) return;
+    const sent = this.#sendOnceListening(node);
+    this.#restarts.set(node.index, Promise.allSettled([sent]));
+    await sent;
+  }
+
+  async #sendOnceListening(node: ClusterNode): Promise<void> {
     const deadline = performance.now() + RESTARTED_MS_MAX;
     for (;;) {
       try {

@@ -36,10 +36,17 @@ export function processFaults(
     strike.note({ effect: effectOn(strike, 'ended by SIGKILL') });
     return heal;
   };
+  /** The last pause of each node. */
+  const pauses = new WeakMap<ClusterNode, Strike>();
   const pause = async (strike: Strike) => {
     const heal = await takeOutOfService(strike, async (node) => {
       await node.pause();
-      return () => resume(node);
+      pauses.set(node, strike);
+      return async () => {
+        // A fault that ends the node has ended the pause, too. Only a node that died otherwise has an exit status.
+        const isOver = pauses.get(node) !== strike || (node.state !== 'paused' && node.exitStatus === undefined);
+        if (!isOver) await resume(node);
+      };
     });
     const effect = effectOn(strike, 'stayed stopped');
     return async () => {

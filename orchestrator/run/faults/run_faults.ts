@@ -128,6 +128,7 @@ export class RunFaults {
       clock: systemClock,
       probed: isProbed(manifest),
       hasLeaders: manifest.roles?.leader !== undefined,
+      givesUpOnDeaths: scenario.judge === 'safety',
       random: new Prng(seed).fork('faults'),
       onChange,
     });

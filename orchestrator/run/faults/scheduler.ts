@@ -5,22 +5,27 @@
  * succeeded through any node: counted from the injection. The *system* has recovered when, after the heal, the service and every
  * node are ready again: counted from the heal, or from the injection of a fault that is never healed. The nodes that such a
  * fault has lost count for neither.
+ *
+ * A *round* is one injection of a repeated fault, with those that follow it each time. The next round waits for its recovery.
  */
 
 import { type Deferred, deferred } from '../../../kit/deferred.ts';
 import { messageOf } from '../../../kit/errors.ts';
 import type { Prng } from '../../../kit/prng.ts';
 import { OBSERVERS } from '../../../kit/system.ts';
+import { changesNode, whyUnstrikable } from '../../model/overlap.ts';
 import { lostBy, lostNodes, remainingNodes } from '../../model/permanent_faults.ts';
 import { roundingOf } from '../../model/process_share.ts';
 import { type FaultRecord, injectionName, plannedInjections } from '../../model/record.ts';
+import { NOT_HEALED } from '../../model/safety.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { meansSame, quorumOf } from '../../model/targets.ts';
-import { leadershipOf } from '../bridge/leaders.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Clock } from './clock.ts';
+import { POLL_MS, RecoveryWatch, type Wait } from './recovery.ts';
 import { divide, isRunning, sidesOf, targetsOf } from './target.ts';
-import type { Faults, Finding, Heal, Strike } from './types.ts';
+import { type Release, Turns } from './turns.ts';
+import type { Faults, Heal, Strike } from './types.ts';
 import { whyInvalid } from './validity.ts';
 
 export interface SchedulerOptions {
@@ -35,6 +40,8 @@ export interface SchedulerOptions {
   readonly probed: boolean;
   /** Whether the manifest has the role `leader`. */
   readonly hasLeaders?: boolean;
+  /** Whether to stop waiting for recoveries after the load, if a node has died by itself. */
+  readonly givesUpOnDeaths?: boolean;
   /** Called whenever an outcome changes. */
   readonly onChange: (outcome: FaultRecord) => void;
 }
@@ -50,18 +57,23 @@ export interface Schedule {
   readonly giveUpAt: number;
 }
 
-const POLL_MS = 50;
-const PROBE_TIMEOUT_MS = 1000;
 /** How long to search for a target. During an election, for example, there is no leader. */
 const TARGET_TIMEOUT_MS = 3000;
 /** An injection that is delayed by no more than this counts as on time. */
 const LATE_MS_MIN = 250;
+/** While another fault is under way, nodes get this long to say how they are. Waiting for a silent one would spoil the timing. */
+const PATIENCE_MS = 20;
 
 /** One planned injection. `name` is its key in the scheduler's outcomes. */
 interface Injection {
   readonly name: string;
   readonly plan: FaultPlan;
-  readonly plannedAt: number;
+  /** Its position among the injections of its fault. */
+  readonly round: number;
+  /** Resolves with the time from which it was in force, or with undefined if it never was. */
+  readonly inForce: Deferred<number | undefined>;
+  /** Resolves when the system has recovered from it, and from the rest of its round. */
+  readonly over: Deferred<void>;
 }
 
 /** A strike whose targets are chosen, without the callbacks that the injection adds. */
@@ -79,21 +91,31 @@ interface Injected {
 export class FaultScheduler {
   readonly #options: SchedulerOptions;
   readonly #outcomes = new Map<string, FaultRecord>();
-  /** The heal of each active fault, by the name of the injection. */
-  readonly #heals = new Map<string, Heal>();
+  /** The heal of each active fault. */
+  readonly #heals = new Map<Injection, Heal>();
   /** The nodes that each injection was aimed at. */
   readonly #targets = new Map<string, readonly ClusterNode[]>();
-  /** By the name of a fault: resolves with the time from which it was in force, or with undefined if it never was. */
-  readonly #inForce = new Map<string, Deferred<number | undefined>>();
+  /** By the name of their fault. */
+  readonly #injections = new Map<string, readonly Injection[]>();
+  readonly #turns = new Turns<ClusterNode>();
+  readonly #recovery: RecoveryWatch;
 
   constructor(options: SchedulerOptions) {
     this.#options = options;
+    this.#recovery = new RecoveryWatch(options.clock, () => remainingNodes(options.nodes, this.outcomes));
     for (const record of options.earlier ?? options.plans.flatMap(plannedInjections))
       this.#outcomes.set(injectionName(record), record);
-    for (const { name } of options.plans) this.#inForce.set(name, deferred());
-    for (const [name, { node, nodes = [node], injectedAt, error }] of this.#outcomes) {
+    for (const plan of options.plans) {
+      const names = plannedInjections(plan).map(injectionName);
+      this.#injections.set(
+        plan.name,
+        names.map((name, round) => ({ name, plan, round, inForce: deferred(), over: deferred() })),
+      );
+    }
+    for (const { name, inForce } of [...this.#injections.values()].flat()) {
+      const { node, nodes = [node], injectedAt, error } = this.#outcomes.get(name)!;
       if (injectedAt === undefined || error !== undefined) continue;
-      this.#inForce.get(name)?.resolve(injectedAt);
+      inForce.resolve(injectedAt);
       this.#targets.set(
         name,
         options.nodes.filter(({ index }) => nodes.includes(index)),
@@ -111,8 +133,13 @@ export class FaultScheduler {
    * Permanent faults stay in force until `healAll`.
    */
   async run(schedule: Schedule, signal: AbortSignal): Promise<void> {
-    const running = this.#options.plans.map((plan) =>
-      this.#runPlan(plan, schedule, signal).finally(() => this.#inForce.get(plan.name)!.resolve(undefined)),
+    const running = [...this.#injections.values()].map((injections) =>
+      this.#runPlan(injections, schedule, signal).finally(() => {
+        for (const { inForce, over } of injections) {
+          inForce.resolve(undefined);
+          over.resolve();
+        }
+      }),
     );
     const settled = await Promise.allSettled(running);
     signal.throwIfAborted();
@@ -125,35 +152,58 @@ export class FaultScheduler {
 
   /** Heals all active faults, and undoes the permanent ones. Never rejects: a failed heal is recorded in the fault's outcome. */
   async healAll(): Promise<void> {
-    await Promise.all([...this.#heals.keys()].map((name) => this.#heal(name)));
+    await Promise.all([...this.#heals.keys()].map((injection) => this.#heal(injection)));
   }
 
-  /** Runs a fault's injections in sequence. Each waits until the system has recovered from the previous one. */
-  async #runPlan(plan: FaultPlan, schedule: Schedule, signal: AbortSignal): Promise<void> {
-    const firstAt = await this.#firstDue(plan, schedule);
-    signal.throwIfAborted();
-    for (const [index, record] of plannedInjections(plan).entries()) {
-      const { injectedAt, error } = this.#outcomes.get(injectionName(record))!;
-      if (injectedAt !== undefined || error !== undefined) continue;
-      if (firstAt === undefined)
-        return this.#fail(injectionName(record), `it follows "${plan.after!.fault}", which was not injected`);
-      const dueAt = firstAt + index * (plan.repeat?.everyMs ?? 0);
-      const plannedAt = Math.max(dueAt, schedule.notBefore ?? dueAt);
-      await this.#runOne({ name: injectionName(record), plan, plannedAt }, schedule, signal);
+  /** Runs a fault's injections in sequence. Each waits until the system has recovered from the previous round. */
+  async #runPlan(injections: readonly Injection[], schedule: Schedule, signal: AbortSignal): Promise<void> {
+    for (const injection of injections) {
+      const { name, plan, inForce, over } = injection;
+      const { injectedAt, error } = this.#outcomes.get(name)!;
+      if (injectedAt === undefined && error === undefined) {
+        const dueAt = await this.#dueAt(injection, schedule);
+        signal.throwIfAborted();
+        if (dueAt !== undefined)
+          await this.#runOne(injection, Math.max(dueAt, schedule.notBefore ?? dueAt), schedule, signal);
+        // In a round that is left out, only the first fault says why.
+        else if (!plan.after!.isEachTime)
+          return this.#fail(name, `it follows "${plan.after!.fault}", which was not injected`);
+      }
+      inForce.resolve(undefined);
+      const rest = this.#followersOf(injection).filter((follower) => follower.plan.after!.isEachTime);
+      await Promise.all(rest.map((follower) => follower.over.promise));
+      over.resolve();
     }
   }
 
-  /** The time of a fault's first injection; undefined if it follows a fault that was not injected. */
-  async #firstDue({ atMs, after }: FaultPlan, { loadStartedAt }: Schedule): Promise<number | undefined> {
-    if (after === undefined) return loadStartedAt + atMs;
-    const inForceAt = await this.#inForce.get(after.fault)!.promise;
-    // In a resumed run the other fault may lie before the pause, which has moved the load's clock.
-    return inForceAt === undefined ? undefined : Math.max(inForceAt + after.waitMs, loadStartedAt + atMs);
+  /** The injection that this one follows. */
+  #before({ plan: { after }, round }: Injection): Injection | undefined {
+    return after && this.#injections.get(after.fault)![after.isEachTime ? round : 0];
   }
 
-  async #runOne(injection: Injection, { loadEndsAt, giveUpAt }: Schedule, signal: AbortSignal): Promise<void> {
+  /** The injections whose start counts from this one. */
+  #followersOf({ plan, round }: Injection): Injection[] {
+    return this.#options.plans
+      .filter(({ after }) => after?.fault === plan.name)
+      .map(({ name, after }) => this.#injections.get(name)![after!.isEachTime ? round : 0]!);
+  }
+
+  /** Undefined if it follows an injection that did not happen. */
+  async #dueAt(injection: Injection, { loadStartedAt }: Schedule): Promise<number | undefined> {
+    const { atMs, after, repeat } = injection.plan;
+    const sinceFirstMs = injection.round * (repeat?.everyMs ?? 0);
+    const earliest = loadStartedAt + atMs + sinceFirstMs;
+    if (after === undefined) return earliest;
+    const inForceAt = await this.#before(injection)!.inForce.promise;
+    if (inForceAt === undefined) return undefined;
+    // In a resumed run the other fault may lie before the pause, which has moved the load's clock.
+    return Math.max(inForceAt + after.waitMs + (after.isEachTime ? 0 : sinceFirstMs), earliest);
+  }
+
+  async #runOne(injection: Injection, plannedAt: number, schedule: Schedule, signal: AbortSignal): Promise<void> {
     const { clock } = this.#options;
-    const { name, plan, plannedAt } = injection;
+    const { name, plan } = injection;
+    const { loadEndsAt } = schedule;
     await clock.until(plannedAt, signal);
     const lateMs = clock.now() - plannedAt;
     const isLate = plan.repeat !== undefined && lateMs > LATE_MS_MIN;
@@ -163,60 +213,89 @@ export class FaultScheduler {
     const coveredMs = plan.isPermanent ? 0 : plan.healAfterMs / 2;
     if (plan.after !== undefined && clock.now() + coveredMs >= loadEndsAt)
       return this.#fail(name, `"${plan.after.fault}" took so long to inject that too little of the load was left`);
-    const injected = await this.#inject(injection, giveUpAt, signal);
+    const wait: Wait = { signal, isOver: () => this.#givesUp(schedule), note: (change) => this.#update(name, change) };
+    const injected = await this.#inject(injection, wait);
     if (injected === undefined) return;
-    this.#inForce.get(plan.name)!.resolve(clock.now());
+    injection.inForce.resolve(clock.now());
     const inForceAt = this.#options.faults[plan.kind].isGradual ? clock.now() : injected.injectedAt;
     if (inForceAt > injected.injectedAt && inForceAt + coveredMs > loadEndsAt)
       this.#fail(name, 'it took so long to inject that the load covered less than half of it');
-    if (!plan.isPermanent) await this.#healAt(name, inForceAt + plan.healAfterMs, signal);
-    if (await injected.service) await this.#awaitAllReady(name, giveUpAt, signal);
-    else this.#update(name, { healthAfter: await this.#health() });
+    if (!plan.isPermanent) await this.#healAt(injection, inForceAt + plan.healAfterMs, signal);
+    if (await injected.service) await this.#recovery.system(wait);
+    else this.#update(name, { healthAfter: await this.#recovery.health() });
   }
 
-  async #healAt(name: string, time: number, signal: AbortSignal): Promise<void> {
+  #givesUp({ loadEndsAt, giveUpAt }: Schedule): boolean {
+    const { clock, nodes, givesUpOnDeaths } = this.#options;
+    if (clock.now() >= giveUpAt) return true;
+    if (!givesUpOnDeaths || clock.now() < loadEndsAt) return false;
+    const lost = lostNodes(this.outcomes);
+    const isHealing = [...this.#heals.keys()].some(({ plan }) => !plan.isPermanent) || this.#turns.isAnyTaken;
+    return !isHealing && nodes.some(({ index, state }) => state === 'stopped' && !lost.has(index));
+  }
+
+  async #healAt(injection: Injection, time: number, signal: AbortSignal): Promise<void> {
+    const { name, plan } = injection;
     await this.#options.clock.until(time, signal);
-    await this.#heal(name);
+    // Faults that are planned to meet on a node do so on a slow machine, too.
+    const meeting = this.#followersOf(injection).filter(
+      (follower) => meansSame(follower.plan) && follower.plan.after!.waitMs < plan.healAfterMs,
+    );
+    for (const follower of meeting) await follower.inForce.promise;
+    await this.#heal(injection);
     const { effect, noEffect, error } = this.#outcomes.get(name)!;
     if ((effect ?? noEffect ?? error) === undefined) this.#update(name, { noEffect: 'its effect was not verified' });
   }
 
   /** Injects the fault and starts waiting for the service to recover. On failure, records why and returns undefined. */
-  async #inject({ name, plan }: Injection, giveUpAt: number, signal: AbortSignal): Promise<Injected | undefined> {
-    const { clock, faults, nodes } = this.#options;
-    const fault = faults[plan.kind];
-    const available = fault.available();
+  async #inject(injection: Injection, wait: Wait): Promise<Injected | undefined> {
+    const { name, plan } = injection;
+    const { signal } = wait;
+    const available = this.#options.faults[plan.kind].available();
     if (available !== true) return this.#fail(name, `not available: ${available}`);
     const down = plan.after === undefined ? undefined : this.#downByItself();
     if (down !== undefined) return this.#fail(name, `${down.name} was ${down.state}, and no fault had struck it`);
     const random = this.#options.random.fork(name);
-    const aim = await this.#aim(plan, random, signal);
-    if (aim === undefined) return this.#fail(name, `no running node matched the target "${plan.target}"`);
-    const strike = this.#strikeOf(
-      { name, parameters: plan.parameters, seed: random.fork('strike').seed, signal },
-      plan,
-      aim,
-    );
+    const aimed = await this.#aim(injection, random, signal);
+    if (aimed === undefined) return this.#fail(name, `no running node matched the target "${plan.target}"`);
+    const { aim, release } = aimed;
+    try {
+      await this.#noteAim(injection, aim, signal);
+      signal.throwIfAborted();
+      const strike = { name, parameters: plan.parameters, seed: random.fork('strike').seed, signal };
+      return await this.#strike(injection, this.#strikeOf(strike, plan, aim), wait);
+    } finally {
+      release();
+    }
+  }
+
+  async #noteAim({ name, plan }: Injection, aim: Aim, signal: AbortSignal): Promise<void> {
+    const { clock, nodes } = this.#options;
+    const isBusy = this.outcomes.some(({ injectedAt, healthAfter, error }) => injectedAt && !(healthAfter ?? error));
+    const patience = isBusy ? clock.until(clock.now() + PATIENCE_MS, signal).catch(() => undefined) : undefined;
     this.#targets.set(name, aim.nodes);
-    this.#update(name, {
-      ...targetFields(aim),
-      ...(await this.#leadership(plan, aim)),
-      healthBefore: await this.#health(),
-    });
+    const [leadership, healthBefore] = await Promise.all([
+      Promise.race([this.#leadership(plan, aim), ...(patience === undefined ? [] : [patience])]),
+      this.#recovery.health(patience),
+    ]);
+    this.#update(name, { ...targetFields(aim), ...(leadership ?? {}), healthBefore });
     const deviation = roundingOf(plan.target, nodes.filter(({ service }) => service === undefined).length);
     if (deviation !== undefined) this.#update(name, { deviation });
-    signal.throwIfAborted();
+  }
+
+  async #strike(injection: Injection, strike: TargetedStrike, wait: Wait): Promise<Injected | undefined> {
+    const { clock, faults, probed } = this.#options;
+    const { name, plan } = injection;
     // Take the time first, so that every effect of the fault lies inside its window.
     const injectedAt = clock.now();
     let injected: Injected | undefined;
     const struck = () => {
       if (injected === undefined) this.#update(name, { injectedAt, ...(plan.isPermanent && lossOf(plan, strike)) });
-      injected ??= { injectedAt, service: this.#awaitService(name, giveUpAt, signal) };
+      injected ??= { injectedAt, service: probed ? this.#recovery.service(wait) : Promise.resolve(true) };
       return injected;
     };
-    const note = (finding: Finding) => this.#update(name, finding);
     try {
-      this.#heals.set(name, await fault.inject({ ...strike, struck, note }));
+      this.#heals.set(injection, await faults[plan.kind].inject({ ...strike, struck, note: wait.note }));
       return struck();
     } catch (error) {
       // A failed injection has undone itself.
@@ -234,26 +313,32 @@ export class FaultScheduler {
     return this.#options.nodes.find((node) => !isRunning(node) && !struck.has(node));
   }
 
-  async #aim(plan: FaultPlan, random: Prng, signal: AbortSignal): Promise<Aim | undefined> {
+  /** Waits for targets that the fault can strike now, and takes its turn on them. */
+  async #aim(
+    injection: Injection,
+    random: Prng,
+    signal: AbortSignal,
+  ): Promise<{ readonly aim: Aim; readonly release: Release } | undefined> {
     const { clock, nodes } = this.#options;
-    if (plan.groups !== undefined) return { nodes, groups: divide(plan.groups, nodes.length, random) };
+    const { plan } = injection;
+    const atOnce = (aim: Aim) => ({ aim, release: () => {} });
+    if (plan.groups !== undefined) return atOnce({ nodes, groups: divide(plan.groups, nodes.length, random) });
     const silenced = OBSERVERS.find((name) => name === plan.target);
-    if (plan.kind === 'silence') return silenced && { nodes: [], silenced };
+    if (plan.kind === 'silence') return silenced && atOnce({ nodes: [], silenced });
     const deadline = clock.now() + TARGET_TIMEOUT_MS;
     for (;;) {
+      const lost = lostNodes(this.outcomes);
+      const isFit = ({ index, state, disk }: ClusterNode) =>
+        whyUnstrikable(plan.kind, { state, diskFault: disk?.fault, isLost: lost.has(index) }) === undefined;
       const targets = meansSame(plan)
-        ? this.#sameAs(plan.after!.fault)
-        : await targetsOf(plan, nodes, random, lostNodes(this.outcomes));
-      if (targets.length > 0) return { nodes: targets };
+        ? (this.#targets.get(this.#before(injection)!.name) ?? [])
+        : await targetsOf(plan, nodes, random, lost, isFit);
+      const canStrike = targets.length > 0 && targets.every(isFit);
+      const release = canStrike ? this.#turns.tryTake(changesNode(plan.kind) ? targets : []) : undefined;
+      if (release !== undefined) return { aim: { nodes: targets }, release };
       if (clock.now() >= deadline) return undefined;
       await clock.until(clock.now() + POLL_MS, signal);
     }
-  }
-
-  /** The nodes of another fault, if all of them run. */
-  #sameAs(fault: string): readonly ClusterNode[] {
-    const targets = this.#targets.get(fault) ?? [];
-    return targets.every(isRunning) ? targets : [];
   }
 
   #strikeOf(strike: Omit<TargetedStrike, keyof Aim>, plan: FaultPlan, aim: Aim): TargetedStrike {
@@ -267,68 +352,21 @@ export class FaultScheduler {
     return { hasLeader: (await Promise.all(nodes.map((node) => node.hasRole('leader')))).includes(true) };
   }
 
-  async #heal(name: string): Promise<void> {
-    const heal = this.#heals.get(name);
+  async #heal(injection: Injection): Promise<void> {
+    const { name, plan } = injection;
+    const heal = this.#heals.get(injection);
     if (heal === undefined) return;
-    this.#heals.delete(name);
+    this.#heals.delete(injection);
+    const release = await this.#turns.take(changesNode(plan.kind) ? this.#targets.get(name)! : []);
     const healedAt = this.#options.clock.now();
     try {
       await heal();
-      this.#update(name, this.#outcomes.get(name)!.isPermanent ? { undoneAt: healedAt } : { healedAt });
+      this.#update(name, plan.isPermanent ? { undoneAt: healedAt } : { healedAt });
     } catch (error) {
-      this.#fail(name, `could not be healed: ${messageOf(error)}`);
+      this.#fail(name, `${NOT_HEALED}: ${messageOf(error)}`);
+    } finally {
+      release();
     }
-  }
-
-  async #awaitService(name: string, giveUpAt: number, signal: AbortSignal): Promise<boolean> {
-    const { clock, probed } = this.#options;
-    if (!probed) return true;
-    while (clock.now() < giveUpAt && !signal.aborted) {
-      const probes = this.#remaining
-        .filter(({ service }) => service === undefined)
-        .map(async (node) => {
-          if (!(await node.serves(PROBE_TIMEOUT_MS, signal))) throw new Error('no answer');
-        });
-      const served = await Promise.any(probes).then(
-        () => true,
-        () => false,
-      );
-      if (served) {
-        this.#update(name, { serviceRecoveredAt: clock.now() });
-        return true;
-      }
-      await clock.until(clock.now() + POLL_MS, signal).catch(() => undefined);
-    }
-    return false;
-  }
-
-  async #awaitAllReady(name: string, giveUpAt: number, signal: AbortSignal): Promise<void> {
-    const { clock } = this.#options;
-    while (clock.now() < giveUpAt) {
-      const remaining = this.#remaining;
-      const hasNode = remaining.some(({ service }) => service === undefined);
-      const ready = await Promise.all(remaining.map((node) => node.isReady()));
-      if (hasNode && ready.every(Boolean) && (await this.#isLeadershipSettled(name))) {
-        this.#update(name, { recoveredAt: clock.now(), healthAfter: fraction(ready) });
-        return;
-      }
-      await clock.until(clock.now() + POLL_MS, signal);
-    }
-    this.#update(name, { healthAfter: await this.#health() });
-  }
-
-  async #isLeadershipSettled(name: string): Promise<boolean> {
-    const { isSettled, rivals } = await leadershipOf(this.#remaining);
-    if (rivals && !this.#outcomes.get(name)!.rivalLeaders) this.#update(name, { rivalLeaders: rivals });
-    return isSettled;
-  }
-
-  async #health(): Promise<string> {
-    return fraction(await Promise.all(this.#remaining.map((node) => node.isReady())));
-  }
-
-  get #remaining(): ClusterNode[] {
-    return remainingNodes(this.#options.nodes, this.outcomes);
   }
 
   #fail(name: string, error: string): undefined {
@@ -360,8 +398,4 @@ function lossOf({ kind }: FaultPlan, { nodes, groups }: TargetedStrike): Pick<Fa
       groups,
     ),
   };
-}
-
-function fraction(ready: readonly boolean[]): string {
-  return `${ready.filter(Boolean).length}/${ready.length}`;
 }

@@ -15,15 +15,17 @@ export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'state' | 'hasR
  * running node matches. Targets of several members need each of them to be running, unless it is lost. Random choices
  * come from the run's generator, so a seed repeats them.
  * @param lost the positions that permanent faults took out; a target picks them only if nothing else can be meant
+ * @param isFit replaces "running" for the targets that ask for no role and are not `any`
  */
 export async function chooseTargets<N extends TargetNode>(
   target: string,
   members: readonly N[],
   random: Prng,
   lost: ReadonlySet<number> = new Set(),
+  isFit: (node: N) => boolean = isRunning,
 ): Promise<readonly N[]> {
   const nodes = members.filter(({ service }) => service === undefined);
-  const whole = (wanted: readonly N[]) => allRunning(wanted, lost);
+  const whole = (wanted: readonly N[]) => allFit(wanted, lost, isFit);
   const [service, number] = target.split(':');
   const servers = members.filter((server) => server.service === service);
   if (servers.length > 0)
@@ -51,15 +53,16 @@ export async function targetsOf<N extends TargetNode>(
   members: readonly N[],
   random: Prng,
   lost: ReadonlySet<number> = new Set(),
+  isFit: (node: N) => boolean = isRunning,
 ): Promise<readonly N[]> {
-  if (fault.target === 'all' && FAULTS[fault.kind].allIncludesServers) return allRunning(members, lost);
+  if (fault.target === 'all' && FAULTS[fault.kind].allIncludesServers) return allFit(members, lost, isFit);
   const quorum = quorumOf(fault);
-  if (quorum === undefined) return chooseTargets(fault.target, members, random, lost);
+  if (quorum === undefined) return chooseTargets(fault.target, members, random, lost, isFit);
   const nodes = members.filter(({ service }) => service === undefined);
   const remaining = nodes.filter(({ index }) => !lost.has(index));
   // The lost nodes count towards a minority, so that a majority is left.
   const size = quorumSize(quorum, nodes.length) - (quorum === 'minority' ? nodes.length - remaining.length : 0);
-  return draw(allRunning(remaining, lost), size, random);
+  return draw(allFit(remaining, lost, isFit), size, random);
 }
 
 /**
@@ -86,9 +89,9 @@ export function isRunning({ state }: TargetNode): boolean {
   return state === 'running';
 }
 
-/** Those that run, or none if one is down that is not lost. */
-function allRunning<N extends TargetNode>(wanted: readonly N[], lost: ReadonlySet<number>): N[] {
-  return wanted.every((node) => isRunning(node) || lost.has(node.index)) ? wanted.filter(isRunning) : [];
+/** Those that are fit, or none if one is not that is not lost. */
+function allFit<N extends TargetNode>(wanted: readonly N[], lost: ReadonlySet<number>, isFit: (node: N) => boolean): N[] {
+  return wanted.every((node) => isFit(node) || lost.has(node.index)) ? wanted.filter(isFit) : [];
 }
 
 /** `size` of the nodes in their order, or none if there are too few. */

@@ -11,7 +11,8 @@ export interface LoadContext {
   readonly tools: Tools;
   readonly targets: readonly string[];
   readonly front?: Front | undefined;
-  readonly prometheusUrl: string;
+  /** Undefined if no Prometheus watches. */
+  readonly prometheusUrl: string | undefined;
   /** Called before each k6 process starts. */
   readonly onSegment: () => void;
   /** Called every second; throws when the run cannot go on. */

@@ -1,0 +1,81 @@
+/** Finds the nodes that have not come back after the faults, and says whether the others can speak for the cluster. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { listText } from '../../../kit/list_text.ts';
+import type { SystemManifest } from '../../../kit/system.ts';
+import { LEADER } from '../../model/bridge.ts';
+import { remainingNodes } from '../../model/permanent_faults.ts';
+import { type FaultRecord, injectionName } from '../../model/record.ts';
+import { hasFailedToHeal } from '../../model/safety.ts';
+import { causeIn } from '../../programs/process/log_cause.ts';
+import { exitText, LOG_LINES } from './readiness.ts';
+import type { ClusterNode } from './types.ts';
+
+const POLL_MS = 50;
+const PROBE_MS = 2000;
+/** A node that misses one question on a busy machine is no casualty, even if the time for its recovery is over. */
+const TRIES_MIN = 3;
+
+type Member = Pick<
+  ClusterNode,
+  'index' | 'name' | 'service' | 'state' | 'exitStatus' | 'logTail' | 'readiness' | 'hasRole' | 'serves'
+>;
+
+export interface RollCall<Node> {
+  /** A sentence for each node or backing server that has ended by itself, or is not ready. */
+  readonly casualties: readonly string[];
+  /** The nodes that are ready. */
+  readonly nodes: readonly Node[];
+  /** Why what they hold proves nothing; undefined if it does. */
+  readonly unreadable: string | undefined;
+}
+
+/** Waits until `giveUpAt` (epoch milliseconds) for members that run and are not ready. */
+export async function rollCall<Node extends Member>(
+  members: readonly Node[],
+  faults: readonly FaultRecord[],
+  manifest: Pick<SystemManifest, 'roles'>,
+  giveUpAt: number,
+  signal: AbortSignal,
+): Promise<RollCall<Node>> {
+  const expected = remainingNodes(members, faults);
+  const absences = await Promise.all(expected.map((member) => absenceOf(member, giveUpAt, signal)));
+  const absent = expected.filter((_, position) => absences[position] !== undefined);
+  const nodes = expected.filter((member) => member.service === undefined && !absent.includes(member));
+  const casualties = absences.filter((absence) => absence !== undefined);
+  const unhealed = faults.find(hasFailedToHeal);
+  if (unhealed !== undefined)
+    return { casualties, nodes, unreadable: `the fault "${injectionName(unhealed)}" may still be in force` };
+  if (absent.length === 0 || (await hasServingLeader(nodes, manifest, signal)))
+    return { casualties, nodes, unreadable: undefined };
+  const names = listText(absent.map(({ name }) => name));
+  return { casualties, nodes, unreadable: `${names} may hold what the others lack, and no leader serves clients` };
+}
+
+async function absenceOf(member: Member, giveUpAt: number, signal: AbortSignal): Promise<string | undefined> {
+  for (let tries = 1; member.state === 'running'; tries += 1) {
+    const answer = await member.readiness();
+    if (answer === true) return undefined;
+    if (tries >= TRIES_MIN && Date.now() >= giveUpAt)
+      return `${member.name} was not ready again when the run ended (${answer})${causeOf(member)}`;
+    await delay(POLL_MS, undefined, { signal });
+  }
+  const { name, state, exitStatus } = member;
+  if (exitStatus === undefined) return `${name} was still ${state} when the run ended`;
+  return `${name} stopped by itself (it ${exitText(exitStatus)})${causeOf(member)}`;
+}
+
+function causeOf(member: Member): string {
+  const cause = causeIn(member.logTail(LOG_LINES));
+  return cause === undefined ? '' : `: ${cause}`;
+}
+
+/** What a leader lacks while it serves clients is lost to them, whatever the disk of a dead node holds. */
+async function hasServingLeader(
+  nodes: readonly Member[],
+  { roles }: Pick<SystemManifest, 'roles'>,
+  signal: AbortSignal,
+): Promise<boolean> {
+  if (roles?.[LEADER] === undefined) return false;
+  const serving = nodes.map(async (node) => (await node.hasRole(LEADER)) && node.serves(PROBE_MS, signal));
+  return (await Promise.all(serving)).includes(true);
+}

@@ -1,0 +1,333 @@
+/**
+ * The experiment of a run in real time: the cluster, k6's load, the faults and the checkers. It does not depend on being watched.
+ * `live_run.ts` adds Prometheus and the orchestrator's metrics to it, and `trial/` runs it alone.
+ */
+
+import { join } from 'node:path';
+import { programFolders } from '../../tools/programs/obtain.ts';
+import { toolPaths } from '../home/manifest/systems.ts';
+import { scriptFile } from '../home/scenario/script_file.ts';
+import { processesOf } from '../model/hosting.ts';
+import { withCredentials } from '../model/node_address.ts';
+import { remainingNodes } from '../model/permanent_faults.ts';
+import { type FaultRecord, type PhaseName, RUN_FILES } from '../model/record.ts';
+import { loadFiles, segmentFiles } from '../model/segment.ts';
+import { namedStatuses } from '../programs/k6/statuses.ts';
+import type { ClusterDriver, RunContext } from './backend.ts';
+import { assertMethods } from './bridge/in_run.ts';
+import type { CheckerMetrics } from './checkers/metrics.ts';
+import { runCheckers } from './checkers/stage.ts';
+import { nodeRecords } from './cluster/node_records.ts';
+import { assertInForeground, readyTimeoutMs } from './cluster/readiness.ts';
+import { rollCall } from './cluster/roll_call.ts';
+import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
+import { faultStep } from './events.ts';
+import { RunFaults } from './faults/run_faults.ts';
+import type { Heal } from './faults/types.ts';
+import { LoadChain } from './load/chain.ts';
+import { optionWarnings } from './load/option_warnings.ts';
+import type { SpeedMeter } from './load/speed_meter.ts';
+import { ClockWatch } from './machine/clock_watch.ts';
+import { watchProcessors } from './machine/processors.ts';
+import type { KilledRun } from './resume/killed_run.ts';
+import { WARM_UP_MS, withPause } from './resume/pause.ts';
+import type { ResumeState } from './resume/state.ts';
+
+/** Whoever watches an experiment. */
+export interface Watcher {
+  readonly checkers: CheckerMetrics;
+  phase?(phase: 'starting' | 'loading' | 'settling'): void;
+  fault?(outcome: FaultRecord): void;
+  /** For the fault `silence`: stops answering scrapes. */
+  silence(): Heal;
+  /** Where k6 sends its metrics. */
+  prometheusUrl?(): string;
+  /** Where the nodes send their spans. */
+  otlpEndpoint?(): string | undefined;
+  /** Called whenever something changes that `gameday resume` would need. */
+  keep?(state: Pick<ResumeState, 'plan' | 'segment' | 'toxiproxyUrl' | 'clockSteps'>): void;
+}
+
+/** Runs every step even if an earlier one fails, since a full disk must not leave a process behind. Rejects with the first error. */
+export async function runEveryStep(steps: readonly (() => unknown)[]): Promise<void> {
+  const errors: unknown[] = [];
+  for (const step of steps) {
+    await Promise.resolve()
+      .then(step)
+      .catch((error: unknown) => errors.push(error));
+  }
+  if (errors.length > 0) throw errors[0];
+}
+
+/** Call `start` or `takeOver`, `load`, `recover` and `check` in this order. `heal` and then `stop` are safe at any time. */
+export class Experiment {
+  readonly #context: RunContext;
+  readonly #driver: ClusterDriver;
+  readonly #watcher: Watcher;
+  readonly #faults: RunFaults;
+  readonly #clock = new ClockWatch();
+  #cluster: Cluster | undefined;
+  #load: LoadChain | undefined;
+  #loadStartedAt = 0;
+
+  constructor(context: RunContext, driver: ClusterDriver, watcher: Watcher) {
+    const { options, journal, registry, tools } = context;
+    this.#context = context;
+    this.#driver = driver;
+    this.#watcher = watcher;
+    this.#faults = new RunFaults({
+      loaded: options.loaded,
+      root: options.root,
+      seed: options.seed,
+      registry,
+      tools,
+      runDirectory: journal.directory.path,
+      overrides: driver.faults,
+      silencers: { orchestrator: () => watcher.silence(), load: () => this.#load!.k6!.pause() },
+      onChange: (outcome) => this.#faultChanged(outcome),
+    });
+  }
+
+  /** Defined once `start` or `takeOver` has resolved. */
+  get cluster(): Cluster {
+    return this.#cluster!;
+  }
+
+  /** The time from which faults are scheduled; 0 before the load. A pause moves it forward. */
+  get loadStartedAt(): number {
+    return this.#loadStartedAt;
+  }
+
+  get meter(): SpeedMeter | undefined {
+    return this.#load?.meter;
+  }
+
+  enter(phase: PhaseName, expectedMs: number): void {
+    this.#context.journal.enter(phase);
+    if (phase === 'starting' || phase === 'loading' || phase === 'settling') this.#watcher.phase?.(phase);
+    this.#context.options.emit({ type: 'phase', phase, expectedMs });
+  }
+
+  /** Resolves when all nodes are ready for the scenario. */
+  async start(): Promise<void> {
+    this.#cluster = await this.#driver.start(this.#clusterOptions(), this.#context);
+    this.#noteNodes();
+    await assertMethods(this.#cluster, this.#context.options.loaded);
+  }
+
+  /**
+   * Takes over the nodes and proxies of a killed orchestrator.
+   * @param startWatching called once the pause is recorded, and before the faults in force are undone
+   */
+  async takeOver(killedRun: KilledRun, startWatching: () => Promise<void>): Promise<void> {
+    const { journal } = this.#context;
+    this.#faults.adopt(killedRun.toxiproxy(), killedRun.state.plan!.links);
+    this.#clock.seen.push(...killedRun.state.clockSteps);
+    const paused = withPause(journal.record, await killedRun.lastSeen(), Date.now() + WARM_UP_MS);
+    // The faults stay in the record until they are undone, in case this process is killed too.
+    journal.update({ pauses: paused.pauses });
+    await startWatching();
+    this.#cluster = await killedRun.cluster(this.#clusterOptions());
+    journal.update(paused);
+  }
+
+  /** Makes the load, and injects the faults meanwhile. */
+  async load(): Promise<void> {
+    const { killedRun, loaded, emit } = this.#context.options;
+    for (const message of optionWarnings(loaded.scenario.load, process.env)) emit({ type: 'warning', message });
+    const chain = this.#newChain();
+    this.#load = chain;
+    const leftMs = await (killedRun === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, killedRun));
+    this.#startFaults();
+    this.#clock.start();
+    const warnWhenBusy = watchProcessors();
+    try {
+      await chain.follow();
+      await chain.finish(leftMs());
+      const message = warnWhenBusy();
+      if (message !== undefined) emit({ type: 'warning', message });
+    } catch (error) {
+      this.#faults.abort(error);
+      throw error;
+    } finally {
+      chain.close();
+    }
+  }
+
+  /** Waits until the system has recovered from all faults, for at most the scenario's `settle`. */
+  async recover(): Promise<void> {
+    this.enter('settling', this.#context.options.loaded.scenario.settleMs);
+    await this.#faults.finish();
+    this.#faults.assertLinked();
+  }
+
+  /** Runs the checkers, and records their results. */
+  async check(): Promise<void> {
+    const { options, journal } = this.#context;
+    const { loaded, signal, emit } = options;
+    const clockSteps = this.#clock.steps();
+    if (loaded.manifest.checkers === undefined) return;
+    const { id, path } = journal.directory;
+    const checkers = await runCheckers({
+      checkers: loaded.manifest.checkers,
+      ...(await this.#witnesses()),
+      clockSteps,
+      signal,
+      runDirectory: path,
+      runId: id,
+      metrics: this.#watcher.checkers,
+      ...segmentFiles(journal.record.load!, loaded.scenario.load.history),
+      workload: loaded.scenario.load.workload,
+      ranBefore: loaded.manifest.elsewhere !== undefined,
+      onProgress: (what) => emit({ type: 'checking', what }),
+    });
+    journal.update({ checkers });
+    emit({ type: 'checked', checkers });
+  }
+
+  /** The reasons why the times of the run cannot be trusted. Ends the watch of the clock. */
+  clockProblems(): readonly string[] {
+    return this.#clock.stop();
+  }
+
+  /** Heals all faults. Never fails for a fault: its outcome says that it could not be healed. */
+  heal(): Promise<void> {
+    return runEveryStep([() => this.#faults.heal(), () => this.#noteNodes()]);
+  }
+
+  /** Stops every child process. */
+  stop(graceMs: number): Promise<void> {
+    const parts = [this.#load?.k6, this.#load?.meter, this.#cluster];
+    return runEveryStep([
+      () => this.#clock.stop(),
+      () => Promise.all(parts.map((part) => part?.stop(graceMs))),
+      () => this.#faults.stop(graceMs),
+    ]);
+  }
+
+  /** The nodes that the checkers ask. Where only safety is judged, no alert reports a node that is gone, so the record does. */
+  async #witnesses(): Promise<{ readonly nodes: readonly ClusterNode[]; readonly unreadable?: string | undefined }> {
+    const { options, journal } = this.#context;
+    const { scenario, manifest } = options.loaded;
+    const { faults, load } = journal.record;
+    if (scenario.judge !== 'safety') return { nodes: remainingNodes(this.cluster.nodes, faults) };
+    const giveUpAt = load!.to! + scenario.settleMs;
+    const { casualties, ...witnesses } = await rollCall(this.cluster.all, faults, manifest, giveUpAt, options.signal);
+    if (casualties.length > 0) journal.update({ casualties });
+    return witnesses;
+  }
+
+  /**
+   * Starts the first k6 process.
+   * @returns a function for the milliseconds of load that remain after that process
+   */
+  async #beginLoad(chain: LoadChain): Promise<() => number> {
+    const { options, journal } = this.#context;
+    const { home, scenario } = options.loaded;
+    const { script, durationMs } = scenario.load;
+    const statuses = namedStatuses(scriptFile(home, scenario.load));
+    await chain.calibrate();
+    const leftMs = await chain.next(durationMs);
+    this.#loadStartedAt = Date.now();
+    this.enter('loading', durationMs);
+    journal.update({ load: { script, from: this.#loadStartedAt, namedStatuses: statuses, ...loadFiles(0) } });
+    return () => leftMs;
+  }
+
+  /** Like `#beginLoad`, for a resumed run. The remaining load and faults are shifted by the pause. */
+  async #resumeLoad(chain: LoadChain, killedRun: KilledRun): Promise<() => number> {
+    const { loaded, emit } = this.#context.options;
+    const endsAt = await chain.resume(killedRun);
+    const leftMs = () => Math.floor((endsAt - Date.now()) / 1000) * 1000;
+    this.#loadStartedAt = endsAt - loaded.scenario.load.durationMs;
+    this.#watcher.phase?.('loading');
+    emit({ type: 'phase', phase: 'loading', expectedMs: leftMs() });
+    return leftMs;
+  }
+
+  #newChain(): LoadChain {
+    const { cluster } = this;
+    const { manifest } = this.#context.options.loaded;
+    let clockSteps = 0;
+    return new LoadChain({
+      ...this.#context,
+      targets: cluster.nodes.map((node) => node.bridgeUrl ?? withCredentials(manifest, node.url)),
+      front: cluster.front,
+      prometheusUrl: this.#watcher.prometheusUrl?.(),
+      onSegment: () => this.#keepState(),
+      onTick: () => {
+        this.#faults.assertLinked();
+        cluster.bridge?.assertWorking();
+        assertInForeground(cluster.all);
+        if (this.#clock.seen.length > clockSteps) this.#keepState();
+        clockSteps = this.#clock.seen.length;
+      },
+    });
+  }
+
+  #keepState(): void {
+    this.#watcher.keep?.({
+      plan: this.cluster.plan,
+      segment: this.#load!.segment!,
+      toxiproxyUrl: this.#faults.toxiproxyUrl,
+      clockSteps: this.#clock.seen,
+    });
+  }
+
+  #clusterOptions(): ClusterOptions {
+    const { options, journal, registry, tools } = this.#context;
+    const { loaded, signal, emit } = options;
+    const { manifest, home } = loaded;
+    const { path } = journal.directory;
+    const otlpEndpoint = this.#watcher.otlpEndpoint?.();
+    return {
+      manifest,
+      home,
+      onReady: (ready, total) => emit({ type: 'nodes', ready, total }),
+      tools: toolPaths(manifest, tools),
+      parameters: loaded.scenario.parameters,
+      programFolders: programFolders(journal.record.programs),
+      count: processesOf(loaded.scenario),
+      hostNodes: loaded.scenario.hostNodes,
+      backing: loaded.scenario.backing,
+      registry,
+      dataDirectory: join(path, RUN_FILES.nodes),
+      logDirectory: join(path, RUN_FILES.logs),
+      readyTimeoutMs: readyTimeoutMs(manifest),
+      signal,
+      otlpEndpoint,
+      // k6 chooses what is traced.
+      traceRatio: otlpEndpoint === undefined ? undefined : 0,
+      ...this.#faults.clusterOptions(),
+      onUnexpectedExit: (node, { code, signal: by }) =>
+        emit({
+          type: 'nodeEnded',
+          name: node.name,
+          how: by ? `was unexpectedly ended by ${by}` : `exited unexpectedly with code ${code}`,
+        }),
+    };
+  }
+
+  #startFaults(): void {
+    const { options, journal } = this.#context;
+    const { load, settleMs } = options.loaded.scenario;
+    const loadEndsAt = this.#loadStartedAt + load.durationMs;
+    const notBefore = journal.record.pauses?.at(-1)?.to;
+    const schedule = { loadStartedAt: this.#loadStartedAt, notBefore, loadEndsAt, giveUpAt: loadEndsAt + settleMs };
+    this.#faults.begin(this.cluster.all, schedule, options.signal, journal.record.faults);
+  }
+
+  #faultChanged(outcome: FaultRecord): void {
+    const { options, journal } = this.#context;
+    const before = journal.fault(outcome);
+    this.#watcher.fault?.(outcome);
+    const step = faultStep(before, outcome);
+    if (step) options.emit({ type: 'fault', step, outcome, loadStartedAt: this.#loadStartedAt });
+  }
+
+  #noteNodes(): void {
+    if (this.#cluster === undefined) return;
+    const { options, journal } = this.#context;
+    journal.update({ nodes: nodeRecords(this.#cluster, options.loaded.manifest, journal.directory.path) });
+  }
+}

@@ -1,0 +1,96 @@
+/**
+ * Watches a cluster recover from its faults. The *service* has recovered when a client's request succeeds through any node. The
+ * *system* has recovered when every node is ready again, and at most one leads.
+ */
+import type { FaultRecord } from '../../model/record.ts';
+import { leadershipOf } from '../bridge/leaders.ts';
+import type { ClusterNode } from '../cluster/types.ts';
+import type { Clock } from './clock.ts';
+
+export const POLL_MS = 50;
+const PROBE_TIMEOUT_MS = 1000;
+
+/** One wait for a recovery. */
+export interface Wait {
+  readonly signal: AbortSignal;
+  /** Whether to stop waiting. */
+  isOver(): boolean;
+  note(change: Partial<FaultRecord>): void;
+}
+
+export class RecoveryWatch {
+  readonly #clock: Clock;
+  readonly #remaining: () => readonly ClusterNode[];
+  /** The number of looks at the nodes that have begun. */
+  #looks = 0;
+  /** The last look that found the system recovered. */
+  #lastGood: { readonly look: number; readonly change: Partial<FaultRecord> } | undefined;
+
+  /** @param remaining the nodes that no permanent fault has lost */
+  constructor(clock: Clock, remaining: () => readonly ClusterNode[]) {
+    this.#clock = clock;
+    this.#remaining = remaining;
+  }
+
+  /** Resolves to whether clients were served. */
+  async service({ signal, isOver, note }: Wait): Promise<boolean> {
+    const clock = this.#clock;
+    while (!isOver() && !signal.aborted) {
+      const probes = this.#remaining()
+        .filter(({ service }) => service === undefined)
+        .map(async (node) => {
+          if (!(await node.serves(PROBE_TIMEOUT_MS, signal))) throw new Error('no answer');
+        });
+      const served = await Promise.any(probes).then(
+        () => true,
+        () => false,
+      );
+      if (served) {
+        note({ serviceRecoveredAt: clock.now() });
+        return true;
+      }
+      await clock.until(clock.now() + POLL_MS, signal).catch(() => undefined);
+    }
+    return false;
+  }
+
+  /** A good look counts for all who were waiting: the next fault may strike before they look themselves. */
+  async system({ signal, isOver, note }: Wait): Promise<void> {
+    const before = this.#looks;
+    const good = () => (this.#lastGood !== undefined && this.#lastGood.look > before ? this.#lastGood : undefined);
+    let hasRivals = false;
+    while (good() === undefined && !isOver()) {
+      const rivalLeaders = await this.#look();
+      if (rivalLeaders !== undefined && !hasRivals) note({ rivalLeaders });
+      hasRivals ||= rivalLeaders !== undefined;
+      if (good() === undefined) await this.#clock.until(this.#clock.now() + POLL_MS, signal);
+    }
+    note(good()?.change ?? { healthAfter: await this.health() });
+  }
+
+  /**
+   * The number of ready nodes, such as `2/3`.
+   * @param patience a node that has not answered when this resolves counts as not ready
+   */
+  async health(patience?: Promise<unknown>): Promise<string> {
+    const late = patience === undefined ? [] : [patience.then(() => false)];
+    return fraction(await Promise.all(this.#remaining().map((node) => Promise.race([node.isReady(), ...late]))));
+  }
+
+  /** @returns the nodes that each say they lead, if all are ready and there are several */
+  async #look(): Promise<readonly number[] | undefined> {
+    this.#looks += 1;
+    const look = this.#looks;
+    const remaining = this.#remaining();
+    const ready = await Promise.all(remaining.map((node) => node.isReady()));
+    if (!ready.every(Boolean) || remaining.every(({ service }) => service !== undefined)) return undefined;
+    const { isSettled, rivals } = await leadershipOf(this.#remaining());
+    if (isSettled && look > (this.#lastGood?.look ?? 0))
+      this.#lastGood = { look, change: { recoveredAt: this.#clock.now(), healthAfter: fraction(ready) } };
+    return rivals;
+  }
+}
+
+function fraction(ready: readonly boolean[]): string {
+  return `${ready.filter(Boolean).length}/${ready.length}`;
+}

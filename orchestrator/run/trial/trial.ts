@@ -1,0 +1,143 @@
+/**
+ * A trial: the experiment of a scenario without Prometheus, judge and report. One process may run any number of them, one
+ * after the other.
+ */
+
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { projectVersion } from '../../home/project.ts';
+import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
+import { errorRecord, GamedayError } from '../../model/error.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import type { TrialResult } from '../../model/trial.ts';
+import { askBridge } from '../../programs/bridge_api.ts';
+import type { ClusterDriver, RunContext } from '../backend.ts';
+import type { Cluster } from '../cluster/types.ts';
+import { obtainRunTools, type PlannedRun, runRegistry } from '../conductor.ts';
+import { lockDirectory, type RunDirectories, type RunDirectory } from '../directory.ts';
+import { Experiment, runEveryStep, type Watcher } from '../experiment.ts';
+import { Journal, newRecord } from '../journal.ts';
+import type { RunOptions } from '../options.ts';
+import { resultOf } from './result.ts';
+
+export interface TrialOptions {
+  /** The root of Gameday's own files. */
+  readonly root: string;
+  readonly directories: RunDirectories;
+  /** Its scenario is treated as if it had `judge: safety`. */
+  readonly plan: PlannedRun;
+  readonly seed: number;
+  readonly signal: AbortSignal;
+  /** See `RunRecord.manifestFile`. */
+  readonly manifestFile?: string | undefined;
+  /** Called with the trial's folder before any process starts. */
+  readonly onDirectory?: (path: string) => void;
+}
+
+type Offers = Pick<TrialResult, 'methods' | 'hasLeader'>;
+
+const METHODS_MS = 10_000;
+const nothing = () => {};
+const NOBODY: Watcher = {
+  checkers: { concluded: nothing, gaveUp: nothing, notAsked: nothing },
+  silence: () => async () => {},
+};
+
+/**
+ * The trial's folder is a run directory, so `gameday down --all` finds what a killed trial has left. Rejects with the signal's
+ * reason, or if the backend makes no trials, a tool cannot be had, or the nodes cannot be removed. Any other failure is the
+ * result's `problem`.
+ */
+export async function runTrial(given: TrialOptions): Promise<TrialResult> {
+  const { directories, plan, signal } = given;
+  assertMakesTrials(plan);
+  signal.throwIfAborted();
+  const began = performance.now();
+  const directory = directories.create(plan.loaded.scenario.id, new Date(), false);
+  // What waits for the trial's own signal goes with the trial. The caller's signal would keep it for ever.
+  const own = new AbortController();
+  const abort = () => own.abort(signal.reason);
+  const unlock = lockDirectory(directory.path);
+  signal.addEventListener('abort', abort);
+  try {
+    given.onDirectory?.(directory.path);
+    const run = await prepare({ ...given, signal: own.signal }, directory).catch(async (error: unknown) => {
+      await remove(directory.path);
+      throw error;
+    });
+    let offers: Offers = {};
+    await plan.source.drive!(run, async (driver) => {
+      offers = await perform(run, driver);
+    });
+    run.journal.enter('done');
+    await remove(signal.aborted ? directory.path : join(directory.path, RUN_FILES.nodes));
+    signal.throwIfAborted();
+    const seconds = (performance.now() - began) / 1000;
+    return { ...resultOf(run.journal.record), ...offers, seconds, directory: directory.path };
+  } finally {
+    signal.removeEventListener('abort', abort);
+    unlock();
+  }
+}
+
+/** @throws USAGE */
+export function assertMakesTrials({ source, backend }: PlannedRun): void {
+  if (source.drive !== undefined) return;
+  throw new GamedayError('USAGE', `the backend ${backend.name} makes no trials`, {
+    hint: 'they need nodes that Gameday starts as processes or containers of this machine, or reaches by hooks',
+  });
+}
+
+async function prepare(given: TrialOptions, directory: RunDirectory): Promise<RunContext> {
+  const { root, directories, plan, seed, signal, manifestFile } = given;
+  const loaded = { ...plan.loaded, scenario: { ...plan.loaded.scenario, judge: 'safety' as const } };
+  const record = newRecord({
+    directory,
+    loaded,
+    seed,
+    manifestFile,
+    startedAt: new Date(),
+    backend: plan.backend.name,
+    arguments: plan.arguments,
+    gamedayVersion: projectVersion(root),
+  });
+  const journal = new Journal(directory, record);
+  const options: RunOptions = { root, directories, loaded, seed, signal, emit: nothing };
+  const tools = await obtainRunTools({ options, journal }, plan);
+  return { options, journal, tools, registry: runRegistry(directory) };
+}
+
+/** Records a failure of the experiment. Rejects only if it cannot be stopped. */
+async function perform(run: RunContext, driver: ClusterDriver): Promise<Offers> {
+  const { options, journal } = run;
+  const experiment = new Experiment(run, driver, NOBODY);
+  let offers: Offers = {};
+  try {
+    await experiment.start();
+    const { cluster } = experiment;
+    offers = await offersOf(cluster, options);
+    await experiment.load();
+    if (journal.record.scenario.load.sendTo === 'leader') offers = { ...offers, hasLeader: true };
+    await experiment.recover();
+    await experiment.check();
+    await cluster.bridge?.verify();
+  } catch (error) {
+    if (!options.signal.aborted) journal.update({ error: errorRecord(error) });
+  } finally {
+    // Nothing of the nodes is needed any more, so they get no time to end in order.
+    await runEveryStep([() => experiment.enter('stopping', 0), () => experiment.heal(), () => experiment.stop(0)]);
+  }
+  return offers;
+}
+
+async function offersOf({ nodes, bridge }: Cluster, { loaded, signal }: RunOptions): Promise<Offers> {
+  const asked = loaded.manifest.roles?.[LEADER] === undefined ? [] : nodes;
+  const hasLeader = (await Promise.all(asked.map((node) => node.hasRole(LEADER)))).includes(true);
+  if (bridge === undefined) return { hasLeader };
+  const answer = await askBridge(`${bridge.urlOf(0)}/methods`, { timeoutMs: METHODS_MS, signal });
+  return { hasLeader, methods: JSON.parse(answer) as ConnectionMethods };
+}
+
+function remove(path: string): Promise<void> {
+  return rm(path, { recursive: true, force: true });
+}
