@@ -24,8 +24,9 @@ export function withOthers<Given extends Asked>(scenario: Given, alerts: Iterabl
   // `silent` with `during` adds to the default criterion, so that it cannot hide a firing at another time.
   const exceptions = own.filter(({ expect, during }) => expect === 'firing' || during === undefined);
   const named = new Set([...exceptions, ...notJudged].map(({ alert }) => alert));
-  const rest = [...alerts].filter((alert) => !named.has(alert));
-  return { ...scenario, criteria: [...own, ...rest.map((alert) => ({ alert, ...others, byDefault: true as const }))] };
+  const { only, ...expected } = others;
+  const rest = [...alerts].filter((alert) => !named.has(alert) && (only?.includes(alert) ?? true));
+  return { ...scenario, criteria: [...own, ...rest.map((alert) => ({ alert, ...expected, byDefault: true as const }))] };
 }
 
 /** Whether a rule belongs to the system. Gameday's shared rules have the label `system: gameday`. */

@@ -118,7 +118,8 @@ export function sentenceOf(record: RunRecord): string {
   const criteria = verdict.criteria.length;
   const injected = faults.filter((fault) => fault.injectedAt !== undefined).length;
   const left = blindSpotsOf(verdict).length;
-  const unjudged = left === 0 ? '' : ` ${counted(left, 'other alert was', 'other alerts were')} not judged.`;
+  const others = left === 0 ? '' : ` ${counted(left, 'other alert was', 'other alerts were')} not judged.`;
+  const unjudged = record.scenario.judge === 'safety' ? ' Only safety was judged.' : others;
   return `${criteria === 1 ? 'The only criterion was' : `All ${criteria} criteria were`} met, with ${counted(injected, 'fault')} injected.${unjudged}`;
 }
 
@@ -151,11 +152,12 @@ export function sortedCriteria(record: RunRecord): readonly CriterionResult[] {
 }
 
 /** The alerts that say nothing about the run, in lists with a title. No list is empty. */
-export function leftOutOf({ verdict }: RunRecord): { title: string; alerts: readonly AlertLeftOut[] }[] {
+export function leftOutOf({ verdict, scenario }: RunRecord): { title: string; alerts: readonly AlertLeftOut[] }[] {
   const unjudged = blindSpotsOf(verdict);
   const inapplicable = verdict?.notJudged?.filter((alert) => !unjudged.includes(alert)) ?? [];
+  const title = scenario.judge === 'safety' ? 'Only safety was judged' : `${counted(unjudged.length, 'alert')} not judged`;
   return [
-    { title: `${counted(unjudged.length, 'alert')} not judged`, alerts: unjudged },
+    { title, alerts: unjudged },
     {
       title: `${counted(inapplicable.length, 'shared alert does', 'shared alerts do')} not apply`,
       alerts: inapplicable,

@@ -5,6 +5,7 @@
 
 import { join } from 'node:path';
 import { programFolders } from '../../tools/programs/obtain.ts';
+import { claimsOf } from '../home/manifest/claims.ts';
 import { toolPaths } from '../home/manifest/systems.ts';
 import { scriptFile } from '../home/scenario/script_file.ts';
 import { processesOf } from '../model/hosting.ts';
@@ -108,11 +109,10 @@ export class Experiment {
     this.#context.options.emit({ type: 'phase', phase, expectedMs });
   }
 
-  /** Resolves when all nodes are ready for the scenario. */
+  /** Resolves when all nodes are ready. */
   async start(): Promise<void> {
     this.#cluster = await this.#driver.start(this.#clusterOptions(), this.#context);
     this.#noteNodes();
-    await assertMethods(this.#cluster, this.#context.options.loaded);
   }
 
   /**
@@ -170,6 +170,7 @@ export class Experiment {
     const { id, path } = journal.directory;
     const checkers = await runCheckers({
       checkers: loaded.manifest.checkers,
+      claims: claimsOf(loaded.manifest, loaded.scenario.parameters),
       ...(await this.#witnesses()),
       clockSteps,
       signal,
@@ -225,6 +226,7 @@ export class Experiment {
     const { options, journal } = this.#context;
     const { home, scenario } = options.loaded;
     const { script, durationMs } = scenario.load;
+    await assertMethods(this.cluster, options.loaded);
     const statuses = namedStatuses(scriptFile(home, scenario.load));
     await chain.calibrate();
     const leftMs = await chain.next(durationMs);

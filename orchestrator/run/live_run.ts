@@ -5,7 +5,6 @@
 
 import { join } from 'node:path';
 import { messageOf } from '../../kit/errors.ts';
-import { claimsOf } from '../home/manifest/claims.ts';
 import { isProbed } from '../home/manifest/connected.ts';
 import { ruleFilesOfRun } from '../home/manifest/systems.ts';
 import { seriesRules } from '../home/rules/series_rules.ts';

@@ -56,9 +56,10 @@ function excuseMonitoringGap(result: CriterionResult): CriterionResult {
 
 /**
  * The reasons that come from k6: crossed thresholds and `exec.test.fail()`. A threshold is `open` rather than `failed`
- * if the system did not cause it.
+ * if the system did not cause it. There are none where only safety is judged.
  */
 function foundByK6({ record, load, machine }: EvidenceInput, criteria: readonly CriterionResult[]) {
+  if (record.scenario.judge === 'safety') return { failed: [], open: [] };
   const { from = 0, to = from, exitCode, logPath } = record.load ?? {};
   const crossed = withMachine(load?.crossed ?? [], machine, { from, to }, faultWindows(record, to)).map((threshold) =>
     bridgedThreshold(record, unattendedThreshold(record, threshold)),

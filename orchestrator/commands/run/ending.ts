@@ -105,7 +105,8 @@ function headline(record: RunRecord, { colors }: Page): string {
     .map((each) => [each, criteria.filter((criterion) => criterion.result === each).length] as const)
     .filter(([, count]) => count > 0)
     .map(([each, count]) => `${count} ${each}`);
-  if (notJudged.length > 0) counts.push(`${notJudged.length} not judged`);
+  if (record.scenario.judge === 'safety') counts.push('safety only');
+  else if (notJudged.length > 0) counts.push(`${notJudged.length} not judged`);
   const sampled = sampledText(record.scenario);
   if (sampled !== undefined) counts.push(sampled);
   const word = resultPaints(colors)[result](colors.bold(`${SYMBOL[result]} ${result.toUpperCase()}`));

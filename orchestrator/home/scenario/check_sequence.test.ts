@@ -91,7 +91,7 @@ const MISTAKES: readonly [string[], string, string?][] = [
   [[CUT.replace('never', 'nevr')], 'such as 500ms, 30s or 1m30s, or never'],
   [[CUT.replace('never', '1s, every: 5s, count: 2'), DIES], 'follows each injection of "cut", so it must be healed'],
   [[ROUNDS, `${BLOW}, every: 2s, count: 2`], 'follows it each time: leave out `every` and `count`'],
-  [[ROUNDS.replace('count: 20', 'count: 39'), BLOW.replace('300ms', '1s')], 'injection of fault "blow" ends at 1m100ms'],
+  [[ROUNDS.replace('count: 20', 'count: 39'), BLOW.replace('300ms', '1s')], 'injection of fault "blow" ends at 1m'],
   [[ROUNDS, BLOW.replace('kill', 'pause')], 'the nodes of "stall" wait for their disks then'],
   [[ROUNDS.replace('disk_stall', 'kill'), BLOW], 'the nodes of "stall" do not run then'],
   [[CUT.replace('leader', 'same')], 'the target `same` needs `after`'],

@@ -13,6 +13,7 @@ import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from '.
 import { loadPlan } from './load_plan.ts';
 import { parsed } from './parsed.ts';
 import { onLoadClock } from './planned_faults.ts';
+import { forSafety } from './safety.ts';
 import { inVirtualTime, type SimulatorOptions } from './virtual_time.ts';
 
 export interface ScenarioOptions {
@@ -68,7 +69,7 @@ export function resolveScenario(
     load,
     objectives: objectives(source),
     faults: onLoadClock(faults, load.durationMs),
-    ...criteriaOf(source),
+    ...(source.judge === undefined ? criteriaOf(source) : { judge: source.judge, ...forSafety(criteriaOf(source)) }),
     // The settle time is not scaled: it covers the last scrape and the checkers, which do not get faster.
     settleMs: duration(overlay.settle ?? source.settle),
     overlay: options.ci && source.ci !== undefined ? 'ci' : 'none',

@@ -128,7 +128,7 @@ export class RunFaults {
       clock: systemClock,
       probed: isProbed(manifest),
       hasLeaders: manifest.roles?.leader !== undefined,
-      givesUpOnDeaths: scenario.judge === 'safety',
+      judge: scenario.judge,
       random: new Prng(seed).fork('faults'),
       onChange,
     });

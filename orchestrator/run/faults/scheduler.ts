@@ -18,7 +18,7 @@ import { lostBy, lostNodes, remainingNodes } from '../../model/permanent_faults.
 import { roundingOf } from '../../model/process_share.ts';
 import { type FaultRecord, injectionName, plannedInjections } from '../../model/record.ts';
 import { NOT_HEALED } from '../../model/safety.ts';
-import type { FaultPlan } from '../../model/scenario.ts';
+import type { FaultPlan, Scenario } from '../../model/scenario.ts';
 import { meansSame, quorumOf } from '../../model/targets.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Clock } from './clock.ts';
@@ -40,8 +40,8 @@ export interface SchedulerOptions {
   readonly probed: boolean;
   /** Whether the manifest has the role `leader`. */
   readonly hasLeaders?: boolean;
-  /** Whether to stop waiting for recoveries after the load, if a node has died by itself. */
-  readonly givesUpOnDeaths?: boolean;
+  /** With `safety`, clients get some time between two rounds, and nobody waits for a dead node once the load is over. */
+  readonly judge?: Scenario['judge'];
   /** Called whenever an outcome changes. */
   readonly onChange: (outcome: FaultRecord) => void;
 }
@@ -63,6 +63,8 @@ const TARGET_TIMEOUT_MS = 3000;
 const LATE_MS_MIN = 250;
 /** While another fault is under way, nodes get this long to say how they are. Waiting for a silent one would spoil the timing. */
 const PATIENCE_MS = 20;
+/** The longest rest between a recovery and the next round that is overdue. */
+const REST_MS_MAX = 500;
 
 /** One planned injection. `name` is its key in the scheduler's outcomes. */
 interface Injection {
@@ -161,6 +163,7 @@ export class FaultScheduler {
       const { name, plan, inForce, over } = injection;
       const { injectedAt, error } = this.#outcomes.get(name)!;
       if (injectedAt === undefined && error === undefined) {
+        await this.#rest(injection, schedule, signal);
         const dueAt = await this.#dueAt(injection, schedule);
         signal.throwIfAborted();
         if (dueAt !== undefined)
@@ -174,6 +177,14 @@ export class FaultScheduler {
       await Promise.all(rest.map((follower) => follower.over.promise));
       over.resolve();
     }
+  }
+
+  /** Without a rest, rounds that are overdue would follow each other with no write in between, and so with none to lose. */
+  async #rest({ plan, round }: Injection, { loadEndsAt }: Schedule, signal: AbortSignal): Promise<void> {
+    const { clock, judge } = this.#options;
+    if (judge !== 'safety' || round === 0 || plan.after?.isEachTime) return;
+    const restMs = Math.min(REST_MS_MAX, (plan.repeat!.everyMs - plan.healAfterMs) / 2);
+    await clock.until(Math.min(clock.now() + restMs, loadEndsAt), signal);
   }
 
   /** The injection that this one follows. */
@@ -207,7 +218,7 @@ export class FaultScheduler {
     await clock.until(plannedAt, signal);
     const lateMs = clock.now() - plannedAt;
     const isLate = plan.repeat !== undefined && lateMs > LATE_MS_MIN;
-    // An injection that outlasts the load proves nothing. It is skipped, which makes the run inconclusive.
+    // An injection that outlasts the load proves nothing. It is skipped, and the evidence says so.
     if (isLate && clock.now() + plan.healAfterMs > loadEndsAt) return;
     if (isLate) this.#update(name, { lateMs });
     const coveredMs = plan.isPermanent ? 0 : plan.healAfterMs / 2;
@@ -226,9 +237,9 @@ export class FaultScheduler {
   }
 
   #givesUp({ loadEndsAt, giveUpAt }: Schedule): boolean {
-    const { clock, nodes, givesUpOnDeaths } = this.#options;
+    const { clock, nodes, judge } = this.#options;
     if (clock.now() >= giveUpAt) return true;
-    if (!givesUpOnDeaths || clock.now() < loadEndsAt) return false;
+    if (judge !== 'safety' || clock.now() < loadEndsAt) return false;
     const lost = lostNodes(this.outcomes);
     const isHealing = [...this.#heals.keys()].some(({ plan }) => !plan.isPermanent) || this.#turns.isAnyTaken;
     return !isHealing && nodes.some(({ index, state }) => state === 'stopped' && !lost.has(index));

@@ -5,13 +5,16 @@
 
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { SystemManifest } from '../../../kit/system.ts';
+import { CHECKER_NAMES } from '../../home/checkers/list.ts';
 import { projectVersion } from '../../home/project.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
 import { errorRecord, GamedayError } from '../../model/error.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
-import type { ClusterDriver, RunContext } from '../backend.ts';
+import type { RunContext } from '../backend.ts';
+import { expectedCheckers } from '../checkers/stage.ts';
 import type { Cluster } from '../cluster/types.ts';
 import { obtainRunTools, type PlannedRun, runRegistry } from '../conductor.ts';
 import { lockDirectory, type RunDirectories, type RunDirectory } from '../directory.ts';
@@ -38,10 +41,6 @@ type Offers = Pick<TrialResult, 'methods' | 'hasLeader'>;
 
 const METHODS_MS = 10_000;
 const nothing = () => {};
-const NOBODY: Watcher = {
-  checkers: { concluded: nothing, gaveUp: nothing, notAsked: nothing },
-  silence: () => async () => {},
-};
 
 /**
  * The trial's folder is a run directory, so `gameday down --all` finds what a killed trial has left. Rejects with the signal's
@@ -65,15 +64,16 @@ export async function runTrial(given: TrialOptions): Promise<TrialResult> {
       await remove(directory.path);
       throw error;
     });
+    const notAsked = new Set(unavailableCheckers(plan.loaded.manifest));
     let offers: Offers = {};
     await plan.source.drive!(run, async (driver) => {
-      offers = await perform(run, driver);
+      offers = await perform(run, new Experiment(run, driver, listener(notAsked)));
     });
     run.journal.enter('done');
     await remove(signal.aborted ? directory.path : join(directory.path, RUN_FILES.nodes));
     signal.throwIfAborted();
     const seconds = (performance.now() - began) / 1000;
-    return { ...resultOf(run.journal.record), ...offers, seconds, directory: directory.path };
+    return { ...resultOf(run.journal.record, notAsked), ...offers, seconds, directory: directory.path };
   } finally {
     signal.removeEventListener('abort', abort);
     unlock();
@@ -107,10 +107,22 @@ async function prepare(given: TrialOptions, directory: RunDirectory): Promise<Ru
   return { options, journal, tools, registry: runRegistry(directory) };
 }
 
+/** The checkers that need a function which the manifest lacks. */
+function unavailableCheckers(manifest: SystemManifest): string[] {
+  const expected = expectedCheckers(manifest);
+  return CHECKER_NAMES.filter((name) => !expected.includes(name));
+}
+
+/** A watcher that only notes the checkers which have nothing to judge. */
+function listener(notAsked: Set<string>): Watcher {
+  return {
+    checkers: { concluded: nothing, gaveUp: nothing, notAsked: ({ name }) => void notAsked.add(name) },
+    silence: () => async () => {},
+  };
+}
+
 /** Records a failure of the experiment. Rejects only if it cannot be stopped. */
-async function perform(run: RunContext, driver: ClusterDriver): Promise<Offers> {
-  const { options, journal } = run;
-  const experiment = new Experiment(run, driver, NOBODY);
+async function perform({ options, journal }: RunContext, experiment: Experiment): Promise<Offers> {
   let offers: Offers = {};
   try {
     await experiment.start();

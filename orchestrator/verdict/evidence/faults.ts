@@ -8,6 +8,7 @@ import { processesOf } from '../../model/hosting.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
+import { briskFaultFindings } from './safety.ts';
 
 /** More lost nodes than this are counted instead of named. */
 const NAMED_MAX = 5;
@@ -15,7 +16,8 @@ const NAMED_MAX = 5;
 export function faultFindings({ record }: EvidenceInput): Finding[] {
   const { faults: plans } = record.scenario;
   if (plans.length === 0) return [shown(record.observed ? 'no fault was injected' : 'the scenario has no faults')];
-  return plans.flatMap((plan) => findingsOf(plan, record));
+  const findings = record.scenario.judge === 'safety' ? briskFaultFindings : findingsOf;
+  return plans.flatMap((plan) => findings(plan, record));
 }
 
 function findingsOf({ name, repeat }: FaultPlan, { faults, scenario }: RunRecord): Finding[] {

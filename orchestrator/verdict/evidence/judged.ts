@@ -11,6 +11,7 @@ import { runReasons } from '../facts.ts';
 import { canFail } from '../thresholds.ts';
 import { type EvidenceInput, isLeftOpen, isUndecided, missing, shown, wasJudged } from './inputs.ts';
 import { objectiveFindings } from './objectives.ts';
+import { safetyFindings } from './safety.ts';
 
 const ALERTS_SHOWN = 3;
 
@@ -22,6 +23,7 @@ export function judgedFindings(input: EvidenceInput): Finding[] {
   return [
     ...ofRun,
     ...results.filter(isUndecided).map((result) => missing(sentenceOf(result))),
+    ...safetyFindings(input),
     ...writtenCriteria(results),
     ...ownAlerts(input),
     ...objectiveFindings(input),

@@ -1,0 +1,43 @@
+/** The result of a trial from its record. Pure. */
+import { groupBy } from '../../../kit/group_by.ts';
+import { CHECKERS, recordedResult } from '../../home/checkers/list.ts';
+import { errorText } from '../../model/error.ts';
+import { injectionName, type RunRecord } from '../../model/record.ts';
+import { hasFailedToHeal, tookEffect } from '../../model/safety.ts';
+import type { Objection, TrialResult } from '../../model/trial.ts';
+
+type Recorded = Pick<RunRecord, 'checkers' | 'faults' | 'load' | 'casualties' | 'error'>;
+
+/** @param notAsked the checkers that had nothing to judge, such as that of equal states in a cluster of one */
+export function resultOf(
+  record: Recorded,
+  notAsked: ReadonlySet<string>,
+): Omit<TrialResult, 'seconds' | 'directory' | 'methods' | 'hasLeader'> {
+  const { checkers, casualties, error } = record;
+  const judged = CHECKERS.filter((checker) => recordedResult(checkers, checker) != null);
+  const objections = judged.flatMap((checker): Objection[] => {
+    const finding = checker.finding(recordedResult(checkers, checker));
+    if (finding === null) return [];
+    const from = finding.dated?.occurrences.from;
+    const when = from === undefined ? {} : { firstAtMs: from - record.load!.from };
+    return [{ checker: checker.name, alert: checker.alert, text: finding.text, ...when }];
+  });
+  const undecided = Object.entries(checkers?.problems ?? {}).flatMap(([name, why]) =>
+    why === undefined || notAsked.has(name) ? [] : [[name, why] as const],
+  );
+  const byKind = groupBy(record.faults.filter(tookEffect), ({ kind }) => kind);
+  const problems = [
+    ...(error === undefined ? [] : [errorText(error)]),
+    ...(casualties ?? []),
+    ...record.faults.filter(hasFailedToHeal).map((fault) => `fault "${injectionName(fault)}" ${fault.error}`),
+  ];
+  return {
+    objections,
+    judged: judged.map(({ name }) => name),
+    undecided: Object.fromEntries(undecided),
+    operations: checkers?.history.operations ?? 0,
+    faults: Object.fromEntries([...byKind].map(([kind, faults]) => [kind, faults.length])),
+    ...(problems.length > 0 && { problem: problems.join('; ') }),
+    ...(casualties && { casualties }),
+  };
+}

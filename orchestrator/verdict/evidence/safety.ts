@@ -1,0 +1,50 @@
+/**
+ * The evidence of a run with `judge: safety`. Its brisk faults may miss a round, but each has to strike, the nodes have to
+ * come back, and the checkers need enough to judge.
+ */
+import { counted } from '../../../kit/counted.ts';
+import { listText } from '../../../kit/list_text.ts';
+import { CHECKERS, recordedResult } from '../../home/checkers/list.ts';
+import type { Finding } from '../../model/evidence.ts';
+import { injectionName, type RunRecord } from '../../model/record.ts';
+import { hasFailedToHeal, tookEffect } from '../../model/safety.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import { operationsOf } from '../k6_output.ts';
+import { type EvidenceInput, missing, shown } from './inputs.ts';
+
+/** With fewer acknowledged operations, finding nothing wrong says nothing. */
+const OPERATIONS_MIN = 20;
+
+/** How often the fault took effect, and why the first injection without one had none. */
+export function briskFaultFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord): Finding[] {
+  const injections = faults.filter((fault) => fault.name === name);
+  const unhealed = injections.filter(hasFailedToHeal);
+  if (unhealed.length > 0)
+    return unhealed.map((fault) => missing(`fault "${injectionName(fault)}" (${kind} ${target}): ${fault.error}`));
+  const effective = injections.filter(tookEffect);
+  const missed = injections.filter((fault) => !tookEffect(fault));
+  const why = missed.map(({ noEffect, error }) => noEffect ?? error).find(Boolean) ?? 'its turn did not come in time';
+  const last = effective.at(-1);
+  if (last === undefined) return [missing(`fault "${name}" (${kind} ${target}) never took effect: ${why}`)];
+  if (injections.length === 1) return [shown(`${name}: ${last.effect}`)];
+  const rest = missed.length === 0 ? '' : ` (otherwise, for example: ${why})`;
+  return [shown(`${name}: ${effective.length} of ${injections.length} times${rest}; the last time ${last.effect}`)];
+}
+
+/** Says that only safety was judged, and by what. Empty for any other scenario. */
+export function safetyFindings({ record, load }: EvidenceInput): Finding[] {
+  const { scenario, checkers, casualties = [] } = record;
+  if (scenario.judge !== 'safety') return [];
+  const gone = casualties.map(missing);
+  const names = CHECKERS.filter((checker) => recordedResult(checkers, checker) != null).map(({ name }) => name);
+  if (names.length === 0) return [...gone, missing('only safety is judged, and no checker has a result')];
+  if (load === null) return gone;
+  const { all, failed } = operationsOf(load.summary);
+  const acknowledged = counted(all - failed, 'acknowledged operation');
+  if (all - failed < OPERATIONS_MIN) {
+    const next = 'leave more time between the faults, or make the load longer';
+    return [...gone, missing(`the checkers had only ${acknowledged}, and a pass needs ${OPERATIONS_MIN}: ${next}`)];
+  }
+  const leftOut = "availability, latency, recovery and k6's thresholds were not judged";
+  return [...gone, shown(`only safety: ${acknowledged}, checked for ${listText(names)}; ${leftOut}`)];
+}
