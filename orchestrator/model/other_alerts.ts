@@ -26,7 +26,10 @@ export function withOthers<Given extends Asked>(scenario: Given, alerts: Iterabl
   const named = new Set([...exceptions, ...notJudged].map(({ alert }) => alert));
   const { only, ...expected } = others;
   const rest = [...alerts].filter((alert) => !named.has(alert) && (only?.includes(alert) ?? true));
-  return { ...scenario, criteria: [...own, ...rest.map((alert) => ({ alert, ...expected, byDefault: true as const }))] };
+  return {
+    ...scenario,
+    criteria: [...own, ...rest.map((alert) => ({ alert, ...expected, byDefault: true as const }))],
+  };
 }
 
 /** Whether a rule belongs to the system. Gameday's shared rules have the label `system: gameday`. */

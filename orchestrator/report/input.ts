@@ -155,7 +155,8 @@ export function sortedCriteria(record: RunRecord): readonly CriterionResult[] {
 export function leftOutOf({ verdict, scenario }: RunRecord): { title: string; alerts: readonly AlertLeftOut[] }[] {
   const unjudged = blindSpotsOf(verdict);
   const inapplicable = verdict?.notJudged?.filter((alert) => !unjudged.includes(alert)) ?? [];
-  const title = scenario.judge === 'safety' ? 'Only safety was judged' : `${counted(unjudged.length, 'alert')} not judged`;
+  const title =
+    scenario.judge === 'safety' ? 'Only safety was judged' : `${counted(unjudged.length, 'alert')} not judged`;
   return [
     { title, alerts: unjudged },
     {

@@ -49,7 +49,11 @@ const GRACE_MS = { normal: 8000, interrupted: 1500 };
 export const LIVE_FEATURES: readonly Feature[] = ['load', 'realNodes', 'live', 'traces', 'remoteWrite', 'paging'];
 
 export function liveSource(driver: ClusterDriver): Source {
-  return { tools: ['k6', ...(driver.tools ?? [])], gather: (run) => runLive(run, driver), drive: (_, use) => use(driver) };
+  return {
+    tools: ['k6', ...(driver.tools ?? [])],
+    gather: (run) => runLive(run, driver),
+    drive: (_, use) => use(driver),
+  };
 }
 
 export async function runLive(context: RunContext, driver: ClusterDriver): Promise<void> {

@@ -275,7 +275,12 @@ function* repetition({ scenario, source, at }: CheckInput): Iterable<Problem> {
     if (every !== undefined && count === undefined)
       yield at.problem(['faults', index, 'every'], '`every` needs `count`, the number of injections');
     // A fault that follows each injection of another holds the next round up instead.
-    if (plan.repeat !== undefined && !plan.after?.isEachTime && plan.repeat.count > 1 && plan.healAfterMs >= plan.repeat.everyMs) {
+    if (
+      plan.repeat !== undefined &&
+      !plan.after?.isEachTime &&
+      plan.repeat.count > 1 &&
+      plan.healAfterMs >= plan.repeat.everyMs
+    ) {
       yield at.problem(
         faultPath(source, scenario, index, 'every'),
         `fault "${plan.name}" is injected every ${durationLiteral(plan.repeat.everyMs)} but healed only after ${durationLiteral(plan.healAfterMs)}: its injections would overlap`,

@@ -104,7 +104,10 @@ function* permanence({ scenario, at }: CheckInput): Iterable<Problem> {
     if (fault.kind === 'operate') yield at.problem(path, 'an operation has nothing to heal: leave `heal_after` out');
     else if (!mayStayUnhealed(fault.kind)) yield at.problem(path, `${fault.kind} must be healed: give it a duration`);
     else if (fault.after?.isEachTime)
-      yield at.problem(path, `it follows each injection of "${fault.after.fault}", so it must be healed: give it a duration`);
+      yield at.problem(
+        path,
+        `it follows each injection of "${fault.after.fault}", so it must be healed: give it a duration`,
+      );
     else if (fault.repeat !== undefined)
       yield at.problem(path, 'a fault that is never healed cannot repeat: leave out `every` and `count`');
     else if (losesNodes(fault.kind) && strikesAll(fault, processes))

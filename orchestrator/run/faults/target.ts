@@ -90,7 +90,11 @@ export function isRunning({ state }: TargetNode): boolean {
 }
 
 /** Those that are fit, or none if one is not that is not lost. */
-function allFit<N extends TargetNode>(wanted: readonly N[], lost: ReadonlySet<number>, isFit: (node: N) => boolean): N[] {
+function allFit<N extends TargetNode>(
+  wanted: readonly N[],
+  lost: ReadonlySet<number>,
+  isFit: (node: N) => boolean,
+): N[] {
   return wanted.every((node) => isFit(node) || lost.has(node.index)) ? wanted.filter(isFit) : [];
 }
 

@@ -68,7 +68,9 @@ function whyUnavailable(kind: FaultKind, backend: Backend, loaded: LoadedScenari
   const netem = family === 'network' && hasLinks(manifest) ? netemAvailable() : true;
   if (netem !== true) return netem;
   // An obstacle is a sentence about a scenario and its fault. Only its end is about the kind.
-  return backend.obstacle?.(withFaults(loaded, [kind]))?.replace(/^.*? cannot run here: (the fault "\S+" \(\w+\) )?/, (_, named) => (named ? 'it ' : ''));
+  return backend
+    .obstacle?.(withFaults(loaded, [kind]))
+    ?.replace(/^.*? cannot run here: (the fault "\S+" \(\w+\) )?/, (_, named) => (named ? 'it ' : ''));
 }
 
 function withFaults(loaded: LoadedScenario, kinds: readonly FaultKind[]): LoadedScenario {

@@ -1,0 +1,68 @@
+/**
+ * Runs scenario files as trials in one process, and prints a line of JSON for each: its result, the milliseconds of its phases, and
+ * what the process holds afterwards. For tests, and to measure what a trial costs besides its load.
+ * Usage: trials.ts --system <name or path> [--set name=value] [--times N] <file…>
+ */
+import { readdirSync, rmSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { Command } from 'commander';
+import { scenarioLoader } from '../../../../home/project.ts';
+import { EXIT, type ExitCode } from '../../../../model/exit_code.ts';
+import { readRecord } from '../../../../run/directory.ts';
+import { runTrial } from '../../../../run/trial/trial.ts';
+import { chooseBackend } from '../../../cli/backend_choice.ts';
+import { type Context, print } from '../../../cli/context.ts';
+import { type SetFlags, setOption, withSystem } from '../../../cli/flags.ts';
+import type { SystemFlags } from '../../../cli/system_choice.ts';
+import { runCommandLine } from '../../../command_line.ts';
+import { encloseTrials } from '../whole_command.ts';
+
+interface Flags extends SystemFlags, SetFlags {
+  readonly times: number;
+  readonly keep: boolean;
+}
+
+async function trials(called: Context, files: readonly string[], flags: Flags): Promise<ExitCode> {
+  const { context, choice } = await chooseBackend(called, flags, {});
+  const { root, directories, signals } = context;
+  const loader = scenarioLoader(root, context.systems);
+  const options = choice.scenarioOptions({ ci: false, timeScale: 1, set: flags.set });
+  const scenarios = await Promise.all(files.map((file) => loader.load(resolve(file), options)));
+  const enclosure = await encloseTrials(context, choice, scenarios[0]!);
+  if ('exitCode' in enclosure) return enclosure.exitCode;
+  print(context, JSON.stringify(enclosure));
+  for (let seed = 1; seed <= flags.times; seed += 1) {
+    for (const loaded of scenarios) {
+      const plan = await choice.plan(loaded, []);
+      const onDirectory = (path: string) => signals.watch(path);
+      const result = await runTrial({ root, directories, plan, seed, signal: signals.signal, onDirectory });
+      const { phases } = readRecord({ id: '', path: result.directory });
+      const phasesMs = Object.fromEntries(phases.map(({ name, from, to = from }) => [name, to - from]));
+      const overheadMs = Math.round(result.seconds * 1000) - loaded.scenario.load.durationMs;
+      if (!flags.keep) rmSync(result.directory, { recursive: true });
+      print(context, JSON.stringify({ ...result, phasesMs, overheadMs, held: held() }));
+    }
+  }
+  return EXIT.pass;
+}
+
+function held() {
+  const resources = process.getActiveResourcesInfo();
+  return {
+    descriptors: readdirSync('/dev/fd').length,
+    children: resources.filter((kind) => kind === 'ProcessWrap').length,
+    servers: resources.filter((kind) => kind === 'TCPServerWrap').length,
+    megabytes: Math.round(process.memoryUsage().heapUsed / 1e6),
+  };
+}
+
+const exitCode = await runCommandLine((context, _, done) =>
+  withSystem(new Command('trials'))
+    .argument('<files...>')
+    .addOption(setOption())
+    .option('--times <n>', 'Run each scenario so many times', Number, 1)
+    .option('--keep', 'Keep the folders of the trials', false)
+    .exitOverride()
+    .action(async (files: string[], flags: Flags) => done(await trials(context, files, flags))),
+);
+process.stdout.write('', () => process.exit(exitCode));
