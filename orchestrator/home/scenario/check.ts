@@ -17,6 +17,7 @@ import { PARAMETER_CHECKS } from './check_parameters.ts';
 import type { Path } from './document.ts';
 import { FAULT_OBJECTIVE_CHECKS } from './fault_objectives.ts';
 import { scriptFolder } from './folders.ts';
+import { safetyProblems } from './safety.ts';
 import { loopOperationsMax, workloadProblems } from './workload.ts';
 
 export type { AlertShape } from './check_input.ts';
@@ -37,6 +38,7 @@ export function checkScenario(input: CheckInput): Problem[] {
     ...FAULT_CHECKS,
     ...FAULT_OBJECTIVE_CHECKS,
     overlay,
+    safetyProblems,
     ...CRITERION_CHECKS,
   ];
   return checks.flatMap((check) => [...check(input)]);

@@ -37,6 +37,7 @@ export interface ScenarioSource {
   readonly settle: string;
   readonly objectives?: Readonly<Record<string, string>>;
   readonly faults?: readonly FaultSource[];
+  readonly judge?: 'safety';
   /** Absent only in version 2. */
   readonly criteria?: readonly CriterionSource[];
   readonly ci?: OverlaySource;

@@ -34,6 +34,8 @@ export interface CheckersStageOptions {
   /** The manifest's `claims` for the run's parameters. */
   readonly claims?: Claims | undefined;
   readonly nodes: readonly ReadNode[];
+  /** Why what the nodes hold proves nothing. They are not asked then, and only the clients' history is checked. */
+  readonly unreadable?: string | undefined;
   readonly runDirectory: string;
   readonly runId: string;
   /** History files of the load, relative to the run directory; empty when none was recorded. */
@@ -83,7 +85,8 @@ export async function runCheckers(options: CheckersStageOptions): Promise<Checke
   return { model, claims, history: historyRecord(recorded), finalReads, ...ALWAYS_RECORDED, ...results, problems };
 }
 
-function checkNodes(checker: NodesChecker, options: CheckersStageOptions): Promise<Outcome> {
+async function checkNodes(checker: NodesChecker, options: CheckersStageOptions): Promise<Outcome> {
+  if (options.unreadable !== undefined) return { problem: options.unreadable };
   const { checkers: hooks, nodes, equalWithinMs = EQUAL_WITHIN_MS, summaryFiles, runDirectory, signal } = options;
   return checker.check({
     hooks,
@@ -168,7 +171,8 @@ class CheckersStage {
     const clients = await this.#orProblem(() => this.#readClientHistory());
     if ('problem' in clients) return clients;
     const common = { model: checkers.model, claims, writesMin: this.#writesMin(clients), signal };
-    const final = await this.#orProblem(() => this.#readFinal(clients));
+    const { unreadable: problem } = this.#options;
+    const final = problem === undefined ? await this.#orProblem(() => this.#readFinal(clients)) : { problem };
     if ('problem' in final) {
       const finalProblem = { problem: `the final state could not be read: ${final.problem}` };
       return { ...common, history: clients, finalStates: [], finalProblem };
