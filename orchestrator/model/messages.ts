@@ -36,3 +36,9 @@ export interface MessagesResult extends MessageCounts, Readonly<Record<MessageMi
   /** Why the result is `unknown`; otherwise null. */
   readonly reason: string | null;
 }
+
+/** The result of one checker in `run.json`, which has only that checker's mistakes. */
+export interface MessagesRecord extends MessageCounts, Readonly<Partial<Record<MessageMistake, MessageFindings>>> {
+  /** Why it proves nothing that none was found; otherwise null. */
+  readonly reason: string | null;
+}

@@ -5,6 +5,7 @@ import {
   MESSAGE_MISTAKES,
   type MessageFindings,
   type MessageMistake,
+  type MessagesRecord,
   type MessagesResult,
 } from '../../../model/messages.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
@@ -51,20 +52,23 @@ export class Inspection {
   }
 
   result(): MessagesResult {
-    const isWrong = MESSAGE_MISTAKES.some((mistake) => this.cases[mistake].length > 0);
-    const reason = isWrong ? null : this.doubt;
+    const record = this.record(MESSAGE_MISTAKES) as Required<MessagesRecord>;
+    return { valid: record.reason === null ? !this.has(MESSAGE_MISTAKES) : 'unknown', ...record };
+  }
+
+  /** The result as far as these mistakes go. */
+  record(mistakes: readonly MessageMistake[]): MessagesRecord {
     return {
-      valid: reason === null ? !isWrong : 'unknown',
-      reason,
+      reason: this.has(mistakes) ? null : this.doubt,
       ...this.counts,
       isOrdered: this.isOrdered,
-      lost: this.#findings('lost'),
-      duplicated: this.#findings('duplicated'),
-      neverSent: this.#findings('neverSent'),
-      reordered: this.#findings('reordered'),
-      disagreeing: this.#findings('disagreeing'),
+      ...Object.fromEntries(mistakes.map((mistake) => [mistake, this.#findings(mistake)])),
       seconds: (performance.now() - this.#begin) / 1000,
     };
+  }
+
+  has(mistakes: readonly MessageMistake[]): boolean {
+    return mistakes.some((mistake) => this.cases[mistake].length > 0);
   }
 
   #findings(mistake: MessageMistake): MessageFindings {

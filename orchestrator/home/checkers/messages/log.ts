@@ -111,7 +111,7 @@ function inspectOrder({ cases }: Inspection, sent: ReadonlyMap<string, Sent>, co
 }
 
 /** The first index at which two copies differ, or at which only one of them ends. */
-export function firstDifference({ messages: one }: LogCopy, { messages: other }: LogCopy): number | undefined {
+function firstDifference({ messages: one }: LogCopy, { messages: other }: LogCopy): number | undefined {
   const length = Math.max(one.length, other.length);
   for (let index = 0; index < length; index++) if (one[index] !== other[index]) return index;
   return undefined;

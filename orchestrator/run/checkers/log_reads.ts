@@ -1,0 +1,149 @@
+/**
+ * The final reads of logs: each log at each running node. A node may only be behind, so a log that lacks messages, or
+ * whose copies differ, gets one more message, the marker. In an ordered log, a copy that has the marker has caught up.
+ * Otherwise the copies are judged when they have stood still for the whole wait.
+ */
+import { randomUUID } from 'node:crypto';
+import { setTimeout as delay } from 'node:timers/promises';
+import { messageOf } from '../../../kit/errors.ts';
+import { groupBy } from '../../../kit/group_by.ts';
+import { listText } from '../../../kit/list_text.ts';
+import { inspectLogs, type LogCopy } from '../../home/checkers/messages/log.ts';
+import { type LogRead, linesOfRead, operationsOf } from '../../home/checkers/messages/recorded.ts';
+import { quoted } from '../../home/checkers/messages/words.ts';
+import type { Operation } from '../../model/checkers.ts';
+import type { FinalReaderInput, FinalReads } from './final_reader.ts';
+import { readTimeoutMs } from './final_reads.ts';
+import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
+
+/** Nodes that still catch up get so many times the usual wait. */
+const WAITS_MAX = 4;
+
+type Input = Pick<FinalReaderInput, 'history' | 'claims' | 'equalWithinMs' | 'signal'>;
+
+type Read = LogRead & { readonly problem?: string };
+
+export function readLogs(input: FinalReaderInput): Promise<FinalReads> {
+  return readLogsAt(nodesAtBridge(input), input);
+}
+
+/** Rejects if a node that is behind cannot be told from one that has lost messages. */
+export async function readLogsAt(nodes: MessageNodes, input: Input, pollMs = POLL_MS): Promise<FinalReads> {
+  const { history, equalWithinMs, signal } = input;
+  const appendsByName = groupBy(operationsOf(history), ({ key }) => key!);
+  const logs = [...appendsByName].map(([name, appends]) => new WatchedLog(name, appends, nodes, input));
+  let deadline: number | undefined;
+  for (let open = logs; ; ) {
+    await forEachFew(open, (log) => log.look());
+    signal.throwIfAborted();
+    open = open.filter((log) => !log.isSettled());
+    if (open.length === 0) break;
+    deadline ??= performance.now() + WAITS_MAX * equalWithinMs;
+    if (performance.now() > deadline) throw new Error(`the copies of the log ${quoted(open[0]!.name)} keep changing`);
+    await forEachFew(open, (log) => log.mark());
+    await delay(pollMs, undefined, { signal });
+  }
+  return { operations: linesOf(logs), text: describe(nodes, logs) };
+}
+
+class WatchedLog {
+  readonly name: string;
+  readonly markers: Operation[] = [];
+  reads: readonly Read[] = [];
+  readonly #appends: readonly Operation[];
+  readonly #nodes: MessageNodes;
+  readonly #input: Input;
+  #changedAt = performance.now();
+  /** How long the copies had been the same when the last look began. */
+  #stillMs = 0;
+  #markings = 0;
+  #markerProblem: string | undefined;
+
+  constructor(name: string, appends: readonly Operation[], nodes: MessageNodes, input: Input) {
+    this.name = name;
+    this.#appends = appends;
+    this.#nodes = nodes;
+    this.#input = input;
+  }
+
+  async look(): Promise<void> {
+    const before = this.reads;
+    const begin = performance.now();
+    this.reads = await Promise.all(this.#nodes.running.map((node) => this.#read(node)));
+    const isStill = before.length > 0 && this.reads.every((read, place) => isSame(read, before[place]!));
+    if (!isStill) this.#changedAt = performance.now();
+    this.#stillMs = begin - this.#changedAt;
+  }
+
+  /** Appends a marker, unless one is acknowledged. */
+  async mark(): Promise<void> {
+    if (this.#marker() !== undefined) return;
+    const serving = await this.#nodes.serving();
+    const node = serving[this.#markings++ % serving.length]!;
+    const value = `gameday-marker-${randomUUID()}`;
+    const { line, problem } = await attempt({ operation: 'append', key: this.name, value, node }, async () => {
+      await this.#nodes.append(node, this.name, value);
+      return value;
+    });
+    if (line !== undefined) this.markers.push(line);
+    this.#markerProblem = problem;
+    if (problem === undefined) this.#changedAt = performance.now();
+  }
+
+  /** Whether the last look can be judged. Throws if the wait is over and it cannot. */
+  isSettled(): boolean {
+    const { claims, equalWithinMs } = this.#input;
+    const copies = this.reads.filter((read): read is Read & LogCopy => read.messages !== undefined);
+    const unread = this.reads.filter(({ messages }) => messages === undefined);
+    const inspection = inspectLogs([...this.#appends, ...this.markers], copies, claims);
+    const marker = this.#marker();
+    const hasCaughtUp = inspection.isOrdered && marker !== undefined && copies.some(({ messages }) => messages.includes(marker));
+    const isLossOpen = inspection.has(['lost']) && !hasCaughtUp;
+    const differs = inspection.has(['disagreeing']);
+    if (unread.length === 0 && !isLossOpen && !differs) return true;
+    if (this.#stillMs < equalWithinMs) return false;
+    if (copies.length === 0 || (isLossOpen && unread.length > 0)) throw new Error(unread.map(whyUnread).join('; '));
+    if (marker !== undefined || !(isLossOpen || differs)) return true;
+    const wrong = isLossOpen ? 'lacks messages' : 'differs between the nodes';
+    throw new Error(
+      `the log ${quoted(this.name)} ${wrong}, but takes no new message, so the system has not recovered (${this.#markerProblem})`,
+    );
+  }
+
+  #marker(): string | undefined {
+    return this.markers.find(({ outcome }) => outcome === 'ok')?.value ?? undefined;
+  }
+
+  async #read(node: number): Promise<Read> {
+    const read = { node, name: this.name, start: Date.now() };
+    const timeoutMs = readTimeoutMs(this.#nodes.running.length, this.#appends.length);
+    try {
+      return { ...read, messages: await this.#nodes.readLog(node, this.name, timeoutMs), end: Date.now() + 1 };
+    } catch (error) {
+      return { ...read, problem: messageOf(error), end: Date.now() + 1 };
+    }
+  }
+}
+
+function isSame({ messages: one }: Read, { messages: other }: Read): boolean {
+  return one?.length === other?.length && (one ?? []).every((message, index) => message === other![index]);
+}
+
+function* linesOf(logs: readonly WatchedLog[]): Iterable<Operation> {
+  for (const { markers, reads } of logs) {
+    yield* markers;
+    for (const read of reads) yield* linesOfRead(read);
+  }
+}
+
+function whyUnread({ node, problem }: Read): string {
+  return `node ${node} could not be read (${problem})`;
+}
+
+function describe({ running }: MessageNodes, logs: readonly WatchedLog[]): string {
+  const failed = logs.flatMap(({ reads }) => reads.filter(({ messages }) => messages === undefined));
+  const unread = new Map(failed.map((read) => [read.node, whyUnread(read)]));
+  const read = running.filter((node) => !unread.has(node)).map(String);
+  const where = read.length > 0 && `logs read at ${read.length === 1 ? 'node' : 'nodes'} ${listText(read)}`;
+  return [where, ...unread.values()].filter(Boolean).join('; ');
+}
