@@ -267,6 +267,70 @@ groups:
           drill: kv/drills/lost-writes
           stays: the load is over, and what is lost does not come back
 
+      - alert: MessageLost
+        # The result exists only after the load: see NotLinearizable.
+        expr: |
+          (gameday_messages_lost or on () 0 * (gameday_checker_pending{checker="message_delivery"} == 1)) > 0
+        labels: { severity: critical, route: ci, system: gameday }
+        annotations:
+          summary: An acknowledged message is lost.
+          description: >-
+            Acknowledged messages that no node has in its log, or that their queue never gave: {{ $value | printf "%.0f" }}.
+            Each is in lost-messages.ndjson in the directory of the run.
+          measures: lost messages
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/MessageLost.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
+          drill: tests/runs/messages.full.test.ts
+          stays: the load is over, and what is lost does not come back
+
+      - alert: MessageUnexpected
+        # The result exists only after the load: see NotLinearizable.
+        expr: |
+          (gameday_messages_duplicated + gameday_messages_never_sent or on () 0 * (gameday_checker_pending{checker="message_integrity"} == 1)) > 0
+        labels: { severity: critical, route: ci, system: gameday }
+        annotations:
+          summary: A message is duplicated, or was never sent.
+          description: >-
+            Messages that came more often than they were sent: {{ $value | printf "%.0f" }}.
+            Examples are in run.json, checkers.message_integrity.
+          measures: unexpected messages
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/MessageUnexpected.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
+          drill: tests/runs/messages.full.test.ts
+          stays: the load is over, and the messages have been delivered
+
+      - alert: MessageReordered
+        # The result exists only after the load: see NotLinearizable.
+        expr: |
+          (gameday_messages_reordered or on () 0 * (gameday_checker_pending{checker="message_order"} == 1)) > 0
+        labels: { severity: critical, route: ci, system: gameday }
+        annotations:
+          summary: Messages are out of order.
+          description: >-
+            Messages that came after one that was sent when they had been acknowledged: {{ $value | printf "%.0f" }}.
+            Examples are in run.json, checkers.message_order.
+          measures: messages out of order
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/MessageReordered.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
+          drill: tests/runs/messages.full.test.ts
+          stays: the load is over, and the order stays as it is
+
+      - alert: LogsDisagree
+        # The result exists only after the load: see NotLinearizable.
+        expr: |
+          (gameday_logs_disagreeing or on () 0 * (gameday_checker_pending{checker="log_agreement"} == 1)) > 0
+        labels: { severity: critical, route: ci, system: gameday }
+        annotations:
+          summary: The nodes disagree on a log.
+          description: >-
+            Logs whose copies differ after the load, and have stopped changing: {{ $value | printf "%.0f" }}.
+            Where they differ is in run.json, checkers.log_agreement.
+          measures: logs that differ
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/LogsDisagree.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
+          drill: tests/runs/messages.full.test.ts
+          stays: the load is over, and copies that differ stay so
+
       - alert: CheckersMissing
         expr: gameday_checker_pending < 1
         labels: { severity: critical, route: ci, system: gameday }

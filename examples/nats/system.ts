@@ -1,13 +1,21 @@
 /** A JetStream stream with a replica on each node. With `sync_interval=always` a server syncs before it acknowledges. */
-import { jetstream, jetstreamManager } from '@nats-io/jetstream';
+import { type ConsumerInfo, jetstream, jetstreamManager, type StreamInfo } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import type { System } from '../../kit/system.ts';
+
+const READER = { ack_policy: 'none', num_replicas: 1, mem_storage: true } as const;
 
 export default {
   version: 1,
   name: 'nats',
   ports: ['client', 'route'],
   parameters: { version: '2.15.2', sync_interval: '2m' },
+  claims: { delivery: 'exactly-once', ordered: true },
+  // `read` may be stale at a leader that is cut off, so `register` is left out.
+  search: {
+    workloads: ['log', 'set'],
+    faults: ['kill', 'restart', 'pause', 'partition', 'disk_stall', 'power_failure'],
+  },
   programs: ({ version }) => [`go:github.com/nats-io/nats-server/v2@v${version}`],
   start({ index, host, ports, dataDirectory }, { nodes, parameters }) {
     const routes = nodes.map((node) => `nats://${node.host}:${node.ports.route}`);
@@ -18,20 +26,43 @@ export default {
   },
   async connect({ index, host, ports }, { nodes }) {
     const client = await connect({ servers: `${host}:${ports.client}`, reconnect: false });
-    const { streams } = await jetstreamManager(client, { timeout: 1000 });
+    const { streams, consumers } = await jetstreamManager(client, { timeout: 1000 });
     const messages = jetstream(client);
-    const stream = { name: 'data', subjects: ['data.>'], max_msgs_per_subject: 1, num_replicas: nodes.length };
+    const stream = { name: 'data', subjects: ['data.>', 'log.>'], num_replicas: nodes.length };
     const info = () => streams.info('data').catch(() => streams.add(stream));
+    const isHere = ({ cluster }: ConsumerInfo | StreamInfo) =>
+      nodes.length === 1 || cluster?.leader === `nats-${index}`;
+
+    /** A consumer reads the copy of the server that it is on, which NATS picks at random. */
+    async function consumerHere(subject: string): Promise<ConsumerInfo> {
+      for (let tries = 0; tries < 50; tries += 1) {
+        const consumer = await consumers.add('data', { ...READER, filter_subject: subject });
+        if (isHere(consumer)) return consumer;
+      }
+      throw new Error('NATS puts no consumer on this server');
+    }
+
+    async function* ownCopy(subject: string) {
+      const consumer = await consumerHere(subject);
+      const reader = messages.consumers.getConsumerFromInfo(consumer);
+      for (let read = 0; read < consumer.num_pending; ) {
+        const batch = await reader.fetch({ max_messages: Math.min(500, consumer.num_pending - read) });
+        for await (const message of batch) {
+          read += 1;
+          if (message.info.deliverySequence !== read) throw new Error('the consumer has skipped a message');
+          yield { key: message.subject.replace('data.', ''), value: message.string() };
+        }
+      }
+    }
+
     return {
-      role: async () => ((await info()).cluster?.leader === `nats-${index}` ? 'leader' : 'follower'),
+      role: async () => (isHere(await info()) ? 'leader' : 'follower'),
       write: (key, value) => messages.publish(`data.${key}`, value),
       read: async (key) => (await streams.getMessage('data', { last_by_subj: `data.${key}` }))?.string(),
-      async *readAll() {
-        const { state } = await streams.info('data');
-        for (let seq = 1; seq <= state.last_seq; seq += 1) {
-          const message = await streams.getMessage('data', { seq });
-          if (message) yield { key: message.subject.slice('data.'.length), value: message.string() };
-        }
+      readAll: () => ownCopy('data.>'),
+      append: (name, message) => messages.publish(`log.${name}`, message),
+      async *readLog(name) {
+        for await (const { value } of ownCopy(`log.${name}`)) yield value;
       },
     };
   },

@@ -97,7 +97,8 @@ class WatchedLog {
     const unread = this.reads.filter(({ messages }) => messages === undefined);
     const inspection = inspectLogs([...this.#appends, ...this.markers], copies, claims);
     const marker = this.#marker();
-    const hasCaughtUp = inspection.isOrdered && marker !== undefined && copies.some(({ messages }) => messages.includes(marker));
+    const hasCaughtUp =
+      inspection.isOrdered && marker !== undefined && copies.some(({ messages }) => messages.includes(marker));
     const isLossOpen = inspection.has(['lost']) && !hasCaughtUp;
     const differs = inspection.has(['disagreeing']);
     if (unread.length === 0 && !isLossOpen && !differs) return true;

@@ -15,7 +15,8 @@ const EXCUSED_SHARE_MAX = 0.05;
 
 type MessageChecker = HistoryChecker<MessagesRecord>;
 
-interface Aspect extends Pick<MessageChecker, 'name' | 'title' | 'alert' | 'progress' | 'models' | 'metrics' | 'cases'> {
+interface Aspect
+  extends Pick<MessageChecker, 'name' | 'title' | 'alert' | 'progress' | 'models' | 'metrics' | 'cases'> {
   readonly mistakes: readonly MessageMistake[];
   /** What it counts: `lost messages`. */
   readonly noun: string;
@@ -123,7 +124,10 @@ export const MESSAGE_CHECKERS: readonly MessageChecker[] = [
     verb: 'sent',
     metrics: {
       gameday_messages_duplicated: gauge('duplicated', 'Messages that came more often than the manifest allows.'),
-      gameday_messages_never_sent: gauge('neverSent', 'Messages that came from a log or a queue, and that nobody sent.'),
+      gameday_messages_never_sent: gauge(
+        'neverSent',
+        'Messages that came from a log or a queue, and that nobody sent.',
+      ),
     },
     cleanText: ({ repeated }) =>
       repeated === 0
@@ -142,7 +146,7 @@ export const MESSAGE_CHECKERS: readonly MessageChecker[] = [
     metrics: {
       gameday_messages_reordered: gauge('reordered', 'Messages that came after one that was sent later.'),
     },
-    cleanText: ({ delivered }) => `${counted(delivered, 'message is', 'messages are')} in order`,
+    cleanText: () => 'no message is out of order',
     whyVacuous: ({ claims }) =>
       claims.ordered === false ? { problem: 'the manifest claims no order', isNotAsked: true } : undefined,
   }),

@@ -30,7 +30,7 @@ export function* linesOfRead({ node, name, messages, start, end }: LogRead): Ite
 }
 
 /** The copies that were read to their end. */
-export function recordedCopies(operations: readonly Operation[]): LogCopy[] {
+function recordedCopies(operations: readonly Operation[]): LogCopy[] {
   const copies: LogCopy[] = [];
   let messages: string[] = [];
   for (const { process, operation, key, value, outcome, node } of operations) {
@@ -47,13 +47,20 @@ export function recordedCopies(operations: readonly Operation[]): LogCopy[] {
 
 function areDrained(operations: readonly Operation[]): boolean {
   const isEmpty = new Map<string | null, boolean>();
-  for (const { process, key, outcome } of operations) isEmpty.set(key, process === FINAL_READER && outcome === 'absent');
+  for (const { process, key, outcome } of operations)
+    isEmpty.set(key, process === FINAL_READER && outcome === 'absent');
   return [...isEmpty.values()].every(Boolean);
+}
+
+/** The final reader's own appends are no part of the load: a log may have them, but they are not counted. */
+function asOptional(operation: Operation): Operation {
+  const isMarker = operation.process === FINAL_READER && operation.operation === 'append';
+  return isMarker ? { ...operation, outcome: 'unknown', end: null } : operation;
 }
 
 /** Judges the history of a run in the model `log` or `queue`. */
 export function inspectRecorded({ model, history, claims }: HistoryInput): Inspection {
   const operations = operationsOf(history);
-  if (model === 'log') return inspectLogs(operations, recordedCopies(operations), claims);
+  if (model === 'log') return inspectLogs(operations.map(asOptional), recordedCopies(operations), claims);
   return inspectQueues(operations, { ...claims, isDrained: areDrained(operations) });
 }
