@@ -13,10 +13,9 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { until } from '../kit/until.ts';
 import type { LoadInput } from '../loadtests/lib/environment.ts';
 import { FakeStore, type Misbehaviour } from '../loadtests/testing/fake_store.ts';
-import { CHECKER_NAMES } from '../orchestrator/home/checkers/list.ts';
 import type { Scenario } from '../orchestrator/model/scenario.ts';
 import { type Prometheus, startPrometheus } from '../orchestrator/programs/prometheus/server.ts';
-import { runCheckers } from '../orchestrator/run/checkers/stage.ts';
+import { expectedCheckers, runCheckers } from '../orchestrator/run/checkers/stage.ts';
 import { createRunMetrics } from '../orchestrator/run/metrics.ts';
 import { MetricsServer } from '../orchestrator/run/metrics_server.ts';
 import { writePrometheusFiles, writeTargets } from '../orchestrator/run/prometheus/files.ts';
@@ -126,7 +125,7 @@ async function check(load: Load) {
     version: '1',
     scenario,
     nodes: 3,
-    checkers: CHECKER_NAMES.filter((name) => name !== 'reads'),
+    checkers: expectedCheckers(manifest),
     probed: true,
     now: Date.now,
   });
