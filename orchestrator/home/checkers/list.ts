@@ -4,11 +4,12 @@ import type { CheckersRecord } from '../../model/checkers.ts';
 import type { Checker, Model } from './checker.ts';
 import { durability } from './kinds/durability.ts';
 import { linearizability } from './kinds/linearizability.ts';
+import { MESSAGE_CHECKERS } from './kinds/messages.ts';
 import { reads } from './kinds/reads.ts';
 import { states } from './kinds/states.ts';
 
 /** In the order of the report. */
-export const CHECKERS: readonly Checker[] = [linearizability, reads, durability, states];
+export const CHECKERS: readonly Checker[] = [linearizability, reads, durability, ...MESSAGE_CHECKERS, states];
 
 export const CHECKER_NAMES: readonly string[] = CHECKERS.map(({ name }) => name);
 

@@ -22,7 +22,8 @@ test('a workload needs connect', async () => {
 
 test.each([
   ['workload: set, script: kv/steady.ts', '', 'no script beside `workload`: leave one of the two out'],
-  ['workload: sett', '', 'unknown workload "sett": expected register or set — did you mean "set"?'],
+  ['workload: sett', '', 'unknown workload "sett": expected one of register, set, '],
+  ['workload: sett', '', ' — did you mean "set"?'],
   ['workload: 3', '', 'expected the name of a workload'],
   ['workload: set, send_to: primary', '', 'expected leader or any'],
   ['workload: set, read_share: 10%', '', 'makes no reads during the load: leave `read_share` out'],

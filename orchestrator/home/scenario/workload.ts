@@ -50,7 +50,7 @@ export function* workloadProblems(input: CheckInput): Iterable<Problem> {
   const workload = workloadNamed(name);
   if (workload === undefined) {
     const names = WORKLOADS.map((each) => each.name);
-    const expected = `expected ${names.join(' or ')}${suggestion(name, names)}`;
+    const expected = `expected one of ${names.join(', ')}${suggestion(name, names)}`;
     yield at.problem(['load', 'workload'], `unknown workload "${name}": ${expected}`);
     return;
   }

@@ -2,6 +2,8 @@
 import type { Model } from '../../../kit/checkers.ts';
 import { readEntries } from './entry_reads.ts';
 import type { FinalReader } from './final_reader.ts';
+import { readLogs } from './log_reads.ts';
+import { drainQueues } from './queue_reads.ts';
 
 export const FINAL_READERS: Readonly<Partial<Record<Model, FinalReader>>> = {
   register: readEntries,
@@ -9,4 +11,6 @@ export const FINAL_READERS: Readonly<Partial<Record<Model, FinalReader>>> = {
   counter: readEntries,
   ledger: readEntries,
   set: readEntries,
+  log: readLogs,
+  queue: drainQueues,
 };

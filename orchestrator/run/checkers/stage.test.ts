@@ -3,10 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { createMetrics } from '../../../kit/metrics.ts';
-import type { SystemCheckers } from '../../../kit/system.ts';
-import { CHECKER_NAMES } from '../../home/checkers/list.ts';
+import type { SystemCheckers, SystemManifest } from '../../../kit/system.ts';
 import { createCheckerMetrics } from './metrics.ts';
-import { type CheckersStageOptions, runCheckers } from './stage.ts';
+import { type CheckersStageOptions, expectedCheckers, runCheckers } from './stage.ts';
 
 let directory: string;
 beforeEach(() => {
@@ -84,10 +83,7 @@ async function play({
     summaryFiles: ['k6-summary.json'],
     clockSteps: [],
     nodes: states.map((_, index) => ({ index, url: String(index), isReady: async () => true })),
-    metrics: createCheckerMetrics(
-      metrics,
-      CHECKER_NAMES.filter((name) => name !== 'reads'),
-    ),
+    metrics: createCheckerMetrics(metrics, expectedCheckers({ checkers } as SystemManifest)),
     ranBefore: false,
     signal: new AbortController().signal,
     onProgress: () => {},
