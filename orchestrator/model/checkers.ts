@@ -152,7 +152,7 @@ export interface LostWrite {
 export interface DurabilityResult {
   readonly durable: boolean | 'unknown';
   readonly reason: string | null;
-  /** The number of acknowledged creates, updates and deletes. */
+  /** The number of acknowledged writes of any kind. */
   readonly writes: number;
   readonly keys: number;
   readonly seconds: number;

@@ -6,11 +6,19 @@ import { FINAL_READER } from '../model/record.ts';
 const VALUE_LENGTH_MAX = 24;
 const TICK_WIDTH = 3;
 
-/** `read "b"`, `update "c", outcome unknown`, `delete found nothing`. */
-export function operationLabel({ operation, value, outcome }: Operation): string {
-  if (outcome === 'absent') return `${operation} found nothing`;
-  const what = value === null ? operation : `${operation} ${JSON.stringify(shortened(value))}`;
-  return outcome === 'unknown' ? `${what}, outcome unknown` : what;
+/** `read "b"`, `update "c", outcome unknown`, `delete found nothing`, `set "b" if "a", refused`. */
+export function operationLabel(operation: Operation): string {
+  const { outcome } = operation;
+  if (outcome === 'absent') return `${operation.operation} found nothing`;
+  if (outcome === 'refused') return `${requestLabel(operation)}, refused`;
+  return outcome === 'unknown' ? `${requestLabel(operation)}, outcome unknown` : requestLabel(operation);
+}
+
+function requestLabel({ operation, value, expected }: Operation): string {
+  const quoted = (text: string) => JSON.stringify(shortened(text));
+  if (value === null) return operation;
+  if (expected === undefined) return `${operation} ${quoted(value)}`;
+  return `set ${quoted(value)} if ${expected === null ? 'absent' : quoted(expected)}`;
 }
 
 function shortened(value: string): string {

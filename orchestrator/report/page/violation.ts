@@ -96,7 +96,7 @@ interface Place {
 function bar(operation: Operation, { scale, y, room }: Place, isImpossible: boolean): Markup {
   const from = scale.x(operation.start);
   const width = Math.max(BAR_WIDTH_MIN, scale.x(operation.end) - from);
-  const isObservation = operation.operation === 'read' || operation.outcome === 'absent';
+  const isObservation = operation.operation === 'read' || ['absent', 'refused'].includes(operation.outcome);
   const kind = isImpossible ? 'impossible' : isObservation ? 'observation' : 'write';
   const said = operationLabel(operation);
   const text = isImpossible ? `✘ ${said}` : said;

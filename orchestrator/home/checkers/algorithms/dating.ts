@@ -1,7 +1,7 @@
 /** Finds when the entries that are not linearizable went wrong, without the search for a smallest window. */
 import type { LinearizabilityResult, Operation, Violation } from '../../../model/checkers.ts';
 import { FINAL_READER } from '../../../model/record.ts';
-import { type History, NONE, operationAt, READ } from '../history/history.ts';
+import { type History, mayHaveWritten, NONE, operationAt } from '../history/history.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
 import { UNDECIDED, VIOLATED, Zones } from './zones.ts';
 
@@ -19,7 +19,7 @@ export function dateViolations(
   described: readonly Violation[],
 ): Dates {
   if (keys.length === 0) return {};
-  const { processes, starts, kinds, keyNames } = history;
+  const { processes, starts, keyNames } = history;
   const firstFinal = processes.subarray(0, history.length).indexOf(FINAL_READER);
   const zones = new Zones({ ...history, length: firstFinal < 0 ? history.length : firstFinal });
   const latest = (rows: Iterable<number>): Operation[] => {
@@ -36,7 +36,7 @@ export function dateViolations(
   const isKnown = (key: number) =>
     zones.verdicts[key] !== UNDECIDED || described.some((one) => one.key === keyNames[key]);
   if (!keys.every(isKnown)) return {};
-  const written = keys.flatMap((key) => latest(rowsOf(key).filter((row) => kinds[row] !== READ)));
+  const written = keys.flatMap((key) => latest(rowsOf(key).filter((row) => mayHaveWritten(history, row))));
   return { occurrences: occurrencesOf(written), isSeenOnlyAfterLoad: true };
 }
 

@@ -1,7 +1,7 @@
 /** Checks that every acknowledged write is still there, or was replaced by a write that may have come after it. */
 
 import type { DurabilityResult, LostWrite } from '../../../model/checkers.ts';
-import { ABSENT, CREATE, clockReason, DELETE, type History, NONE, OK, operationAt, READ } from '../history/history.ts';
+import { COMPARE_AND_SET, CREATE, clockReason, DELETE, type History, mayHaveWritten, NONE, OK, operationAt, READ } from '../history/history.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
 
 /** Lost writes that are described; the others are counted. */
@@ -10,8 +10,8 @@ const DESCRIBED_MAX = 20;
 /**
  * Compares the history with the final state: the value of each key, read linearizably after the load.
  *
- * An acknowledged create or update survives if its entry holds its value, or if the final value (or absence) may be
- * newer: some write of that value, or some delete, of any outcome, did not end before the acknowledged write began. An
+ * An acknowledged create, update or compare-and-set survives if its entry holds its value, or if the final value (or absence) may be
+ * newer: some write of that value, or some delete, that may have happened, did not end before the acknowledged write began. An
  * acknowledged delete survives if the entry is gone, or if a create and a write of the final value may have come after
  * it.
  *
@@ -58,7 +58,7 @@ function latestReplacements(
   history: History,
   finalState: ReadonlyMap<string, string>,
 ): { writes: Float64Array; deletes: Float64Array } {
-  const { length, kinds, outcomes, keys, values, ends, keyCount, keyNames, valueNames } = history;
+  const { length, kinds, keys, values, expected, ends, keyCount, keyNames, valueNames } = history;
   const found = keyNames.map((name) => finalState.get(name));
   const writes = new Float64Array(keyCount).fill(Number.NEGATIVE_INFINITY);
   const deletes = writes.slice();
@@ -66,10 +66,11 @@ function latestReplacements(
   for (let row = 0; row < length; row++) {
     const key = keys[row]!;
     const kind = kinds[row]!;
-    if (key === NONE || kind === READ || outcomes[row] === ABSENT) continue;
+    if (key === NONE || !mayHaveWritten(history, row)) continue;
     const isSource = kind === DELETE ? found[key] === undefined : valueNames[values[row]!] === found[key];
     if (isSource && ends[row]! > writes[key]!) writes[key] = ends[row]!;
-    if (kind === CREATE && ends[row]! > creates[key]!) creates[key] = ends[row]!;
+    const mayCreate = kind === CREATE || (kind === COMPARE_AND_SET && expected[row] === NONE);
+    if (mayCreate && ends[row]! > creates[key]!) creates[key] = ends[row]!;
   }
   // An entry that exists after a delete must have been created again, and its final value written.
   for (let key = 0; key < keyCount; key++)
@@ -85,6 +86,6 @@ function describe(history: History, row: number, finalState: ReadonlyMap<string,
   return {
     operation,
     found,
-    reason: `the ${operation.operation}${wrote} by process ${operation.process} was acknowledged by node ${operation.node}, but entry ${operation.key} ${holds}`,
+    reason: `the ${operation.operation.replaceAll('_', '-')}${wrote} by process ${operation.process} was acknowledged by node ${operation.node}, but entry ${operation.key} ${holds}`,
   };
 }

@@ -57,7 +57,7 @@ describe('beside the definition, tried out order by order', () => {
     const limits = { deadline: Number.POSITIVE_INFINITY, stepsMax: 1_000_000 };
     const differ = histories.filter(({ operations, expected }) => {
       const history = historyOf(operations);
-      return new Search(history).run(history.keys.keys(), 'absent', limits) !== expected;
+      return new Search(history).run([...history.keys.keys()], 'absent', limits) !== expected;
     });
     expect(differ).toEqual([]);
   });
@@ -279,7 +279,7 @@ describe('what cannot be concluded', () => {
   test('a search that runs out of memory is no answer', () => {
     const history = historyOf(impossible);
     const limits = { deadline: Number.POSITIVE_INFINITY, stepsMax: Number.POSITIVE_INFINITY };
-    expect(new Search(history, 1_000).run(history.keys.keys(), 'absent', limits)).toBe('out of memory');
+    expect(new Search(history, 1_000).run([...history.keys.keys()], 'absent', limits)).toBe('out of memory');
   });
 
   test('a clock that stepped voids everything', () => {

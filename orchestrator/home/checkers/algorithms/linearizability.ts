@@ -12,7 +12,7 @@ import { UNDECIDED, VIOLATED, Zones } from './zones.ts';
 export interface CheckOptions {
   /** The time limit for all keys together. Default: a minute. */
   readonly timeLimitMs?: number;
-  /** The memory that the search may take in one thread. */
+  /** The memory that the search may take in one thread. Default: 256 MB. */
   readonly memoryLimitBytes?: number;
   /** Whether to find the smallest window of the first violations. Default: true. */
   readonly describe?: boolean;
@@ -42,26 +42,27 @@ export async function checkLinearizability(
   history: History,
   options: LinearizabilityOptions = {},
 ): Promise<LinearizabilityResult> {
-  const { workers = availableParallelism(), signal, timeLimitMs = TIME_LIMIT_MS } = options;
-  const check = new Check(history, timeLimitMs);
+  const { workers = availableParallelism(), signal, timeLimitMs = TIME_LIMIT_MS, memoryLimitBytes } = options;
+  const check = new Check(history, options);
   if (check.isVoid) return check.conclude();
   const open = check.decideSmall();
   if (open.length > 0) {
     const left = Math.max(0, timeLimitMs - check.elapsedMs);
-    check.take(await searchOnThreads(history, check.byKey, open, { workers, signal, timeLimitMs: left }));
+    check.take(await searchOnThreads(history, check.byKey, open, { workers, signal, timeLimitMs: left, memoryLimitBytes }));
   }
   return check.conclude();
 }
 
 /** Like {@link checkLinearizability}, but synchronous and without threads: for histories of a few thousand operations. */
 export function checkLinearizabilityAtOnce(history: History, options: CheckOptions = {}): LinearizabilityResult {
-  const check = new Check(history, options.timeLimitMs ?? TIME_LIMIT_MS);
+  const check = new Check(history, options);
   if (!check.isVoid) check.decideAll();
   return check.conclude();
 }
 
 class Check {
   readonly #history: History;
+  readonly #options: CheckOptions;
   readonly #begin = performance.now();
   readonly #deadline: number;
   readonly #zones: Zones | undefined;
@@ -71,9 +72,10 @@ class Check {
   #byKey: RowsByKey | undefined;
   #search: Search | undefined;
 
-  constructor(history: History, timeLimitMs: number) {
+  constructor(history: History, options: CheckOptions) {
     this.#history = history;
-    this.#deadline = this.#begin + timeLimitMs;
+    this.#options = options;
+    this.#deadline = this.#begin + (options.timeLimitMs ?? TIME_LIMIT_MS);
     if (this.isVoid) return;
     this.#zones = new Zones(history);
     for (const [key, verdict] of this.#zones.verdicts.entries()) {
@@ -96,7 +98,7 @@ class Check {
   }
 
   get #searcher(): Search {
-    this.#search ??= new Search(this.#history);
+    this.#search ??= new Search(this.#history, this.#options.memoryLimitBytes);
     return this.#search;
   }
 
@@ -143,12 +145,12 @@ class Check {
   }
 
   #describe(): Violation[] {
-    if (this.#violated.length === 0) return [];
-    const finder = new WindowFinder(this.#history, this.#searcher, performance.now() + DESCRIPTION_LIMIT_MS);
+    if (this.#violated.length === 0 || this.#options.describe === false) return [];
+    const deadline = performance.now() + DESCRIPTION_LIMIT_MS;
     return this.#violated.slice(0, DESCRIBED_MAX).map((key) => {
       const rows = this.#rows(key);
       const conflict = this.#zones?.verdicts[key] === VIOLATED ? this.#zones.conflict(key, rows).rows : [];
-      return finder.find(key, rows, conflict);
+      return new WindowFinder(this.#history, rows, this.#searcher, deadline).find(conflict);
     });
   }
 

@@ -37,3 +37,11 @@ export function groupByKey(keys: Int32Array, keyCount: number): RowsByKey {
   for (let row = 0; row < keys.length; row++) if (keys[row]! >= 0) rows[next[keys[row]!]!++] = row;
   return { offsets, rows };
 }
+
+/** The indices of `times`, from that of the earliest to that of the latest. */
+export function ascending(times: Float64Array): Int32Array {
+  const indices = new Int32Array(times.length);
+  for (let index = 0; index < indices.length; index++) indices[index] = index;
+  sortBy(indices, indices.length, times);
+  return indices;
+}

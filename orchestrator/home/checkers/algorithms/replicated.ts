@@ -5,14 +5,14 @@
 
 import type { ReadsResult } from '../../../model/checkers.ts';
 import { FINAL_READER } from '../../../model/record.ts';
-import { ABSENT, DELETE, type History, NONE, OK, operationAt, READ } from '../history/history.ts';
+import { DELETE, type History, mayHaveWritten, NONE, OK, operationAt } from '../history/history.ts';
 import { checkReads } from './reads.ts';
 
 /** Assumes that each value is written to an entry at most once. */
 export function checkReplicated(history: History): ReadsResult {
-  const { kinds, outcomes, values, valueNames } = history;
+  const { values, valueNames } = history;
   return checkReads(history, (rows) => {
-    const writes = rows.filter((row) => kinds[row] !== READ && outcomes[row] !== ABSENT);
+    const writes = rows.filter((row) => mayHaveWritten(history, row));
     return (read) => {
       const problem = problemOf(history, read, writes);
       const value = values[read]!;

@@ -21,6 +21,7 @@ export async function searchOnThreads(
   options: {
     readonly workers: number;
     readonly timeLimitMs: number;
+    readonly memoryLimitBytes?: number;
     readonly signal: AbortSignal | undefined;
     /** The module that a thread runs. */
     readonly worker?: URL;
@@ -35,6 +36,7 @@ export async function searchOnThreads(
     keys: sorted,
     taken: new Int32Array(new SharedArrayBuffer(4)),
     timeLimitMs: options.timeLimitMs,
+    memoryLimitBytes: options.memoryLimitBytes,
   };
   const threads = Array.from({ length: Math.min(options.workers, keys.length) }, () => {
     return new Worker(options.worker ?? WORKER, { workerData: task });

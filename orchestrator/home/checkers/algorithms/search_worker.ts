@@ -13,13 +13,14 @@ export interface SearchTask {
   /** One number on shared memory: how many of `keys` were taken. */
   readonly taken: Int32Array;
   readonly timeLimitMs: number;
+  readonly memoryLimitBytes: number | undefined;
 }
 
 /** The message that a thread posts when no key is left. */
 export type SearchAnswers = readonly (readonly [key: number, result: SearchResult])[];
 
-function work({ columns, byKey, keys, taken, timeLimitMs }: SearchTask): SearchAnswers {
-  const search = new Search(columns);
+function work({ columns, byKey, keys, taken, timeLimitMs, memoryLimitBytes }: SearchTask): SearchAnswers {
+  const search = new Search(columns, memoryLimitBytes);
   const limits = { deadline: performance.now() + timeLimitMs, stepsMax: Number.POSITIVE_INFINITY };
   const answers: [number, SearchResult][] = [];
   for (;;) {

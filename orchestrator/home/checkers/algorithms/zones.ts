@@ -35,9 +35,10 @@
  * other could do, and is needed only if A is not empty and has no delete that is known to have found the entry.
  *
  * Ties: intervals are closed, hence the strict `<`. Reads of what nobody wrote, and a second delete that found the entry, have
- * no order at all.
+ * no order at all. `chains.ts` extends the proof to compare-and-set.
  */
-import { ABSENT, type Columns, CREATE, DELETE, NONE, OK, READ, UNKNOWN, UPDATE } from '../history/history.ts';
+import { ABSENT, COMPARE_AND_SET, type Columns, CREATE, DELETE, NONE, OK, READ, REFUSED, UNKNOWN, UPDATE } from '../history/history.ts';
+import { joinChains } from './chains.ts';
 import { sortBy } from './order.ts';
 
 /** The operations that prove that a key has no order. `rows` is sufficient, but not yet minimal. */
@@ -49,7 +50,7 @@ export interface Conflict {
 /** The verdicts on a key that need no search. */
 export const LINEARIZABLE = 0;
 export const VIOLATED = 1;
-/** Created or written twice: only a search can tell. */
+/** Created or written twice, or sound but for its refusals: only a search can tell. */
 export const UNDECIDED = 2;
 
 const INFINITY = Number.POSITIVE_INFINITY;
@@ -63,8 +64,12 @@ export class Zones {
   /** By value: earliest end and latest start of its cluster. */
   readonly #f: Float64Array;
   readonly #s: Float64Array;
-  /** By value: whether anybody read it. */
-  readonly #read: Uint8Array;
+  /** By value: whether anybody found it. */
+  readonly #isSeen: Uint8Array;
+  /** By value: the first of its chain. Undefined in a history without compare-and-set. */
+  readonly #heads: Int32Array | undefined;
+  /** By key: whether a compare-and-set was refused. */
+  readonly #hasRefusal: Uint8Array;
   /** By key: row of the create, of the delete that found the entry, of the first delete of which nobody knows. */
   readonly #create: Int32Array;
   readonly #delete: Int32Array;
@@ -89,13 +94,15 @@ export class Zones {
     this.#writer = new Int32Array(valueCount).fill(NONE);
     this.#f = new Float64Array(valueCount).fill(INFINITY);
     this.#s = new Float64Array(valueCount).fill(-INFINITY);
-    this.#read = new Uint8Array(valueCount);
+    this.#isSeen = new Uint8Array(valueCount);
+    this.#hasRefusal = new Uint8Array(keyCount);
     this.#create = new Int32Array(keyCount).fill(NONE);
     this.#delete = new Int32Array(keyCount).fill(NONE);
     this.#maybeDelete = new Int32Array(keyCount).fill(NONE);
     this.#m = new Float64Array(keyCount).fill(INFINITY);
     this.#absentEnd = new Float64Array(keyCount).fill(INFINITY);
     this.#gather();
+    if (columns.kinds.includes(COMPARE_AND_SET)) this.#heads = this.#joinChains();
     this.#gatherAbsences();
     this.#order();
   }
@@ -112,7 +119,7 @@ export class Zones {
 
   /** Collects the writes, their reads and the deletes in one pass. */
   #gather(): void {
-    const { length, kinds, outcomes, keys, values, starts, ends } = this.#columns;
+    const { length, kinds, outcomes, keys, values, expected, starts, ends } = this.#columns;
     const writer = this.#writer;
     const f = this.#f;
     const s = this.#s;
@@ -121,6 +128,10 @@ export class Zones {
       const key = keys[row]!;
       const outcome = outcomes[row]!;
       if (key === NONE || outcome === ABSENT) continue;
+      if (outcome === REFUSED) {
+        this.#hasRefusal[key] = 1;
+        continue;
+      }
       const kind = kinds[row]!;
       const start = starts[row]!;
       const end = ends[row]!;
@@ -131,9 +142,10 @@ export class Zones {
       const value = values[row]!;
       if (kind === READ) {
         if (outcome === UNKNOWN) continue;
-        this.#read[value] = 1;
+        this.#isSeen[value] = 1;
       } else {
-        if (writer[value] !== NONE) this.verdicts[key] = UNDECIDED;
+        const mayCreate = kind === COMPARE_AND_SET && expected[row] === NONE;
+        if (writer[value] !== NONE || mayCreate) this.verdicts[key] = UNDECIDED;
         writer[value] = row;
         if (kind === CREATE) {
           if (this.#create[key] !== NONE) this.verdicts[key] = UNDECIDED;
@@ -158,6 +170,14 @@ export class Zones {
     if (ends[row]! < this.#m[key]!) this.#m[key] = ends[row]!;
   }
 
+  #joinChains(): Int32Array {
+    const clusters = { writer: this.#writer, f: this.#f, s: this.#s, isSeen: this.#isSeen };
+    return joinChains(this.#columns, clusters, (key, values) => {
+      const shown = values.map((value) => -1 - value);
+      if (!this.#found.has(key)) this.#found.set(key, shown);
+    });
+  }
+
   #gatherAbsences(): void {
     const { length, outcomes, keys, starts, ends } = this.#columns;
     const absentEnd = this.#absentEnd;
@@ -175,6 +195,7 @@ export class Zones {
     for (let key = 0; key < keyCount; key++) {
       if (this.verdicts[key] === UNDECIDED) continue;
       const shown = this.#found.get(key) ?? this.#orderKey(key, values.subarray(offsets[key]!, offsets[key + 1]!));
+      if (this.#hasRefusal[key] === 1) this.verdicts[key] = UNDECIDED;
       if (shown === undefined) continue;
       this.#found.set(key, shown);
       this.verdicts[key] = VIOLATED;
@@ -188,7 +209,7 @@ export class Zones {
     const offsets = new Int32Array(keyCount + 1);
     const isBlock = (value: number) => {
       const row = writer[value]!;
-      return row !== NONE && kinds[row] === UPDATE && (outcomes[row] === OK || this.#read[value] === 1);
+      return row !== NONE && kinds[row] === UPDATE && (outcomes[row] === OK || this.#isSeen[value] === 1);
     };
     for (let value = 0; value < valueCount; value++) if (isBlock(value)) offsets[keys[writer[value]!]! + 1]!++;
     for (let key = 0; key < keyCount; key++) offsets[key + 1]! += offsets[key]!;
@@ -202,7 +223,7 @@ export class Zones {
   /** Reads of values that nobody wrote. */
   #findUnwritten(): void {
     const { length, kinds, values, keys, outcomes } = this.#columns;
-    if (!this.#writer.some((row, value) => row === NONE && this.#read[value] === 1)) return;
+    if (!this.#writer.some((row, value) => row === NONE && this.#isSeen[value] === 1)) return;
     for (let row = 0; row < length; row++)
       if (kinds[row] === READ && outcomes[row] === OK && this.#writer[values[row]!] === NONE)
         this.#found.set(keys[row]!, [row]);
@@ -295,12 +316,14 @@ export class Zones {
     return NONE;
   }
 
-  /** The rows of a cluster's write, and of its operations with the earliest end and the latest start. */
+  /** The rows of a block's first write, and of its operations with the earliest end and the latest start. */
   #extremes(value: number, rows: Int32Array): number[] {
     const { values, outcomes, starts, ends } = this.#columns;
     const shown: number[] = [];
     if (this.#writer[value] !== NONE) shown.push(this.#writer[value]!);
-    const own = (row: number) => values[row] === value && (outcomes[row] === OK || row === this.#writer[value]);
+    const own = (row: number) =>
+      (this.#heads?.[values[row]!] ?? values[row]) === value &&
+      (outcomes[row] === OK || row === this.#writer[values[row]!]);
     const earliest = rows.find((row) => own(row) && ends[row] === this.#f[value]);
     const latest = rows.find((row) => own(row) && starts[row] === this.#s[value]);
     if (earliest !== undefined) shown.push(earliest);

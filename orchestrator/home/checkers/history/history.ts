@@ -60,6 +60,11 @@ export function clockReason({ clockSteps: [step] }: History): string | null {
     : `the clock of this machine jumped during the load, so the order of operations is not known (${step.file}:${step.line})`;
 }
 
+/** Whether the operation has changed something, or may have. */
+export function mayHaveWritten({ kinds, outcomes }: Columns, row: number): boolean {
+  return kinds[row] !== READ && outcomes[row] !== ABSENT && outcomes[row] !== REFUSED;
+}
+
 /** Converts a row back into an operation. */
 export function operationAt(history: History, row: number): Operation {
   const key = history.keys[row]!;

@@ -25,7 +25,9 @@ function hasOrder(left: readonly Operation[], state: string | null): boolean {
 }
 
 /** The register's next value; undefined if the operation could not have had its outcome. */
-function step({ operation, value, outcome }: Operation, state: string | null): string | null | undefined {
+function step({ operation, value, expected, outcome }: Operation, state: string | null): string | null | undefined {
+  if (outcome === 'refused') return state === expected ? undefined : state;
+  if (operation === 'compare_and_set') return state === expected ? value : undefined;
   if (outcome === 'absent') return state === null ? null : undefined;
   if (operation === 'create') return value;
   if (outcome === 'unknown') {

@@ -1,0 +1,144 @@
+/** The operations on one register in one form: a guard on the state that each finds, and the state that it leaves. */
+import {
+  ABSENT,
+  COMPARE_AND_SET,
+  type Columns,
+  CREATE,
+  DELETE,
+  NONE,
+  READ,
+  REFUSED,
+  UNKNOWN,
+} from '../history/history.ts';
+import { ascending } from './order.ts';
+
+/** The state of an absent register. */
+export const NOTHING = 0;
+/** The state after a write of any value that no guard names. */
+const UNNAMED = 1;
+/** The state of a register whose content, left by earlier operations, is not known. */
+export const ANYTHING = 2;
+const IMPOSSIBLE = 3;
+const FIRST_VALUE = 4;
+
+/** A guard `s` ≥ 0 needs the state `s`, and a guard `~s` needs any other state. */
+export const ALWAYS = ~IMPOSSIBLE;
+export const PRESENT = ~NOTHING;
+
+/** The effect of an observation: a read, a refused compare-and-set, or an operation that found no entry. */
+export const KEEP = -1;
+
+export const OPEN = Number.POSITIVE_INFINITY;
+
+export interface Transitions {
+  readonly guards: Int32Array;
+  /** A state, or {@link KEEP}. */
+  readonly effects: Int32Array;
+  readonly starts: Float64Array;
+  /** {@link OPEN} for an operation that may happen at any time after its start, or never. */
+  readonly ends: Float64Array;
+  readonly stateCount: number;
+}
+
+export function holds(guard: number, state: number): boolean {
+  return guard >= 0 ? state === guard : state !== ~guard;
+}
+
+/** Makes the transitions of one key after the other. */
+export class Translator {
+  readonly #columns: Columns;
+  /** By value: its state, or 0. */
+  readonly #states: Int32Array;
+  #named: number[] = [];
+
+  constructor(columns: Columns) {
+    this.#columns = columns;
+    this.#states = new Int32Array(columns.valueCount);
+  }
+
+  /** One transition for each row, in their order. */
+  translate(rows: ArrayLike<number>): Transitions {
+    const { length } = rows;
+    const guards = new Int32Array(length);
+    const effects = new Int32Array(length);
+    const starts = new Float64Array(length);
+    const ends = new Float64Array(length);
+    for (let index = 0; index < length; index++) guards[index] = this.#guardOf(rows[index]!);
+    for (let index = 0; index < length; index++) {
+      const row = rows[index]!;
+      const effect = this.#effectOf(row);
+      effects[index] = effect === guards[index] ? KEEP : effect;
+      starts[index] = this.#columns.starts[row]!;
+      ends[index] = this.#columns.ends[row]!;
+    }
+    const stateCount = FIRST_VALUE + this.#named.length;
+    for (const value of this.#named) this.#states[value] = 0;
+    this.#named = [];
+    return { guards, effects, starts, ends, stateCount };
+  }
+
+  #guardOf(row: number): number {
+    const { kinds, outcomes, values, expected } = this.#columns;
+    const kind = kinds[row]!;
+    const outcome = outcomes[row]!;
+    if (outcome === ABSENT) return NOTHING;
+    if (kind === READ) return outcome === UNKNOWN ? ALWAYS : this.#name(values[row]!);
+    if (kind !== COMPARE_AND_SET) return kind === CREATE ? ALWAYS : PRESENT;
+    return outcome === REFUSED ? ~this.#name(expected[row]!) : this.#name(expected[row]!);
+  }
+
+  #effectOf(row: number): number {
+    const { kinds, outcomes, values } = this.#columns;
+    if (kinds[row] === READ || outcomes[row] === ABSENT || outcomes[row] === REFUSED) return KEEP;
+    return kinds[row] === DELETE ? NOTHING : this.#states[values[row]!] || UNNAMED;
+  }
+
+  #name(value: number): number {
+    if (value === NONE) return NOTHING;
+    this.#states[value] ||= FIRST_VALUE + this.#named.push(value) - 1;
+    return this.#states[value]!;
+  }
+}
+
+/**
+ * The transitions with the ends that any order has to keep, if the register begins absent: the only write of a value
+ * has happened when the first operation that needs the value ends, also if its own outcome is unknown.
+ */
+export function tightened(transitions: Transitions): Transitions {
+  const { guards, effects, starts, stateCount } = transitions;
+  const several = -2;
+  const writers = new Int32Array(stateCount).fill(NONE);
+  for (let index = 0; index < effects.length; index++) {
+    const effect = effects[index]!;
+    if (effect >= FIRST_VALUE) writers[effect] = writers[effect] === NONE ? index : several;
+  }
+  if (!writers.some((writer) => writer >= 0)) return transitions;
+  const ends = transitions.ends.slice();
+  const byEnd = ascending(ends);
+  for (let rank = 0; rank < byEnd.length; rank++)
+    for (let needy = byEnd[rank]!; guards[needy]! >= 0 && writers[guards[needy]!]! >= 0; ) {
+      const writer = writers[guards[needy]!]!;
+      const end = Math.max(starts[writer]!, ends[needy]!);
+      if (end >= ends[writer]!) break;
+      ends[writer] = end;
+      needy = writer;
+    }
+  return { ...transitions, ends };
+}
+
+/**
+ * What happened between two times. An operation that reaches across one of them need not have happened in between, so
+ * it becomes open. If the whole has an order, then this part has one that begins with {@link ANYTHING}.
+ */
+export function between(transitions: Transitions, from: number, to: number): Transitions {
+  const { guards, effects, starts, ends, stateCount } = transitions;
+  const kept: number[] = [];
+  for (let index = 0; index < ends.length; index++) if (ends[index]! >= from && starts[index]! <= to) kept.push(index);
+  return {
+    guards: Int32Array.from(kept, (index) => guards[index]!),
+    effects: Int32Array.from(kept, (index) => effects[index]!),
+    starts: Float64Array.from(kept, (index) => starts[index]!),
+    ends: Float64Array.from(kept, (index) => (starts[index]! < from || ends[index]! > to ? OPEN : ends[index]!)),
+    stateCount,
+  };
+}

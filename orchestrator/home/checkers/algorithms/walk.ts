@@ -1,0 +1,300 @@
+/**
+ * A depth-first walk through the orders of one register's operations: Wing and Gong, "Testing and Verifying Concurrent
+ * Objects" (J. Parallel Distrib. Comput. 17, 1993), with a memory of configurations as in Lowe, "Testing for
+ * Linearizability" (Concurrency Computat.: Pract. Exper. 29(4), 2017), which Porcupine uses, too.
+ *
+ * An operation is *ready* if no remaining one ended before it started. Five things make the walk short without
+ * changing its answer:
+ *
+ * 1. An observation that fits is taken at once. It changes nothing, so an order in which it comes later stays one when
+ *    it is moved to the front.
+ * 2. A state that a remaining operation needs is not left when nothing can bring it back.
+ * 3. Of ready operations that do the same, only the one that ends first is tried: the two can change places.
+ * 4. Operations of unknown outcome are taken only on a detour to a ready operation that does not fit without them.
+ * 5. A dead end is remembered with the shortage of those that caused it, and so holds for many ways of using them.
+ */
+import { DeadEnds } from './dead_ends.ts';
+import { type Detours, joined, NO_SHORTAGE, NOT_YET, OpenOperations, type Shortage } from './open_operations.ts';
+import { ascending } from './order.ts';
+import { ANYTHING, holds, KEEP, OPEN, type Transitions } from './transitions.ts';
+
+export interface WalkOptions {
+  /** The state before the first operation. */
+  readonly state: number;
+  readonly bytesMax: number;
+  /** Lets each open operation happen any number of times. Then only the answer `false` holds. */
+  readonly isLenient?: boolean;
+}
+
+/** A configuration on the way, and what has been tried from it. */
+interface Fork {
+  readonly depth: number;
+  readonly state: number;
+  /** The rank of the last operation that was tried. */
+  tried: number;
+  detours: Detours | undefined;
+  shortage: Shortage;
+}
+
+/** The words of a configuration: the state, the first operation that is not taken, and the lanes. */
+const STATE = 0;
+const FIRST = 1;
+const LANES = 2;
+/** So many looks at dead ends take about as long as a step. */
+const LOOKS_PER_STEP = 16;
+
+export class Walk {
+  /** The operations with an end, numbered in the order of their ends. The number `#count` is the head of the list. */
+  readonly #count: number;
+  readonly #guards: Int32Array;
+  readonly #effects: Int32Array;
+  readonly #starts: Float64Array;
+  readonly #ends: Float64Array;
+  /** Operations that overlap have different lanes. A configuration has a bit for each: is its operation taken? */
+  readonly #lanes: Int32Array;
+  /** The remaining operations, as a list in the order of their starts. */
+  readonly #next: Int32Array;
+  readonly #previous: Int32Array;
+  readonly #isTaken: Uint8Array;
+  /** By state: the remaining operations that need it, and those that can bring it about. */
+  readonly #needs: Int32Array;
+  readonly #sources: Int32Array;
+  readonly #open: OpenOperations;
+  readonly #deadEnds: DeadEnds;
+  readonly #configuration: Int32Array;
+  /** The taken operations, in their order. */
+  readonly #trail: Int32Array;
+  readonly #forks: Fork[] = [];
+  #depth = 0;
+  #state: number;
+  #first = 0;
+  #furthest = 0;
+  #steps = 0;
+  /** Why the last move led nowhere; undefined if the walk has just moved on. */
+  #failure: Shortage | undefined;
+
+  constructor(transitions: Transitions, { state, bytesMax, isLenient = false }: WalkOptions) {
+    const byEnd = ascending(transitions.ends);
+    let count = byEnd.length;
+    while (count > 0 && transitions.ends[byEnd[count - 1]!] === OPEN) count--;
+    this.#count = count;
+    this.#guards = new Int32Array(count);
+    this.#effects = new Int32Array(count);
+    this.#starts = new Float64Array(count + 1);
+    this.#ends = new Float64Array(count + 1);
+    this.#lanes = new Int32Array(count);
+    this.#next = new Int32Array(count + 1);
+    this.#previous = new Int32Array(count + 1);
+    this.#isTaken = new Uint8Array(count + 1);
+    this.#trail = new Int32Array(count);
+    this.#needs = new Int32Array(transitions.stateCount);
+    this.#sources = new Int32Array(transitions.stateCount);
+    this.#open = new OpenOperations(transitions, isLenient);
+    this.#state = state;
+    this.#copy(transitions, byEnd);
+    const width = LANES + Math.ceil(this.#lineUp() / 32);
+    this.#configuration = new Int32Array(width);
+    this.#deadEnds = new DeadEnds(width, bytesMax);
+  }
+
+  /** The work so far. */
+  get steps(): number {
+    return this.#steps + this.#deadEnds.looks / LOOKS_PER_STEP;
+  }
+
+  /** The end of the first operation that no order has got past. */
+  get stuckAt(): number {
+    return this.#ends[this.#furthest]!;
+  }
+
+  /** Walks on for at most so many steps. Returns whether an order exists, or undefined if that is not known yet. */
+  advance(steps: number): boolean | 'out of memory' | undefined {
+    for (const last = this.steps + steps; this.steps < last; this.#steps++) {
+      if (this.#failure === undefined && this.#arrive()) return true;
+      const fork = this.#forks[this.#forks.length - 1];
+      if (fork === undefined) return false;
+      while (this.#depth > fork.depth) this.#undo();
+      this.#state = fork.state;
+      if (this.#moveOn(fork)) continue;
+      this.#forks.pop();
+      this.#failure = fork.shortage;
+      if (!this.#deadEnds.add(this.#current(), fork.shortage)) return 'out of memory';
+    }
+    return undefined;
+  }
+
+  /** Takes the observations that fit, and opens a fork unless this is a dead end. Returns whether all is taken. */
+  #arrive(): boolean {
+    const state = this.#state;
+    for (let at = this.#next[this.#count]!; this.#isReady(at); at = this.#next[at]!)
+      if (this.#effects[at] === KEEP && holds(this.#guards[at]!, state)) this.#take(at);
+    if (this.#first === this.#count) return true;
+    if (this.#first > this.#furthest) this.#furthest = this.#first;
+    this.#failure = this.#deadEnds.find(this.#current(), this.#open.used);
+    if (this.#failure === undefined)
+      this.#forks.push({ depth: this.#depth, state, tried: -1, detours: undefined, shortage: NO_SHORTAGE });
+    return false;
+  }
+
+  /** Makes the fork's next move. Returns false if none is left. */
+  #moveOn(fork: Fork): boolean {
+    const failure = this.#failure ?? NO_SHORTAGE;
+    if (fork.detours === undefined) {
+      fork.shortage = joined(fork.shortage, failure);
+      const operation = this.#choose(fork);
+      if (operation >= 0) {
+        this.#apply(operation);
+        return true;
+      }
+      if (this.#open.used.length === 0 || this.#needsLeft(fork.state) > 0) return false;
+      fork.detours = this.#detours(fork.state);
+    }
+    const { done, value } = fork.detours.next(failure);
+    if (done) fork.shortage = joined(fork.shortage, value);
+    return !done;
+  }
+
+  /** The next ready operation that fits, in the order of their ranks; -1 if there is none. */
+  #choose(fork: Fork): number {
+    const { state } = fork;
+    const needs = this.#needsLeft(state);
+    for (;;) {
+      let best = -1;
+      let bestRank = Number.POSITIVE_INFINITY;
+      for (let at = this.#next[this.#count]!; this.#isReady(at); at = this.#next[at]!) {
+        const guard = this.#guards[at]!;
+        if ((state !== ANYTHING && !holds(guard, state)) || needs > (guard === state ? 1 : 0)) continue;
+        const rank = this.#rankOf(at);
+        if (rank <= fork.tried || rank >= bestRank) continue;
+        best = at;
+        bestRank = rank;
+      }
+      fork.tried = bestRank;
+      if (best < 0 || !this.#hasEarlierTwin(best)) return best;
+    }
+  }
+
+  /** Earlier ends come first, but a compare-and-set before all writes: it may not fit again. */
+  #rankOf(operation: number): number {
+    return operation + (this.#guards[operation]! >= 0 ? 0 : this.#count);
+  }
+
+  /** Moves to each ready operation that does not fit, by each detour. */
+  *#detours(state: number): Detours {
+    const now = this.#ends[this.#first]!;
+    const blocked: number[] = [];
+    for (let at = this.#next[this.#count]!; this.#isReady(at); at = this.#next[at]!)
+      if (state !== ANYTHING && !holds(this.#guards[at]!, state) && !this.#hasEarlierTwin(at)) blocked.push(at);
+    let shortage = NO_SHORTAGE;
+    for (const operation of blocked.sort((a, b) => a - b)) {
+      const detours = this.#open.detours(state, this.#guards[operation]!, now);
+      let step = detours.next(NO_SHORTAGE);
+      for (; !step.done; step = detours.next(yield step.value)) {
+        this.#failure = NO_SHORTAGE;
+        if (step.value === NOT_YET) continue;
+        this.#state = step.value;
+        this.#apply(operation);
+      }
+      shortage = joined(shortage, step.value);
+    }
+    return shortage;
+  }
+
+  /** The number of remaining operations that need the state, if nothing can bring it back; otherwise 0. */
+  #needsLeft(state: number): number {
+    return this.#sources[state] === 0 ? this.#needs[state]! : 0;
+  }
+
+  #hasEarlierTwin(operation: number): boolean {
+    const guard = this.#guards[operation];
+    const effect = this.#effects[operation];
+    for (let at = this.#next[this.#count]!; this.#isReady(at); at = this.#next[at]!)
+      if (at < operation && this.#guards[at] === guard && this.#effects[at] === effect) return true;
+    return false;
+  }
+
+  #isReady(operation: number): boolean {
+    return this.#starts[operation]! <= this.#ends[this.#first]!;
+  }
+
+  #current(): Int32Array {
+    this.#configuration[STATE] = this.#state;
+    this.#configuration[FIRST] = this.#first;
+    return this.#configuration;
+  }
+
+  #apply(operation: number): void {
+    const effect = this.#effects[operation]!;
+    if (effect !== KEEP) this.#state = effect;
+    else if (this.#state === ANYTHING) this.#state = this.#guards[operation]!;
+    this.#take(operation);
+    this.#failure = undefined;
+  }
+
+  /** Leaves the operation's own links as they are, so that {@link #undo} can restore the list. */
+  #take(operation: number): void {
+    this.#trail[this.#depth++] = operation;
+    this.#next[this.#previous[operation]!] = this.#next[operation]!;
+    this.#previous[this.#next[operation]!] = this.#previous[operation]!;
+    this.#tally(operation, -1);
+    this.#isTaken[operation] = 1;
+    this.#flipLane(operation);
+    while (this.#isTaken[this.#first] === 1) this.#flipLane(this.#first++);
+  }
+
+  #undo(): void {
+    const operation = this.#trail[--this.#depth]!;
+    while (this.#first > operation) this.#flipLane(--this.#first);
+    this.#flipLane(operation);
+    this.#isTaken[operation] = 0;
+    this.#tally(operation, 1);
+    this.#next[this.#previous[operation]!] = operation;
+    this.#previous[this.#next[operation]!] = operation;
+  }
+
+  #flipLane(operation: number): void {
+    const lane = this.#lanes[operation]!;
+    this.#configuration[LANES + (lane >> 5)]! ^= 1 << (lane & 31);
+  }
+
+  #tally(operation: number, by: 1 | -1): void {
+    const guard = this.#guards[operation]!;
+    const effect = this.#effects[operation]!;
+    if (guard >= 0) this.#needs[guard]! += by;
+    if (effect !== KEEP) this.#sources[effect]! += by;
+  }
+
+  #copy({ guards, effects, starts, ends }: Transitions, byEnd: Int32Array): void {
+    for (let operation = 0; operation < this.#count; operation++) {
+      const index = byEnd[operation]!;
+      this.#guards[operation] = guards[index]!;
+      this.#effects[operation] = effects[index]!;
+      this.#starts[operation] = starts[index]!;
+      this.#ends[operation] = ends[index]!;
+      this.#tally(operation, 1);
+    }
+    for (const effect of this.#open.effects) this.#sources[effect]!++;
+    // The head of the list is never ready, and nothing is once all is taken.
+    this.#starts[this.#count] = Number.POSITIVE_INFINITY;
+    this.#ends[this.#count] = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Links the operations, and gives each a lane. Returns the number of lanes. */
+  #lineUp(): number {
+    const byStart = ascending(this.#starts);
+    const free: number[] = [];
+    let lanes = 0;
+    let ended = 0;
+    let tail = this.#count;
+    for (let rank = 0; rank <= this.#count; rank++) {
+      const operation = byStart[rank]!;
+      this.#next[tail] = operation;
+      this.#previous[operation] = tail;
+      tail = operation;
+      if (operation === this.#count) break;
+      while (this.#ends[ended]! < this.#starts[operation]!) free.push(this.#lanes[ended++]!);
+      this.#lanes[operation] = free.pop() ?? lanes++;
+    }
+    return lanes;
+  }
+}
