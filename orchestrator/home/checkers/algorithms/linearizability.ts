@@ -48,7 +48,9 @@ export async function checkLinearizability(
   const open = check.decideSmall();
   if (open.length > 0) {
     const left = Math.max(0, timeLimitMs - check.elapsedMs);
-    check.take(await searchOnThreads(history, check.byKey, open, { workers, signal, timeLimitMs: left, memoryLimitBytes }));
+    check.take(
+      await searchOnThreads(history, check.byKey, open, { workers, signal, timeLimitMs: left, memoryLimitBytes }),
+    );
   }
   return check.conclude();
 }
