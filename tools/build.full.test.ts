@@ -32,7 +32,7 @@ test('every tool that has a pinned module builds from it, and calls itself by it
       'prometheus 3.15.0 built',
       'promtool 3.15.0 built',
       'toxiproxy-server 2.11.0 built',
-      'etcd 3.6.8 built',
+      'etcd 3.7.5 built',
       'nats-server 2.15.2 built',
       'alertmanager 0.31.0 built',
       'amtool 0.31.0 built',

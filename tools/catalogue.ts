@@ -121,8 +121,8 @@ export const catalogue: readonly Distribution[] = [
   },
   {
     name: 'etcd',
-    version: '3.6.8',
-    accepts: '>=3.6.0 <3.7',
+    version: '3.7.5',
+    accepts: '>=3.6.0 <3.8',
     tools: {
       etcd: {
         versionArguments: ['--version'],
@@ -131,13 +131,13 @@ export const catalogue: readonly Distribution[] = [
       },
     },
     release: {
-      path: 'etcd-io/etcd/releases/download/v3.6.8',
+      path: 'etcd-io/etcd/releases/download/v3.7.5',
       checksums: 'SHA256SUMS',
       archives: {
-        'linux-x64': 'etcd-v3.6.8-linux-amd64.tar.gz',
-        'linux-arm64': 'etcd-v3.6.8-linux-arm64.tar.gz',
-        'darwin-x64': 'etcd-v3.6.8-darwin-amd64.zip',
-        'darwin-arm64': 'etcd-v3.6.8-darwin-arm64.zip',
+        'linux-x64': 'etcd-v3.7.5-linux-amd64.tar.gz',
+        'linux-arm64': 'etcd-v3.7.5-linux-arm64.tar.gz',
+        'darwin-x64': 'etcd-v3.7.5-darwin-amd64.zip',
+        'darwin-arm64': 'etcd-v3.7.5-darwin-arm64.zip',
       },
     },
     build: { module: 'etcd', tags: [], ldflags: '-s -w' },

@@ -403,7 +403,7 @@ chmod 755 "$2"
 `;
 
   test('go build comes last, says why and how far it is', async () => {
-    await executable(join(home, 'bin/go'), fakeGo(fakeBinary('etcd Version: 3.6.8')));
+    await executable(join(home, 'bin/go'), fakeGo(fakeBinary('etcd Version: 3.7.5')));
     const server = await release(new Map());
     const progress: string[] = [];
     const surroundings = machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url });
@@ -411,8 +411,8 @@ chmod 755 "$2"
       surroundings,
       onProgress: (line) => void progress.push(describeProgress(line)),
     });
-    expect(tools.get('etcd')).toMatchObject({ version: '3.6.8', source: 'built' });
-    expect(await cached()).toEqual(['etcd/3.6.8/etcd']);
+    expect(tools.get('etcd')).toMatchObject({ version: '3.7.5', source: 'built' });
+    expect(await cached()).toEqual(['etcd/3.7.5/etcd']);
     const steps = [
       /^etcd: the download failed \(http.*HTTP 404 Not Found\), so it is built from source, once/,
       /^etcd: building from source, downloading example\.org\/module v1\.0\.0$/,
@@ -428,13 +428,13 @@ chmod 755 "$2"
       join(home, '.cache/gameday/tools/prometheus/3.15.0/promtool'),
       fakeBinary('promtool, version 3.15.0'),
     );
-    const binary = `#!/bin/sh\ncase $0 in *etcd) echo etcd Version: 3.6.8;; *) echo prometheus, version 3.15.0;; esac\n`;
+    const binary = `#!/bin/sh\ncase $0 in *etcd) echo etcd Version: 3.7.5;; *) echo prometheus, version 3.15.0;; esac\n`;
     await executable(join(home, 'bin/go'), fakeGo(binary, `echo begin >> ${log}; sleep 0.3; echo end >> ${log}`));
     const server = await release(new Map());
     const surroundings = machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url });
     await obtain(['etcd', 'prometheus', 'promtool'], { surroundings });
     expect(await readFile(log, 'utf8')).toBe('begin\nend\nbegin\nend\n');
-    expect(await cached()).toEqual(['etcd/3.6.8/etcd', 'prometheus/3.15.0/prometheus', 'prometheus/3.15.0/promtool']);
+    expect(await cached()).toEqual(['etcd/3.7.5/etcd', 'prometheus/3.15.0/prometheus', 'prometheus/3.15.0/promtool']);
     expect(await readFile(promtool, 'utf8')).toBe(fakeBinary('promtool, version 3.15.0'));
   });
 

@@ -1,4 +1,6 @@
 /** etcd's JSON gateway as the orchestrator uses it: https://etcd.io/docs/v3.6/dev-guide/api_grpc_gateway/ */
+import { Agent, type IncomingMessage, request } from 'node:http';
+import { text } from 'node:stream/consumers';
 
 interface Header {
   readonly member_id: string;
@@ -10,25 +12,75 @@ export interface EtcdStatus {
   readonly header: Header;
   /** Absent while it knows none. */
   readonly leader?: string;
+  /** The last entry of the log that the member knows to be committed, and the last that it has applied. */
+  readonly raftIndex: string;
+  readonly raftAppliedIndex: string;
 }
 
 export interface EtcdRange {
   readonly header: Header;
-  /** Keys and values in base64. */
-  readonly kvs?: readonly { readonly key: string; readonly value?: string }[];
+  readonly kvs?: readonly EtcdEntry[];
   readonly more?: boolean;
+}
+
+/** Key and value are in base64. */
+interface EtcdEntry {
+  readonly key: string;
+  readonly value?: string;
+  readonly create_revision: string;
+  readonly mod_revision: string;
+  readonly version: string;
+}
+
+export interface EtcdTxn {
+  readonly succeeded?: boolean;
+  readonly responses?: readonly { readonly response_range?: EtcdRange }[];
 }
 
 export interface EtcdHashKv {
   readonly hash: number;
-  readonly hash_revision: string;
+  /** Since etcd 3.6. */
+  readonly hash_revision?: string;
   readonly compact_revision: string;
 }
 
-/** @throws with the member's own words when it refuses */
+/** A call to one member, such as `kv/range`. */
+export type Ask = <Answer>(call: string, body: object) => Promise<Answer>;
+
+/** An answer other than 200, with the member's own words. */
+export class Refusal extends Error {
+  readonly status: number;
+
+  constructor(url: string, status: number, body: string) {
+    super(`POST ${url} was answered with ${status}: ${body.slice(0, 200)}`);
+    this.status = status;
+  }
+}
+
+export const encoded = (bytes: Buffer | string): string => Buffer.from(bytes).toString('base64');
+export const decoded = (base64 = ''): string => Buffer.from(base64, 'base64').toString();
+
+/** @throws Refusal */
 export async function ask<Answer>(nodeUrl: string, call: string, body: object, signal: AbortSignal): Promise<Answer> {
   const url = `${nodeUrl}/v3/${call}`;
   const response = await fetch(url, { method: 'POST', body: JSON.stringify(body), signal });
   if (response.ok) return (await response.json()) as Answer;
-  throw new Error(`POST ${url} was answered with ${response.status}: ${(await response.text()).slice(0, 200)}`);
+  throw new Refusal(url, response.status, await response.text());
+}
+
+/** One socket that stays open. It costs much less than `fetch`, and never sends a request again. */
+export function keptConnection(host: string, port: number): { readonly ask: Ask; close(): void } {
+  const agent = new Agent({ keepAlive: true, maxSockets: 1 });
+  return {
+    async ask<Answer>(call: string, body: object) {
+      const path = `/v3/${call}`;
+      const response = await new Promise<IncomingMessage>((resolve, reject) => {
+        request({ host, port, path, agent, method: 'POST' }, resolve).on('error', reject).end(JSON.stringify(body));
+      });
+      const answer = await text(response);
+      if (response.statusCode === 200) return JSON.parse(answer) as Answer;
+      throw new Refusal(path, response.statusCode!, answer);
+    },
+    close: () => agent.destroy(),
+  };
 }

@@ -6,12 +6,13 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { ClusterPlan, LinkPlan, NodePlace } from '../../kit/system.ts';
 import { freePorts } from '../../kit/testing/ports.ts';
 import { until } from '../../kit/until.ts';
-import { obtain } from '../../tools/obtain.ts';
+import { distributionOf } from '../../tools/catalogue.ts';
+import { obtainPrograms, programFolders } from '../../tools/programs/obtain.ts';
 import { ask, type EtcdRange } from './gateway.ts';
 import { ENTRIES } from './keys.ts';
 import { isRepeated, isWithoutEffect } from './loadtests/answers.ts';
@@ -78,7 +79,8 @@ function start(index: number): void {
   const { command, arguments: words, environment } = manifest.start(plan.nodes[index]!, plan);
   const log = openSync(logFile, 'a');
   // As the orchestrator does: a group of its own, and loopback beside whatever the machine has in NO_PROXY.
-  const env = { ...process.env, NO_PROXY: '127.0.0.1,.internal', no_proxy: '127.0.0.1,.internal', ...environment };
+  const PATH = [...plan.programFolders!, process.env.PATH].join(delimiter);
+  const env = { ...process.env, PATH, NO_PROXY: '127.0.0.1,.internal', no_proxy: '127.0.0.1,.internal', ...environment };
   members[index] = spawn(command, words, { detached: true, stdio: ['ignore', log, log], env });
 }
 
@@ -90,7 +92,7 @@ function signal(index: number, name: NodeJS.Signals): Promise<number | null> {
 }
 
 const urlOf = (index: number) => `http://127.0.0.1:${plan.nodes[index]!.ports.client}`;
-const isReady = (index: number) => fetch(`${urlOf(index)}/readyz`).then(({ ok }) => ok);
+const isReady = (index: number) => fetch(`${urlOf(index)}${manifest.paths.ready}`).then(({ ok }) => ok);
 const leaders = async () => {
   const answers = await Promise.all([0, 1, 2].map((index) => manifest.roles.leader(urlOf(index))));
   return [0, 1, 2].filter((index) => answers[index]);
@@ -114,7 +116,7 @@ async function readAll(index: number): Promise<Record<string, string>> {
 }
 
 beforeAll(async () => {
-  const tools = await obtain(['etcd']);
+  const programs = await obtainPrograms(manifest.programs(manifest.parameters));
   const ports = await freePorts(6);
   const nodes = [0, 1, 2].map((index): NodePlace => {
     const own = { client: ports[index]!, peer: ports[index + 3]! };
@@ -131,7 +133,7 @@ beforeAll(async () => {
         }),
     ),
   );
-  plan = { nodes, links, sharedDirectory: directory, tools: { etcd: tools.get('etcd')!.path } };
+  plan = { nodes, links, sharedDirectory: directory, tools: {}, programFolders: programFolders(programs) };
   for (const { index } of nodes) start(index);
   for (const { index } of nodes) await soon(`member ${index} is ready`, () => isReady(index));
 });
@@ -245,5 +247,5 @@ test('all entries are read, page by page, at one revision', async () => {
 });
 
 test('a member says its version, and it is one that the manifest accepts', async () => {
-  expect(await manifest.release.of(urlOf(0))).toMatch(/^3\.6\.\d+$/);
+  expect(await manifest.release.of(urlOf(0))).toBe(distributionOf('etcd').version);
 });

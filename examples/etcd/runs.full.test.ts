@@ -30,7 +30,7 @@ describe('a storm in which the leader is killed and another one is cut off', () 
     const { verdict, release } = sound.record();
     expect({ reasons: verdict?.reasons, ...ended.sound }).toMatchObject({ reasons: [], code: 0 });
     expect(new Set(Object.values(criteria(sound)))).toEqual(new Set(['pass']));
-    expect(release).toMatch(/^3\.6\.\d+$/);
+    expect(release).toMatch(/^3\.7\.\d+$/);
   });
 
   test('both faults were injected and healed, and each cost the clients an election at least', () => {

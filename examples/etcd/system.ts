@@ -1,12 +1,26 @@
-/** etcd 3.6 as a system under test: members that the toolchain provides, talked to through their JSON gateway. */
+/** etcd 3.5 to 3.7 as a system under test, talked to through its JSON gateway. */
 import { join } from 'node:path';
 import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../kit/system.ts';
 import { checkers } from './checked.ts';
+import { connect } from './connection.ts';
 import { ask, type EtcdStatus } from './gateway.ts';
 import { peerHost } from './peer_names.ts';
 
-/** Small, so that a drill can fill it: https://etcd.io/docs/v3.6/op-guide/maintenance/#space-quota */
-const BACKEND_QUOTA_BYTES = 64 * 1024 * 1024;
+const PARAMETERS = {
+  version: '3.7.5',
+  // 64 MiB, so that a drill can fill it: https://etcd.io/docs/v3.6/op-guide/maintenance/#space-quota
+  quota_backend_bytes: '67108864',
+  snapshot_count: 'default',
+  backend_batch_interval: 'default',
+  backend_batch_limit: 'default',
+};
+
+/** Each parameter but `version` is a flag of etcd. */
+function flagsOfParameters(plan: ClusterPlan): Readonly<Record<string, string>> {
+  const { version, ...settings } = { ...PARAMETERS, ...plan.parameters };
+  const given = Object.entries(settings).filter(([, value]) => value !== 'default');
+  return Object.fromEntries(given.map(([name, value]) => [name.replaceAll('_', '-'), value]));
+}
 
 /** etcd has its defaults except where a flag says otherwise: an election time-out of 1 s, PreVote, CheckQuorum, and fsync. */
 function flagsOf(node: NodePlace, plan: ClusterPlan): Readonly<Record<string, string>> {
@@ -21,7 +35,7 @@ function flagsOf(node: NodePlace, plan: ClusterPlan): Readonly<Record<string, st
     'initial-cluster': plan.nodes.map((member) => `${nameOf(member)}=${peerUrl(member, plan)}`).join(','),
     // A member whose data directory has a log goes on with that, and these say nothing to it.
     'initial-cluster-state': 'new',
-    'quota-backend-bytes': String(BACKEND_QUOTA_BYTES),
+    ...flagsOfParameters(plan),
     // With histograms of how long calls take.
     metrics: 'extensive',
     'log-level': 'warn',
@@ -41,10 +55,8 @@ function peerUrl({ index, host, ports }: NodePlace, { links }: ClusterPlan): str
 }
 
 function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
-  const { etcd } = plan.tools;
-  if (etcd === undefined) throw new Error('etcd was not obtained: the manifest lists it in `tools`');
   const flags = Object.entries(flagsOf(node, plan)).map(([name, value]) => `--${name}=${value}`);
-  if (plan.links === undefined) return { command: etcd, arguments: flags, environment: {} };
+  if (plan.links === undefined) return { command: 'etcd', arguments: flags, environment: {} };
   const routes = plan.links.filter(({ from }) => from === node.index);
   return {
     command: process.execPath,
@@ -53,7 +65,7 @@ function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
       join(import.meta.dirname, 'member.ts'),
       ...routes.map(({ to, host, port }) => `--route=${peerHost(to)}=${host}:${port}`),
       '--',
-      etcd,
+      'etcd',
       ...flags,
     ],
     environment: {},
@@ -96,9 +108,14 @@ export default {
     { name: 'client', first: 23_790 },
     { name: 'peer', first: 23_800 },
   ],
+  parameters: PARAMETERS,
+  programs: ({ version }) => [`go:go.etcd.io/etcd/server/v3@v${version}`],
   start,
-  // `/health` and `/readyz` make a linearizable read; `/livez` asks the member for itself.
-  paths: { health: '/livez', ready: '/readyz', probe: '/health' },
+  connect,
+  // The scripts in `loadtests/` talk to the gateway themselves.
+  connectFor: 'workloads',
+  // `/health` makes a linearizable read. A member whose quota is full still serves reads, so it is ready.
+  paths: { health: '/version', ready: '/health?exclude=NOSPACE', probe: '/health' },
   metrics: {
     path: '/metrics',
     // Maps gRPC calls, including those of the JSON gateway, to the HTTP request metrics of the shared dashboard.
@@ -113,8 +130,15 @@ export default {
   links: { port: 'peer' },
   operations: { 'move-leader': moveLeader },
   checkers,
-  release: { of: releaseOf, accepts: '~3.6.0' },
-  tools: ['etcd'],
+  search: {
+    parameters: {
+      quota_backend_bytes: ['2147483648'],
+      snapshot_count: ['default', '100'],
+      backend_batch_interval: ['default', '10ms', '1s'],
+      backend_batch_limit: ['default', '10'],
+    },
+  },
+  release: { of: releaseOf, accepts: '>=3.5.0 <3.8' },
   defaultScenario: 'storm',
   files: {
     rules: ['rules/etcd.rules.yml'],
