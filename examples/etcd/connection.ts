@@ -1,7 +1,15 @@
 /** A client of one member for the ready-made workloads: etcd's ways to write and to read a key. */
 import type { Connection, NodePlace } from '../../kit/system.ts';
 import { entriesOf, hashOfKeys } from './entries.ts';
-import { type Ask, decoded, type EtcdRange, type EtcdStatus, type EtcdTxn, encoded, keptConnection } from './gateway.ts';
+import {
+  type Ask,
+  decoded,
+  type EtcdRange,
+  type EtcdStatus,
+  type EtcdTxn,
+  encoded,
+  keptConnection,
+} from './gateway.ts';
 import { ENTRIES, ENTRIES_END } from './keys.ts';
 
 /** How many entries a read of a range returns. */

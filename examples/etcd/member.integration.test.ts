@@ -80,7 +80,13 @@ function start(index: number): void {
   const log = openSync(logFile, 'a');
   // As the orchestrator does: a group of its own, and loopback beside whatever the machine has in NO_PROXY.
   const PATH = [...plan.programFolders!, process.env.PATH].join(delimiter);
-  const env = { ...process.env, PATH, NO_PROXY: '127.0.0.1,.internal', no_proxy: '127.0.0.1,.internal', ...environment };
+  const env = {
+    ...process.env,
+    PATH,
+    NO_PROXY: '127.0.0.1,.internal',
+    no_proxy: '127.0.0.1,.internal',
+    ...environment,
+  };
   members[index] = spawn(command, words, { detached: true, stdio: ['ignore', log, log], env });
 }
 
