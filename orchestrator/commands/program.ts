@@ -32,6 +32,7 @@ import { addOpenCommand } from './runs/open.ts';
 import { addRecheckCommand } from './runs/recheck.ts';
 import { addReportCommand } from './runs/report.ts';
 import { addScriptCommand } from './script.ts';
+import { addSearchCommand } from './search/flags.ts';
 import { addSimulateCommand } from './simulate/flags.ts';
 import { addVerifyCommand } from './verify/command.ts';
 import { addWatchCommand } from './watch/command.ts';
@@ -79,6 +80,7 @@ export function createProgram(
   addCheckCommand(program, context, done);
   addDrillCommand(program, context, done);
   addExplainCommand(program, context, done);
+  addSearchCommand(program, context, done);
   addSimulateCommand(program, context, done);
   addScaleCommand(program, context, done);
   addPlanCommand(program, context, done);

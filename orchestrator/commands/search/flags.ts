@@ -1,0 +1,60 @@
+/** The command `search`, its flags and its help. */
+import { type Command, InvalidArgumentError } from 'commander';
+import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
+import { commaSeparated, integerFrom } from '../../backends/flag_values.ts';
+import { suggestion } from '../../model/problems.ts';
+import type { Context } from '../cli/context.ts';
+import { type Done, JSON_ONLY, setOption, withSystem } from '../cli/flags.ts';
+import { examples, section } from '../cli/help.ts';
+import { type SearchFlags, searchCommand } from './command.ts';
+import { SEARCHED_FAULTS } from './offer.ts';
+
+/** A week. */
+const MINUTES_MAX = 10_080;
+
+export function addSearchCommand(program: Command, context: Context, done: Done): void {
+  const workloads = WORKLOADS.map(({ name }) => name);
+  withSystem(program.command('search'))
+    .description('Run random trials until a safety checker objects, and shrink what it finds')
+    .addOption(setOption())
+    .option('--nodes <count>', "Number of nodes (default: mostly the manifest's, sometimes 1, 3 or 5)", integerFrom(1))
+    .option('--minutes <number>', 'Time after which no further trial begins', minutes(false), 10)
+    .option('--shrink-minutes <number>', 'Further time to repeat and shrink a finding; 0 stops at it', minutes(true), 10)
+    .option('--faults <kinds>', 'Kinds of fault to try, such as kill,partition, or none', (text) =>
+      text === 'none' ? [] : namesOf(text, SEARCHED_FAULTS),
+    )
+    .option('--workloads <names>', `Workloads to try, of ${workloads.join(', ')}`, (text) => namesOf(text, workloads))
+    .option('--seed <number>', 'Draw the trials of an earlier search again', integerFrom(0))
+    .option('--json', JSON_ONLY, false)
+    .addHelpText(
+      'after',
+      [
+        section('Exit codes', [
+          '0 no finding, 1 a finding, 2 wrong usage, 3 inconclusive, 4 could not run,',
+          '129, 130 or 143 interrupted',
+        ]),
+        examples(
+          'gameday search --system kv',
+          'gameday search --system ./redis/system.ts --set wait=1 --minutes 60',
+          'gameday search --faults kill,power_failure --shrink-minutes 0 --json',
+        ),
+      ].join('\n'),
+    )
+    .action(async (flags: SearchFlags) => done(await searchCommand(context, flags)));
+}
+
+function minutes(mayBeZero: boolean): (text: string) => number {
+  return (text) => {
+    const value = Number(text);
+    if (/^\d+(\.\d+)?$/.test(text) && value <= MINUTES_MAX && (mayBeZero || value > 0)) return value;
+    const least = mayBeZero ? 'from 0' : 'above 0 and';
+    throw new InvalidArgumentError(`Expected a number ${least} up to ${MINUTES_MAX}, such as 10 or 0.5.`);
+  };
+}
+
+function namesOf(text: string, known: readonly string[]): readonly string[] {
+  const names = commaSeparated(text);
+  const wrong = names.find((name) => !known.includes(name));
+  if (wrong === undefined) return names;
+  throw new InvalidArgumentError(`Expected some of ${known.join(', ')}${suggestion(wrong, known) || '.'}`);
+}

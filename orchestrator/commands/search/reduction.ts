@@ -1,0 +1,183 @@
+/**
+ * The second part of a search: repeats a finding, shrinks it while the same checker objects, and measures how often the
+ * result reproduces. A trial that shows nothing may only have been unlucky, so a rare finding gets more tries for each step.
+ */
+import { Prng } from '../../../kit/prng.ts';
+import type { Objection } from '../../model/trial.ts';
+import { type Design, designText } from './design.ts';
+import { outcomeText, type Setting } from './exploration.ts';
+import type { Finding, Reproduction, Specimen } from './finding.ts';
+import { type Step, stepsFrom } from './steps.ts';
+
+const REPEATS_MAX = 6;
+const CONFIRMATIONS = 10;
+/** The share of the budget that shrinking may always use. It leaves the rest to the confirmations, as far as they need it. */
+const SHRINKING_SHARE = 0.6;
+/** A design that objects in at most one of its first so many confirmations has lost too much. */
+const PROBATION = 4;
+const REPORT_RUNS_MAX = 5;
+
+interface Measured extends Specimen {
+  readonly reproduction: Reproduction;
+  readonly steps: readonly string[];
+}
+
+export class Reduction {
+  readonly #setting: Setting;
+  readonly #finding: Finding;
+  readonly #seeds: Prng;
+  readonly #budgetMs: number;
+  readonly #startedAt: number;
+  /** The trials of the designs that were taken, by which a step gets its number of tries. */
+  #seen = { objected: 0, trials: 0 };
+  /** The time of the last trial beyond its load. */
+  #overheadMs = 0;
+
+  constructor(finding: Finding, setting: Setting, budgetMs: number) {
+    this.#setting = setting;
+    this.#finding = finding;
+    this.#seeds = new Prng(setting.seed).fork('reduction');
+    this.#budgetMs = budgetMs;
+    this.#startedAt = setting.lab.now();
+  }
+
+  /** No trial begins after the budget. The runs for the report come after that. */
+  async run(): Promise<void> {
+    const finding = this.#finding;
+    finding.hasRepeated = await this.#repeat();
+    if (!finding.hasRepeated) return;
+    const original = { ...finding.specimen, reproduction: finding.reproduction, steps: [] };
+    await this.#shrink();
+    await this.#confirmBest(original);
+    await this.#report();
+  }
+
+  get #leftMs(): number {
+    return this.#startedAt + this.#budgetMs - this.#setting.lab.now();
+  }
+
+  /** Of several checkers that objected at first, the one that does so again is followed. */
+  async #repeat(): Promise<boolean> {
+    const finding = this.#finding;
+    const { design, result, seed } = finding.hit;
+    const checkers = result.objections.map(({ checker }) => checker);
+    for (let trials = 1; trials <= REPEATS_MAX && (trials === 1 || this.#leftMs > 0); trials += 1) {
+      const objection = await this.#try(`repeat ${trials}`, designText(design), design, {
+        checkers,
+        seed: trials === 1 ? seed : undefined,
+      });
+      this.#seen = { objected: objection ? 1 : 0, trials };
+      finding.record(objection ? { design, objection } : finding.specimen, this.#seen);
+      if (objection) return true;
+    }
+    return false;
+  }
+
+  async #shrink(): Promise<void> {
+    const finding = this.#finding;
+    const failed = new Set<string>();
+    for (;;) {
+      const { design, objection } = finding.specimen;
+      const steps = stepsFrom(design, this.#setting.offer.space(), objection.firstAtMs);
+      const step = steps.find(({ name }) => !failed.has(name));
+      finding.isSmallest = step === undefined;
+      if (step === undefined || !this.#mayShrink()) return;
+      const shown = await this.#tryStep(step);
+      if (shown === undefined) failed.add(step.name);
+      else {
+        finding.steps = [...finding.steps, step.name];
+        finding.record({ design: step.design, objection: shown });
+      }
+    }
+  }
+
+  #mayShrink(): boolean {
+    const confirmingMs = CONFIRMATIONS * (this.#finding.specimen.design.durationMs + this.#overheadMs);
+    return this.#leftMs > Math.min(confirmingMs, (1 - SHRINKING_SHARE) * this.#budgetMs);
+  }
+
+  /** The last objection if the step keeps the finding. */
+  async #tryStep({ name, design, isRisky }: Step): Promise<Objection | undefined> {
+    const rate = this.#seen.objected / this.#seen.trials;
+    const missesMax = rate > 0.75 ? 1 : rate > 0.4 ? 2 : 3;
+    const needed = isRisky ? 2 : 1;
+    let objected = 0;
+    // A risky step that has objected once may miss once more.
+    for (let misses = 0; misses < missesMax + Math.min(objected, 1) && this.#leftMs > 0; ) {
+      const objection = await this.#try('shrink', name, design);
+      if (objection === null) return undefined;
+      if (objection === undefined) misses += 1;
+      else if (++objected === needed) {
+        this.#seen = { objected: this.#seen.objected + objected, trials: this.#seen.trials + objected + misses };
+        return objection;
+      }
+    }
+    return undefined;
+  }
+
+  /** If the smallest design hardly reproduces, it gets more rounds, and after that the original is taken. */
+  async #confirmBest(original: Measured): Promise<void> {
+    const finding = this.#finding;
+    const { specimen, steps } = finding;
+    if (steps.length === 0) return void (await this.#confirm(original, false));
+    const smallest = { ...specimen, steps, reproduction: { objected: 0, trials: 0 } };
+    const durationMs = Math.max(original.design.durationMs, 2 * specimen.design.durationMs);
+    const longer = { ...smallest, design: { ...specimen.design, durationMs }, steps: [...steps, 'more rounds again'] };
+    for (const candidate of [smallest, longer]) {
+      if (await this.#confirm(candidate, true)) return;
+      finding.isSmallest = false;
+    }
+    await this.#confirm(original, false);
+  }
+
+  /** @returns false if the design was given up */
+  async #confirm(candidate: Measured, mayGiveUp: boolean): Promise<boolean> {
+    const finding = this.#finding;
+    const { design } = candidate;
+    let { objection } = candidate;
+    let { objected, trials } = candidate.reproduction;
+    finding.steps = candidate.steps;
+    finding.record(candidate, candidate.reproduction);
+    while (trials < CONFIRMATIONS && this.#leftMs > 0) {
+      const shown = await this.#try(`confirm ${trials + 1}`, designText(design), design);
+      trials += 1;
+      objected += shown ? 1 : 0;
+      objection = shown ?? objection;
+      finding.record({ design, objection }, { objected, trials });
+      const hasTime = this.#leftMs > PROBATION * (2 * design.durationMs + this.#overheadMs);
+      if (mayGiveUp && trials === PROBATION && objected <= 1 && hasTime) return false;
+    }
+    return true;
+  }
+
+  async #report(): Promise<void> {
+    const finding = this.#finding;
+    const { lab } = this.#setting;
+    while (finding.report === undefined && finding.reportRuns < REPORT_RUNS_MAX) {
+      finding.report = await lab.report(finding.scenario, finding.specimen.objection.alert, this.#seeds.nextUint32());
+      finding.reportRuns += 1;
+    }
+  }
+
+  /** The objection of the finding's checker; undefined if it has none, and null if the design was refused. */
+  async #try(
+    label: string,
+    text: string,
+    design: Design,
+    { checkers = [this.#finding.specimen.objection.checker], seed = this.#seeds.nextUint32() }: TryOptions = {},
+  ): Promise<Objection | undefined | null> {
+    const { lab, folder, watcher } = this.#setting;
+    watcher.began(label, text);
+    const result = await lab.trial(design, seed);
+    if ('refused' in result) return null;
+    folder.discard(result);
+    this.#overheadMs = Math.max(0, result.seconds * 1000 - design.durationMs);
+    watcher.ended(outcomeText(result), result.objections.length > 0);
+    return result.objections.find(({ checker }) => checkers.includes(checker));
+  }
+}
+
+interface TryOptions {
+  readonly checkers?: readonly string[];
+  readonly seed?: number;
+}
