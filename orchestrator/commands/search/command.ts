@@ -3,6 +3,7 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import type { ParameterValues, SystemManifest } from '../../../kit/system.ts';
 import { checkPromises } from '../../home/manifest/claims.ts';
+import { forWorkloads } from '../../home/manifest/connected.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import { describeValues, parameterValues, setWords } from '../../model/parameters.ts';
@@ -42,7 +43,7 @@ export async function searchCommand(called: Context, flags: SearchFlags): Promis
   const { context, choice } = await chooseBackend(called, flags, {});
   const { systems, directories, signals } = context;
   const system = systems.names().find((name) => name === flags.system) ?? systems.names()[0]!;
-  const manifest = await systems.manifest(system);
+  const manifest = forWorkloads(await systems.manifest(system));
   await checkPromises(manifest, parameterValues(manifest, flags.set));
   const offer = new Offer(manifest, flags, scriptLoads(context.catalogue, systems.home, system));
   const seed = flags.seed ?? randomInt(2 ** 32);

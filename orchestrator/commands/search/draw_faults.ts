@@ -1,7 +1,7 @@
 /** Draws the faults of a trial: a few strands, each of one kind, which run side by side and so overlap. */
 import type { Prng } from '../../../kit/prng.ts';
 import { FAULTS, type FaultKind } from '../../model/fault_kinds.ts';
-import { stopsNodes } from '../../model/permanent_faults.ts';
+import { whyNotDuring } from '../../model/overlap.ts';
 import { type Cards, type Decks, roll } from './decks.ts';
 import type { Blow, Strand } from './design.ts';
 import type { Choices, FaultChoice } from './space.ts';
@@ -164,8 +164,8 @@ function withSequel(first: Blow, usable: readonly FaultChoice[], table: Table): 
   }
   const { kind } = dealKind(`crash after ${effect}`, crashes, decks);
   const crash = { kind, target: 'same', settings: {}, lastsMs: random.pick<number>(LENGTHS_MS.blink) };
-  if (stopsNodes(first.kind) || FAULTS[first.kind].restartsNode)
+  if (FAULTS[first.kind].restartsNode || whyNotDuring(first.kind, kind, {}) !== undefined)
     return { ...first, sequel: { ...crash, waitMs: first.lastsMs + random.pick([100, 300, 1000]) } };
-  // The first fault is still in force at the crash, and is over before the node starts again.
+  // The first fault is still in force at the crash.
   return { ...first, lastsMs: first.lastsMs + 100, sequel: { ...crash, waitMs: first.lastsMs } };
 }

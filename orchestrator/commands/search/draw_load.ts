@@ -49,13 +49,14 @@ export function drawLoad(choices: Choices, decks: Decks, random: Prng): Load {
   const keys = drawKeys(workload, decks);
   const sizes = VALUE_BYTES.filter(([bytes = 0]) => bytes * (keys ?? 1) <= SET_UP_BYTES_MAX);
   const valueBytes = workload.hasValueSize ? decks.deal('value size', sizes) : undefined;
+  const clients = CLIENTS.filter(([count]) => count >= workload.clientsMin);
   const sendTo: Cards<Load['sendTo']> = [
     ['leader', 2],
     ['any', 1],
   ];
   return {
     workload: name,
-    clients: decks.deal(`clients of ${name}`, CLIENTS),
+    clients: decks.deal(`clients of ${name}`, clients),
     rate: valueBytes && Math.floor(BYTES_PER_SECOND_MAX / valueBytes),
     keys,
     valueBytes,
@@ -78,9 +79,10 @@ function drawMix({ name, writes, reads }: WorkloadChoice, decks: Decks, random: 
   const kinds = [...writes, ...reads];
   if (kinds.length < 2) return undefined;
   const featured = decks.deal(`operation of ${name}`, evenly(kinds));
-  const on = new Set([featured, ...kinds.filter(() => random.float() < 0.5)]);
+  const share = random.pick([0, 0.5, 0.5, 1]);
+  const on = new Set([featured, ...kinds.filter(() => random.float() < share)]);
   if (writes.length > 0 && !writes.some((kind) => on.has(kind))) on.add(random.pick(writes));
-  const weightOf = (kind: string) => (on.size === 1 ? 1 : kind === featured ? 4 : random.pick([1, 2, 4]));
+  const weightOf = (kind: string) => (on.size === 1 ? 1 : kind === featured ? 8 : random.pick([1, 1, 2, 8]));
   return Object.fromEntries(kinds.filter((kind) => on.has(kind)).map((kind) => [kind, weightOf(kind)]));
 }
 

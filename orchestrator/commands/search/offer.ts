@@ -1,7 +1,9 @@
 /** What a system offers to a search: read from its manifest and the flags, and learnt from its trials. */
 import { counted } from '../../../kit/counted.ts';
 import type { ParameterValues, SystemManifest } from '../../../kit/system.ts';
-import { isOffered, kindNamed, kindsOffered, WORKLOADS, type Workload } from '../../../loadtests/workloads/list.ts';
+import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
+import { isOffered, kindNamed, kindsOffered } from '../../../loadtests/workloads/mix.ts';
+import type { Workload } from '../../../loadtests/workloads/workload.ts';
 import { claimsOf, searchSpaceOf } from '../../home/manifest/claims.ts';
 import { missingFor } from '../../home/scenario/fault_support.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
@@ -20,8 +22,12 @@ const ONLY_IF_NAMED: readonly FaultKind[] = ['corrupt_file', 'flipped_bit', 'lyi
 /** `silence` strikes no node, and `upgrade` needs an earlier release. */
 export const SEARCHED_FAULTS = FAULT_KINDS.filter((kind) => kind !== 'silence' && kind !== 'upgrade');
 const OTHER_SIZES = [1, 3, 5];
-/** A key of these models is a whole log or queue. */
-const FEW_KEYS: Readonly<Record<string, number>> = { log: 3, queue: 3, 'list-append': 50 };
+/** A key of a log or a queue is a whole stream. Transactions that do not meet each other prove nothing. */
+const LIMITS: Readonly<Record<string, Partial<WorkloadChoice>>> = {
+  log: { keysMax: 3 },
+  queue: { keysMax: 3 },
+  'list-append': { keysMax: 16, clientsMin: 4 },
+};
 
 /** The flags that narrow a search. */
 export interface Wishes {
@@ -41,6 +47,7 @@ export class Offer implements Offering {
   readonly #manifest: SystemManifest;
   readonly #wishes: Wishes;
   readonly #scripts: readonly Load[];
+  readonly #varied: Space['varied'];
   readonly #parameters: ParameterValues;
   #unavailable: readonly Unavailable[] = [];
   /** By the parameters of the trial that showed them. The first entry stands for parameters that no trial has had. */
@@ -54,7 +61,13 @@ export class Offer implements Offering {
     this.#manifest = manifest;
     this.#wishes = wishes;
     this.#scripts = manifest.connect === undefined ? scripts : [];
-    this.#parameters = parameterValues(manifest, wishes.set) ?? {};
+    const given = parameterValues(manifest, wishes.set) ?? {};
+    const varied = Object.entries(searchSpaceOf(manifest, given).parameters ?? {}).filter(
+      ([name, values]) => wishes.set?.[name] === undefined && values.length > 0,
+    );
+    const usual = varied.map(([name, values]) => [name, values.includes(given[name]!) ? given[name] : values[0]]);
+    this.#varied = Object.fromEntries(varied);
+    this.#parameters = { ...given, ...Object.fromEntries(usual) };
     this.#hasLeader = manifest.connect === undefined && manifest.roles?.[LEADER] !== undefined;
     const refusal = this.#refusal();
     if (refusal !== undefined) throw new GamedayError('USAGE', refusal);
@@ -69,15 +82,13 @@ export class Offer implements Offering {
 
   space(): Space {
     const { nodes, hosting } = this.#manifest;
-    const { set = {} } = this.#wishes;
     const others = hosting === undefined ? OTHER_SIZES.filter((size) => size >= nodes.min && size <= nodes.max) : [];
     const working = others.filter((size) => typeof this.#sizes.get(size) !== 'string');
-    const varied = Object.entries(searchSpaceOf(this.#manifest, this.#parameters).parameters ?? {});
     return {
       sizes: this.#wishes.nodes === undefined ? [...new Set([nodes.default, ...working])] : [this.#wishes.nodes],
       hostNodes: hosting?.default ?? 1,
       parameters: this.#parameters,
-      varied: Object.fromEntries(varied.filter(([name, values]) => !(name in set) && values.length > 0)),
+      varied: this.#varied,
       choices: (parameters) => this.#choices(parameters),
     };
   }
@@ -128,9 +139,9 @@ export class Offer implements Offering {
 
   #refusal(): string | undefined {
     const manifest = this.#manifest;
-    const { name, start, checkers, connect } = manifest;
-    if (start === undefined)
-      return `a search starts a new cluster for each trial, and the nodes of ${name} run elsewhere: give its manifest a \`start\`, or write a scenario for \`gameday run\``;
+    const { name, start, compose, checkers, connect } = manifest;
+    if (start === undefined && compose === undefined)
+      return `a search starts a new cluster for each trial, and the nodes of ${name} run elsewhere: give its manifest \`start\` or \`compose\`, or write a scenario for \`gameday run\``;
     if (checkers === undefined)
       return `${name} has no checker, so nothing could object: give its manifest \`connect\` or \`checkers\``;
     if (connect === undefined && this.#wishes.workloads !== undefined)
@@ -222,7 +233,9 @@ function workloadChoice(workload: Workload, calls: readonly string[]): WorkloadC
     name,
     writes: kinds.filter((kind) => !isRead(kind)),
     reads: kinds.filter(isRead),
-    keysMax: keys === undefined ? 0 : (FEW_KEYS[model] ?? Number.POSITIVE_INFINITY),
+    keysMax: keys === undefined ? 0 : Number.POSITIVE_INFINITY,
+    clientsMin: 1,
     hasValueSize,
+    ...LIMITS[model],
   };
 }

@@ -8,7 +8,7 @@ export interface Space {
   readonly sizes: readonly number[];
   /** The nodes in each process. Faults strike processes. */
   readonly hostNodes: number;
-  /** The manifest's defaults with the values of `--set`. */
+  /** The manifest's defaults with the values of `--set`. A default that `varied` does not list gives way to the first value there. */
   readonly parameters: ParameterValues;
   /** The values to try, by parameter. */
   readonly varied: Readonly<Record<string, readonly string[]>>;
@@ -36,6 +36,8 @@ export interface WorkloadChoice {
   readonly reads: readonly string[];
   /** The most keys that are worth trying; 0 if their number cannot be chosen. */
   readonly keysMax: number;
+  /** With fewer clients its checker has nothing to judge. */
+  readonly clientsMin: number;
   readonly hasValueSize: boolean;
 }
 

@@ -44,9 +44,11 @@ export function stepsFrom(design: Design, space: Space, firstAtMs?: number): Ste
 /** With other parameters a system may claim less, and a finding beyond its claims would be false. */
 function isAllowed(design: Design, space: Space): boolean {
   const choices = space.choices(design.parameters);
-  const { workload, mix } = design.load;
+  const { workload, mix, keys, clients = 1 } = design.load;
   const offered = choices.workloads.find(({ name }) => name === workload);
   if (workload !== undefined && offered === undefined) return false;
+  if (offered !== undefined && clients < offered.clientsMin) return false;
+  if (offered !== undefined && keys !== undefined && offered.keysMax === 0) return false;
   if (offered !== undefined && mix !== undefined && !offered.writes.some((kind) => kind in mix)) return false;
   return blowsOf(design).every(
     (blow) =>

@@ -57,7 +57,8 @@ export class TrialLab implements Lab {
     if (refused !== undefined) return { refused };
     const plan = await this.#plan(loaded);
     const onDirectory = (path: string) => signals.watch(path);
-    return runTrial({ root, directories, plan, seed, signal: signals.signal, onDirectory });
+    const { manifestFile } = systems;
+    return runTrial({ root, directories, plan, seed, manifestFile, signal: signals.signal, onDirectory });
   }
 
   async report(file: string, alert: string, seed: number): Promise<string | undefined> {
