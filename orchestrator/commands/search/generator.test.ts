@@ -108,3 +108,9 @@ test('transactions need a claim of isolation, and then come first', () => {
   expect(unclaimed.leftOut()).toContain('workload list-append: the manifest has no `claims.isolation`');
   expect(first(learntOffer(fakeManifest({ claims: { isolation: 'serializable' } }), {}, methods))).toBe('list-append');
 });
+
+test('a system of one or two nodes is not tried with more', () => {
+  expect(learntOffer(fakeManifest({ nodes: 1 })).space().sizes).toEqual([1]);
+  expect(learntOffer(fakeManifest({ nodes: 2 })).space().sizes).toEqual([2, 1]);
+  expect(learntOffer(fakeManifest({ nodes: { default: 3, min: 3, max: 3 } })).space().sizes).toEqual([3]);
+});

@@ -22,6 +22,7 @@ const ONLY_IF_NAMED: readonly FaultKind[] = ['corrupt_file', 'flipped_bit', 'lyi
 /** `silence` strikes no node, and `upgrade` needs an earlier release. */
 export const SEARCHED_FAULTS = FAULT_KINDS.filter((kind) => kind !== 'silence' && kind !== 'upgrade');
 const OTHER_SIZES = [1, 3, 5];
+const CLUSTER_NODES_MIN = 3;
 /** A key of a log or a queue is a whole stream. Transactions that do not meet each other prove nothing. */
 const LIMITS: Readonly<Record<string, Partial<WorkloadChoice>>> = {
   log: { keysMax: 3 },
@@ -82,7 +83,9 @@ export class Offer implements Offering {
 
   space(): Space {
     const { nodes, hosting } = this.#manifest;
-    const others = hosting === undefined ? OTHER_SIZES.filter((size) => size >= nodes.min && size <= nodes.max) : [];
+    // The manifest of one server, or of a pair, may start further nodes that know nothing of the others.
+    const most = nodes.default < CLUSTER_NODES_MIN ? nodes.default : nodes.max;
+    const others = hosting === undefined ? OTHER_SIZES.filter((size) => size >= nodes.min && size <= most) : [];
     const working = others.filter((size) => typeof this.#sizes.get(size) !== 'string');
     return {
       sizes: this.#wishes.nodes === undefined ? [...new Set([nodes.default, ...working])] : [this.#wishes.nodes],
@@ -203,8 +206,9 @@ export class Offer implements Offering {
       const missing = new Set([...workload.needs, ...used].filter((method) => !calls.includes(method)));
       return `the connection has no ${[...missing].join(', ')}`;
     }
-    const isUnclaimed = workload.model === 'list-append' && claimsOf(this.#manifest, parameters).isolation === undefined;
-    return isUnclaimed ? 'the manifest has no `claims.isolation`' : undefined;
+    const claims: Readonly<Record<string, unknown>> = { ...claimsOf(this.#manifest, parameters) };
+    const unclaimed = workload.claims?.find((name) => claims[name] === undefined);
+    return unclaimed && `the manifest has no \`claims.${unclaimed}\``;
   }
 
   #lacks(): string[] {
@@ -216,8 +220,8 @@ export class Offer implements Offering {
 
   #workloads(parameters: ParameterValues): WorkloadChoice[] {
     const calls = this.#methodsOf(parameters)?.calls ?? [];
-    // A claim of isolation says that there are transactions, and `set` needs the least of all the others.
-    const rank = ({ model }: Workload) => (model === 'list-append' ? 0 : model === 'set' ? 1 : 2);
+    // A manifest makes a claim for a workload that it offers, and `set` needs the least of all the others.
+    const rank = ({ claims, model }: Workload) => (claims !== undefined ? 0 : model === 'set' ? 1 : 2);
     return this.#wantedWorkloads(parameters)
       .filter((workload) => this.#lackOf(workload, parameters) === undefined)
       .sort((a, b) => rank(a) - rank(b))

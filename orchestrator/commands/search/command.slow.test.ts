@@ -1,0 +1,88 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from '@jest/globals';
+import { Systems } from '../../home/manifest/systems.ts';
+import { scenarioLoader } from '../../home/project.ts';
+import { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
+import { commandLine, root } from '../testing/command_line.ts';
+import { scenarioText } from './design.ts';
+import { Generator } from './generator.ts';
+import { Offer, SEARCHED_FAULTS } from './offer.ts';
+import { scriptLoads } from './script_loads.ts';
+import { learntOffer, METHODS } from './testing/fake_search.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'gameday-search-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+/** @param fields of a manifest, in TypeScript */
+function manifestWith(name: string, fields: string): string {
+  const file = join(folder, name, 'system.ts');
+  mkdirSync(join(folder, name));
+  writeFileSync(file, `export default { version: 1, name: '${name}', ports: ['client'], ${fields} };\n`);
+  return file;
+}
+
+const STARTS = "start: () => ['false'],";
+const CONNECTS = `${STARTS} connect: () => ({}),`;
+
+describe('a search is refused', () => {
+  const refusal = async (...words: string[]) => {
+    const { code, stderr } = await commandLine(['search', ...words], { base: join(folder, 'data') });
+    expect(code).toBe(2);
+    return stderr;
+  };
+
+  test.each([
+    [[], /name a system with --system: .*kv/],
+    [['--system', 'kw'], /kv/],
+    [['--system', 'kv', '--minutes', '0'], /Expected a number above 0/],
+    [['--system', 'kv', '--minutes', 'ten'], /Expected a number above 0/],
+    [['--system', 'kv', '--shrink-minutes', '-1'], /Expected a number from 0/],
+    [['--system', 'kv', '--faults', 'kil'], /did you mean "kill"/],
+    [['--system', 'kv', '--faults', 'silence'], /Expected some of kill/],
+    [['--system', 'kv', '--workloads', 'set'], /--workloads needs `connect`/],
+    [['--system', 'kv', '--set', 'sync=on'], /kv has no parameters/],
+    [['--system', 'kv', '--nodes', '9'], /^9 nodes: kv can have 1 to 7/],
+    [['--system', 'counter', '--faults', 'clock_skew'], /"clock_skew" needs .*nodeFaults.kinds/],
+  ])('with the words %j', async (words, message) => {
+    expect(await refusal(...words)).toMatch(message);
+  });
+
+  test.each([
+    ['unchecked', STARTS, /has no checker, so nothing could object/],
+    ['unloaded', `${STARTS} checkers: { model: 'set', async *readAll() {} }`, /has no load to search with/],
+    ['remote', "elsewhere: { targets: ['http://127.0.0.1:9'] }, connect: () => ({})", /nodes of remote run elsewhere/],
+    ['unclaimed', `${CONNECTS} search: { workloads: ['list-append'] }`, /no workload can run: .*claims.isolation/],
+  ])('for the system %s', async (name, fields, message) => {
+    expect(await refusal('--system', manifestWith(name, fields))).toMatch(message);
+  });
+});
+
+describe('what the generator draws passes the checks of scenarios', () => {
+  async function check(systems: Systems, system: string, offer: Offer, count: number): Promise<void> {
+    const loader = scenarioLoader(root, systems);
+    const generator = new Generator(1);
+    const file = join(folder, 'drawn.yaml');
+    for (let drawn = 0; drawn < count; drawn += 1) {
+      writeFileSync(file, scenarioText(generator.next(offer.space())!, { id: 'drawn', title: 'Drawn', system }));
+      expect((await loader.load(file, { ci: false, timeScale: 1 })).warnings).toEqual([]);
+    }
+  }
+
+  test.each(['kv', 'counter', 'graph', 'avalanche'])('for %s', async (system) => {
+    const systems = await Systems.project(root);
+    const scripts = scriptLoads(new ScenarioCatalogue(root), root, system);
+    expect(scripts[0]!.script).toMatch(/steady|transactions/);
+    expect(scripts.map(({ script }) => script).join()).not.toMatch(/careless/);
+    await check(systems, system, new Offer(await systems.manifest(system), {}, scripts), 40);
+  });
+
+  test('for a system with every method, under every fault', async () => {
+    const fields = `${CONNECTS} parameters: { sync: 'on', release: '1.10' }, claims: { isolation: 'serializable' },
+      search: { faults: ${JSON.stringify(SEARCHED_FAULTS)} }`;
+    const systems = await Systems.file(manifestWith('rich', fields), folder);
+    const methods = { ...METHODS, calls: [...METHODS.calls, 'transaction', 'append', 'readLog', 'take'] };
+    await check(systems, 'rich', learntOffer(await systems.manifest('rich'), {}, methods), 200);
+  });
+});
