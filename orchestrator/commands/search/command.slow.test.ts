@@ -73,7 +73,7 @@ describe('what the generator draws passes the checks of scenarios', () => {
   test.each(['kv', 'counter', 'graph', 'avalanche'])('for %s', async (system) => {
     const systems = await Systems.project(root);
     const scripts = scriptLoads(new ScenarioCatalogue(root), root, system);
-    expect(scripts[0]!.script).toMatch(/steady|transactions/);
+    expect(scripts[0]!.script).toMatch(/storm|steady|transactions/);
     expect(scripts.map(({ script }) => script).join()).not.toMatch(/careless/);
     await check(systems, system, new Offer(await systems.manifest(system), {}, scripts), 40);
   });

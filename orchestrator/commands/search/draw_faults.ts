@@ -20,7 +20,7 @@ const EFFECTS: Readonly<Partial<Record<FaultKind, readonly [Effect, cards: numbe
   power_failure: ['crash', 4],
   restart: ['crash', 1],
   torn_write: ['crash', 1],
-  partition: ['cut', 4],
+  partition: ['cut', 5],
   pause: ['cut', 2],
   disk_stall: ['hold', 3],
   slow_fsync: ['hold', 1],
@@ -29,7 +29,7 @@ const EFFECTS: Readonly<Partial<Record<FaultKind, readonly [Effect, cards: numbe
 
 const TARGETS: Readonly<Record<Effect, Readonly<Record<string, number>>>> = {
   crash: { all: 4, leader: 2, any: 2, follower: 1, majority: 1, minority: 1 },
-  cut: { leader: 5, any: 1, follower: 1, minority: 1, majority: 1, all: 1 },
+  cut: { leader: 7, any: 1, follower: 1, minority: 1, majority: 1, all: 1 },
   hold: { leader: 2, all: 2, any: 1, follower: 1, majority: 1, minority: 1 },
   nuisance: { leader: 2, all: 2, any: 1, follower: 1, majority: 1, minority: 1 },
 };
@@ -38,7 +38,7 @@ const TARGETS: Readonly<Record<Effect, Readonly<Record<string, number>>>> = {
 const LENGTHS_MS = { blink: [100, 200, 500], short: [1000, 2000, 3000], long: [6000, 10_000, 10_000, 15_000] } as const;
 const LENGTHS: Readonly<Record<Effect, Readonly<Record<keyof typeof LENGTHS_MS, number>>>> = {
   crash: { blink: 6, short: 2, long: 1 },
-  cut: { blink: 1, short: 3, long: 4 },
+  cut: { blink: 1, short: 2, long: 5 },
   hold: { blink: 4, short: 2, long: 1 },
   nuisance: { blink: 1, short: 4, long: 1 },
 };
@@ -58,7 +58,7 @@ const PROBABILITIES = ['5%', '20%', '50%'];
 /** The values to try for the parameters of faults. An undefined one is left out. */
 const SETTINGS: Readonly<Partial<Record<FaultKind, Readonly<Record<string, readonly (string | number | undefined)[]>>>>> =
   {
-    partition: { direction: [undefined, undefined, undefined, undefined, 'in', 'out'] },
+    partition: { direction: [...Array<undefined>(6).fill(undefined), 'in', 'out'] },
     latency: { delay: ['20ms', '100ms', '500ms'], jitter: [undefined, '20ms'] },
     bandwidth: { rate: ['2KB/s', '20KB/s', '200KB/s'] },
     slow_fsync: { delay: ['50ms', '200ms', '1s'] },

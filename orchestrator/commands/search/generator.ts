@@ -16,7 +16,7 @@ const LATER_MS: Cards<number> = [
   [30_000, 1],
 ];
 /** The cards of the usual number of nodes; each other number has one. */
-const USUAL_SIZE_CARDS = 6;
+const USUAL_SIZE_CARDS = 5;
 
 export class Generator {
   readonly #random: Prng;
