@@ -91,7 +91,9 @@ function show(context: Context, result: SearchResult, flags: SearchFlags): void 
   const own = (command: string, rest: string) => `${programName(context)} ${command}${rest}`;
   const runCommand = manifestFile === undefined ? own('run', '') : commandOn(context, 'run', manifestFile);
   const again =
-    manifestFile === undefined ? own('search', ` --system ${result.system}`) : commandOn(context, 'search', manifestFile);
+    manifestFile === undefined
+      ? own('search', ` --system ${result.system}`)
+      : commandOn(context, 'search', manifestFile);
   const { nodes, minutes, faults, workloads } = flags;
   const narrowed = { nodes, faults: faults && (faults.join() || 'none'), workloads: workloads?.join() };
   const given = [...setWords(flags.set), ...flagWords({ ...narrowed, minutes, seed: result.seed })];

@@ -56,15 +56,16 @@ const GAPS_MS = [700, 1000, 1500, 2500];
 
 const PROBABILITIES = ['5%', '20%', '50%'];
 /** The values to try for the parameters of faults. An undefined one is left out. */
-const SETTINGS: Readonly<Partial<Record<FaultKind, Readonly<Record<string, readonly (string | number | undefined)[]>>>>> =
-  {
-    partition: { direction: [...Array<undefined>(6).fill(undefined), 'in', 'out'] },
-    latency: { delay: ['20ms', '100ms', '500ms'], jitter: [undefined, '20ms'] },
-    bandwidth: { rate: ['2KB/s', '20KB/s', '200KB/s'] },
-    slow_fsync: { delay: ['50ms', '200ms', '1s'] },
-    clock_skew: { offset: ['-30s', '-1s', '1s', '30s'], rate: [undefined, 0.5, 2] },
-    corrupt_file: { file: ['**/*'] },
-  };
+const SETTINGS: Readonly<
+  Partial<Record<FaultKind, Readonly<Record<string, readonly (string | number | undefined)[]>>>>
+> = {
+  partition: { direction: [...Array<undefined>(6).fill(undefined), 'in', 'out'] },
+  latency: { delay: ['20ms', '100ms', '500ms'], jitter: [undefined, '20ms'] },
+  bandwidth: { rate: ['2KB/s', '20KB/s', '200KB/s'] },
+  slow_fsync: { delay: ['50ms', '200ms', '1s'] },
+  clock_skew: { offset: ['-30s', '-1s', '1s', '30s'], rate: [undefined, 0.5, 2] },
+  corrupt_file: { file: ['**/*'] },
+};
 
 export interface Table {
   readonly choices: Choices;
@@ -91,7 +92,11 @@ export function drawStrands(table: Table): Strand[] {
 }
 
 /** Whether a cluster of so many processes has the target of the fault. */
-export function fits({ kind, target }: Pick<Blow, 'kind' | 'target'>, processes: number, { backing }: Choices): boolean {
+export function fits(
+  { kind, target }: Pick<Blow, 'kind' | 'target'>,
+  processes: number,
+  { backing }: Choices,
+): boolean {
   const { family, singleNodeBecause } = FAULTS[kind];
   const isOfLinks = family === 'link' || family === 'network' || kind.startsWith('message_');
   if (isOfLinks && processes === 1 && backing === undefined) return false;

@@ -19,7 +19,12 @@ export function addSearchCommand(program: Command, context: Context, done: Done)
     .addOption(setOption())
     .option('--nodes <count>', "Number of nodes (default: mostly the manifest's, sometimes 1, 3 or 5)", integerFrom(1))
     .option('--minutes <number>', 'Time after which no further trial begins', minutes(false), 10)
-    .option('--shrink-minutes <number>', 'Further time to repeat and shrink a finding; 0 stops at it', minutes(true), 10)
+    .option(
+      '--shrink-minutes <number>',
+      'Further time to repeat and shrink a finding; 0 stops at it',
+      minutes(true),
+      10,
+    )
     .option('--faults <kinds>', 'Kinds of fault to try, such as kill,partition, or none', (text) =>
       text === 'none' ? [] : namesOf(text, SEARCHED_FAULTS),
     )

@@ -111,7 +111,10 @@ export class Offer implements Offering {
     const offered = this.#workloads(parameters);
     if (isNews && !offered.some(({ name }) => name === load.workload)) {
       if (this.#workloads(this.#parameters).length > 0) return true;
-      throw new GamedayError('USAGE', `no workload can run: ${this.#lacks().join('; ')}. Add to the manifest's \`connect\``);
+      throw new GamedayError(
+        'USAGE',
+        `no workload can run: ${this.#lacks().join('; ')}. Add to the manifest's \`connect\``,
+      );
     }
     if (isJudged(result)) this.#sizes.set(nodes, true);
     else if (!this.#sizes.has(nodes) && result.operations === 0) this.#sizes.set(nodes, whyUnjudged(result));
@@ -124,7 +127,8 @@ export class Offer implements Offering {
     const unsupported = SEARCHED_FAULTS.filter((kind) => !this.#isSupported(kind));
     const unavailable = this.#unavailable.filter(({ kind }) => wanted.includes(kind) && this.#isSupported(kind));
     const { sizes } = this.space();
-    const ofKinds = (kinds: readonly string[], why: string) => (kinds.length === 0 ? [] : `${kinds.join(', ')}: ${why}`);
+    const ofKinds = (kinds: readonly string[], why: string) =>
+      kinds.length === 0 ? [] : `${kinds.join(', ')}: ${why}`;
     return [
       this.hasFaults() ? [] : 'every fault: none can be tried, so only the load was searched',
       [...new Set(unavailable.map(({ reason }) => reason))].flatMap((reason) =>
@@ -154,7 +158,9 @@ export class Offer implements Offering {
     if (connect !== undefined && this.#workloads(this.#parameters).length === 0)
       return `no workload can run: ${this.#lacks().join('; ') || '`search.workloads` is empty'}`;
     const unsupported = this.#wishes.faults?.find((kind) => !this.#isSupported(kind));
-    return unsupported && `--faults: "${unsupported}" needs ${missingFor(unsupported, manifest)} in the manifest of ${name}`;
+    return (
+      unsupported && `--faults: "${unsupported}" needs ${missingFor(unsupported, manifest)} in the manifest of ${name}`
+    );
   }
 
   #choices(parameters: ParameterValues): Choices {

@@ -1,6 +1,7 @@
 /** Shows a search on stderr: two lines for each trial, and on a terminal a live line for the one under way. */
-import { CLEAR_LINE } from '../../../kit/text_stream.ts';
+
 import { printableLine } from '../../../kit/printable.ts';
+import { CLEAR_LINE } from '../../../kit/text_stream.ts';
 import { type Context, pathWord } from '../cli/context.ts';
 import { shorten, widthOf } from '../cli/terminal.ts';
 import type { Watcher } from './lab.ts';

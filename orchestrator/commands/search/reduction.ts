@@ -75,19 +75,18 @@ export class Reduction {
 
   async #shrink(): Promise<void> {
     const finding = this.#finding;
-    const failed = new Set<string>();
+    const tried = new Set<string>();
     for (;;) {
       const { design, objection } = finding.specimen;
       const steps = stepsFrom(design, this.#setting.offer.space(), objection.firstAtMs);
-      const step = steps.find(({ name }) => !failed.has(name));
+      const step = steps.find(({ name }) => !tried.has(name));
       finding.isSmallest = step === undefined;
       if (step === undefined || !this.#mayShrink()) return;
       const shown = await this.#tryStep(step);
-      if (shown === undefined) failed.add(step.name);
-      else {
-        finding.steps = [...finding.steps, step.name];
-        finding.record({ design: step.design, objection: shown });
-      }
+      tried.add(step.name);
+      if (shown === undefined) continue;
+      finding.steps = [...finding.steps, step.name];
+      finding.record({ design: step.design, objection: shown });
     }
   }
 

@@ -21,7 +21,13 @@ const runs = () => readdirSync(join(playground.directory, 'runs'));
 test(
   'finds a defect, and hands back a scenario that fails with it and passes without',
   async () => {
-    const { code, stdout, stderr } = await playground.run(...SEARCH, '--set', 'defect=lost-write', '--shrink-minutes', '1');
+    const { code, stdout, stderr } = await playground.run(
+      ...SEARCH,
+      '--set',
+      'defect=lost-write',
+      '--shrink-minutes',
+      '1',
+    );
     const finding = (JSON.parse(stdout) as SearchResult).finding!;
     expect([code, stderr]).toEqual([1, expect.stringContaining('FINDING')]);
     expect(finding).toMatchObject({ alert: 'AcknowledgedWriteLost', hasRepeated: true });

@@ -132,9 +132,12 @@ describe('a finding', () => {
   test.each([1, 2, 3, 4, 5])('that needs luck keeps enough rounds, with seed %d', async (seed) => {
     const chanceOf = ({ strands, durationMs }: Design) =>
       1 - 0.7 ** strands.reduce((sum, each) => sum + (each.kind === 'kill' ? roundsOf(each, durationMs) : 0), 0);
-    const { result, designs } = await run((design, random) => random.float() < chanceOf(design) && { objections: [LOST] }, {
-      seed,
-    });
+    const { result, designs } = await run(
+      (design, random) => random.float() < chanceOf(design) && { objections: [LOST] },
+      {
+        seed,
+      },
+    );
     expect(result.finding!.hasRepeated).toBe(true);
     expect(chanceOf(designs.at(-1)!)).toBeGreaterThanOrEqual(0.3);
     expect(result.finding!.reproduces.objected).toBeGreaterThanOrEqual(2);

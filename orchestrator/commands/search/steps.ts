@@ -18,7 +18,7 @@ import { fits } from './draw_faults.ts';
 import type { Space } from './space.ts';
 
 export interface Step {
-  /** Says what changes. A step that has failed is not tried again under the same name. */
+  /** Says what changes. Each name is tried once. */
   readonly name: string;
   readonly design: Design;
   /** Set if it leaves the bug fewer chances to show, so that one lucky trial must not decide. */
@@ -26,6 +26,7 @@ export interface Step {
 }
 
 const DURATION_MS_MIN = 3000;
+const FEW_KEYS = 3;
 
 /** @param firstAtMs when the finding first showed in the last trial that had it */
 export function stepsFrom(design: Design, space: Space, firstAtMs?: number): Step[] {
@@ -112,7 +113,7 @@ function* plainer(design: Design, space: Space): Iterable<Step> {
   const { load, parameters } = design;
   const changes: [name: string, load: Partial<Load>, parameters?: Design['parameters']][] = [];
   if (load.valueBytes !== undefined) changes.push(['small values', { valueBytes: undefined, rate: undefined }]);
-  if (load.keys !== undefined) changes.push(['the default keys', { keys: undefined }]);
+  if ((load.keys ?? 0) > FEW_KEYS) changes.push(['the default keys', { keys: undefined }]);
   if (load.readShare !== undefined) changes.push(['the default share of reads', { readShare: undefined }]);
   for (const [name, value] of Object.entries(space.parameters))
     if (parameters[name] !== value) changes.push([`${name}=${value}`, {}, { [name]: value }]);
@@ -150,7 +151,11 @@ function* milderFaults(design: Design): Iterable<Step> {
   for (const strand of design.strands) {
     const { kind, target, lastsMs, sequel } = strand;
     if (/^(all|majority|minority)$/.test(target))
-      yield { name: `${kind} of one node`, design: replaced(design, strand, { ...strand, target: 'any' }), isRisky: true };
+      yield {
+        name: `${kind} of one node`,
+        design: replaced(design, strand, { ...strand, target: 'any' }),
+        isRisky: true,
+      };
     if (lastsMs < 2000) continue;
     const cutMs = Math.floor(lastsMs / 2000) * 1000;
     const waitMs = Math.max(Math.min(sequel?.waitMs ?? 0, 100), (sequel?.waitMs ?? 0) - cutMs);
@@ -171,5 +176,5 @@ function* smallerLoad(design: Design): Iterable<Step> {
   for (const clients of [1, 4, 16].filter((count) => count < (load.clients ?? 0)))
     yield changed(counted(clients, 'client'), { clients });
   if (load.keys !== undefined && load.keys > 100) yield changed('100 keys', { keys: 100 });
-  if (load.workload !== undefined && load.keys === undefined) yield changed('1 key', { keys: 1 });
+  if (load.workload !== undefined && load.keys !== 1 && (load.keys ?? 0) <= FEW_KEYS) yield changed('1 key', { keys: 1 });
 }

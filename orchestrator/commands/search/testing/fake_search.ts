@@ -15,11 +15,12 @@ import { type Budgets, search } from '../search.ts';
 
 const OVERHEAD_MS = 5000;
 
-export const METHODS = {
+export const METHODS: ConnectionMethods = {
   calls: ['write', 'read', 'readAll', 'compareAndSet', 'writes.batch', 'reads.scan'],
   role: true,
+  state: false,
   operations: ['promote'],
-} as ConnectionMethods;
+};
 
 export const LOST: Objection = { checker: 'durability', alert: 'AcknowledgedWriteLost', text: '3 writes are lost' };
 
