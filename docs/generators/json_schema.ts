@@ -280,7 +280,7 @@ const record = z.object({
     peak: unlisted('The peak that was measured before a load with of_peak.'),
     observed: unlisted('With --prometheus: what was read.'),
     bridge: z
-      .object({ url: text, bottleneck: text.optional(), delay: text.optional() })
+      .object({ url: text, bottleneck: text.optional(), setsPace: flag.optional(), delay: text.optional() })
       .describe("The process that served the manifest's `connect`, and how it held the load up."),
     kubernetes: z.object({
       context: text,

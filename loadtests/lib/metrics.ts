@@ -33,8 +33,13 @@ export interface LoadListener {
 export class LoadMetrics {
   readonly #planned: number;
   readonly #listener: LoadListener | undefined;
+  readonly #touchEveryMs: number;
+  /** When the series of the operations, and those of each node's attempts, were touched last. */
+  readonly #touchedAt: Record<string, number> = {};
 
-  constructor(planned: number, listener?: LoadListener) {
+  /** @param touchEveryMs lets a client that never rests leave the other series alone in between, which saves k6 much work */
+  constructor(planned: number, listener?: LoadListener, touchEveryMs = 0) {
+    this.#touchEveryMs = touchEveryMs;
     this.#planned = planned;
     this.#listener = listener;
   }
@@ -63,14 +68,16 @@ export class LoadMetrics {
 
   /** @param seconds from the first attempt to the answer, or to giving up: a failed operation counts with the time it took */
   operation(operation: OperationKind, ok: boolean, seconds: number): void {
-    for (const kind of OPERATION_KINDS) {
-      operations.add(kind === operation && ok ? 1 : 0, { operation: kind, outcome: 'ok' });
-      operations.add(kind === operation && !ok ? 1 : 0, { operation: kind, outcome: 'failed' });
-    }
+    if (this.#isTouchDue('operations')) {
+      for (const kind of OPERATION_KINDS) {
+        operations.add(kind === operation && ok ? 1 : 0, { operation: kind, outcome: 'ok' });
+        operations.add(kind === operation && !ok ? 1 : 0, { operation: kind, outcome: 'failed' });
+      }
+      this.#touchChecks();
+      plannedOperations.add(this.#planned);
+    } else operations.add(1, { operation, outcome: ok ? 'ok' : 'failed' });
     operationDuration.add(seconds * 1000, { operation });
     operationsSucceeded.add(ok ? 1 : 0);
-    this.#touchChecks();
-    plannedOperations.add(this.#planned);
     this.#listener?.operation(operation, ok, seconds);
   }
 
@@ -85,7 +92,8 @@ export class LoadMetrics {
   }
 
   attempt(node: number, outcome: AttemptOutcome): void {
-    for (const one of ATTEMPT_OUTCOMES) attempts.add(one === outcome ? 1 : 0, { node: String(node), outcome: one });
+    const outcomes = this.#isTouchDue(node) ? ATTEMPT_OUTCOMES : [outcome];
+    for (const one of outcomes) attempts.add(one === outcome ? 1 : 0, { node: String(node), outcome: one });
     this.#listener?.attempt(node, outcome);
   }
 
@@ -104,6 +112,14 @@ export class LoadMetrics {
   repeated(once: boolean): void {
     repeatedWrites.add(1);
     duplicateWrites.add(once ? 0 : 1);
+  }
+
+  #isTouchDue(series: number | 'operations'): boolean {
+    if (this.#touchEveryMs === 0) return true;
+    const now = Date.now();
+    if (now - (this.#touchedAt[series] ?? 0) < this.#touchEveryMs) return false;
+    this.#touchedAt[series] = now;
+    return true;
   }
 
   #touchChecks(): void {

@@ -13,6 +13,9 @@ export interface RateCapOptions {
   readonly sleep: (seconds: number) => void;
 }
 
+/** k6 ends the load a moment after the time that it states, and would start a client again and again until then. */
+const END_SECONDS = 0.1;
+
 export class RateCap {
   readonly #options: RateCapOptions;
   /** The number of the first period in which this client may begin an operation. */
@@ -31,9 +34,10 @@ export class RateCap {
     const periodSeconds = clients / ratePerSecond;
     const elapsed = now() - start;
     const period = Math.max(this.#period, Math.floor(elapsed / periodSeconds));
-    const due = Math.min(period * periodSeconds, durationSeconds);
-    if (due > elapsed) sleep(due - elapsed);
+    const due = period * periodSeconds;
     this.#period = period + 1;
+    if (due >= durationSeconds) sleep(Math.max(0, durationSeconds - elapsed) + END_SECONDS);
+    else if (due > elapsed) sleep(due - elapsed);
     return due < durationSeconds;
   }
 }

@@ -4,7 +4,7 @@ import exec from 'k6/execution';
 import { plannedOperations } from '../profiles.ts';
 import type { LoadInput } from './environment.ts';
 import { History } from './history.ts';
-import { LoadMetrics } from './metrics.ts';
+import { type LoadListener, LoadMetrics } from './metrics.ts';
 import type { AttemptOutcome } from './operation.ts';
 import { Operations } from './operation.ts';
 import { Pace } from './pace.ts';
@@ -14,6 +14,9 @@ import { Tracer } from './tracing.ts';
 
 /** k6's: goes to the file of `--console-output`. */
 declare const console: { log(line: string): void };
+
+/** k6 pushes its metrics once a second, so a client of a closed loop need not touch all series more often than this. */
+const TOUCH_EVERY_MS = 500;
 
 export class VirtualUser {
   protected readonly input: LoadInput;
@@ -34,14 +37,15 @@ export class VirtualUser {
     this.input = input;
     this.name = `${input.runId}-${input.segment}${input.instance === undefined ? '' : `i${input.instance}`}-${number}`;
     this.random = new Random(input.seed, number);
-    this.metrics = new LoadMetrics(plannedOperations(input), {
+    const listener: LoadListener = {
       operation: (operation, ok, seconds) => {
         if (this.history !== null) console.log(this.history.timed(operation, ok, seconds));
       },
       attempt: (node, outcome) => {
         if (this.history !== null && outcome !== 'ok') console.log(this.history.failedAttempt(node, outcome));
       },
-    });
+    };
+    this.metrics = new LoadMetrics(plannedOperations(input), listener, input.clients === undefined ? 0 : TOUCH_EVERY_MS);
     const monotonic = () => (number === 0 ? null : this.#instance().currentTestRunDuration);
     const clocks = { wall: () => Date.now(), monotonic };
     const write = (line: string) => {

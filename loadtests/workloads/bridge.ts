@@ -14,6 +14,8 @@ const METHODS_TIMEOUT = '6s';
 export interface CallReply extends Reply {
   /** Null unless the status is 200. */
   readonly answer: unknown;
+  /** Whether the bridge has said with the answer that the node leads. */
+  readonly leads?: boolean;
 }
 
 export interface CallLimits {
@@ -40,7 +42,7 @@ export function askCalls(url: string, calls: readonly Call<never>[], limits: Cal
 
 type TextResponse = RefinedResponse<'text'>;
 
-function replyOf({ status, timings, error_code: errorCode, body }: TextResponse): CallReply {
+function replyOf({ status, timings, error_code: errorCode, body, headers }: TextResponse): CallReply {
   // An answer that was cut off has a status, too.
   const isCutOff = status === 200 && errorCode !== 0;
   return {
@@ -48,6 +50,7 @@ function replyOf({ status, timings, error_code: errorCode, body }: TextResponse)
     errorCode,
     seconds: (Math.max(timings.blocked, timings.connecting) + timings.duration) / 1000,
     definite: status === NOT_SENT,
+    leads: headers['Gameday-Leads'] !== undefined,
     answer: status === 200 && !isCutOff ? JSON.parse(body!) : null,
   };
 }

@@ -32,3 +32,18 @@ test('a busy client does not ask for the roles before each operation', () => {
   const route = new LeaderRoute({ roles, now: () => 5, random: { below: () => 0 } }, [0]);
   expect([route.choose(), route.choose(), asked]).toEqual([0, 0, 1]);
 });
+
+test('a client does not ask for the roles as long as the answers say that its node leads', () => {
+  let [asked, second] = [0, 0];
+  const roles = () => {
+    asked += 1;
+    return ['leader'];
+  };
+  const route = new LeaderRoute({ roles, now: () => second, random: { below: () => 0 } }, [0]);
+  for (const isConfirmed of [true, true, false, false]) {
+    route.choose();
+    second += 1;
+    if (isConfirmed) route.confirm();
+  }
+  expect(asked).toBe(2);
+});

@@ -35,6 +35,11 @@ export class LeaderRoute {
     return this.#leads;
   }
 
+  /** An answer of the chosen node has just shown that it leads, which saves a request for the roles. */
+  confirm(): void {
+    this.#askedAt = this.#options.now();
+  }
+
   choose(): number {
     const { roles, now, random } = this.#options;
     if (this.#leads && now() - this.#askedAt < FRESH_SECONDS) return this.#node;

@@ -52,9 +52,11 @@ export class WorkloadUser extends VirtualUser implements Store {
     const answer = reply.answer as never;
     if (uncertain && call.unanswered !== null) this.history?.noteUnknown();
     if (this.client > 0) {
-      const isPossible = ok ? call.isPossible?.(answer) : undefined;
-      if (!(ok && isPreparation)) this.metrics.operation(call.isRead ? 'read' : 'write', isPossible ?? ok, seconds);
-      if (isPossible !== undefined) this.metrics.check(isPossible);
+      const isPossible = ok && (call.isPossible?.(answer) ?? true);
+      if (!(ok && isPreparation)) this.metrics.operation(call.isRead ? 'read' : 'write', isPossible, seconds);
+      // A read that the client cannot judge is checked in the history.
+      const isChecked = call.isPossible !== undefined || (call.isRead && this.history !== null);
+      if (ok && isChecked) this.metrics.check(isPossible);
     }
     return ok ? { call, answer } : null;
   }
@@ -82,7 +84,11 @@ export class WorkloadUser extends VirtualUser implements Store {
     if (route === null) return this.#operations.run(send);
     return this.#operations.runAt(
       () => route.choose(),
-      (attempt) => (route.leads ? send(attempt) : NO_LEADER),
+      (attempt) => {
+        const reply = route.leads ? send(attempt) : NO_LEADER;
+        if (reply.leads) route.confirm();
+        return reply;
+      },
     );
   }
 

@@ -22,6 +22,9 @@ export const PROBE_LOG = 'gameday-probe';
 /** The request header with the number of bytes to which the bridge pads the values of a call. */
 export const VALUE_SIZE_HEADER = 'gameday-value-size';
 
+/** The answer to a call has this header if the node said at the last poll that it leads. */
+export const LEADS_HEADER = 'gameday-leads';
+
 /** The request header that limits a call, in milliseconds. */
 export const TIMEOUT_HEADER = 'gameday-timeout-ms';
 
@@ -88,6 +91,8 @@ export interface BridgeRecord {
   readonly url: string;
   /** Why the bridge kept clients from being served. The run then does not pass, nor fail by its speed or availability. */
   readonly bottleneck?: string | undefined;
+  /** Set if the bottleneck only set the pace of a closed loop, whose clients wait for it. The run may then pass. */
+  readonly setsPace?: true | undefined;
   /** Why the bridge alone may have missed a latency objective. */
   readonly delay?: string | undefined;
 }

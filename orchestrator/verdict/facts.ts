@@ -67,7 +67,7 @@ export function hasLoaded({ load }: RunRecord): boolean {
 export function runReasons(record: RunRecord): string[] {
   const reasons = [...record.inconclusive];
   const { error, interrupted, scenario, bridge } = record;
-  if (bridge?.bottleneck !== undefined) reasons.push(bridge.bottleneck);
+  if (bridge?.bottleneck !== undefined && !bridge.setsPace) reasons.push(bridge.bottleneck);
   if (error !== undefined) reasons.push(`the run failed: ${error.message.split('\n', 1)[0]} (${error.code})`);
   if (interrupted !== undefined) reasons.push(`the run was interrupted by ${interrupted.signal}`);
   if (scenario.criteria.length === 0) reasons.push('the scenario has no criteria, so there is nothing to judge');

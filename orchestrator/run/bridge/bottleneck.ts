@@ -14,16 +14,20 @@ const BLOCKED = 'a call of the driver blocks it, or the machine is too busy';
 
 /** Why the bridge kept clients from being served within `window`; undefined if it did not. */
 export function bottleneckOf(strain: Strain, window: Span): string | undefined {
-  const longest = (spans: readonly Span[]) => lengthsIn(spans, window).reduce((most, ms) => Math.max(most, ms), 0);
-  const stallMs = longest(strain.stalls);
+  const stallMs = longestIn(strain.stalls, window);
   if (stallMs >= STALL_MS_MAX) return `the bridge's event loop stood still for ${formatDuration(stallMs)}: ${BLOCKED}`;
-  const busyMs = longest(strain.busy);
+  const busyMs = longestIn(strain.busy, window);
   if (busyMs >= LASTING_MS)
     return `the bridge was fully busy for ${formatDuration(busyMs)}: lower the rate, or use a quieter machine`;
-  const crowdedMs = longest(strain.crowded);
+  const crowdedMs = longestIn(strain.crowded, window);
   if (crowdedMs < LASTING_MS) return undefined;
   const remedy = `lower the rate, or raise ${CONNECTIONS_VARIABLE} (now ${strain.connections}) and the node's own limit`;
   return `for ${formatDuration(crowdedMs)} calls waited in the bridge for a connection to a node that kept answering: ${remedy}`;
+}
+
+/** Whether the bridge was a bottleneck, but never stood still: each call, probe and check of a role had its turn. */
+export function isOnlyFull(strain: Strain, window: Span): boolean {
+  return bottleneckOf(strain, window) !== undefined && longestIn(strain.stalls, window) < STALL_MS_MAX;
 }
 
 /** Why the bridge alone may have missed a latency objective of `limitMs`; undefined if its stalls were too short for that. */
@@ -34,6 +38,10 @@ export function delayOf({ stalls }: Strain, window: Span, limitMs: number): stri
   if (!(share > HELD_SHARE_MAX)) return undefined;
   const held = `${Math.round(share * 100)} % of the calls for more than ${formatDuration(limitMs / 2)}`;
   return `the bridge's event loop held up ${held}: ${BLOCKED}`;
+}
+
+function longestIn(spans: readonly Span[], window: Span): number {
+  return lengthsIn(spans, window).reduce((most, ms) => Math.max(most, ms), 0);
 }
 
 function lengthsIn(spans: readonly Span[], window: Span): number[] {

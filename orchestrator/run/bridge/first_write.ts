@@ -11,6 +11,11 @@ import { leadershipOf } from './leaders.ts';
 const CALL_MS = 2000;
 const READ_ALL_MS = 30_000;
 const POLL_MS = 100;
+/** The cluster takes writes by then, so a further method has little to wait for. */
+const METHODS_MS = 15_000;
+
+/** The methods that `untilWritable` has seen work. */
+export const TRIED_AT_START = ['write', 'read', 'readAll'];
 
 /**
  * Waits until one of the running nodes takes a write and answers the reads. A method that never works then ends the run before
@@ -27,10 +32,7 @@ export async function untilWritable(
   const deadline = performance.now() + readyTimeoutMs;
   const running = nodes.filter(({ state }) => state === 'running');
   for (;;) {
-    const failures = await Promise.any(running.map(({ index }) => tryMethods(bridge.urlOf(index), signal))).then(
-      () => undefined,
-      ({ errors }: AggregateError) => errors.map((error, at) => `${running[at]!.name}: ${messageOf(error)}`),
-    );
+    const failures = await failuresOf(running, ({ index }) => tryMethods(bridge.urlOf(index), signal));
     signal.throwIfAborted();
     await bridge.verify();
     const { isSettled, rivals } = await leadershipOf(running);
@@ -47,6 +49,43 @@ export async function untilWritable(
     }
     await delay(POLL_MS);
   }
+}
+
+/**
+ * Waits until one of the running nodes answers a call of each of these methods. Otherwise one that always throws would
+ * fill the history with unknown outcomes, which no checker objects to.
+ * @throws LOAD_FAILED, or what `Bridge.assertWorking` throws
+ */
+export async function untilMethodsWork(
+  bridge: Bridge,
+  nodes: readonly ClusterNode[],
+  names: readonly string[],
+  withinMs = METHODS_MS,
+): Promise<void> {
+  const deadline = performance.now() + withinMs;
+  const running = nodes.filter(({ state }) => state === 'running');
+  const request = { method: 'POST', body: JSON.stringify(names), timeoutMs: CALL_MS * (names.length + 1) } as const;
+  for (;;) {
+    const failures = await failuresOf(running, ({ index }) => askBridge(`${bridge.urlOf(index)}/trial`, request));
+    await bridge.verify();
+    if (failures === undefined) return;
+    if (performance.now() > deadline) {
+      const what = `no node has answered all methods that the workload calls after ${withinMs / 1000} s`;
+      throw new GamedayError('LOAD_FAILED', [what, ...failures].join('\n'), { hint: 'check `connect` in the manifest' });
+    }
+    await delay(POLL_MS);
+  }
+}
+
+/** A line for each node; undefined as soon as `attempt` succeeds on one. */
+function failuresOf(
+  nodes: readonly ClusterNode[],
+  attempt: (node: ClusterNode) => Promise<unknown>,
+): Promise<string[] | undefined> {
+  return Promise.any(nodes.map(attempt)).then(
+    () => undefined,
+    ({ errors }: AggregateError) => errors.map((error, at) => `${nodes[at]!.name}: ${messageOf(error)}`),
+  );
 }
 
 async function tryMethods(url: string, signal: AbortSignal): Promise<void> {

@@ -11,9 +11,10 @@ import { isLeaderAtBridge, methodsAtBridge } from '../../programs/bridge_api.ts'
 import { LATENCY_OBJECTIVE } from '../../verdict/traffic.ts';
 import type { Cluster } from '../cluster/types.ts';
 import type { Journal } from '../journal.ts';
-import { bottleneckOf, delayOf } from './bottleneck.ts';
+import { bottleneckOf, delayOf, isOnlyFull } from './bottleneck.ts';
 import type { Bridge } from './bridge.ts';
-import { lacksOfLoad } from './workload_needs.ts';
+import { TRIED_AT_START, untilMethodsWork } from './first_write.ts';
+import { lacksOfLoad, methodsOfLoad } from './workload_needs.ts';
 
 const ROLE_TARGETS = [LEADER, 'follower', 'followers'];
 
@@ -35,8 +36,9 @@ export async function watchBridge({ bridge }: Cluster, metrics: Metrics, journal
 }
 
 /**
- * Refuses a scenario that needs a method which the connections lack. Only an open connection shows its methods.
- * @throws MANIFEST_ANSWER
+ * Refuses a scenario that needs a method which the connections lack, or which never works. Only an open connection
+ * shows its methods.
+ * @throws MANIFEST_ANSWER, LOAD_FAILED
  */
 export async function assertMethods({ bridge, nodes }: Cluster, { scenario, manifest }: LoadedScenario): Promise<void> {
   if (bridge === undefined) return;
@@ -45,6 +47,11 @@ export async function assertMethods({ bridge, nodes }: Cluster, { scenario, mani
   if (lacks.length > 0) throw new GamedayError('MANIFEST_ANSWER', lacks.join('\n'));
   const ofLoad = new Set(methods.flatMap(({ calls }) => lacksOfLoad(scenario.load, calls)));
   if (ofLoad.size > 0) throw new GamedayError('LOAD_FAILED', [...ofLoad].join('\n'));
+  const { calls } = methods[0]!;
+  const used = methodsOfLoad(scenario.load, calls);
+  // The connection's order has `append` before the methods that read what it wrote.
+  const untried = calls.filter((name) => used.includes(name) && !TRIED_AT_START.includes(name));
+  if (untried.length > 0) await untilMethodsWork(bridge, nodes, untried);
 }
 
 async function methodsOf(bridge: Bridge, index: number): Promise<ConnectionMethods> {
@@ -84,8 +91,9 @@ export async function noteStrain({ bridge }: Cluster, journal: Journal): Promise
   const limitsMs = Object.entries(scenario.objectives).flatMap(([name, { value }]) =>
     LATENCY_OBJECTIVE.test(name) ? [value * 1000] : [],
   );
-  const bottleneck = bottleneckOf(strain, { from, to: Date.now() });
-  journal.update({
-    bridge: { url: bridge.url, bottleneck, delay: delayOf(strain, { from, to }, Math.min(...limitsMs)) },
-  });
+  const window = { from, to: Date.now() };
+  const bottleneck = bottleneckOf(strain, window);
+  const setsPace = (scenario.load.clients !== undefined && isOnlyFull(strain, window)) || undefined;
+  const delay = delayOf(strain, { from, to }, Math.min(...limitsMs));
+  journal.update({ bridge: { url: bridge.url, bottleneck, setsPace, delay } });
 }

@@ -133,6 +133,11 @@ export class DrivenNode {
     return this.#role;
   }
 
+  /** Whether the role is being polled, and is `leader`. */
+  get leads(): boolean {
+    return this.#role === LEADER;
+  }
+
   /** Whether the connection was seen to have a `role`. */
   get hasRole(): boolean {
     return this.#hasRole;

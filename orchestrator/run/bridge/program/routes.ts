@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { messageOf } from '../../../../kit/errors.ts';
-import { type BridgeState, TIMEOUT_HEADER, VALUE_SIZE_HEADER } from '../../../model/bridge.ts';
+import { type BridgeState, LEADS_HEADER, TIMEOUT_HEADER, VALUE_SIZE_HEADER } from '../../../model/bridge.ts';
 import type { DrivenNode } from './driven_node.ts';
 import { BadCall, MethodCall, Unsupported } from './methods.ts';
 import { CallError, type Outcome } from './pool.ts';
@@ -64,7 +64,9 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
   switch (node && `${method} ${resource}${name === undefined ? '' : '/NAME'}`) {
     case 'POST calls/NAME': {
       const call = new MethodCall(decoded(name!), jsonOf(await bodyOf(request)), valueSizeOf(request));
-      return answer(response, JSON.stringify(await node!.call(call, timeoutMs)), 200, JSON_TYPE);
+      const result = await node!.call(call, timeoutMs);
+      if (node!.leads) response.setHeader(LEADS_HEADER, 'true');
+      return answer(response, JSON.stringify(result), 200, JSON_TYPE);
     }
     case 'PUT entries/NAME':
       await node!.call(new MethodCall('write', [decoded(name!), await bodyOf(request)]), timeoutMs);
@@ -92,12 +94,11 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
     case 'POST probe':
       await node!.probe(timeoutMs);
       return answer(response, '');
-    case 'POST trial':
-      await node!.trial(timeoutMs);
+    case 'POST trial': {
+      const body = await bodyOf(request);
+      await node!.trial(timeoutMs, body === '' ? undefined : (jsonOf(body) as string[]));
       return answer(response, '');
-    case 'POST trial/NAME':
-      await node!.trial(timeoutMs, [decoded(name!)]);
-      return answer(response, '');
+    }
     case 'POST operations/NAME':
       await node!.operate(decoded(name!), timeoutMs);
       return answer(response, '');
