@@ -14,6 +14,12 @@ test('a run whose bridge was the bottleneck does not pass; short delays alone ta
   expect(verdictWith(LATE).result).toBe('pass');
 });
 
+test('a bridge that only sets the pace of a closed loop takes no pass away, and still explains a slow answer', () => {
+  const full = { ...BUSY, setsPace: true };
+  const alerts = [{ alert: 'A', result: 'fail' as const, reason: 'fired', expr: LATENCY, firing: [] }];
+  expect([verdictWith(full).result, verdictWith(full, { alerts }).result]).toEqual(['pass', 'inconclusive']);
+});
+
 test('requests to the bridge count as requests to the nodes', () => {
   expect(verdictWith({ url }, { requests: [{ all: 120, address: url }] }).result).toBe('pass');
 });

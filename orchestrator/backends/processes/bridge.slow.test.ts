@@ -10,10 +10,10 @@ import type { SystemManifest } from '../../../kit/system.ts';
 import { until } from '../../../kit/until.ts';
 import { withConnection } from '../../home/manifest/connected.ts';
 import { loadManifestFile } from '../../home/manifest/file.ts';
-import { askBridge, entriesAtBridge } from '../../programs/bridge_api.ts';
+import { askBridge, callAtBridge, entriesAtBridge, logAtBridge, methodsAtBridge } from '../../programs/bridge_api.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
 import { Bridge } from '../../run/bridge/bridge.ts';
-import { untilWritable } from '../../run/bridge/first_write.ts';
+import { untilMethodsWork, untilWritable } from '../../run/bridge/first_write.ts';
 import { linesHome } from '../../testing/lines/home.ts';
 import { ProcessCluster } from './cluster.ts';
 
@@ -115,6 +115,31 @@ test('without `role` and `read`, a node that takes a write is ready, and states 
     expect(await ask(`${bridge.urlOf(0)}/ready`)).toBe('200');
     expect(await ask(`${bridge.urlOf(0)}/entries/a`)).toBe('501 {"error":"the connection has no `read`"}');
   }));
+
+test.each([
+  ['{ append: good.append, readLog: good.readLog }', ['append', 'readLog']],
+  ['{ transaction: good.transaction }', ['transaction']],
+])('%s is ready and probed without `write`', (connection, calls) =>
+  withBridge(connection, async (bridge) => {
+    const url = bridge.urlOf(0);
+    await untilWritable(bridge, cluster.nodes, { readyTimeoutMs: PATIENT_MS, signal });
+    await untilMethodsWork(bridge, cluster.nodes, calls, PATIENT_MS);
+    expect([await ask(`${url}/ready`), (await methodsAtBridge(url)).calls]).toEqual(['200', calls]);
+    await expect(askBridge(`${bridge.urlOf(1)}/probe`, { method: 'POST', timeoutMs: PATIENT_MS })).rejects.toThrow(
+      'not the leader',
+    );
+    await expect(untilMethodsWork(bridge, cluster.nodes, ['take'], 0)).rejects.toThrow('node 0: the connection has no `take`');
+  }),
+);
+
+test('the orchestrator calls methods and reads a log, and learns whether a failed call was sent', async () => {
+  const limits = { timeoutMs: PATIENT_MS };
+  for (const message of ['a', 'b', 'c']) await callAtBridge(at(0, ''), 'append', ['log/1', message], limits);
+  expect(await callAtBridge(at(0, ''), 'take', ['log/1'], limits)).toBe('a');
+  expect(await Array.fromAsync(logAtBridge(at(0, ''), 'log/1', signal))).toEqual(['b', 'c']);
+  await expect(callAtBridge(at(1, ''), 'take', ['log/1'], limits)).rejects.toMatchObject({ isSent: true });
+  await expect(callAtBridge(at(0, ''), 'reads.none', ['k'], limits)).rejects.toMatchObject({ isSent: false });
+});
 
 test('writes, reads, and all entries without those of probes', async () => {
   expect(await ask(at(0, '/entries/a%2F%C3%A4'), 'ö')).toBe('200');

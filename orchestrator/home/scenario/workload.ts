@@ -58,6 +58,12 @@ export function* workloadProblems(input: CheckInput): Iterable<Problem> {
   yield* sizeProblems(workload, input);
   yield* mixProblems(workload, input);
   yield* figureProblems(workload, input);
+  if (scenario.load.clients !== undefined && scenario.objectives.availability !== undefined)
+    yield at.problem(
+      ['objectives', 'availability'],
+      'the clients of a closed loop send little during an outage, so `availability` looks better than it is: leave `concurrency` out to judge it',
+      'warning',
+    );
 }
 
 function* claimProblems({ name, claims = [] }: Workload, { scenario, manifest, at }: CheckInput): Iterable<Problem> {

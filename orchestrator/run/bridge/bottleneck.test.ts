@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Strain } from '../../model/bridge.ts';
-import { bottleneckOf, delayOf } from './bottleneck.ts';
+import { bottleneckOf, delayOf, isOnlyFull } from './bottleneck.ts';
 
 const LOAD = { from: 10_000, to: 30_000 };
 const strainOf = (given: Partial<Strain>): Strain => ({ stalls: [], busy: [], crowded: [], connections: 64, ...given });
@@ -23,4 +23,10 @@ test('short stalls explain a missed latency objective only if they are long for 
   expect(delayOf(strainOf({ stalls }), LOAD, 300)).toBeUndefined();
   expect(delayOf(strainOf({ stalls: stalls.slice(0, 1) }), LOAD, 100)).toBeUndefined();
   expect(delayOf(strainOf({ stalls }), LOAD, Number.POSITIVE_INFINITY)).toBeUndefined();
+});
+
+test('a bridge is only full if it was a bottleneck and never stood still', () => {
+  const busy = [span(12_000, 4000)];
+  const strains = [{ busy }, { crowded: busy }, { busy, stalls: [span(20_000, 1500)] }, {}];
+  expect(strains.map((given) => isOnlyFull(strainOf(given), LOAD))).toEqual([true, true, false, false]);
 });

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 
 /** Follows the name in a padded value: `NAME_pad_SIZE_FILLER`. */
 const MARK = '_pad_';
-const PADDED = /^([\w-]*?)_pad_(\d{1,8})_/;
+const PADDED = /^(.{0,255}?)_pad_(\d{1,8})_/;
 /** Compressors that look back less far than this cannot shorten the filler. */
 const FILLER_BYTES = 96 * 1024;
 const FILLER = createHash('shake256', { outputLength: FILLER_BYTES }).digest('base64url');

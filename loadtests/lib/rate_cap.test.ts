@@ -1,0 +1,24 @@
+import { expect, test } from '@jest/globals';
+import { RateCap } from './rate_cap.ts';
+
+/** When one of four clients at 8/s begins its operations, which take these times, in a load of 3 s. */
+function starts(...seconds: number[]): (number | 'over')[] {
+  let time = 100;
+  const sleep = (length: number) => {
+    time += length;
+  };
+  const cap = new RateCap({ clients: 4, ratePerSecond: 8, durationSeconds: 3, now: () => time, sleep });
+  return seconds.map((length) => {
+    const start = cap.wait(100) ? time - 100 : 'over';
+    sleep(length);
+    return start;
+  });
+}
+
+test('a client keeps to its share of the rate, and begins nothing after the end', () => {
+  expect(starts(0, 0, 0, 0, 0, 0, 0)).toEqual([0, 0.5, 1, 1.5, 2, 2.5, 'over']);
+});
+
+test('a client that was held up goes on at once, and does not make up for it', () => {
+  expect(starts(1.75, 0, 0, 0)).toEqual([0, 1.75, 2, 2.5]);
+});
