@@ -40,7 +40,10 @@ test('many keys, large values and every kind of operation pass, and the history 
     await good.write(key, value);
   }`;
   const mix = 'mix: { read: 1, write: 1, compare_and_set: 4, again: 1 }';
-  const { code } = await run(`workload: register, concurrency: 8, rate: 80/s, keys: 1000, value_size: 5KB, ${mix}`, large);
+  const { code } = await run(
+    `workload: register, concurrency: 8, rate: 80/s, keys: 1000, value_size: 5KB, ${mix}`,
+    large,
+  );
   const all = operations();
   const outcomesOf = (kind: string) => all.flatMap(({ operation, outcome }) => (operation === kind ? outcome : []));
   expect(outcomesOf('create').filter((outcome) => outcome === 'ok')).toHaveLength(1000);
@@ -62,7 +65,10 @@ test('a closed loop that fills the bridge passes', async () => {
     return good.write(key, value);
   }`;
   const { code } = await run('workload: set, concurrency: 8', busy);
-  expect(playground.record().bridge).toMatchObject({ bottleneck: expect.stringContaining('fully busy'), setsPace: true });
+  expect(playground.record().bridge).toMatchObject({
+    bottleneck: expect.stringContaining('fully busy'),
+    setsPace: true,
+  });
   expect(code).toBe(0);
 });
 
@@ -70,7 +76,10 @@ test.each([
   ['compareAndSet: undefined', '`mix` names compare_and_set, but the connection has no `compareAndSet`'],
   ["compareAndSet: async () => { throw new Error('no such script') }", '`compareAndSet` failed: no such script'],
 ])('with %s the run ends before the load', async (methods, message) => {
-  const { code, stdout, stderr } = await run('workload: register, concurrency: 4, mix: { compare_and_set: 1 }', methods);
+  const { code, stdout, stderr } = await run(
+    'workload: register, concurrency: 4, mix: { compare_and_set: 1 }',
+    methods,
+  );
   expect(stdout + stderr).toContain(message);
   expect([code, playground.record().load]).toEqual([4, null]);
 });

@@ -1,11 +1,11 @@
 /**
- * All clients read and write the same keys. Each key is created once and no value is written twice, so
- * linearizability is decided without a search, however many writes have an unknown outcome.
+ * All clients read and write the same keys. Each key is created once and no value is written twice, so a
+ * read or a comparison tells which write it has seen, however many writes have an unknown outcome.
  */
 import { compareAndSet, read, write } from '../calls.ts';
 import type { Store, Workload } from '../workload.ts';
 
-/** A k6 process of a long load may begin during a fault. It gives up after so many deadlines without a new key. */
+/** A k6 process of a long load may begin during a fault. It gives up after so many deadlines in which it got no key. */
 const FAILURES_MAX = 6;
 /** The share of the comparisons that expect a value which the key should no longer hold. */
 const OUTDATED_SHARE = 0.25;

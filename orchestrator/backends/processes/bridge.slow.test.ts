@@ -128,7 +128,9 @@ test.each([
     await expect(askBridge(`${bridge.urlOf(1)}/probe`, { method: 'POST', timeoutMs: PATIENT_MS })).rejects.toThrow(
       'not the leader',
     );
-    await expect(untilMethodsWork(bridge, cluster.nodes, ['take'], 0)).rejects.toThrow('node 0: the connection has no `take`');
+    await expect(untilMethodsWork(bridge, cluster.nodes, ['take'], 0)).rejects.toThrow(
+      'node 0: the connection has no `take`',
+    );
   }),
 );
 

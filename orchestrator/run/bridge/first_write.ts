@@ -71,7 +71,9 @@ export async function untilMethodsWork(
     if (failures === undefined) return;
     if (performance.now() > deadline) {
       const what = `no node has answered all methods that the workload calls after ${withinMs / 1000} s`;
-      throw new GamedayError('LOAD_FAILED', [what, ...failures].join('\n'), { hint: 'check `connect` in the manifest' });
+      throw new GamedayError('LOAD_FAILED', [what, ...failures].join('\n'), {
+        hint: 'check `connect` in the manifest',
+      });
     }
     await delay(POLL_MS);
   }

@@ -4,10 +4,18 @@ import { lacksOfLoad, methodsOfLoad } from './workload_needs.ts';
 const ENTRIES = ['write', 'read', 'readAll'];
 
 test.each<[Parameters<typeof lacksOfLoad>[0], string[], string]>([
-  [{ workload: 'register' }, ['write', 'readAll'], "needs `read`, which the connection lacks: add it in the manifest's `connect`, or use the workload set"],
+  [
+    { workload: 'register' },
+    ['write', 'readAll'],
+    "needs `read`, which the connection lacks: add it in the manifest's `connect`, or use the workload set",
+  ],
   [{ workload: 'set' }, ['transaction'], 'set needs `readAll` and `write`, which the connection lacks: add them'],
   [{ workload: 'register', mix: { compare_and_set: 1 } }, ENTRIES, 'but the connection has no `compareAndSet`'],
-  [{ workload: 'register', mix: { bach: 1 } }, [...ENTRIES, 'writes.batch'], 'has read, write and batch — did you mean "batch"?'],
+  [
+    { workload: 'register', mix: { bach: 1 } },
+    [...ENTRIES, 'writes.batch'],
+    'has read, write and batch — did you mean "batch"?',
+  ],
   [{ workload: 'set', mix: { scan: 1 } }, [...ENTRIES, 'reads.scan'], 'the workload set has write'],
 ])('%j with %j is refused', (load, calls, message) => {
   expect(lacksOfLoad(load, calls)).toEqual([expect.stringContaining(message)]);
