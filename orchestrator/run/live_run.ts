@@ -214,7 +214,8 @@ class LiveRun {
     const broken: string[] = [];
     if (!judgesOnlyCheckers) await noteStrain(experiment.cluster, this.#journal);
     // Only the checkers' results matter for safety, so a snapshot of the metrics may stand in for any length of time.
-    const isLong = judgesOnlyCheckers || (this.#journal.record.load!.planned ?? 0) >= LONG_HISTORY;
+    const isLoop = loaded.scenario.load.clients !== undefined;
+    const isLong = judgesOnlyCheckers || isLoop || (this.#journal.record.load!.planned ?? 0) >= LONG_HISTORY;
     await (isLong ? this.#server!.whileBlocked(() => experiment.check()) : experiment.check());
     await experiment.cluster.bridge?.verify();
     const times = scrapeTimes(loaded.manifest.metrics);
