@@ -8,10 +8,11 @@ export default {
   ports: ['redis', 'sentinel'],
   parameters: { version: '8.8', wait: '0' },
   programs: ({ version }) => [`conda:redis-server@${version}`],
+  search: { workloads: ['set'], faults: ['kill', 'pause', 'restart', 'partition'] },
   start({ index, host, ports, dataDirectory }, { nodes: [first] }) {
-    const address = ['--bind', host, '--port', ports.redis, '--protected-mode', 'no'];
-    const primary = index === 0 ? [] : ['--replicaof', first.host, first.ports.redis];
-    return ['redis-server', ...address, ...primary, '--dir', dataDirectory, '--appendonly', 'yes'];
+    const flags = ['--bind', host, '--port', ports.redis, '--dir', dataDirectory, '--protected-mode', 'no'];
+    const settings = `appendonly yes\n${index === 0 ? '' : `replicaof ${first.host} ${first.ports.redis}`}`;
+    return { command: ['redis-server', 'redis.conf', ...flags], files: { 'redis.conf': settings } };
   },
   sidecars: {
     sentinel: ({ host, ports }, { nodes: [first] }) => ({
