@@ -5,5 +5,6 @@ export function counted(count: number, noun: string, plural = `${noun}s`): strin
 
 /** A count with its digits in groups: `2,000`. */
 export function grouped(count: number): string {
-  return count.toLocaleString('en');
+  // The first call of `toLocaleString` loads the locale's data, which a short command notices.
+  return Number.isInteger(count) && Math.abs(count) < 1000 ? String(count) : count.toLocaleString('en');
 }

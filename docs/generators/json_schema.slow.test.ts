@@ -35,6 +35,7 @@ test.each([
   ['status', 'status'],
   ['benches', 'bench'],
   ['plan', 'plan'],
+  ['histories', 'history check orchestrator/commands/history/testdata/stale_read.edn README.md none'],
   ['simulate', 'simulate kv --seed 1'],
   ['simulate', 'simulate kv --bug retry-applied-twice --seeds 20 --workers 1'],
 ] as const)(

@@ -19,6 +19,7 @@ interface Words {
   readonly flags: readonly string[];
   /** The values that its arguments can take. */
   readonly names: readonly string[];
+  readonly takesFiles: boolean;
 }
 
 export function addCompletionCommand(program: Command, context: Context, done: Done): void {
@@ -52,6 +53,7 @@ function wordsOf(command: Command, known: Known): Words {
     commands: command.commands.map((each) => wordsOf(each, known)),
     flags: command.options.flatMap((option) => option.long ?? []),
     names: command.registeredArguments.flatMap((argument) => namesOf(argument.name(), known)),
+    takesFiles: command.registeredArguments.some((argument) => argument.name() === 'file'),
   };
 }
 
@@ -127,7 +129,8 @@ function fish({ name: program, commands }: Words): string {
 }
 
 /** @param before the condition under which the command may come next */
-function fishLines(program: string, { name, description, commands, flags, names }: Words, before: string): string[] {
+function fishLines(program: string, words: Words, before: string): string[] {
+  const { name, description, commands, flags, names, takesFiles } = words;
   const quote = (text: string) => `'${text.replaceAll("'", "\\'")}'`;
   const inside = `__fish_seen_subcommand_from ${name}`;
   const own = commands.map((command) => command.name).join(' ');
@@ -136,6 +139,7 @@ function fishLines(program: string, { name, description, commands, flags, names 
     `complete -c ${program} -n ${before.includes(' ') ? quote(before) : before} -a ${name} -d ${quote(description)}`,
     ...flags.map((flag) => `complete -c ${program} -n ${quote(inside)} -l ${flag.replace(/^--/, '')}`),
     ...(names.length > 0 ? [`complete -c ${program} -n ${quote(inside)} -a ${quote(names.join(' '))}`] : []),
+    ...(takesFiles ? [`complete -c ${program} -n ${quote(inside)} -F`] : []),
     ...commands.flatMap((command) => fishLines(program, command, open)),
   ];
 }

@@ -1,0 +1,91 @@
+/** `history check`: judges each file, and prints the answers. */
+import { counted, grouped } from '../../../kit/counted.ts';
+import { printableLine } from '../../../kit/printable.ts';
+import { type Judgement, judge } from '../../home/checkers/jepsen/judge.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { worstExitCode } from '../cli/exit_code.ts';
+import type { Colors, Terminal } from '../cli/terminal.ts';
+import type { CheckFlags } from './check_flags.ts';
+import { MEGABYTE, readInput } from './input.ts';
+
+export interface CheckPlace {
+  readonly terminal: Terminal;
+  readonly workingDirectory: string;
+  readonly signal?: AbortSignal;
+}
+
+/** One element of `histories` in the output of `--json`. */
+export interface FileJudgement extends Judgement {
+  readonly file: string;
+}
+
+/** Up to this size only a search can take long or much memory, and that keeps to the limits by itself. */
+const BYTES_WITHOUT_THREAD = MEGABYTE;
+/** From this size on, a terminal is told that work has begun. */
+const BYTES_ANNOUNCED = 20 * MEGABYTE;
+
+const ANSWERS = [
+  { valid: true, word: 'valid', paint: 'green', exitCode: EXIT.pass },
+  { valid: false, word: 'not valid', paint: 'red', exitCode: EXIT.fail },
+  { valid: 'unknown', word: 'unknown', paint: 'yellow', exitCode: EXIT.inconclusive },
+  { valid: null, word: 'not checked', paint: 'red', exitCode: EXIT.usage },
+] as const;
+
+export async function checkCommand(place: CheckPlace, files: readonly string[], flags: CheckFlags): Promise<ExitCode> {
+  const { stdout, stderr, outColors, errColors } = place.terminal;
+  const histories: FileJudgement[] = [];
+  for (const file of files) {
+    place.signal?.throwIfAborted();
+    const judgement = { file, ...(await judgeFile(place, file, flags)) };
+    histories.push(judgement);
+    if (judgement.valid === null) stderr.write(judgementText(judgement, errColors));
+    else if (!flags.json) stdout.write(judgementText(judgement, outColors));
+  }
+  const exitCode = worstExitCode(histories.map((judgement) => answerOf(judgement).exitCode));
+  if (flags.json) stdout.write(`${JSON.stringify({ exitCode, histories }, null, 2)}\n`);
+  else if (histories.length > 1) stdout.write(`\n${totalsText(histories)}\n`);
+  return exitCode;
+}
+
+async function judgeFile(place: CheckPlace, file: string, flags: CheckFlags): Promise<Judgement> {
+  const { timeLimit, memoryLimit, json: _, ...settings } = flags;
+  const memoryLimitBytes = memoryLimit * MEGABYTE;
+  const input = await readInput(file, place.workingDirectory, memoryLimitBytes);
+  if ('valid' in input) return input;
+  const { length } = input.bytes;
+  const limits = { timeLimitMs: timeLimit * 1000, memoryLimitBytes, usesThreads: length > BYTES_WITHOUT_THREAD };
+  if (!limits.usesThreads) return judge(input, settings, limits);
+  const { stderr } = place.terminal;
+  if (stderr.isTTY && length > BYTES_ANNOUNCED)
+    stderr.write(`checking ${Math.round(length / MEGABYTE)} MB of ${file}, for at most ${timeLimit} s\n`);
+  const { judgeOnThread } = await import('./thread.ts');
+  return judgeOnThread(input, settings, limits, place.signal);
+}
+
+function answerOf({ valid }: Judgement): (typeof ANSWERS)[number] {
+  return ANSWERS.find((answer) => answer.valid === valid)!;
+}
+
+function judgementText(judgement: FileJudgement, colors: Colors): string {
+  const { file, reason, model, claim, operations, findings, notes } = judgement;
+  const { word, paint } = answerOf(judgement);
+  const facts = [model, claim, counted(operations, 'operation')].filter(Boolean).join(', ');
+  const lines = [
+    ...(reason === null ? [] : [`  ${reason}`]),
+    ...findings.flatMap(({ text, details }) => [`  ${text}`, ...details.map((detail) => `    ${detail}`)]),
+  ];
+  return [
+    `${printableLine(file)}: ${colors[paint](word)}${model === null ? '' : ` (${facts})`}`,
+    ...lines,
+    ...notes.map((note) => colors.dim(`  note: ${note}`)),
+    '',
+  ].join('\n');
+}
+
+function totalsText(histories: readonly Judgement[]): string {
+  const totals = ANSWERS.flatMap(({ valid, word }) => {
+    const { length } = histories.filter((judgement) => judgement.valid === valid);
+    return length === 0 ? [] : [`${grouped(length)} ${word}`];
+  });
+  return `${counted(histories.length, 'history', 'histories')}: ${totals.join(', ')}`;
+}

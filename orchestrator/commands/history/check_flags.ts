@@ -1,0 +1,61 @@
+/** The arguments and flags of `history check`. */
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { commaSeparated, integerFrom } from '../../backends/flag_values.ts';
+import { EdnReader, END, SyntaxProblem } from '../../home/checkers/jepsen/reading/edn.ts';
+import { nameOf, textOf } from '../../home/checkers/jepsen/reading/value.ts';
+import { CHOICES, DEFAULTS, type Settings } from '../../home/checkers/jepsen/settings.ts';
+import { secondsFrom } from '../cli/duration_flags.ts';
+
+export interface CheckFlags extends Settings {
+  /** In seconds. */
+  readonly timeLimit: number;
+  /** In megabytes. */
+  readonly memoryLimit: number;
+  readonly json: boolean;
+}
+
+const TIME_LIMIT_SECONDS = 60;
+const MEMORY_LIMIT_MEGABYTES = 2048;
+const DAY_SECONDS = 86_400;
+
+/** The settings have no defaults here, since an exported run brings its own. */
+export function withCheckFlags(command: Command): Command {
+  const choice = (flags: string, name: keyof typeof CHOICES & keyof typeof DEFAULTS, text: string) =>
+    new Option(flags, `${text} (default: ${DEFAULTS[name]})`).choices(CHOICES[name]);
+  return command
+    .argument(
+      '<file...>',
+      'History in EDN, JSON or log lines, also in gzip; a folder of Jepsen\'s store; or "-" for stdin',
+    )
+    .addOption(
+      new Option('--model <name>', 'What the operations act on (default: what they show)').choices(CHOICES.model),
+    )
+    .addOption(choice('--isolation <level>', 'isolation', 'For list-append: the level that is promised'))
+    .option('--initial <value>', `For registers: the first value, in EDN (default: ${DEFAULTS.initial})`, ednValue)
+    .addOption(
+      choice('--failed-cas <meaning>', 'failedCas', 'For registers: what a :fail of :cas without an error says'),
+    )
+    .addOption(choice('--nil-read <meaning>', 'nilRead', 'For registers: what a read of nil says'))
+    .addOption(choice('--delivery <promise>', 'delivery', 'For queue: how often a message may be delivered'))
+    .option('--ordered', 'For queue: messages must keep their order')
+    .option('--drained', 'For queue: it was emptied at the end, though the history has no :drain')
+    .option('--ignore <functions>', 'Leave out the operations with these :f, separated by commas', functionNames)
+    .option('--time-limit <seconds>', 'Time for each file', secondsFrom(0.1, DAY_SECONDS), TIME_LIMIT_SECONDS)
+    .option('--memory-limit <megabytes>', 'Memory for each file', integerFrom(16), MEMORY_LIMIT_MEGABYTES)
+    .option('--json', 'Print JSON', false);
+}
+
+function functionNames(text: string): string[] {
+  return commaSeparated(text).map(nameOf);
+}
+
+function ednValue(text: string): string {
+  const reader = new EdnReader(Buffer.from(text), 'edn');
+  try {
+    const value = reader.read();
+    if (reader.peek() === END) return textOf(value);
+  } catch (error) {
+    if (!(error instanceof SyntaxProblem)) throw error;
+  }
+  throw new InvalidArgumentError('Expected one value in EDN, such as 0 or \'"text"\'.');
+}

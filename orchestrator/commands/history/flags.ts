@@ -1,0 +1,36 @@
+/** The command `history`, with its subcommands and their help. */
+import { type Command, Option } from 'commander';
+import type { Context } from '../cli/context.ts';
+import { type Done, RUN } from '../cli/flags.ts';
+import { examples, section } from '../cli/help.ts';
+import { type CheckFlags, withCheckFlags } from './check_flags.ts';
+import type { ExportFlags } from './export.ts';
+
+export function addHistoryCommand(program: Command, context: Context, done: Done): void {
+  const history = program.command('history').description("Check Jepsen's histories, or export a run's in that form");
+  withCheckFlags(history.command('check').description('Say whether histories of Jepsen are valid, and why not'))
+    .addHelpText(
+      'after',
+      [
+        section('Exit codes', ['0 valid, 1 not valid, 2 wrong usage or no history of the model, 3 unknown']),
+        examples(
+          'gameday history check store/latest/history.edn --model cas-register',
+          'gameday history check history.json --model list-append --isolation snapshot-isolation',
+          'gameday history check store/etcd/*/jepsen.log --json',
+        ),
+      ].join('\n'),
+    )
+    .action(async (files: string[], flags: CheckFlags) => {
+      const { checkCommand } = await import('./check.ts');
+      done(await checkCommand({ ...context, signal: context.signals.signal }, files, flags));
+    });
+  history
+    .command('export')
+    .description("Print a run's history in Jepsen's form")
+    .argument('[run]', RUN)
+    .addOption(new Option('--format <name>', 'Format of the history').choices(['edn', 'json']).default('edn'))
+    .addHelpText('after', examples('gameday history export > history.edn'))
+    .action(async (word: string | undefined, flags: ExportFlags) =>
+      done(await (await import('./export.ts')).exportCommand(context, word, flags)),
+    );
+}

@@ -1,0 +1,96 @@
+/** Gets the text of a history from a file, a folder of Jepsen's store or stdin, whatever its packing and encoding. */
+import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { type Input, type Judgement, unjudged } from '../../home/checkers/jepsen/judge.ts';
+
+export const STDIN = '-';
+export const MEGABYTE = 1 << 20;
+
+/** What a test leaves in its folder, the most exact first. */
+const STORE_FILES = ['history.edn', 'history.json', 'history.txt', 'jepsen.log'].flatMap((name) => [
+  name,
+  `${name}.gz`,
+]);
+/** Node reads no larger file at once. */
+const FILE_BYTES_MAX = 2 ** 31 - 1;
+const HEAD_BYTES = 512;
+const NEWLINE = 0x0a;
+const RETURN = 0x0d;
+
+/** @returns a judgement if there is no text to judge */
+export async function readInput(word: string, directory: string, memoryBytes: number): Promise<Input | Judgement> {
+  const bytesMax = Math.min(memoryBytes, FILE_BYTES_MAX);
+  try {
+    const file = word === STDIN ? undefined : historyAt(resolve(directory, word));
+    if (file === null) return unjudged(null, 'the folder has no history.edn, history.txt or jepsen.log');
+    const bytes = file === undefined ? await readStream(process.stdin, bytesMax) : await readFile(file, bytesMax);
+    const isPacked = bytes?.[0] === 0x1f && bytes[1] === 0x8b;
+    const input = isPacked ? await unpacked(bytes, bytesMax) : bytes && { bytes, isCutOff: false };
+    if (input === undefined) return tooLarge(bytesMax);
+    const text = asUtf8(input.bytes);
+    if (text.subarray(0, HEAD_BYTES).includes(0))
+      return unjudged(null, 'the file is no text: give the history.edn that Jepsen writes beside its binary files');
+    return { ...input, bytes: text };
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === undefined) throw error;
+    return unjudged(null, code === 'ENOENT' ? 'there is no such file' : `the file cannot be read: ${message}`);
+  }
+}
+
+function tooLarge(bytesMax: number): Judgement {
+  const remedy = bytesMax < FILE_BYTES_MAX ? 'raise --memory-limit' : 'split it by key';
+  return unjudged('unknown', `the text is larger than ${Math.round(bytesMax / MEGABYTE)} MB: ${remedy}`);
+}
+
+/** Null for a folder without a history. */
+function historyAt(path: string): string | null {
+  if (!statSync(path).isDirectory()) return path;
+  return STORE_FILES.map((name) => join(path, name)).find((file) => existsSync(file)) ?? null;
+}
+
+/** Undefined if there are more bytes than allowed; so for the next two functions. */
+function readFile(file: string, bytesMax: number): Buffer | undefined | Promise<Buffer | undefined> {
+  const status = statSync(file);
+  // A pipe does not tell its size.
+  if (!status.isFile()) return readStream(createReadStream(file), bytesMax);
+  return status.size > bytesMax ? undefined : readFileSync(file);
+}
+
+async function readStream(stream: AsyncIterable<Buffer>, bytesMax: number): Promise<Buffer | undefined> {
+  const pieces: Buffer[] = [];
+  let length = 0;
+  for await (const piece of stream) {
+    length += piece.length;
+    if (length > bytesMax) return undefined;
+    pieces.push(piece);
+  }
+  return Buffer.concat(pieces);
+}
+
+async function unpacked(packed: Buffer, maxOutputLength: number): Promise<Input | undefined> {
+  const { constants, gunzipSync } = await import('node:zlib');
+  const unpack = (isCutOff: boolean): Input | undefined => {
+    try {
+      const finishFlush = isCutOff ? constants.Z_SYNC_FLUSH : constants.Z_FINISH;
+      return { bytes: gunzipSync(packed, { maxOutputLength, finishFlush }), isCutOff };
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      if (code === 'ERR_BUFFER_TOO_LARGE') return undefined;
+      if (code === 'Z_BUF_ERROR' && !isCutOff) return unpack(true);
+      throw error;
+    }
+  };
+  return unpack(false);
+}
+
+/** Without a byte order mark, and with line ends that have a newline. */
+function asUtf8(bytes: Buffer): Buffer {
+  const mark = bytes.toString('hex', 0, 3);
+  const encoding = mark.startsWith('fffe') ? 'utf-16le' : mark.startsWith('feff') ? 'utf-16be' : undefined;
+  const unmarked = mark === 'efbbbf' ? bytes.subarray(3) : bytes;
+  const text = encoding === undefined ? unmarked : Buffer.from(new TextDecoder(encoding).decode(bytes));
+  if (text.includes(NEWLINE)) return text;
+  for (let at = text.indexOf(RETURN); at >= 0; at = text.indexOf(RETURN, at)) text[at] = NEWLINE;
+  return text;
+}

@@ -1,0 +1,61 @@
+/** The models, and which of them a history's operations show. A model's code is loaded when it is needed. */
+import type { CheckModel } from '../model.ts';
+import type { Call } from '../reading/calls.ts';
+import { elementsOf, isVector, nameOf } from '../reading/value.ts';
+import type { ModelName } from '../settings.ts';
+
+interface Model {
+  /** The values of `:f`. */
+  readonly functions: readonly string[];
+  load(): Promise<CheckModel>;
+}
+
+export const MODELS: Readonly<Record<ModelName, Model>> = {
+  'cas-register': {
+    functions: ['read', 'write', 'cas'],
+    load: async () => (await import('./register.ts')).checkRegister,
+  },
+  register: { functions: ['read', 'write'], load: async () => (await import('./register.ts')).checkRegister },
+  mutex: { functions: ['acquire', 'release'], load: async () => (await import('./register.ts')).checkMutex },
+  'list-append': { functions: ['txn'], load: async () => (await import('./list_append.ts')).checkTransactions },
+  set: { functions: ['add', 'read'], load: async () => (await import('./set.ts')).checkSet },
+  'set-full': { functions: ['add', 'read'], load: async () => (await import('./set.ts')).checkFullSet },
+  counter: { functions: ['add', 'read'], load: async () => (await import('./counter.ts')).checkCounter },
+  queue: {
+    functions: ['enqueue', 'dequeue', 'drain'],
+    load: async () => (await import('./queue.ts')).checkMessages,
+  },
+};
+
+/** The function of a call. Elle passes over `:f`, so whatever has steps such as `[:append k v]` is a transaction. */
+export function functionOf({ f, argument }: Call): string {
+  if (f === null || f === 'txn') return 'txn';
+  const step = isVector(argument) ? argument[0] : undefined;
+  return isVector(step) && step.length === 3 && ['append', 'r', 'w'].includes(nameOf(step[0]!)) ? 'txn' : f;
+}
+
+/** The model that the operations show; undefined if they leave a doubt. */
+export function obviousModel(calls: readonly Call[]): ModelName | undefined {
+  const functions = new Set(calls.map(functionOf));
+  const has = (...names: string[]) => names.some((name) => functions.has(name));
+  const fitting = [
+    has('write', 'cas') && 'cas-register',
+    has('acquire', 'release') && 'mutex',
+    has('txn') && calls.some(appends) && 'list-append',
+    has('enqueue', 'dequeue') && 'queue',
+    has('add') && modelOfAdds(calls),
+  ] as const;
+  const [only, ...others] = fitting.filter((model) => model !== false);
+  return others.length === 0 ? only : undefined;
+}
+
+function appends({ argument }: Call): boolean {
+  return isVector(argument) && argument.some((step) => isVector(step) && nameOf(step[0] ?? null) === 'append');
+}
+
+function modelOfAdds(calls: readonly Call[]): ModelName | undefined {
+  const reads = calls.filter(({ f, result }) => f === 'read' && result !== null);
+  if (reads.length === 0) return undefined;
+  if (reads.some(({ result }) => elementsOf(result) === undefined)) return 'counter';
+  return reads.length > new Set(reads.map(({ key }) => key)).size ? 'set-full' : 'set';
+}
