@@ -15,6 +15,7 @@ import {
   time,
   unlisted,
 } from './json_schema/fields.ts';
+import { HISTORY_DOCUMENTS } from './json_schema/histories.ts';
 import { KV_DOCUMENTS } from './json_schema/kv.ts';
 import { MEASUREMENT_DOCUMENTS } from './json_schema/measurements.ts';
 
@@ -397,6 +398,7 @@ export const DOCUMENTS = {
     }),
   }),
   ...MEASUREMENT_DOCUMENTS,
+  ...HISTORY_DOCUMENTS,
   ...AVALANCHE_DOCUMENTS,
   ...KV_DOCUMENTS,
 };

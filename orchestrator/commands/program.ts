@@ -20,6 +20,7 @@ import { addDrillCommand } from './drill/flags.ts';
 import { addExplainCommand } from './explain/command.ts';
 import { addFaultCommand } from './fault/flags.ts';
 import { addGateCommand } from './gate/flags.ts';
+import { addHistoryCommand } from './history/flags.ts';
 import { addInitCommand } from './init/command.ts';
 import { addKubernetesCommand } from './kubernetes/flags.ts';
 import { bombarderCommand } from './kv/program.ts';
@@ -98,6 +99,7 @@ export function createProgram(
   addRecheckCommand(program, context, done);
   addReportCommand(program, context, done);
   program.commandsGroup(GROUP.more);
+  addHistoryCommand(program, context, done);
   addRulesCommand(program, context, done);
   addDashboardsCommand(program, context, done);
   addKubernetesCommand(program, context, done);
