@@ -60,7 +60,7 @@ export async function runEveryStep(steps: readonly (() => unknown)[]): Promise<v
   if (errors.length > 0) throw errors[0];
 }
 
-/** Call `start` or `takeOver`, `load`, `recover` and `check` in this order. `heal` and then `stop` are safe at any time. */
+/** Call `start` or `takeOver`, `load`, `recover` and `check` in this order. `heal` and then `stop` or `discard` are safe at any time. */
 export class Experiment {
   readonly #context: RunContext;
   readonly #driver: ClusterDriver;
@@ -198,10 +198,18 @@ export class Experiment {
 
   /** Stops every child process. */
   stop(graceMs: number): Promise<void> {
-    const parts = [this.#load?.k6, this.#load?.meter, this.#cluster];
+    return this.#end(graceMs, async () => this.#cluster?.stop(graceMs));
+  }
+
+  /** Like `stop`, but nothing gets time to end in order, and the data of the nodes may be lost. */
+  discard(): Promise<void> {
+    return this.#end(0, async () => this.#cluster?.discard?.() ?? this.#cluster?.stop(0));
+  }
+
+  #end(graceMs: number, endNodes: () => Promise<void>): Promise<void> {
     return runEveryStep([
       () => this.#clock.stop(),
-      () => Promise.all(parts.map((part) => part?.stop(graceMs))),
+      () => Promise.all([this.#load?.k6?.stop(graceMs), this.#load?.meter?.stop(), endNodes()]),
       () => this.#faults.stop(graceMs),
     ]);
   }

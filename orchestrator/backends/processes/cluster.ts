@@ -6,7 +6,7 @@ import type { ClusterPlan, LinkPlan, NodePlace, PortPlan } from '../../../kit/sy
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { assertFitsLoopback } from '../../model/isolation.ts';
 import { dialledLinks } from '../../model/links.ts';
-import { forEachDisk } from '../../programs/disk/node_disks.ts';
+import { forAll, forEachDisk } from '../../programs/disk/node_disks.ts';
 import { type PortReservation, reservePorts } from '../../programs/process/ports.ts';
 import { Bridge } from '../../run/bridge/bridge.ts';
 import { untilWritable } from '../../run/bridge/first_write.ts';
@@ -91,6 +91,12 @@ export class ProcessCluster implements Cluster {
       await node.terminate(Math.max(0, deadline - performance.now())).catch((error: unknown) => errors.push(error));
     await forEachDisk(this.all, (disk) => disk.remove()).catch((error: unknown) => errors.push(error));
     if (errors.length > 0) throw errors[0];
+  }
+
+  async discard(): Promise<void> {
+    await this.bridge?.stop();
+    const ended = forAll(this.all, (node) => node.terminate(0));
+    await ended.finally(() => forEachDisk(this.all, (disk) => disk.discard()));
   }
 }
 

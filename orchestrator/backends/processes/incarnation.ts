@@ -39,8 +39,7 @@ export class Incarnation {
 
   /** Call as soon as the command has exited. The node stays in the registry while any of its processes runs. */
   commandEnded(): void {
-    this.#tree.noteOrphans();
-    if (this.processes().length === 0) this.#unregister();
+    if (this.#tree.noteOrphans().length === 0) this.#unregister();
   }
 
   /** Resolves with the number of processes when all are stopped. */

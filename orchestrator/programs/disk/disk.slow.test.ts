@@ -57,6 +57,11 @@ describeWithDisks("a node's own disk", () => {
     expect(experiment('stall')).toEqual(AFTER_STALL);
   });
 
+  test('a write that waits in a stall is never made if its process is killed, and the old heal ends no new stall', () => {
+    const expected = { looks: 1, late: null, fault: 'stalled', kept: [], remains: NOTHING_LEFT };
+    expect(experiment('killedWhileStalled')).toEqual(expected);
+  });
+
   const python = spawnSync('python3', ['-c', 'import sys; print(sys.executable)'], { encoding: 'utf8' });
   testWith('python3', python.status === 0)('Python stands in for Perl', () => {
     const programs = mkdtempSync(join(tmpdir(), 'gameday-path-'));

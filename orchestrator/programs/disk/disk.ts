@@ -173,6 +173,12 @@ export class Disk {
     if (this.#image.exists) await this.#image.dissolve();
   }
 
+  /** Like `remove`, but the files go too. */
+  async discard(): Promise<void> {
+    await this.#thawed;
+    if (this.#image.exists) await this.#image.discard();
+  }
+
   async #begin<T>(fault: DiskFault, inject: () => Promise<T>): Promise<T> {
     if (this.#fault !== undefined)
       throw new Error(`the disk is ${this.#fault} already, and takes one fault at a time: move the faults apart`);

@@ -6,7 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { loopDeviceOf, type OwnDescriptor, onOwnDisk } from './guard.ts';
-import { BLOCK_BYTES, copyOut, pathOf, thaw, unmount } from './operations.ts';
+import { BLOCK_BYTES, copyOut, pathOf, shutDown, thaw, unmount } from './operations.ts';
 import { runProgram } from './system_programs.ts';
 
 const ENDING = '.ext4';
@@ -104,6 +104,13 @@ export class DiskImage {
       await this.#untilDetached();
       await rename(copy, this.folder);
     }
+    await rm(this.file);
+  }
+
+  /** Removes the disk with its files, without the time that writing and copying them would take. */
+  async discard(): Promise<void> {
+    if (await this.#isMounted()) await this.guarded((disk) => shutDown(disk).finally(() => unmount(disk)));
+    await this.#untilDetached();
     await rm(this.file);
   }
 

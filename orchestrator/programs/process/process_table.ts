@@ -14,7 +14,7 @@ export interface ProcessRow {
   readonly state: string;
 }
 
-/** All processes at one moment. */
+/** All processes at one moment. Threads of the kernel may be left out. */
 export interface ProcessTable {
   readonly rows: readonly ProcessRow[];
   /**
@@ -55,7 +55,8 @@ function tableFromProc(): ProcessTable {
     const pids = readdirSync('/proc').map(Number).filter(Number.isInteger);
     const unread = pids.filter((pid) => !listed.has(pid));
     if (unread.length === 0) break;
-    for (const pid of unread) listed.set(pid, rowFromProc(pid, boot));
+    const skipped = listing === 0 ? kernelThreads() : undefined;
+    for (const pid of unread) listed.set(pid, skipped?.has(pid) ? undefined : rowFromProc(pid, boot));
   }
   const rows = [...listed.values()].filter((row) => row !== undefined);
   const marks = new Map<number, string | undefined>();
@@ -68,6 +69,16 @@ function tableFromProc(): ProcessTable {
     marked: (mark, since) =>
       rows.filter((row) => ticksOf(row.started) >= ticksOf(since) && cachedMarkOf(row.pid) === mark),
   };
+}
+
+/** The children of `kthreadd`, which are most of `/proc` on many machines. None in a container, where pid 2 is something else. */
+function kernelThreads(): ReadonlySet<number> {
+  try {
+    if (!/^2 \(kthreadd\) \w 0 0 0 /.test(readFileSync('/proc/2/stat', 'utf8'))) return new Set();
+    return new Set(readFileSync('/proc/2/task/2/children', 'utf8').split(' ').map(Number));
+  } catch {
+    return new Set();
+  }
 }
 
 function rowFromProc(pid: number, boot: string): ProcessRow | undefined {

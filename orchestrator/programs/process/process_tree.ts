@@ -45,9 +45,10 @@ export class ProcessTree {
 
   /**
    * Call this as soon as a root has ended. Its pid is not reused yet, so its session still holds only its own orphans.
+   * @returns the live members
    */
-  noteOrphans(): void {
-    this.#scan(
+  noteOrphans(): readonly ProcessRow[] {
+    return this.#scan(
       this.#readTable(),
       this.#roots.map(({ pid }) => pid),
     );
@@ -98,14 +99,19 @@ export class ProcessTree {
   /** SIGKILL; resolves with the number of processes when all are gone. */
   async kill(): Promise<number> {
     const started = performance.now();
-    const count = this.killNow().length;
-    for (let left = this.members(); left.length > 0; left = this.members()) {
+    const killed = this.killNow();
+    const survivors = () => {
+      // On Linux, asking for the killed processes costs much less than a scan, which then only confirms the end.
+      const known = process.platform === 'linux' ? killed.filter(isRunning) : [];
+      return known.length > 0 ? known : this.members();
+    };
+    for (let left = survivors(); left.length > 0; left = survivors()) {
       if (performance.now() - started > SIGNAL_MS_MAX)
         throw new Error(`${describeProcesses(left)} still there after SIGKILL`);
       send(left, 'SIGKILL');
       await pollAfter(started);
     }
-    return count;
+    return killed.length;
   }
 
   /**

@@ -100,6 +100,8 @@ export interface Cluster {
   readonly scrapeTargets?: readonly TargetGroup[];
   /** Stops everything that was started for this cluster. */
   stop(graceMs: number): Promise<void>;
+  /** A quicker `stop`, for nodes whose data nobody needs. */
+  discard?(): Promise<void>;
 }
 
 /** The timeout and the callbacks for waiting until nodes are ready. */

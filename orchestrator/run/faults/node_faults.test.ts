@@ -216,3 +216,24 @@ describe('what nodes are told', () => {
     expect(node.state).toBe('running');
   });
 });
+
+describe('a node that another fault strikes', () => {
+  const LOSS = partOf('message_loss', { probability: 0.5 });
+
+  test('takes a fault as soon as it listens', async () => {
+    const node = new ObedientNode();
+    const refusals = [new Error('connect ECONNREFUSED')];
+    const apply = node.applyFaults.bind(node);
+    node.applyFaults = (set) => (refusals.length > 0 ? Promise.reject(refusals.pop()) : apply(set));
+    await new NodeFaultState().add(node as unknown as ClusterNode, 'lossy', LOSS);
+    expect(node.set).toEqual(LOSS);
+  });
+
+  test('is healed although it dies during the request', async () => {
+    const node = new ObedientNode();
+    const state = new NodeFaultState();
+    await state.add(node as unknown as ClusterNode, 'lossy', LOSS);
+    node.applyFaults = () => node.kill().then(() => Promise.reject(new Error('socket hang up')));
+    await expect(state.remove(node as unknown as ClusterNode, 'lossy')).resolves.toBeUndefined();
+  });
+});

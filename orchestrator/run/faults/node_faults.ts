@@ -4,6 +4,7 @@
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
+import { messageOf } from '../../../kit/errors.ts';
 import { FSYNC_LIES, type NodeFaultKind, type NodeFaultSet } from '../../../kit/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
@@ -13,6 +14,8 @@ import type { Fault, Strike } from './types.ts';
 
 /** How long a restarted node may take to accept its faults again, even on a busy machine. */
 const RESTARTED_MS_MAX = 30_000;
+/** How long a new fault waits for a node that runs and does not listen yet. */
+const LISTENS_MS_MAX = 3000;
 const POLL_MS = 50;
 /** How long to wait for a write to tear. Under load there are many writes per second. */
 const TORN_MS_MAX = 5000;
@@ -98,7 +101,8 @@ export class NodeFaultState {
     const parts = this.#parts.get(node.index) ?? new Map<string, NodeFaultSet>();
     this.#parts.set(node.index, parts.set(name, part));
     try {
-      await this.#send(node);
+      // Another fault may have started the node a moment ago.
+      await this.#sendUntil(node, LISTENS_MS_MAX, (error) => /ECONNREFUSED/.test(messageOf(error)));
     } catch (error) {
       parts.delete(name);
       throw error;
@@ -123,18 +127,19 @@ export class NodeFaultState {
   async restarted(node: ClusterNode): Promise<void> {
     // A node that never had such a fault may have no fault endpoint.
     if (!this.#parts.has(node.index)) return;
-    const sent = this.#sendOnceListening(node);
+    const sent = this.#sendUntil(node, RESTARTED_MS_MAX, () => true);
     this.#restarts.set(node.index, Promise.allSettled([sent]));
     await sent;
   }
 
-  async #sendOnceListening(node: ClusterNode): Promise<void> {
-    const deadline = performance.now() + RESTARTED_MS_MAX;
+  /** Tries again for `withinMs`, as long as the node runs and its error may pass. */
+  async #sendUntil(node: ClusterNode, withinMs: number, mayPass: (error: unknown) => boolean): Promise<void> {
+    const deadline = performance.now() + withinMs;
     for (;;) {
       try {
         return await this.#send(node);
       } catch (error) {
-        if (node.state !== 'running' || performance.now() > deadline) throw error;
+        if (node.state !== 'running' || !mayPass(error) || performance.now() > deadline) throw error;
         await delay(POLL_MS);
       }
     }

@@ -23,6 +23,7 @@ export class RecoveryWatch {
   readonly #remaining: () => readonly ClusterNode[];
   /** The number of looks at the nodes that have begun. */
   #looks = 0;
+  #lastLook: Promise<readonly number[] | undefined> | undefined;
   /** The last look that found the system recovered. */
   #lastGood: { readonly look: number; readonly change: Partial<FaultRecord> } | undefined;
 
@@ -54,13 +55,15 @@ export class RecoveryWatch {
     return false;
   }
 
-  /** A good look counts for all who were waiting: the next fault may strike before they look themselves. */
+  /** Those who wait share their looks. That saves work, and the next fault may strike before each has looked for itself. */
   async system({ signal, isOver, note }: Wait): Promise<void> {
     const before = this.#looks;
     const good = () => (this.#lastGood !== undefined && this.#lastGood.look > before ? this.#lastGood : undefined);
     let hasRivals = false;
-    while (good() === undefined && !isOver()) {
-      const rivalLeaders = await this.#look();
+    for (let seen = before; good() === undefined && !isOver(); ) {
+      if (this.#looks === seen) this.#lastLook = this.#look();
+      seen = this.#looks;
+      const rivalLeaders = await this.#lastLook;
       if (rivalLeaders !== undefined && !hasRivals) note({ rivalLeaders });
       hasRivals ||= rivalLeaders !== undefined;
       if (good() === undefined) await this.#clock.until(this.#clock.now() + POLL_MS, signal);

@@ -136,8 +136,7 @@ async function perform({ options, journal }: RunContext, experiment: Experiment)
   } catch (error) {
     if (!options.signal.aborted) journal.update({ error: errorRecord(error) });
   } finally {
-    // Nothing of the nodes is needed any more, so they get no time to end in order.
-    await runEveryStep([() => experiment.enter('stopping', 0), () => experiment.heal(), () => experiment.stop(0)]);
+    await runEveryStep([() => experiment.enter('stopping', 0), () => experiment.heal(), () => experiment.discard()]);
   }
   return offers;
 }

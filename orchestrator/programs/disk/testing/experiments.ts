@@ -90,6 +90,22 @@ const EXPERIMENTS = {
     return { second, order, late: read('late'), endedEarly, remains: await remains() };
   },
 
+  async killedWhileStalled() {
+    await disk.prepare();
+    let looks = 0;
+    const thaw = await disk.stall(() => void looks++);
+    const writer = await blockedWriter();
+    writer.kill('SIGKILL');
+    await Promise.all([once(writer, 'exit'), disk.endStall()]);
+    const late = read('late') || null;
+    const thawSecond = await disk.stall();
+    await thaw();
+    const { fault } = disk;
+    await thawSecond();
+    await disk.discard();
+    return { looks, late, fault, kept: fs.readdirSync(folder), remains: await remains() };
+  },
+
   async full() {
     await disk.prepare();
     fs.chmodSync(folder, 0o777);

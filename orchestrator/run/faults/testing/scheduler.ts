@@ -6,7 +6,7 @@ import type { FaultPlan } from '../../../model/scenario.ts';
 import type { ClusterNode } from '../../cluster/types.ts';
 import type { Clock } from '../clock.ts';
 import { createFaults } from '../injectors.ts';
-import { FaultScheduler } from '../scheduler.ts';
+import { FaultScheduler, type SchedulerOptions } from '../scheduler.ts';
 import type { Faults } from '../types.ts';
 
 /** Time moves only when everybody waits. */
@@ -150,7 +150,7 @@ export const plan = (change: Partial<FaultPlan> = {}): FaultPlan => ({
 export function setUp(
   plans: readonly FaultPlan[],
   change: (faults: Faults, clock: Clock) => Partial<Faults> = () => ({}),
-  { probed } = { probed: true },
+  options: Pick<SchedulerOptions, 'probed' | 'judge'> = { probed: true },
 ) {
   const clock = new FakeClock();
   const cluster = new FakeCluster(clock);
@@ -166,7 +166,7 @@ export function setUp(
     faults: { ...faults, ...change(faults, clock) },
     clock,
     random: new Prng(7),
-    probed,
+    ...options,
     hasLeaders: true,
     onChange: (outcome) => changes.push(outcome),
   });

@@ -1,0 +1,36 @@
+import { afterAll, expect } from '@jest/globals';
+import { testOnLinux } from '../../../../kit/testing/needs.ts';
+import { Playground } from '../../../testing/cli.ts';
+import { resultsOf, startTrials, trialHome } from './testing/trial_home.ts';
+
+const playground = new Playground();
+afterAll(() => playground.remove());
+
+testOnLinux(
+  'trials tell a loss from a death and from a start that fails, and leave nothing behind',
+  async () => {
+    const words = trialHome(playground, [
+      'parameters: { defect: lost-write }',
+      'nodes: 1\nparameters: { fragile: yes }\nfaults: [{ name: dies, at: 800ms, kill: all, heal_after: 100ms }]',
+      'parameters: { defect: unheard-of }',
+    ], '2s');
+    const [loss, death, noStart] = await resultsOf(startTrials(playground, words));
+    expect(loss).toMatchObject({
+      objections: [{ checker: 'durability', alert: 'AcknowledgedWriteLost', firstAtMs: expect.any(Number) }],
+      undecided: {},
+      hasLeader: true,
+      methods: { role: true },
+    });
+    expect(loss).not.toHaveProperty('problem');
+    expect(death).toMatchObject({
+      objections: [],
+      undecided: { durability: expect.stringContaining('node 0 may hold what the others lack') },
+      faults: { kill: 1 },
+      problem: 'node 0 stopped by itself (it exited with code 2): panic: the log is torn',
+    });
+    expect(noStart).toMatchObject({ judged: [], problem: expect.stringContaining('defect is "unheard-of"') });
+    expect(noStart!.held).toMatchObject({ children: 0, servers: 0 });
+    expect(playground.processes()).toEqual([]);
+  },
+  180_000,
+);
