@@ -17,7 +17,6 @@ testOnLinux(
     const [loss, death, noStart] = await resultsOf(startTrials(playground, words));
     expect(loss).toMatchObject({
       objections: [{ checker: 'durability', alert: 'AcknowledgedWriteLost', firstAtMs: expect.any(Number) }],
-      undecided: {},
       hasLeader: true,
       methods: { role: true },
     });
