@@ -2,7 +2,9 @@ import { expect, test } from '@jest/globals';
 import { withOthers } from '../../model/other_alerts.ts';
 import { load, manifest, mistakes } from './testing/scenario.ts';
 
-const checked = { manifest: async () => ({ ...manifest, checkers: { model: 'register', async *readAll() {} } as const }) };
+const checked = {
+  manifest: async () => ({ ...manifest, checkers: { model: 'register', async *readAll() {} } as const }),
+};
 const SCENARIO = `version: 2
 id: x
 title: X

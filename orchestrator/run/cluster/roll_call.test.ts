@@ -3,7 +3,11 @@ import type { FaultRecord } from '../../model/record.ts';
 import { rollCall } from './roll_call.ts';
 import type { ClusterNode } from './types.ts';
 
-const DEAD = { state: 'stopped', exitStatus: { code: 2, signal: null }, logTail: () => 'hello\npanic: bad wal' } as const;
+const DEAD = {
+  state: 'stopped',
+  exitStatus: { code: 2, signal: null },
+  logTail: () => 'hello\npanic: bad wal',
+} as const;
 const LEADS = { hasRole: async () => true };
 const ROLES = { roles: { leader: async () => true } };
 
@@ -39,7 +43,10 @@ test.each([
 
 test('a node that stays unready is a casualty, and one that misses a question is none', async () => {
   const answers: (true | string)[] = ['busy', true];
-  const { casualties } = await call([{ readiness: async () => 'refused' }, { readiness: async () => answers.shift()! }]);
+  const { casualties } = await call([
+    { readiness: async () => 'refused' },
+    { readiness: async () => answers.shift()! },
+  ]);
   expect(casualties).toEqual(['node 0 was not ready again when the run ended (refused)']);
 });
 

@@ -16,7 +16,10 @@ const BLOW = plan({
   after: { fault: 'nap', waitMs: 100, isEachTime: true },
 });
 
-async function performed(plans: readonly FaultPlan[], ...rest: [Parameters<typeof setUp>[1]?, Parameters<typeof setUp>[2]?]) {
+async function performed(
+  plans: readonly FaultPlan[],
+  ...rest: [Parameters<typeof setUp>[1]?, Parameters<typeof setUp>[2]?]
+) {
   const { clock, cluster, scheduler, run } = setUp(plans, ...rest);
   await clock.drive(run());
   return { logs: cluster.nodes.map(({ log }) => log), scheduler, clock };
@@ -80,7 +83,11 @@ test('the end of a pause does not end a later pause of the same node', async () 
 });
 
 test('a fault of the network strikes a node that is down', async () => {
-  const partition: Faults['partition'] = { kind: 'partition', available: () => true, inject: async () => async () => {} };
+  const partition: Faults['partition'] = {
+    kind: 'partition',
+    available: () => true,
+    inject: async () => async () => {},
+  };
   const cut = plan({ name: 'cut', kind: 'partition', target: 'node:0', atMs: 5500 });
   const { scheduler } = await performed([plan({ target: 'node:0' }), cut], () => ({ partition }));
   expect(scheduler.outcomes[1]).toMatchObject({ node: 0, injectedAt: 6500, healthBefore: '2/3' });
@@ -88,7 +95,9 @@ test('a fault of the network strikes a node that is down', async () => {
 
 test('rounds that are always overdue do not keep another fault from recovering', async () => {
   const brisk = { healAfterMs: 130, repeat: { everyMs: 200, count: 20 } };
-  const plans = [0, 2].map((index) => plan({ ...brisk, name: `n${index}`, target: `node:${index}`, atMs: 5000 + 7 * index }));
+  const plans = [0, 2].map((index) =>
+    plan({ ...brisk, name: `n${index}`, target: `node:${index}`, atMs: 5000 + 7 * index }),
+  );
   const { logs } = await performed(plans);
   const lastKills = [logs[0]!, logs[2]!].map((log) => Number.parseInt(log.at(-2)!, 10));
   expect(Math.abs(lastKills[0]! - lastKills[1]!)).toBeLessThan(1000);

@@ -28,7 +28,9 @@ test('rounds may be missed and thresholds crossed, and the evidence says what wa
   expect(result).toBe('pass');
   const texts = evidence!.flatMap(({ findings }) => findings.map(({ text }) => text));
   expect(texts).toContainEqual(expect.stringMatching(/^dies: 1 of 3 times .*no running node/));
-  expect(texts).toContainEqual(expect.stringMatching(/^only safety: 60 acknowledged operations, checked for durability/));
+  expect(texts).toContainEqual(
+    expect.stringMatching(/^only safety: 60 acknowledged operations, checked for durability/),
+  );
 });
 
 test.each<[string, Parameters<typeof verdict>]>([

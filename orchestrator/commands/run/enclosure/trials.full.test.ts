@@ -59,10 +59,20 @@ describeWithNamespaces('with a network of their own', () => {
     });
 
     test.each(['SIGINT', 'SIGKILL'] as const)('%s during a stall, and `down --all`, leave nothing', async (signal) => {
-      const words = trialHome(playground, [['faults:', CUT, STALL.replace('after: 1s', 'after: 100s')].join('\n')], '2m');
+      const words = trialHome(
+        playground,
+        [['faults:', CUT, STALL.replace('after: 1s', 'after: 100s')].join('\n')],
+        '2m',
+      );
       const trials = startTrials(playground, words);
       const isStalled = () => playground.record().faults[1]!.injectedAt !== undefined;
-      await until(() => Promise.resolve().then(isStalled).catch(() => false), { withinMs: 120_000 });
+      await until(
+        () =>
+          Promise.resolve()
+            .then(isStalled)
+            .catch(() => false),
+        { withinMs: 120_000 },
+      );
       expect(loopDevices()).toHaveLength(2);
       process.kill(readRegistry(join(playground.runDirectory, 'processes.json'))!.orchestrator!.pid, signal);
       await trials.ended;

@@ -9,11 +9,15 @@ afterAll(() => playground.remove());
 testOnLinux(
   'trials tell a loss from a death and from a start that fails, and leave nothing behind',
   async () => {
-    const words = trialHome(playground, [
-      'parameters: { defect: lost-write }',
-      'nodes: 1\nparameters: { fragile: yes }\nfaults: [{ name: dies, at: 800ms, kill: all, heal_after: 100ms }]',
-      'parameters: { defect: unheard-of }',
-    ], '2s');
+    const words = trialHome(
+      playground,
+      [
+        'parameters: { defect: lost-write }',
+        'nodes: 1\nparameters: { fragile: yes }\nfaults: [{ name: dies, at: 800ms, kill: all, heal_after: 100ms }]',
+        'parameters: { defect: unheard-of }',
+      ],
+      '2s',
+    );
     const [loss, death, noStart] = await resultsOf(startTrials(playground, words));
     expect(loss).toMatchObject({
       objections: [{ checker: 'durability', alert: 'AcknowledgedWriteLost', firstAtMs: expect.any(Number) }],

@@ -30,7 +30,10 @@ export function trialHome({ directory }: Playground, scenarios: readonly string[
   const files = scenarios.map((rest, index) => {
     const file = join(directory, `${index}.yaml`);
     const load = `load: { workload: set, concurrency: 2, rate: 200/s, duration: ${duration} }`;
-    writeFileSync(file, `version: 2\nid: t${index}\ntitle: T\nsystem: lines\njudge: safety\nsettle: 30s\n${load}\n${rest}\n`);
+    writeFileSync(
+      file,
+      `version: 2\nid: t${index}\ntitle: T\nsystem: lines\njudge: safety\nsettle: 30s\n${load}\n${rest}\n`,
+    );
     return file;
   });
   return ['--system', join(directory, 'system.ts'), ...files];
@@ -43,5 +46,9 @@ export function startTrials({ directory }: Playground, words: readonly string[])
 export async function resultsOf(trials: Gameday): Promise<Printed[]> {
   const { code, stdout, stderr } = await trials.ended;
   if (code !== 0) throw new Error(stderr);
-  return stdout.trim().split('\n').slice(1).map((line) => JSON.parse(line) as Printed);
+  return stdout
+    .trim()
+    .split('\n')
+    .slice(1)
+    .map((line) => JSON.parse(line) as Printed);
 }
