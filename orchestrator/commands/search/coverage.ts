@@ -13,9 +13,10 @@ export function isJudged({ problem, judged, objections }: TrialResult): boolean 
   return objections.length > 0 || (problem === undefined && judged.length > 0);
 }
 
-/** Why a trial was not judged. */
+/** Why a trial was not judged, in one line. Its `run.json` has the whole message. */
 export function whyUnjudged({ problem, undecided }: TrialResult): string {
-  return problem ?? Object.values(undecided)[0] ?? 'no checker had a result';
+  const whole = problem ?? Object.values(undecided)[0] ?? 'no checker had a result';
+  return whole.split('\n').slice(0, 2).join(': ');
 }
 
 export class Coverage {

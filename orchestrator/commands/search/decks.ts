@@ -17,10 +17,11 @@ export class Decks {
   }
 
   /**
-   * The first card of each value comes before the third of any, and values with many cards tend to come early.
+   * Values with many cards come early, so that even a short search tries what matters most.
    * @param cards may differ between calls; at least one has a count above 0
+   * @param lead the most cards of one value that are dealt before every value has had its turn
    */
-  deal<T>(question: string, cards: Cards<T>): T {
+  deal<T>(question: string, cards: Cards<T>, lead = Number.POSITIVE_INFINITY): T {
     const dealt = this.#dealt.get(question) ?? new Map<string, number>();
     this.#dealt.set(question, dealt);
     const keyOf = (value: T) => JSON.stringify([value]);
@@ -29,10 +30,10 @@ export class Decks {
       for (const [value] of cards) dealt.delete(keyOf(value));
     const left = cards.filter(([value, count]) => timesOf(value) < count);
     const hasNew = left.some(([value]) => timesOf(value) === 0);
-    const open = left.filter(([value]) => !hasNew || timesOf(value) < 2);
+    const open = left.filter(([value]) => !hasNew || timesOf(value) < lead);
     const value = roll(
       this.#random,
-      open.map(([each, count]) => [each, count - timesOf(each)]),
+      open.map(([each, count]) => [each, (count - timesOf(each)) ** 2]),
     );
     dealt.set(keyOf(value), timesOf(value) + 1);
     return value;

@@ -52,6 +52,8 @@ const STRANDS: Cards<number> = [
   [2, 5],
   [3, 2],
 ];
+/** No kind is dealt more often than this before all have had their turn. */
+const KIND_LEAD = 3;
 const GAPS_MS = [700, 1000, 1500, 2500];
 
 const PROBABILITIES = ['5%', '20%', '50%'];
@@ -113,6 +115,7 @@ function dealKind(question: string, faults: readonly FaultChoice[], decks: Decks
   const kind = decks.deal(
     question,
     faults.map((fault) => [fault.kind, EFFECTS[fault.kind]?.[1] ?? 1]),
+    KIND_LEAD,
   );
   return faults.find((fault) => fault.kind === kind)!;
 }

@@ -1,4 +1,5 @@
 /** The first part of a search: random trials, until a checker objects or the time is over. */
+import { join } from 'node:path';
 import { counted } from '../../../kit/counted.ts';
 import { Prng } from '../../../kit/prng.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -118,9 +119,10 @@ export class Exploration {
     return undefined;
   }
 
-  #note(list: Incident[], text: string, { design, result, seed, trial }: Omit<Hit, 'afterMs'>): void {
+  #note(list: Incident[], said: string, { design, result, seed, trial }: Omit<Hit, 'afterMs'>): void {
     const { system, folder } = this.#setting;
     const name = `trial-${trial}`;
+    const text = said.replaceAll(result.directory, join(folder.path, name));
     const heading = { id: `${system}-${name}`, title: `Trial ${trial} of a search`, system };
     const comment = [`With --seed ${seed}: ${text}`];
     const scenario = folder.write(`${name}.yaml`, scenarioText(design, { ...heading, comment }));

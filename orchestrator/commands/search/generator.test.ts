@@ -32,7 +32,7 @@ test('a seed gives the same trials, and another seed others', () => {
 });
 
 test.each(SEEDS)('seed %d soon tries each workload, operation and fault', (seed) => {
-  const designs = drawn(12, seed);
+  const designs = drawn(15, seed);
   expect(distinct(designs.slice(0, 2).map(({ load }) => load.workload))).toEqual(['register', 'set']);
   const operations = designs.flatMap(({ load }) => Object.keys(load.mix ?? {}));
   expect(distinct(operations)).toEqual(['batch', 'compare_and_set', 'read', 'scan', 'write']);

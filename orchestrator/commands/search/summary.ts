@@ -83,7 +83,7 @@ function incidentRows(label: string, incidents: readonly Incident[], { path }: W
 }
 
 function headline(result: SearchResult, { colors }: Page): string {
-  const { system, finding, reason, interrupted, casualties } = result;
+  const { system, finding, reason, interrupted, casualties, unjudged } = result;
   const cut = interrupted === undefined ? '' : colors.yellow(`interrupted by ${interrupted}\n`);
   if (finding !== null) {
     const text = printableLine(`${system}: ${finding.text} (${finding.alert})`);
@@ -91,8 +91,9 @@ function headline(result: SearchResult, { colors }: Page): string {
   }
   if (reason !== undefined)
     return `${cut}${colors.yellow(colors.bold(`${SYMBOL.inconclusive} INCONCLUSIVE`))}  ${system}: ${printableLine(reason)}`;
-  const lost = casualties.length === 0 ? '' : `, but a node was lost in ${casualties.length} of them`;
-  const text = `${system}: no checker objected in ${counted(result.judgedTrials, 'trial')}${lost}`;
+  const lost = casualties.length === 0 ? '' : `; a node was lost in ${casualties.length}`;
+  const open = unjudged.length === 0 ? '' : `; ${unjudged.length} could not be judged`;
+  const text = `${system}: no checker objected in ${counted(result.judgedTrials, 'trial')}${lost}${open}`;
   return `${cut}${colors.green(colors.bold(`${SYMBOL.pass} NO FINDING`))}  ${text}`;
 }
 
