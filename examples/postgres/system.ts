@@ -1,9 +1,7 @@
 /** PostgreSQL with a streaming standby. `sync` is its `synchronous_commit`: with `on`, commits wait for the standby. */
 import pg from 'pg';
 import type { System } from '../../kit/system.ts';
-
-const TABLE = 'SET synchronous_commit = local; CREATE TABLE IF NOT EXISTS data (key text PRIMARY KEY, value text)';
-const UPSERT = 'INSERT INTO data VALUES ($1, $2) ON CONFLICT (key) DO UPDATE SET value = $2';
+import { LEVELS, SELECT, TABLE, transact, UPSERT } from './sql.ts';
 
 export default {
   version: 1,
@@ -11,7 +9,9 @@ export default {
   nodes: { default: 2, min: 2, max: 9 },
   ports: ['sql'],
   user: 'nobody',
-  parameters: { version: '18.6', sync: 'local' },
+  parameters: { version: '18.6', sync: 'local', isolation: 'serializable' },
+  claims: ({ isolation }) => ({ isolation: LEVELS[isolation] }),
+  search: { workloads: ['list-append', 'set'], faults: ['kill', 'pause', 'partition', 'disk_stall', 'power_failure'] },
   programs: ({ version }) => [`conda:postgresql@${version}`],
   setUp({ index, dataDirectory }, { nodes: [first] }) {
     if (index === 0) return [['initdb', '--username=postgres', '--auth=trust', '--no-sync', dataDirectory]];
@@ -24,15 +24,16 @@ export default {
     const command = ['postgres', '-D', dataDirectory, '-h', host, '-p', ports.sql, '-k', '', ...commits];
     return { command, files: { 'pg_hba.conf': 'host all all samenet trust\nhost replication all samenet trust' } };
   },
-  async connect({ host, ports }) {
+  async connect({ host, ports }, { parameters: { isolation } }) {
     const client = new pg.Client({ host, port: ports.sql, user: 'postgres' });
     await client.connect();
     const rows = async (text: string, ...values: string[]) => (await client.query(text, values)).rows;
     return {
       role: async () => ((await rows('SELECT pg_is_in_recovery() AS standby'))[0].standby ? 'follower' : 'leader'),
       write: (key, value) => rows(UPSERT, key, value),
-      read: async (key) => (await rows('SELECT value FROM data WHERE key = $1', key))[0]?.value,
+      read: async (key) => (await rows(SELECT, key))[0]?.value,
       readAll: () => rows('SELECT key, value FROM data'),
+      transaction: (steps) => transact(rows, isolation, steps),
       operations: { promote: () => rows('SELECT pg_promote()') },
     };
   },

@@ -66,6 +66,11 @@ export interface AnomalyExample {
   readonly cycle?: { readonly links: readonly CycleLink[]; readonly omitted: number };
 }
 
+/** An example as the reports show it, under the name of its type. */
+export interface TitledAnomaly extends AnomalyExample {
+  readonly title: string;
+}
+
 export interface Anomaly {
   readonly type: AnomalyType;
   /** Whether the claimed isolation level forbids it. */

@@ -145,30 +145,34 @@ export class Versions {
   /** The appends behind a read's elements, without those that are no part of the list's order. */
   #committedAppends(list: List, read: number): number[] {
     const shown: number[] = [];
-    const wrong = new Map<AnomalyType, () => AnomalyExample>();
+    let unwritten: ListItem | undefined;
+    let duplicate: ListItem | undefined;
+    let aborted = NONE;
     for (const element of this.#steps.list(read)) {
       const append = list.appendOf.get(element);
-      if (append === undefined) {
-        wrong.set('unwritten-element', () => this.#words.unwritten(read, element));
-        continue;
-      }
-      if (this.#seenBy[append] === read) {
-        wrong.set('duplicate-elements', () => this.#words.duplicate(read, element));
-        list.isOrdered = false;
-        continue;
-      }
-      this.#seenBy[append] = read;
-      const writer = this.#steps.owners[append]!;
-      if (this.isCommitted[writer] === 1) shown.push(append);
-      else if (this.#steps.transactions[writer]!.outcome === 'refused')
-        wrong.set('G1a', () => this.#words.aborted(read, append));
-      else if (!this.#allowsDirtyReads) {
-        this.isCommitted[writer] = 1;
-        shown.push(append);
+      if (append === undefined) unwritten ??= element;
+      else if (this.#seenBy[append] === read) duplicate ??= element;
+      else {
+        this.#seenBy[append] = read;
+        if (this.#commits(this.#steps.owners[append]!)) shown.push(append);
+        else if (this.#steps.transactionOf(append).outcome === 'refused') aborted = append;
       }
     }
-    for (const [type, describe] of wrong) this.#found(type, read, describe);
+    if (unwritten !== undefined) this.#found('unwritten-element', read, () => this.#words.unwritten(read, unwritten));
+    if (aborted !== NONE) this.#found('G1a', read, () => this.#words.aborted(read, aborted));
+    if (duplicate !== undefined) {
+      this.#found('duplicate-elements', read, () => this.#words.duplicate(read, duplicate));
+      list.isOrdered = false;
+    }
     return shown;
+  }
+
+  /** Whether a transaction has committed, given that one of its appends was read. */
+  #commits(writer: number): boolean {
+    if (this.isCommitted[writer] === 1) return true;
+    if (this.#allowsDirtyReads || this.#steps.transactions[writer]!.outcome === 'refused') return false;
+    this.isCommitted[writer] = 1;
+    return true;
   }
 
   #extendOrder(list: List, read: number, shown: readonly number[]): void {

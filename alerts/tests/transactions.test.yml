@@ -1,0 +1,32 @@
+rule_files: [../gameday.rules.yml]
+evaluation_interval: 1s
+
+tests:
+  - name: IsolationViolated, nine anomalies, known at 31 s
+    interval: 1s
+    input_series:
+      - { series: 'gameday_checker_pending{job="gameday", instance="g", checker="transactions"}', values: "1x30 stale" }
+      - { series: 'gameday_isolation_anomalies{job="gameday", instance="g"}', values: "_x31 9x20" }
+    alert_rule_test:
+      - { alertname: IsolationViolated, eval_time: 30s, exp_alerts: [] }
+      - alertname: IsolationViolated
+        eval_time: 31s
+        exp_alerts:
+          - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
+            exp_annotations:
+              summary: Transactions were not isolated as the system claims.
+              description: "Anomalies that the claimed isolation level forbids: 9. The smallest of each type is in the report, and in run.json, checkers.transactions.anomalies."
+              measures: forbidden anomalies
+              runbook_url: docs/runbooks/IsolationViolated.md
+              dashboard_url: d/gameday-overview
+              drill: orchestrator/run/checkers/transactions.full.test.ts
+              stays: the load is over, and what was seen does not change
+
+  - name: IsolationViolated, no anomaly
+    interval: 1s
+    input_series:
+      - { series: 'gameday_checker_pending{job="gameday", instance="g", checker="transactions"}', values: "1x30 stale" }
+      - { series: 'gameday_isolation_anomalies{job="gameday", instance="g"}', values: "_x31 0x20" }
+    alert_rule_test:
+      - { alertname: IsolationViolated, eval_time: 30s, exp_alerts: [] }
+      - { alertname: IsolationViolated, eval_time: 40s, exp_alerts: [] }

@@ -1,0 +1,37 @@
+/** The SQL of the example. One table holds entries, and lists as texts with a space between their elements. */
+import type { IsolationLevel, TransactionStep } from '../../kit/system.ts';
+
+export const TABLE =
+  'SET synchronous_commit = local; CREATE TABLE IF NOT EXISTS data (key text PRIMARY KEY, value text)';
+export const SELECT = 'SELECT value FROM data WHERE key = $1';
+export const UPSERT = 'INSERT INTO data VALUES ($1, $2) ON CONFLICT (key) DO UPDATE SET value = $2';
+const APPEND = "INSERT INTO data VALUES ($1, $2) ON CONFLICT (key) DO UPDATE SET value = data.value || ' ' || $2";
+
+/** What PostgreSQL promises at each of its levels. */
+export const LEVELS: Record<string, IsolationLevel> = {
+  'read-committed': 'read-committed',
+  'repeatable-read': 'snapshot-isolation',
+  serializable: 'serializable',
+};
+/** `serialization_failure` and `deadlock_detected`. After any other error the transaction may have committed. */
+const ABORTED = ['40001', '40P01'];
+
+type Query = (text: string, ...values: string[]) => Promise<{ value: string }[]>;
+
+export async function transact(rows: Query, isolation: string, steps: readonly TransactionStep[]) {
+  // PostgreSQL looks for a deadlock only after a second, by default.
+  await rows(`BEGIN ISOLATION LEVEL ${isolation.replace('-', ' ')}; SET LOCAL deadlock_timeout = '20ms'`);
+  try {
+    const lists = [];
+    for (const step of steps) {
+      const [row] = await (step.operation === 'read' ? rows(SELECT, step.key) : rows(APPEND, step.key, step.value));
+      lists.push(row?.value.split(' ') ?? []);
+    }
+    await rows('COMMIT');
+    return lists;
+  } catch (error) {
+    await rows('ROLLBACK');
+    if (ABORTED.includes((error as { code: string }).code)) return 'aborted';
+    throw error;
+  }
+}

@@ -1,0 +1,62 @@
+/**
+ * Transactions of a few steps, each of which appends to a list or reads it. No element is appended twice, so a read
+ * tells who wrote the list and in which order. All clients share a few lists, and go on to fresh ones together.
+ */
+import type { TransactionStep } from '../../../kit/connection.ts';
+import { transaction } from '../calls.ts';
+import type { Store, Workload } from '../workload.ts';
+
+const STEPS_MAX = 5;
+/**
+ * A list is retired after about so many transactions for each list in use, by its place among them. Short lives make
+ * transactions meet on a list that does not exist yet. Long ones give long chains of versions.
+ */
+const LIVES = [8, 2, 4, 32, 2, 4, 16, 2];
+const READ_SHARES: Readonly<Record<string, number>> = { mixed: 0.5, read_only: 1, append_only: 0 };
+
+interface Shared {
+  /** Begins each key. It differs between runs, and between the k6 processes of a run. */
+  readonly prefix: string;
+  /** The appends that this client has tried. */
+  appends: number;
+}
+
+export const listAppend: Workload<Shared> = {
+  name: 'list-append',
+  model: 'list-append',
+  needs: ['transaction'],
+  kinds: {
+    mixed: { method: 'transaction', weight: 8 },
+    read_only: { method: 'transaction', weight: 1, isRead: true },
+    append_only: { method: 'transaction', weight: 1 },
+  },
+  keys: 8,
+  hasValueSize: false,
+  setUp: (store) => ({ prefix: digestOf(store.newName()), appends: 0 }),
+  operate(store, shared, { kind }) {
+    const stepsMin = kind === 'mixed' ? 2 : 1;
+    const length = stepsMin + store.random.below(STEPS_MAX - stepsMin + 1);
+    const nextStep = (): TransactionStep => {
+      const key = `${shared.prefix}-${listInUse(store)}`;
+      if (store.random.float() < READ_SHARES[kind]!) return { operation: 'read', key };
+      return { operation: 'append', key, value: `${store.client}-${++shared.appends}` };
+    };
+    store.perform(() => transaction(Array.from({ length }, nextStep)));
+  },
+};
+
+/** The number of one of the lists in use. Clients share no memory, but they agree on how far the load has come. */
+function listInUse({ keys, random, operationNumber }: Store): number {
+  const place = random.below(keys);
+  const life = LIVES[place % LIVES.length]!;
+  // The offset keeps lists with equal lives from ending at the same moment.
+  const generation = Math.floor((operationNumber + place * life) / (keys * life));
+  return generation * keys + place;
+}
+
+/** FNV-1a, as seven letters and digits. A key stands in every step of the history, and in each sentence of a finding. */
+function digestOf(text: string): string {
+  let hash = 0x811c9dc5;
+  for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
+  return (hash >>> 0).toString(36).padStart(7, '0');
+}
