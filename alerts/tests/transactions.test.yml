@@ -1,3 +1,4 @@
+# The alert on the checker of transactions.
 rule_files: [../gameday.rules.yml]
 evaluation_interval: 1s
 

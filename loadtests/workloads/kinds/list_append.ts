@@ -25,6 +25,7 @@ export const listAppend: Workload<Shared> = {
   name: 'list-append',
   model: 'list-append',
   needs: ['transaction'],
+  claims: ['isolation'],
   kinds: {
     mixed: { method: 'transaction', weight: 8 },
     read_only: { method: 'transaction', weight: 1, isRead: true },
