@@ -10,7 +10,7 @@ export default {
   ports: ['sql'],
   user: 'nobody',
   parameters: { version: '18.6', sync: 'local', isolation: 'serializable' },
-  claims: ({ isolation }) => ({ isolation: LEVELS[isolation] }),
+  claims: ({ isolation }) => ({ isolation: LEVELS[isolation!] }),
   search: { workloads: ['list-append', 'set'], faults: ['kill', 'pause', 'partition', 'disk_stall', 'power_failure'] },
   programs: ({ version }) => [`conda:postgresql@${version}`],
   setUp({ index, dataDirectory }, { nodes: [first] }) {
@@ -33,7 +33,7 @@ export default {
       write: (key, value) => rows(UPSERT, key, value),
       read: async (key) => (await rows(SELECT, key))[0]?.value,
       readAll: () => rows('SELECT key, value FROM data'),
-      transaction: (steps) => transact(rows, isolation, steps),
+      transaction: (steps) => transact(rows, isolation!, steps),
       operations: { promote: () => rows('SELECT pg_promote()') },
     };
   },

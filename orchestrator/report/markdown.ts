@@ -9,6 +9,7 @@ import { describeFaultRecord, injectionName } from '../model/record.ts';
 import { repeatCommand } from '../model/repetition.ts';
 import { setupWords } from '../model/setup_facts.ts';
 import type { CriterionResult } from '../model/verdict.ts';
+import { describeExample } from './anomaly.ts';
 import { asCode, asCodeBlock, asWritten } from './as_written.ts';
 import { baselineOf, cellsOf } from './baseline.ts';
 import { checkerExamples, checkerRows } from './checkers.ts';
@@ -35,7 +36,6 @@ import { formatLoad } from './load_sentence.ts';
 import { nodesText } from './page/clues.ts';
 import { tileName, tilesOf, tileText } from './page/tiles.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
-import { describeViolation } from './violation.ts';
 import { activeFaultsText, slowTitle, traceTitle, waterfallLines } from './waterfall.ts';
 
 function table(criteria: readonly CriterionResult[]): string[] {
@@ -101,19 +101,12 @@ function checkers({ record }: ReportInput): string[] {
   const rows = checkerRows(record.checkers).map(
     ({ name, result, text }) => `- ${OUTCOMES[result].emoji} ${asWritten(name)}: ${asWritten(text)}`,
   );
-  const violations = checkerExamples(record.checkers).flatMap(({ items }) =>
-    items.filter((item) => typeof item !== 'string'),
-  );
-  const drawn = violations
-    .slice(0, VIOLATIONS_MAX)
-    .flatMap((violation) => ['', ...asCodeBlock(describeViolation(violation))]);
-  return [
-    '',
-    '**Correctness**',
-    '',
-    ...rows,
-    ...(drawn.length === 0 ? [] : ['', 'These operations are not linearizable:', ...drawn]),
-  ];
+  const examples = checkerExamples(record.checkers).flatMap(({ title, items }) => {
+    const drawn = items.filter((item) => typeof item !== 'string').slice(0, VIOLATIONS_MAX);
+    const blocks = drawn.flatMap((example) => ['', ...asCodeBlock(describeExample(example))]);
+    return blocks.length === 0 ? [] : ['', `${asWritten(title)}:`, ...blocks];
+  });
+  return ['', '**Correctness**', '', ...rows, ...examples];
 }
 
 function numbers({ record, panels }: ReportInput): string[] {

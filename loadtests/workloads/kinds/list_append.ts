@@ -2,7 +2,6 @@
  * Transactions of a few steps, each of which appends to a list or reads it. No element is appended twice, so a read
  * tells who wrote the list and in which order. All clients share a few lists, and go on to fresh ones together.
  */
-import type { TransactionStep } from '../../../kit/connection.ts';
 import { transaction } from '../calls.ts';
 import type { Store, Workload } from '../workload.ts';
 
@@ -13,6 +12,8 @@ const STEPS_MAX = 5;
  */
 const LIVES = [8, 2, 4, 32, 2, 4, 16, 2];
 const READ_SHARES: Readonly<Record<string, number>> = { mixed: 0.5, read_only: 1, append_only: 0 };
+
+type TransactionStep = Parameters<typeof transaction>[0][number];
 
 interface Shared {
   /** Begins each key. It differs between runs, and between the k6 processes of a run. */

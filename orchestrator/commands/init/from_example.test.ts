@@ -24,11 +24,12 @@ test.each(exampleNames())('%s stands alone, in at most 40 lines, with the driver
   expect(await init('--from', example)).toMatchObject({ code: 0 });
   expect(read('system.ts').trimEnd().split('\n').length).toBeLessThanOrEqual(40);
   for (const path of ['system.ts', 'README.md', 'scenarios/failover.yaml']) expect(read(path)).not.toContain('../..');
+  for (const [, path] of read('system.ts').matchAll(/ from '(\..+)';$/gm)) expect(read(path!)).not.toContain('../..');
   expect(existsSync(join(folder, '.gameday/scenario.schema.json'))).toBe(true);
   const ours = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const tested = { ...ours.dependencies, ...ours.devDependencies };
   const { dependencies } = JSON.parse(read('package.json'));
-  const imported = [...read('system.ts').matchAll(/^import (?!type).* from '(.+)';$/gm)].map(([, name]) => name!);
+  const imported = [...read('system.ts').matchAll(/^import (?!type).* from '([^.].*)';$/gm)].map(([, name]) => name!);
   expect(Object.keys(dependencies)).toEqual(imported);
   for (const name of imported) expect([name, satisfies(tested[name], dependencies[name])]).toEqual([name, true]);
 });

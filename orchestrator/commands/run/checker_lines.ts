@@ -2,7 +2,7 @@
 
 import { CHECKERS_IN_RUN_ORDER, recordedResult } from '../../home/checkers/list.ts';
 import type { RunRecord } from '../../model/record.ts';
-import { describeViolation } from '../../report/violation.ts';
+import { describeExample } from '../../report/anomaly.ts';
 
 export interface CheckerLine {
   readonly text: string;
@@ -18,7 +18,7 @@ export function describeCheckers(record: NonNullable<RunRecord['checkers']>): Ch
     lines.push({ text: summary.line, good: summary.result === 'pass' });
     const example = checker.examples?.(result).items[0];
     if (example === undefined) continue;
-    lines.push({ text: typeof example === 'string' ? example : describeViolation(example), good: false });
+    lines.push({ text: describeExample(example), good: false });
   }
   if (record.finalReads !== undefined) lines.push({ text: record.finalReads, good: true });
   for (const [name, problem] of Object.entries(record.problems))

@@ -15,7 +15,7 @@ export function exampleNames(): string[] {
 /** The files of an example for a system called `name`. None of them refers to a path outside the home. */
 export function exampleFiles(example: string, name: string): HomeFile[] {
   const folder = join(EXAMPLES, example);
-  const paths = ['README.md', 'system.ts', ...globSync('scenarios/*.yaml', { cwd: folder }).sort(), PACKAGE_FILE];
+  const paths = ['README.md', ...globSync(['*.ts', 'scenarios/*.yaml'], { cwd: folder }).sort(), PACKAGE_FILE];
   return paths.map((path) => ({
     path,
     text: readFileSync(join(folder, path), 'utf8')

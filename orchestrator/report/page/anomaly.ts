@@ -39,7 +39,9 @@ export function renderAnomaly({ title, sentences, cycle }: TitledAnomaly): Marku
 /** The cards stand below each other. Arrows lead down on the right, and the last one back up on the left. */
 function drawing(cycle: NonNullable<AnomalyExample['cycle']>, spoken: string): Markup {
   const cards = cardsOf(cycle);
-  const characters = Math.max(...cards.flatMap(({ title, link }) => [title, ...link.steps]).map(({ length }) => length));
+  const characters = Math.max(
+    ...cards.flatMap(({ title, link }) => [title, ...link.steps]).map(({ length }) => length),
+  );
   const width = Math.ceil(Math.min(CHARACTERS_MAX, characters) * CHARACTER_WIDTH) + 2 * PADDING;
   const arrows = cards.map((card, index) => {
     const isLast = index === cards.length - 1;

@@ -2,9 +2,11 @@
 import { counted } from '../../../kit/counted.ts';
 import type { Examples } from '../../home/checkers/checker.ts';
 import type { Violation } from '../../model/checkers.ts';
+import { isAnomaly } from '../anomaly.ts';
 import { checkerExamples, checkerRows } from '../checkers.ts';
 import type { ReportInput } from '../input.ts';
 import { html, type Markup } from '../markup.ts';
+import { renderAnomaly } from './anomaly.ts';
 import { renderSentence } from './sentence.ts';
 import { renderBadge, renderTable } from './table.ts';
 import { renderViolation } from './violation.ts';
@@ -22,11 +24,12 @@ export function renderCheckers({ record }: ReportInput): Markup | false {
 
 function renderExamples({ title, items, total, more = (count) => `${count} more` }: Examples): Markup {
   const sentences = items.filter((item) => typeof item === 'string');
-  const violations = items.filter((item) => typeof item !== 'string');
+  const violations = items.filter((item): item is Violation => typeof item !== 'string' && !isAnomaly(item));
+  const anomalies = items.filter(isAnomaly).map(renderAnomaly);
   const list =
     sentences.length > 0 && html`<ul class="further">${sentences.map((text) => html`<li>${text}</li>`)}</ul>`;
   const rest = total > items.length && html`<p>… and ${more(total - items.length)}.</p>`;
-  return html`<h3>${title}</h3>${list}${renderDrawings(violations)}${rest}`;
+  return html`<h3>${title}</h3>${list}${renderDrawings(violations)}${anomalies}${rest}`;
 }
 
 function renderDrawings(violations: readonly Violation[]): Markup {
