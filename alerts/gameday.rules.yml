@@ -219,6 +219,22 @@ groups:
           drill: kv/drills/lost-writes
           stays: the load is over, and what was seen does not change
 
+      - alert: IsolationViolated
+        # The result exists only after the load: see NotLinearizable.
+        expr: |
+          (gameday_isolation_anomalies or on () 0 * (gameday_checker_pending{checker="transactions"} == 1)) > 0
+        labels: { severity: critical, route: ci, system: gameday }
+        annotations:
+          summary: Transactions were not isolated as the system claims.
+          description: >-
+            Anomalies that the claimed isolation level forbids: {{ $value | printf "%.0f" }}. The smallest of each type is in the report,
+            and in run.json, checkers.transactions.anomalies.
+          measures: forbidden anomalies
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/IsolationViolated.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
+          drill: orchestrator/run/checkers/transactions.full.test.ts
+          stays: the load is over, and what was seen does not change
+
       - alert: ImpossibleRead
         # For systems whose reads may be behind. The result exists only after the load: see NotLinearizable.
         expr: |

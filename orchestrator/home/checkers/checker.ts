@@ -2,6 +2,7 @@
 import type { Model, SystemCheckers } from '../../../kit/checkers.ts';
 import type { Claims } from '../../../kit/claims.ts';
 import type { Occurrences, Operation, Violation } from '../../model/checkers.ts';
+import type { TitledAnomaly } from '../../model/transactions.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { History } from './history/history.ts';
 
@@ -69,6 +70,8 @@ export interface HistoryInput {
    * read, and in a model that has no entries.
    */
   readonly finalStates: readonly NodeEntries[];
+  /** Set if the final reads failed. */
+  readonly finalProblem?: NoResult;
   /** With fewer acknowledged writes, a clean result proves nothing. Default: 1. */
   readonly writesMin?: number;
   readonly signal: AbortSignal;
@@ -139,11 +142,13 @@ export interface Dated {
   text?(when: string): string;
 }
 
+/** A sentence, which is listed, or a violation of linearizability or an anomaly of transactions, which are drawn. */
+export type Example = string | Violation | TitledAnomaly;
+
 export interface Examples {
   /** The heading in the report. */
   readonly title: string;
-  /** Sentences, which are listed, or violations of linearizability, which are drawn. */
-  readonly items: readonly (string | Violation)[];
+  readonly items: readonly Example[];
   /** The number of all cases, of which `items` are the first. */
   readonly total: number;
   /** Words for the cases that are not shown: `3 more entries`. Default: `3 more`. */

@@ -1,4 +1,5 @@
 /** The list of checkers. A run, `recheck`, the metrics, the terminal, the reports and a manifest's limits all read it. */
+
 import type { SystemCheckers } from '../../../kit/system.ts';
 import type { CheckersRecord } from '../../model/checkers.ts';
 import type { Checker, Model } from './checker.ts';
@@ -7,9 +8,17 @@ import { linearizability } from './kinds/linearizability.ts';
 import { MESSAGE_CHECKERS } from './kinds/messages.ts';
 import { reads } from './kinds/reads.ts';
 import { states } from './kinds/states.ts';
+import { transactions } from './kinds/transactions.ts';
 
 /** In the order of the report. */
-export const CHECKERS: readonly Checker[] = [linearizability, reads, durability, ...MESSAGE_CHECKERS, states];
+export const CHECKERS: readonly Checker[] = [
+  linearizability,
+  reads,
+  durability,
+  ...MESSAGE_CHECKERS,
+  states,
+  transactions,
+];
 
 export const CHECKER_NAMES: readonly string[] = CHECKERS.map(({ name }) => name);
 

@@ -2,6 +2,7 @@
 import type { Model } from '../../../kit/checkers.ts';
 import { readEntries } from './entry_reads.ts';
 import type { FinalReader } from './final_reader.ts';
+import { readLists } from './list_reads.ts';
 import { readLogs } from './log_reads.ts';
 import { drainQueues } from './queue_reads.ts';
 
@@ -11,6 +12,7 @@ export const FINAL_READERS: Readonly<Partial<Record<Model, FinalReader>>> = {
   counter: readEntries,
   ledger: readEntries,
   set: readEntries,
+  'list-append': readLists,
   log: readLogs,
   queue: drainQueues,
 };

@@ -97,15 +97,9 @@ async function checkNodes(checker: NodesChecker, options: CheckersStageOptions):
   });
 }
 
-/** The input of the checkers of the history. */
-interface Recorded extends HistoryInput {
-  /** Set if the final reads failed. */
-  readonly finalProblem?: NoResult;
-}
-
 async function checkHistory(
   checker: HistoryChecker,
-  input: Recorded | NoResult,
+  input: HistoryInput | NoResult,
   runDirectory: string,
 ): Promise<Outcome> {
   if ('problem' in input) return input;
@@ -125,7 +119,7 @@ function writeCases(runDirectory: string, { file, operations }: Cases): Promise<
   return writeFile(join(runDirectory, file), operations.map((operation) => `${JSON.stringify(operation)}\n`).join(''));
 }
 
-function historyRecord(input: Recorded | NoResult): CheckersRecord['history'] {
+function historyRecord(input: HistoryInput | NoResult): CheckersRecord['history'] {
   if ('problem' in input) return { operations: 0, files: 0, truncatedLines: 0, clockSteps: [] };
   const { length, files, truncatedLines, clockSteps } = input.history;
   return { operations: length, files, truncatedLines, clockSteps };
@@ -166,7 +160,7 @@ class CheckersStage {
   }
 
   /** Reads the clients' history, then all entries of the nodes, and adds those to the history as the final reads. */
-  async collect(): Promise<Recorded | NoResult> {
+  async collect(): Promise<HistoryInput | NoResult> {
     const { checkers, claims = {}, runDirectory, runId, signal } = this.#options;
     const clients = await this.#orProblem(() => this.#readClientHistory());
     if ('problem' in clients) return clients;
