@@ -83,8 +83,8 @@ function start(index: number): void {
   const env = {
     ...process.env,
     PATH,
-    NO_PROXY: '127.0.0.1,.internal',
-    no_proxy: '127.0.0.1,.internal',
+    NO_PROXY: '127.0.0.1,0.0.0.0',
+    no_proxy: '127.0.0.1,0.0.0.0',
     ...environment,
   };
   members[index] = spawn(command, words, { detached: true, stdio: ['ignore', log, log], env });

@@ -1,10 +1,10 @@
 /**
  * One member of a cluster whose links can be disturbed: etcd, and beside it the forward proxy through which it dials its peers.
  *
- *     node member.ts --route=etcd-1.peer.internal=127.0.0.1:40001 … -- etcd --name=etcd-0 …
+ *     node member.ts --route=23801=127.0.0.1:40001 … -- etcd --name=etcd-0 …
  *
  * All members share one list of peer URLs, so a URL cannot hold the address at which one particular member reaches another. A
- * proxy can: etcd's HTTP client honours `http_proxy` for every host that is not loopback, and hands it the name unresolved.
+ * proxy can: etcd's HTTP client honours `http_proxy` for every host that is not loopback, and the peer's port tells it the way.
  *
  * Both are one process group, in which a SIGKILL or SIGSTOP strikes both. On SIGTERM etcd ends first, then this process.
  */
@@ -17,18 +17,18 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 
-/** `etcd-1.peer.internal=127.0.0.1:40001` */
-function parseRoute(text: string): [string, PeerAddress] {
-  const match = /^([^=]+)=([^:]+):(\d+)$/.exec(text);
-  if (match === null) throw new Error(`--route=${text}: requires NAME=HOST:PORT`);
-  return [match[1]!, { host: match[2]!, port: Number(match[3]) }];
+/** `23801=127.0.0.1:40001`: a peer's port, and where to reach that peer. */
+function parseRoute(text: string): [number, PeerAddress] {
+  const match = /^(\d+)=([^:]+):(\d+)$/.exec(text);
+  if (match === null) throw new Error(`--route=${text}: requires PORT=HOST:PORT`);
+  return [Number(match[1]), { host: match[2]!, port: Number(match[3]) }];
 }
 
 const [command, ...words] = positionals;
 if (command === undefined) throw new Error('no command: requires `-- etcd …` after the routes');
 const proxy = await PeerProxy.start(new Map(values.route.map(parseRoute)));
 const { url } = proxy;
-// Without exceptions: what is in NO_PROXY here could match the peers' names. Loopback is excepted by Go itself.
+// Without exceptions: what is in NO_PROXY here could match the peers' URLs. Loopback is excepted by Go itself.
 const environment = { HTTP_PROXY: url, http_proxy: url, NO_PROXY: '', no_proxy: '' };
 const etcd = spawn(command, words, { stdio: 'inherit', env: { ...process.env, ...environment } });
 

@@ -22,7 +22,7 @@ beforeEach(async () => {
   peer.listen(0, '127.0.0.1');
   await once(peer, 'listening');
   const { port } = peer.address() as AddressInfo;
-  proxy = await PeerProxy.start(new Map([['etcd-1.peer.internal', { host: '127.0.0.1', port }]]));
+  proxy = await PeerProxy.start(new Map([[2380, { host: '127.0.0.1', port }]]));
 });
 
 afterEach(async () => {
@@ -41,11 +41,11 @@ function ask(url: string, body = '') {
   return { sent, asked };
 }
 
-test('a request goes to the address of the name, with its body, and what is streamed back arrives as it is sent', async () => {
-  const { sent, asked } = ask('http://etcd-1.peer.internal:2380/raft/stream/message/1?a=b', 'hello');
+test('a request goes to the address for its port, with its body, and what is streamed back arrives as it is sent', async () => {
+  const { sent, asked } = ask('http://0.0.0.0:2380/raft/stream/message/1?a=b', 'hello');
   await asked;
   const [{ url, body, response }] = waiting as [(typeof waiting)[0]];
-  expect([url, body]).toEqual(['etcd-1.peer.internal:2380 /raft/stream/message/1?a=b', 'hello']);
+  expect([url, body]).toEqual(['0.0.0.0:2380 /raft/stream/message/1?a=b', 'hello']);
   response.flushHeaders();
   const [answer] = await once(sent, 'response');
   for (const part of ['one', 'two']) {
@@ -56,7 +56,7 @@ test('a request goes to the address of the name, with its body, and what is stre
 });
 
 test('a stream ends for the member when the link breaks it', async () => {
-  const { sent, asked } = ask('http://etcd-1.peer.internal:2380/raft/stream/message/1');
+  const { sent, asked } = ask('http://0.0.0.0:2380/raft/stream/message/1');
   await asked;
   waiting[0]!.response.flushHeaders();
   const [answer] = await once(sent, 'response');
@@ -66,7 +66,7 @@ test('a stream ends for the member when the link breaks it', async () => {
 });
 
 test('a stream ends for the peer when the member breaks it', async () => {
-  const { sent, asked } = ask('http://etcd-1.peer.internal:2380/raft/stream/message/1');
+  const { sent, asked } = ask('http://0.0.0.0:2380/raft/stream/message/1');
   await asked;
   const { response } = waiting[0]!;
   response.flushHeaders();
@@ -78,7 +78,7 @@ test('a stream ends for the peer when the member breaks it', async () => {
 });
 
 test('a name that it does not know is refused', async () => {
-  const { sent } = ask('http://etcd-9.peer.internal:2380/version');
+  const { sent } = ask('http://0.0.0.0:2389/version');
   const [answer] = await once(sent, 'response');
   expect(answer.statusCode).toBe(502);
   answer.resume();

@@ -1,6 +1,6 @@
 /**
- * An HTTP forward proxy on loopback that knows a few host names and nothing else. etcd asks it for `http://<name>/…` (RFC 9112,
- * absolute-form); each request gets a connection of its own to the address of that name. What is a stream stays one, and when either side of a
+ * An HTTP forward proxy on loopback that knows a few ports and nothing else. etcd asks it for `http://<host>:<port>/…` (RFC 9112,
+ * absolute-form); each request gets a connection of its own to the address for that port. What is a stream stays one, and when either side of a
  * connection breaks, so does the other: what a link does to a connection is done to the member.
  */
 import { createServer, type IncomingMessage, request, type Server, type ServerResponse } from 'node:http';
@@ -23,8 +23,8 @@ export class PeerProxy {
     this.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   }
 
-  /** @param routes address by host name */
-  static async start(routes: ReadonlyMap<string, PeerAddress>): Promise<PeerProxy> {
+  /** @param routes address by the port in the URL */
+  static async start(routes: ReadonlyMap<number, PeerAddress>): Promise<PeerProxy> {
     const server = createServer((incoming, outgoing) => forward(routes, incoming, outgoing));
     // A snapshot takes as long as the link lets it take.
     server.requestTimeout = 0;
@@ -42,9 +42,9 @@ export class PeerProxy {
   }
 }
 
-function forward(routes: ReadonlyMap<string, PeerAddress>, incoming: IncomingMessage, outgoing: ServerResponse): void {
+function forward(routes: ReadonlyMap<number, PeerAddress>, incoming: IncomingMessage, outgoing: ServerResponse): void {
   const target = URL.parse(incoming.url ?? '');
-  const address = routes.get(target?.hostname ?? '');
+  const address = routes.get(Number(target?.port));
   if (target === null || address === undefined) {
     outgoing.writeHead(BAD_GATEWAY).end(`no route to ${incoming.url}\n`);
     return;

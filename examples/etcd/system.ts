@@ -4,7 +4,6 @@ import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../
 import { checkers } from './checked.ts';
 import { connect } from './connection.ts';
 import { ask, type EtcdStatus } from './gateway.ts';
-import { peerHost } from './peer_names.ts';
 
 const PARAMETERS = {
   version: '3.7.5',
@@ -47,11 +46,11 @@ function nameOf({ index }: NodePlace): string {
 }
 
 /**
- * A member's peer URL, which is the same for all members because they share one list. With links, its host is a name
- * that each member's forward proxy resolves.
+ * A member's peer URL, which is the same for all members because they share one list. With links, each member's forward
+ * proxy finds the way by the port. Go uses no proxy for loopback, and etcd 3.5 would look a name up: hence 0.0.0.0.
  */
-function peerUrl({ index, host, ports }: NodePlace, { links }: ClusterPlan): string {
-  return links === undefined ? `http://${host}:${ports.peer}` : `http://${peerHost(index)}:${ports.peer}`;
+function peerUrl({ host, ports }: NodePlace, { links }: ClusterPlan): string {
+  return `http://${links === undefined ? host : '0.0.0.0'}:${ports.peer}`;
 }
 
 function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
@@ -63,7 +62,7 @@ function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
     arguments: [
       '--no-warnings',
       join(import.meta.dirname, 'member.ts'),
-      ...routes.map(({ to, host, port }) => `--route=${peerHost(to)}=${host}:${port}`),
+      ...routes.map(({ to, host, port }) => `--route=${plan.nodes[to]!.ports.peer}=${host}:${port}`),
       '--',
       'etcd',
       ...flags,
