@@ -77,7 +77,7 @@ test('a stream ends for the peer when the member breaks it', async () => {
   await closed;
 });
 
-test('a name that it does not know is refused', async () => {
+test('a port that it does not know is refused', async () => {
   const { sent } = ask('http://0.0.0.0:2389/version');
   const [answer] = await once(sent, 'response');
   expect(answer.statusCode).toBe(502);
