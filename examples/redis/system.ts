@@ -5,6 +5,7 @@ import type { System } from '../../kit/system.ts';
 export default {
   version: 1,
   name: 'redis',
+  nodes: { default: 3, min: 3, max: 9 },
   ports: ['redis', 'sentinel'],
   parameters: { version: '8.8', wait: '0' },
   programs: ({ version }) => [`conda:redis-server@${version}`],
