@@ -75,7 +75,7 @@ const READ_SHARE_DEFAULT = 0.5;
 /** The profile of so many operations by so many clients. The open ones are in profiles.ts. */
 export const COUNT = 'count';
 /** The profile of a closed loop: so many clients for a duration. */
-export const LOOP = 'loop';
+const LOOP = 'loop';
 
 function number(document: Record<string, unknown>, field: string, min: number, fallback?: number): number {
   const value = document[field] ?? fallback;

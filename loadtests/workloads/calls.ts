@@ -1,5 +1,4 @@
 /** The methods of a connection as calls for a `Store`, each with its lines in the history. */
-import type { TransactionStep } from '../../kit/connection.ts';
 import type { Observation, RecordedStep } from '../lib/history.ts';
 import type { Call } from './workload.ts';
 
@@ -9,6 +8,11 @@ export interface Write {
   readonly key: string;
   readonly value: string;
 }
+
+/** As in `kit/connection.ts`, which k6's scripts do not import. */
+export type TransactionStep =
+  | { readonly operation: 'append'; readonly key: string; readonly value: string }
+  | { readonly operation: 'read'; readonly key: string };
 
 /** For each step, the list that a read saw, or null for an append. */
 export type Lists = readonly (readonly string[] | null)[];

@@ -1,6 +1,5 @@
 /** Turns a scenario's `load` into a plan, and computes how long the load may take. */
 
-import { LOOP } from '../../../loadtests/lib/environment.ts';
 import { parseDuration } from '../../model/duration.ts';
 import type { ClosedLoad, LoadPlan } from '../../model/scenario.ts';
 import { parsePercent, parseRate, parseSize } from '../../model/units.ts';
@@ -35,7 +34,7 @@ export function loadPlan(source: LoadSource, overlay: OverlaySource['load'], tim
   if (profile !== 'count' && source.concurrency !== undefined) {
     const cap = overlay?.rate ?? source.rate;
     const ratePerSecond = cap === undefined ? 0 : parsed(cap, parseRate);
-    return { ...shared, profile: LOOP, clients: source.concurrency, ratePerSecond };
+    return { ...shared, profile: 'loop', clients: source.concurrency, ratePerSecond };
   }
   if (profile !== 'count' && source.rate === undefined)
     return { ...shared, profile: 'script', ratePerSecond: 0, own: { limitMs: durationMs } };

@@ -1,8 +1,6 @@
 /** What a ready-made workload (`loadtests/workloads/`) asks of a scenario and its manifest. */
 import type { SystemManifest } from '../../../kit/system.ts';
-import { WORKLOADS, workloadNamed } from '../../../loadtests/workloads/list.ts';
-import { WAYS } from '../../../loadtests/workloads/mix.ts';
-import type { Workload } from '../../../loadtests/workloads/workload.ts';
+import { WAYS, WORKLOADS, type Workload, workloadNamed } from '../../../loadtests/workloads/list.ts';
 import { type Problem, suggestion } from '../../model/problems.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';

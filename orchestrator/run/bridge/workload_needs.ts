@@ -1,8 +1,16 @@
 /** What a connection lacks for a scenario's workload. Pure. */
 import { listText } from '../../../kit/list_text.ts';
-import { WORKLOADS, workloadNamed } from '../../../loadtests/workloads/list.ts';
-import { choicesOf, isOffered, kindNamed, kindsOffered, type Mix, ownMix } from '../../../loadtests/workloads/mix.ts';
-import type { Workload } from '../../../loadtests/workloads/workload.ts';
+import {
+  choicesOf,
+  isOffered,
+  kindNamed,
+  kindsOffered,
+  type Mix,
+  ownMix,
+  WORKLOADS,
+  type Workload,
+  workloadNamed,
+} from '../../../loadtests/workloads/list.ts';
 import { suggestion } from '../../model/problems.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 
