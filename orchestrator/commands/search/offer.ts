@@ -1,9 +1,7 @@
 /** What a system offers to a search: read from its manifest and the flags, and learnt from its trials. */
 import { counted } from '../../../kit/counted.ts';
 import type { ParameterValues, SystemManifest } from '../../../kit/system.ts';
-import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
-import { isOffered, kindNamed, kindsOffered } from '../../../loadtests/workloads/mix.ts';
-import type { Workload } from '../../../loadtests/workloads/workload.ts';
+import { isOffered, kindNamed, kindsOffered, WORKLOADS, type Workload } from '../../../loadtests/workloads/list.ts';
 import { claimsOf, searchSpaceOf } from '../../home/manifest/claims.ts';
 import { missingFor } from '../../home/scenario/fault_support.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
