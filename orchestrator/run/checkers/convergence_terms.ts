@@ -1,0 +1,67 @@
+/** When the replicas of a run must converge, and how long they may take. A fault that is still there excuses them. */
+import type { Claims } from '../../../kit/system.ts';
+import type { Terms } from '../../home/checkers/replicas/watch.ts';
+import { LEADER } from '../../model/bridge.ts';
+import { FAULTS } from '../../model/fault_kinds.ts';
+import { lostNodes } from '../../model/permanent_faults.ts';
+import type { FaultRecord } from '../../model/record.ts';
+import type { ReadNode } from './final_reads.ts';
+
+/** TCP waits twice as long after each lost packet, and at most this long. */
+const RETRANSMISSION_MS_MAX = 120_000;
+const AFTER_RETRANSMISSION_MS = 10_000;
+
+export interface TermsInput {
+  /** Without those that a fault has taken away for good. */
+  readonly nodes: readonly ReadNode[];
+  /** The number of all nodes. Default: that of `nodes`. */
+  readonly clusterSize?: number;
+  readonly faults?: readonly FaultRecord[];
+  readonly claims: Claims;
+  readonly equalWithinMs: number;
+}
+
+export interface RunTerms extends Terms {
+  /** Why no replica is expected to converge in this run; undefined if they are. */
+  readonly unpromised: string | undefined;
+}
+
+export function termsOf(input: TermsInput): RunTerms {
+  const { nodes, clusterSize = nodes.length } = input;
+  const unpromised = whyUnpromised(input);
+  return {
+    patienceMs: patienceOf(input),
+    unpromised,
+    async leaders() {
+      const leads = await Promise.all(nodes.map((node) => node.hasRole?.(LEADER).catch(() => false)));
+      return nodes.filter((_, place) => leads[place]).map(({ index }) => index);
+    },
+    excuse(seen, leaders) {
+      if (unpromised !== undefined || seen.length === clusterSize) return unpromised;
+      const left = `only ${seen.length} of ${clusterSize} nodes answer`;
+      if (2 * seen.length <= clusterSize) return left;
+      return leaders.some((leader) => seen.includes(leader)) ? undefined : `${left}, and none of them is known to lead`;
+    },
+  };
+}
+
+function whyUnpromised({ claims, faults = [], nodes, clusterSize = nodes.length }: TermsInput): string | undefined {
+  if (claims.convergesWithinSeconds === 'never') return 'the manifest does not claim that they converge';
+  if ([...lostNodes(faults)].some((position) => position >= clusterSize)) return 'a backing server is gone for good';
+  // A node that breaks its protocol is the system's own defect, and no obstacle in its way.
+  const lasting = faults.find(
+    ({ kind, isPermanent, injectedAt }) =>
+      isPermanent && injectedAt !== undefined && FAULTS[kind].unhealed === 'serving' && kind !== 'misbehave',
+  );
+  return lasting && `the fault ${lasting.name} is never healed`;
+}
+
+/** After the network was disturbed for a long time, a connection may stay silent for as long again. */
+function patienceOf({ claims: { convergesWithinSeconds }, faults = [], equalWithinMs }: TermsInput): number {
+  if (equalWithinMs === 0) return 0;
+  const ofNetwork = faults.filter(({ kind }) => ['link', 'network'].includes(FAULTS[kind].family));
+  const times = ofNetwork.flatMap(({ injectedAt, healedAt }) => (injectedAt && healedAt ? [injectedAt, healedAt] : []));
+  const disturbedMs = Math.min(Math.max(...times) - Math.min(...times), RETRANSMISSION_MS_MAX);
+  const claimedMs = typeof convergesWithinSeconds === 'number' ? convergesWithinSeconds * 1000 : equalWithinMs;
+  return times.length === 0 ? claimedMs : Math.max(claimedMs, disturbedMs + AFTER_RETRANSMISSION_MS);
+}
