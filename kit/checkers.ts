@@ -39,3 +39,49 @@ export interface ReportedState {
   /** The number of stored entries. */
   readonly entries?: number;
 }
+
+/** Returns a sentence for each thing that is wrong: `[]` if nothing is. One that throws, or takes over 60 s, has no result. */
+export type OwnChecker = (input: OwnCheckerInput) => readonly string[] | Promise<readonly string[]>;
+
+export interface OwnCheckerInput {
+  /** What the clients did, ordered by start. Definite failures are not recorded. */
+  readonly operations: readonly RecordedOperation[];
+  /** What Gameday read after the load. */
+  readonly finalReads: readonly RecordedOperation[];
+  /** The values by key after the load. If the deciding nodes differ, the checker is called for each of them. */
+  readonly entries: ReadonlyMap<string, string>;
+  readonly parameters: Readonly<Record<string, string>>;
+}
+
+/** A line of a history. Times are epoch milliseconds. */
+export interface RecordedOperation {
+  /** The number of the client, which does one operation at a time. */
+  readonly process: number;
+  readonly operation:
+    | 'create'
+    | 'update'
+    | 'delete'
+    | 'read'
+    | 'add'
+    | 'compare_and_set'
+    | 'transaction'
+    | 'append'
+    | 'take';
+  readonly key: string | null;
+  /** What was read or written. */
+  readonly value: string | null;
+  /** Only of a `compare_and_set`. */
+  readonly expected?: string | null;
+  /** Only of a `transaction`. */
+  readonly steps?: readonly (
+    | readonly [kind: 'append', key: string, value: string]
+    | readonly [kind: 'read', key: string, list: readonly string[] | null]
+  )[];
+  readonly start: number;
+  /** Null if the outcome is unknown. */
+  readonly end: number | null;
+  /** `absent`: it found no entry. `refused`: it certainly changed nothing. `unknown`: it may have taken effect, or may yet. */
+  readonly outcome: 'ok' | 'absent' | 'refused' | 'unknown';
+  /** The node that was asked. */
+  readonly node: number;
+}

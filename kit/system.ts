@@ -3,11 +3,11 @@
  * the file that `--system` names: a user's own system is one more file of this shape. `docs/guides/manifest.md` explains each field.
  */
 
-import type { SystemCheckers } from './checkers.ts';
+import type { OwnChecker, SystemCheckers } from './checkers.ts';
 import type { ByParameters, Claims, SearchSpace } from './claims.ts';
 import type { Connection } from './connection.ts';
 
-export type { ReportedState, SystemCheckers } from './checkers.ts';
+export type { OwnChecker, OwnCheckerInput, RecordedOperation, ReportedState, SystemCheckers } from './checkers.ts';
 export type { ByParameters, Claims, IsolationLevel, SearchSpace } from './claims.ts';
 export type { Connection, LogMessages, StoredEntries, TransactionAnswers, TransactionStep } from './connection.ts';
 
@@ -347,6 +347,8 @@ export interface SystemManifest {
   readonly nodeFaults?: NodeFaults;
   /** Absent: no history is checked, nothing is read after the load. */
   readonly checkers?: SystemCheckers;
+  /** Further checkers by name, for what only this system promises. */
+  readonly ownCheckers?: Readonly<Record<string, OwnChecker>>;
   /** What the system promises, such as its isolation level. */
   readonly claims?: ByParameters<Claims>;
   /** What `gameday search` may try. */

@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander';
+import { ownCheckersOf } from '../../home/manifest/own_checkers.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -49,7 +50,12 @@ export function addRecheckCommand(program: Command, context: Context, done: Done
 async function recheckCommand(context: Context, word: string | undefined, flags: RecheckFlags): Promise<ExitCode> {
   return withRun(context, word, async (input) => {
     const isCurrent = flags.rules === 'current';
-    const history = await recheckHistory(input.directory.path, input.record, input.signal);
+    const history = await recheckHistory(
+      input.directory.path,
+      input.record,
+      input.signal,
+      await ownCheckersFor(context, input.record),
+    );
     const completed = { ...input, record: withCompletedCheckers(input.record, history) };
     const judged = isCurrent
       ? await byCurrentRules(context, completed)
@@ -72,6 +78,12 @@ async function recheckCommand(context: Context, word: string | undefined, flags:
     }
     return exitCode;
   });
+}
+
+/** The checkers that the command's manifest brings, if that describes the run's system. */
+async function ownCheckersFor({ systems }: Context, { system, scenario, checkers }: RunRecord) {
+  if (checkers?.own == null || !systems.names().includes(system)) return undefined;
+  return ownCheckersOf(await systems.manifest(system), scenario.parameters);
 }
 
 /** The record with the verdict of the rules in the working tree. @throws RULES_INVALID */

@@ -1,10 +1,12 @@
 /** The interface of a checker. A new one is a file in `kinds/`, a line in `list.ts` and an alert rule. */
 import type { Model, SystemCheckers } from '../../../kit/checkers.ts';
 import type { Claims } from '../../../kit/claims.ts';
-import type { Occurrences, Operation, Violation } from '../../model/checkers.ts';
+import type { NodeState, Occurrences, Operation, Violation } from '../../model/checkers.ts';
+import type { OwnCheckersSource } from '../../model/own_checkers.ts';
 import type { TitledAnomaly } from '../../model/transactions.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { History } from './history/history.ts';
+import type { Settled } from './replicas/watch.ts';
 
 export type { EntryModel, Model } from '../../../kit/checkers.ts';
 
@@ -27,6 +29,8 @@ interface CheckerBase<R> {
   readonly models?: readonly Model[];
   /** An optional function of the manifest's `checkers` that it needs, and the question that stays open without it. */
   readonly requires?: { readonly hook: Exclude<keyof SystemCheckers, 'model'>; readonly question: string };
+  /** A field without which a manifest does not have this checker, and does not miss it. */
+  readonly field?: 'ownCheckers';
   /** The gauges that it exports once it has a result, by name. */
   readonly metrics: Readonly<Record<string, { readonly help: string; value(result: R): number }>>;
   summary(result: R): Summary;
@@ -53,9 +57,11 @@ export interface Cases {
   readonly operations: readonly Operation[];
 }
 
-/** A checker that asks the running nodes. It runs before the final reads, and cannot be repeated later. */
+/** A checker that asks the running nodes. It cannot be repeated later. */
 export interface NodesChecker<R = unknown> extends CheckerBase<R> {
   readonly input: 'nodes';
+  /** Default: it runs before the final reads. */
+  readonly isAfterFinalReads?: true;
   check(input: NodesInput): Promise<{ readonly result: R } | NoResult>;
 }
 
@@ -72,6 +78,8 @@ export interface HistoryInput {
   readonly finalStates: readonly NodeEntries[];
   /** Set if the final reads failed. */
   readonly finalProblem?: NoResult;
+  /** Absent if the manifest has no `ownCheckers`. */
+  readonly own?: OwnCheckersSource | undefined;
   /** With fewer acknowledged writes, a clean result proves nothing. Default: 1. */
   readonly writesMin?: number;
   readonly signal: AbortSignal;
@@ -87,11 +95,18 @@ export interface NodesInput {
   /** The manifest's `checkers`. */
   readonly hooks: SystemCheckers;
   readonly nodes: readonly { readonly index: number; readonly url: string }[];
-  /** How long to wait for nodes that are behind: `EQUAL_WITHIN_MS`, or 0 in the simulator, whose time is virtual. */
-  readonly equalWithinMs: number;
+  readonly replicas: Replicas;
   /** Whether every operation of the load failed. False also if the load script does not count its operations. */
   hasNothingSucceeded(): boolean;
-  readonly signal: AbortSignal;
+}
+
+/** How the nodes settled after the load. Each function waits for that, and gives undefined if the run has no such view of them. */
+export interface Replicas {
+  byState(): Promise<Settled<NodeState> | undefined>;
+  /** Only after the final reads. */
+  byEntries(): Promise<Settled<NodeEntries> | NoResult | undefined>;
+  /** Why they are not expected to converge in this run; undefined if they are. */
+  readonly unpromised: string | undefined;
 }
 
 /** The reason why a checker has no result. It goes into `checkers.problems` of `run.json`. */

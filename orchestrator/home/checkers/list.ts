@@ -3,9 +3,11 @@
 import type { SystemCheckers } from '../../../kit/system.ts';
 import type { CheckersRecord } from '../../model/checkers.ts';
 import type { Checker, Model } from './checker.ts';
+import { convergence } from './kinds/convergence.ts';
 import { durability } from './kinds/durability.ts';
 import { linearizability } from './kinds/linearizability.ts';
 import { MESSAGE_CHECKERS } from './kinds/messages.ts';
+import { own } from './kinds/own.ts';
 import { reads } from './kinds/reads.ts';
 import { states } from './kinds/states.ts';
 import { transactions } from './kinds/transactions.ts';
@@ -17,21 +19,22 @@ export const CHECKERS: readonly Checker[] = [
   durability,
   ...MESSAGE_CHECKERS,
   states,
+  convergence,
   transactions,
+  own,
 ];
 
 export const CHECKER_NAMES: readonly string[] = CHECKERS.map(({ name }) => name);
 
-/** Checkers of the nodes run first: they wait until the nodes have caught up, which the final reads rely on. */
-export const CHECKERS_IN_RUN_ORDER: readonly Checker[] = [
-  ...CHECKERS.filter(({ input }) => input === 'nodes'),
-  ...CHECKERS.filter(({ input }) => input !== 'nodes'),
-];
-
-/** The checkers that a run's record may have results of, in the order of the report. */
-export function checkersOf(_record: CheckersRecord | undefined): readonly Checker[] {
-  return CHECKERS;
+/** These wait until the nodes have caught up, which the final reads rely on. */
+export function runsBeforeFinalReads(checker: Checker): boolean {
+  return checker.input === 'nodes' && checker.isAfterFinalReads === undefined;
 }
+
+export const CHECKERS_IN_RUN_ORDER: readonly Checker[] = [
+  ...CHECKERS.filter(runsBeforeFinalReads),
+  ...CHECKERS.filter((checker) => !runsBeforeFinalReads(checker)),
+];
 
 export function appliesTo({ models }: Checker, model: Model): boolean {
   return models?.includes(model) ?? true;

@@ -8,6 +8,7 @@ import { GamedayError } from '../../model/error.ts';
 import { pathFrom } from '../../model/shell_word.ts';
 import { completeManifest } from './complete.ts';
 import { withConnection } from './connected.ts';
+import { withOwnCheckers } from './own_checkers.ts';
 import { importUserModule } from './user_module.ts';
 
 /** The error for a file that is no manifest, or an incomplete one. Each problem is one sentence. */
@@ -43,7 +44,8 @@ export async function loadManifestFile(
   const { manifestProblems } = await import('./schema.ts');
   const problems = manifestProblems(module.default, dirname(file));
   if (problems.length > 0) throw manifestError(word, [...problems.slice(0, -1), `${problems.at(-1)}; ${reference}`]);
-  return { file, manifest: withConnection(completeManifest(module.default as System, dirname(file)), file) };
+  const complete = completeManifest(module.default as System, dirname(file));
+  return { file, manifest: withConnection(withOwnCheckers(complete, file), file) };
 }
 
 async function importFile(file: string, word: string): Promise<{ readonly default?: unknown }> {

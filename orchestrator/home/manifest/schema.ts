@@ -135,6 +135,13 @@ const FIELDS = {
       state: optional(callable('(nodeUrl, signal) => Promise<{ appliedIndex, hash }>')),
     }),
   ),
+  ownCheckers: optional(
+    record(
+      callable('({ operations, entries }) => findings'),
+      'a name of letters, digits, dashes and underscores',
+      /^[a-z][\w-]*$/i,
+    ),
+  ),
   claims: optional(CLAIMS),
   search: optional(SEARCH),
   operations: optional(record(callable('(nodeUrl, nodeUrls) => Promise<void>'))),
@@ -175,19 +182,23 @@ export function manifestProblems(exported: unknown, home: string): string[] {
   if (shape.length > 0) return shape;
   const manifest = completeManifest(exported as System, home);
   return [
-    ...startMistakes(exported as System),
+    ...dependencyMistakes(exported as System),
     ...inconsistencies(manifest),
     ...promiseMistakes(manifest, manifest.parameters ?? {}),
     ...lostFiles(manifest, home),
   ];
 }
 
-/** The rules between `start` and the fields that depend on it. */
-function* startMistakes(system: System): Iterable<string> {
+/** The rules for fields that depend on others. */
+function* dependencyMistakes(system: System): Iterable<string> {
   if (system.start !== undefined && system.ports === undefined)
     yield "it has `start` but no `ports`: name the ports that a node listens on, such as `ports: ['client']`";
   if (system.connectFor !== undefined && system.connect === undefined)
     yield 'it has `connectFor`, which needs `connect`';
+  if (system.ownCheckers !== undefined && (system.checkers ?? system.connect) === undefined)
+    yield 'it has `ownCheckers`, which need `connect` or `checkers` to read the entries';
+  if (system.ownCheckers !== undefined && Object.keys(system.ownCheckers).length === 0)
+    yield '`ownCheckers` is empty: add a checker, or leave the field out';
   for (const field of ['setUp', 'sidecars', 'user'] as const)
     if (system[field] !== undefined && system.start === undefined) yield `it has \`${field}\`, which needs \`start\``;
 }

@@ -1,5 +1,5 @@
 /** Validates a manifest's `claims` and `search`, also where they are functions of the parameters. */
-import { boolean, optional, union } from 'zod';
+import { boolean, custom, optional, union } from 'zod';
 import { ISOLATION_LEVELS } from '../../../kit/claims.ts';
 import { messageOf } from '../../../kit/errors.ts';
 import type { ParameterValues, SearchSpace, SystemManifest } from '../../../kit/system.ts';
@@ -15,6 +15,12 @@ const SHAPES = {
     isolation: optional(oneOf(ISOLATION_LEVELS)),
     delivery: optional(oneOf(['exactly-once', 'at-least-once'])),
     ordered: optional(boolean('true or false')),
+    convergesWithinSeconds: optional(
+      custom<number | 'never'>(
+        (it) => it === 'never' || (Number.isInteger(it) && Number(it) >= 1 && Number(it) <= 3600),
+        "a whole number from 1 to 3600, or 'never'",
+      ),
+    ),
   }),
   search: object({
     workloads: optional(list(oneOf(WORKLOAD_NAMES), 1)),

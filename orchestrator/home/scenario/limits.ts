@@ -33,13 +33,15 @@ export function neverJudged(metrics: readonly string[], manifest: SystemManifest
   return undefined;
 }
 
-function whyNeverExported(metric: string, { name, metrics, checkers, connect }: SystemManifest): string | undefined {
+function whyNeverExported(metric: string, manifest: SystemManifest): string | undefined {
+  const { name, metrics, checkers, connect } = manifest;
   const lacks = (field: string) => `it needs ${metric}, but the manifest of ${name} has no \`${field}\``;
   if (metrics === undefined && isNodeMetric(metric)) return lacks('metrics');
   if (connect === undefined && metric === LEADER_METRIC) return lacks('connect');
   if (checkers === undefined) return isCheckerMetric(metric) ? lacks('checkers') : undefined;
   const checker = checkerExporting(metric);
   if (checker === undefined) return undefined;
+  if (checker.field !== undefined && manifest[checker.field] === undefined) return lacks(checker.field);
   const hook = missingHook(checker, checkers);
   if (hook !== undefined) return lacks(`checkers.${hook}`);
   if (appliesTo(checker, checkers.model)) return undefined;

@@ -2,25 +2,33 @@
 import type { EntryModel } from '../../../kit/checkers.ts';
 import type { History } from '../../home/checkers/history/history.ts';
 import { DURABILITY_BY_MODEL } from '../../home/checkers/kinds/durability.ts';
+import { ReplicaWatch } from '../../home/checkers/replicas/watch.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
 import { earlierKeys } from './earlier_keys.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
-import { type FinalReadsOptions, type FinalState, readFinalStates, readsOf } from './final_reads.ts';
-import { readAtLeader, rolesAtBridge } from './leader_reads.ts';
+import { type FinalReadsOptions, type FinalState, readFinalStates, readNow, readsOf } from './final_reads.ts';
+import { type LeaderReadsOptions, readAtLeader, readRunning, rolesAtBridge } from './leader_reads.ts';
+
+const WATCH_POLL_MS = 500;
 
 export async function readEntries(input: FinalReaderInput): Promise<FinalReads> {
-  const { checkers, nodes, history, signal } = input;
+  const { checkers, nodes, history, terms, signal } = input;
   const options = { ...input, select: selector(input), known: history.keyCount };
+  const watchBy = (see: () => Promise<FinalState[]>) =>
+    new ReplicaWatch({ see, required: [], terms, pollMs: WATCH_POLL_MS, signal });
   if (checkers.readAll !== entriesAtBridge) {
-    const states = await readFinalStates(options);
-    return { states, operations: readsOf(states, history.keyNames) };
+    const watch = checkers.state === undefined ? watchBy(() => readNow(options)) : undefined;
+    const states = await readFinalStates({ ...options, onLook: (look) => watch?.note(look) });
+    return { states, watch, operations: readsOf(states, history.keyNames) };
   }
-  const { states, text } = await readAtLeader({
+  const atBridge: LeaderReadsOptions = {
     ...options,
     roles: () => rolesAtBridge(nodes[0]!.bridgeUrl!, signal),
     lacksWrites: (state) => DURABILITY_BY_MODEL[checkers.model as EntryModel](history, [state]).lostWrites > 0,
-  });
-  return { states, text, operations: readsOf(states, history.keyNames) };
+  };
+  const watch = watchBy(() => readRunning(atBridge));
+  const { states, text } = await readAtLeader({ ...atBridge, onLook: (look) => watch.note(look) });
+  return { states, text, watch, operations: readsOf(states, history.keyNames) };
 }
 
 /** Leaves out the entries that were, or may have been, there before the load. */

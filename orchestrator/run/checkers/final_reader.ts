@@ -2,6 +2,7 @@
 import type { Claims, SystemCheckers } from '../../../kit/system.ts';
 import type { NodeEntries } from '../../home/checkers/checker.ts';
 import type { History } from '../../home/checkers/history/history.ts';
+import type { ReplicaWatch, Terms } from '../../home/checkers/replicas/watch.ts';
 import type { Operation } from '../../model/checkers.ts';
 import type { ReadNode } from './final_reads.ts';
 
@@ -22,6 +23,8 @@ export interface FinalReaderInput {
   readonly workload?: string | undefined;
   /** How long to wait for nodes that are behind. */
   readonly equalWithinMs: number;
+  /** For `FinalReads.watch`. */
+  readonly terms: Terms;
   readonly signal: AbortSignal;
 }
 
@@ -30,6 +33,8 @@ export interface FinalReads {
   readonly operations: Iterable<Operation>;
   /** In a model with entries: see `HistoryInput.finalStates`. */
   readonly states?: readonly NodeEntries[];
+  /** Goes on from these reads until the entries of the nodes agree. Absent unless every node is read. */
+  readonly watch?: Pick<ReplicaWatch<NodeEntries>, 'settle'> | undefined;
   /** Where they were read: `read at node 1, which leads`. */
   readonly text?: string;
 }

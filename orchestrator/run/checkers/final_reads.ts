@@ -12,6 +12,7 @@ import { withValue } from '../../home/checkers/algorithms/ledger.ts';
 import type { NodeEntries } from '../../home/checkers/checker.ts';
 import { operationAt } from '../../home/checkers/history/history.ts';
 import { readHistory } from '../../home/checkers/history/read_history.ts';
+import { isSame } from '../../home/checkers/replicas/watch.ts';
 import { wrongAnswer } from '../../home/manifest/answer.ts';
 import type { Operation } from '../../model/checkers.ts';
 import { hasCode } from '../../model/error.ts';
@@ -29,6 +30,11 @@ export interface ReadNode {
   /** Default: running. */
   readonly state?: NodeState;
   isReady(): Promise<boolean>;
+  hasRole?(role: string): Promise<boolean>;
+}
+
+export function isRunning({ state = 'running' }: ReadNode): boolean {
+  return state === 'running';
 }
 
 export interface FinalState extends NodeEntries {
@@ -46,6 +52,8 @@ export interface FinalReadsOptions {
   readonly known: number;
   /** Selects the stored entries that are checked. */
   readonly select: (entries: FinalState['entries']) => FinalState['entries'];
+  /** Gets the states of all nodes that could be read, at each look. */
+  readonly onLook?: (states: readonly FinalState[]) => void;
   readonly signal: AbortSignal;
 }
 
@@ -60,7 +68,9 @@ const POLL_MS = 200;
 export async function readFinalStates(options: FinalReadsOptions): Promise<FinalState[]> {
   const deadline = performance.now() + options.equalWithinMs;
   for (;;) {
-    const states = distinctStates(await readNow(options));
+    const read = await readNow(options);
+    options.onLook?.(read);
+    const states = distinctStates(read);
     if (states.length === 1 || performance.now() > deadline) return states;
     await delay(POLL_MS, undefined, { signal: options.signal });
   }
@@ -71,7 +81,8 @@ function needsEveryNode({ model }: SystemCheckers): boolean {
   return model === 'ledger';
 }
 
-async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
+/** One look at the nodes that are ready. Rejects if none can be read. */
+export async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
   const { checkers, nodes, signal } = options;
   const ready: ReadNode[] = [];
   for (const node of nodes) {
@@ -127,10 +138,6 @@ export function distinctStates(states: readonly FinalState[]): FinalState[] {
   const found: FinalState[] = [];
   for (const state of states) if (!found.some(({ entries }) => isSame(entries, state.entries))) found.push(state);
   return found;
-}
-
-export function isSame(one: FinalState['entries'], other: FinalState['entries']): boolean {
-  return one.size === other.size && [...one].every(([key, value]) => other.get(key) === value);
 }
 
 /** The final states as operations: a read of each stored entry, and of each known key that is missing. */

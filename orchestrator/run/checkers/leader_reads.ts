@@ -5,13 +5,14 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../kit/errors.ts';
 import { listText } from '../../../kit/list_text.ts';
+import { isSame } from '../../home/checkers/replicas/watch.ts';
 import { LEADER } from '../../model/bridge.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
 import {
   distinctStates,
   type FinalReadsOptions,
   type FinalState,
-  isSame,
+  isRunning,
   type ReadNode,
   readOne,
   readTimeoutMs,
@@ -84,11 +85,16 @@ export async function readAtLeader(options: LeaderReadsOptions): Promise<LeaderR
   return { states: look.states, text: describe(look, nodes) };
 }
 
-function isRunning({ state = 'running' }: ReadNode): boolean {
-  return state === 'running';
+/** One look at the running nodes: the states of those that can be read. */
+export async function readRunning(options: LeaderReadsOptions): Promise<FinalState[]> {
+  return statesOf(await seeAll(options));
 }
 
-async function lookAt(options: LeaderReadsOptions): Promise<Look> {
+function statesOf(seen: readonly Seen[]): FinalState[] {
+  return seen.flatMap(({ state }) => state ?? []);
+}
+
+async function seeAll(options: LeaderReadsOptions): Promise<Seen[]> {
   const running = options.nodes.filter(isRunning);
   const timeoutMs = readTimeoutMs(running.length, options.known);
   const roles = await options.roles();
@@ -96,13 +102,18 @@ async function lookAt(options: LeaderReadsOptions): Promise<Look> {
   options.signal.throwIfAborted();
   const rolesAfter = await options.roles();
   // Entries that were read while the role changed may be those of either role, or of half a resynchronisation.
-  const seen = read.map((node): Seen => {
+  return read.map((node): Seen => {
     const role = rolesAfter[node.index] ?? node.role;
     return role === node.role ? node : { index: node.index, role, problem: 'its role changed while it was read' };
   });
+}
+
+async function lookAt(options: LeaderReadsOptions): Promise<Look> {
+  const seen = await seeAll(options);
+  options.onLook?.(statesOf(seen));
   const leaders = seen.filter(({ role }) => role === LEADER);
   const deciding = leaders.length > 0 ? leaders : seen;
-  const states = distinctStates(deciding.flatMap(({ state }) => state ?? []));
+  const states = distinctStates(statesOf(deciding));
   return { seen, leaders, deciding, states, hasLoss: states.some((state) => options.lacksWrites(state)) };
 }
 

@@ -1,6 +1,6 @@
 /**
- * The checkers' stage, which begins when the load is over and every fault is healed. It runs the checkers of the nodes,
- * reads all entries, and then runs the checkers of the history. A checker without a result exports nothing, so that its
+ * The checkers' stage, which begins when the load is over and every fault is healed. It compares the nodes' states,
+ * makes the final reads, and then runs the other checkers. A checker without a result exports nothing, so that its
  * rules have no data and their criteria are inconclusive; `problems` says why.
  */
 
@@ -16,26 +16,35 @@ import {
   type HistoryInput,
   type NodesChecker,
   type NoResult,
+  type Replicas,
 } from '../../home/checkers/checker.ts';
 import { workloadWritesMin } from '../../home/checkers/history/answered.ts';
 import type { History } from '../../home/checkers/history/history.ts';
 import { HistoryReader } from '../../home/checkers/history/read_history.ts';
-import { appliesTo, CHECKERS, missingHook } from '../../home/checkers/list.ts';
+import { appliesTo, CHECKERS, missingHook, runsBeforeFinalReads } from '../../home/checkers/list.ts';
 import type { CheckerName, CheckersRecord } from '../../model/checkers.ts';
-import type { RunRecord } from '../../model/record.ts';
+import type { OwnCheckersSource } from '../../model/own_checkers.ts';
+import type { FaultRecord, RunRecord } from '../../model/record.ts';
+import { type RunTerms, termsOf } from './convergence_terms.ts';
 import type { FinalReads } from './final_reader.ts';
 import { FINAL_READERS } from './final_readers.ts';
 import { FINAL_FILE, type ReadNode, writeFinalReads } from './final_reads.ts';
 import { hasNothingSucceeded, readCounts, whyIncomplete } from './load_counts.ts';
 import type { CheckerMetrics } from './metrics.ts';
+import { watchStates } from './state_watch.ts';
 
 export interface CheckersStageOptions {
   readonly checkers: SystemCheckers;
   /** The manifest's `claims` for the run's parameters. */
   readonly claims?: Claims | undefined;
+  readonly own?: OwnCheckersSource | undefined;
+  /** Without those that a fault has taken away for good. */
   readonly nodes: readonly ReadNode[];
   /** Why what the nodes hold proves nothing. They are not asked then, and only the clients' history is checked. */
   readonly unreadable?: string | undefined;
+  /** The number of all nodes. Default: that of `nodes`. */
+  readonly clusterSize?: number;
+  readonly faults?: readonly FaultRecord[];
   readonly runDirectory: string;
   readonly runId: string;
   /** History files of the load, relative to the run directory; empty when none was recorded. */
@@ -63,38 +72,39 @@ export type CheckersResult = NonNullable<RunRecord['checkers']>;
 type Outcome = { readonly result: unknown } | NoResult;
 
 /** The names of the checkers that will have a result, if all goes well. */
-export function expectedCheckers({ checkers: hooks }: SystemManifest): readonly CheckerName[] {
+export function expectedCheckers({ checkers: hooks, ownCheckers }: SystemManifest): readonly CheckerName[] {
   if (hooks === undefined) return [];
-  const expected = CHECKERS.filter((checker) => appliesTo(checker, hooks.model) && !missingHook(checker, hooks));
+  const expected = checkersFor(hooks, ownCheckers !== undefined).filter((checker) => !missingHook(checker, hooks));
   return expected.map(({ name }) => name);
+}
+
+function checkersFor({ model }: SystemCheckers, hasOwn: boolean): Checker[] {
+  return CHECKERS.filter((checker) => appliesTo(checker, model) && (checker.field === undefined || hasOwn));
 }
 
 /** Rejects only when aborted. */
 export async function runCheckers(options: CheckersStageOptions): Promise<CheckersResult> {
-  const { claims } = options;
+  const { claims, runDirectory } = options;
   const { model } = options.checkers;
   const stage = new CheckersStage(options);
-  const checkers = CHECKERS.filter((checker) => appliesTo(checker, model));
+  const checkers = checkersFor(options.checkers, options.own !== undefined);
   for (const checker of checkers)
-    if (checker.input === 'nodes') await stage.run(checker, () => checkNodes(checker, options));
+    if (checker.input === 'nodes' && runsBeforeFinalReads(checker))
+      await stage.run(checker, () => stage.checkNodes(checker));
   const recorded = await stage.collect();
-  for (const checker of checkers)
-    if (checker.input !== 'nodes')
-      await stage.run(checker, () => checkHistory(checker, recorded, options.runDirectory));
+  for (const checker of checkers.filter((each) => !runsBeforeFinalReads(each)))
+    await stage.run(checker, () =>
+      checker.input === 'nodes'
+        ? stage.checkNodes(checker, recorded)
+        : checkHistory(checker, recorded, runDirectory),
+    );
   const { results, problems, finalReads } = stage;
   return { model, claims, history: historyRecord(recorded), finalReads, ...ALWAYS_RECORDED, ...results, problems };
 }
 
-async function checkNodes(checker: NodesChecker, options: CheckersStageOptions): Promise<Outcome> {
-  if (options.unreadable !== undefined) return { problem: options.unreadable };
-  const { checkers: hooks, nodes, equalWithinMs = EQUAL_WITHIN_MS, summaryFiles, runDirectory, signal } = options;
-  return checker.check({
-    hooks,
-    nodes,
-    equalWithinMs,
-    hasNothingSucceeded: () => hasNothingSucceeded(summaryFiles.map((file) => join(runDirectory, file))),
-    signal,
-  });
+/** The input of the checkers of the history. */
+interface Recorded extends HistoryInput {
+  readonly watch?: FinalReads['watch'];
 }
 
 async function checkHistory(
@@ -128,13 +138,37 @@ function historyRecord(input: HistoryInput | NoResult): CheckersRecord['history'
 class CheckersStage {
   readonly #options: CheckersStageOptions;
   readonly #reader = new HistoryReader();
+  readonly #terms: RunTerms;
+  #byState: ReturnType<Replicas['byState']> | undefined;
   readonly results: Record<CheckerName, unknown> = {};
   readonly problems: Record<CheckerName, string> = {};
   /** See `CheckersRecord.finalReads`. */
   finalReads: string | undefined;
 
   constructor(options: CheckersStageOptions) {
+    const { claims = {}, equalWithinMs = EQUAL_WITHIN_MS } = options;
     this.#options = options;
+    this.#terms = termsOf({ ...options, claims, equalWithinMs });
+  }
+
+  /** @param recorded absent before the final reads */
+  async checkNodes(checker: NodesChecker, recorded?: Recorded | NoResult): Promise<Outcome> {
+    const { checkers: hooks, nodes, unreadable, summaryFiles, signal } = this.#options;
+    if (unreadable !== undefined) return { problem: unreadable };
+    const { unpromised } = this.#terms;
+    const replicas: Replicas = {
+      unpromised,
+      byState: () => (this.#byState ??= watchStates(hooks, nodes, this.#terms, signal)),
+      async byEntries() {
+        if (recorded === undefined) return undefined;
+        // The checker of durability has the same problem, and reports that a result is missing.
+        if ('problem' in recorded) return { ...recorded, isNotAsked: true };
+        if (recorded.finalProblem !== undefined) return { ...recorded.finalProblem, isNotAsked: true };
+        return recorded.watch?.settle(unpromised === undefined);
+      },
+    };
+    const summaries = this.#paths(summaryFiles);
+    return checker.check({ hooks, nodes, replicas, hasNothingSucceeded: () => hasNothingSucceeded(summaries) });
   }
 
   /** Runs one checker, and records and exports its result or the reason why it has none. */
@@ -160,23 +194,23 @@ class CheckersStage {
   }
 
   /** Reads the clients' history, then all entries of the nodes, and adds those to the history as the final reads. */
-  async collect(): Promise<HistoryInput | NoResult> {
-    const { checkers, claims = {}, runDirectory, runId, signal } = this.#options;
+  async collect(): Promise<Recorded | NoResult> {
+    const { checkers, claims = {}, own, runDirectory, runId, signal } = this.#options;
     const clients = await this.#orProblem(() => this.#readClientHistory());
     if ('problem' in clients) return clients;
-    const common = { model: checkers.model, claims, writesMin: this.#writesMin(clients), signal };
+    const common = { model: checkers.model, claims, own, writesMin: this.#writesMin(clients), signal };
     const { unreadable: problem } = this.#options;
     const final = problem === undefined ? await this.#orProblem(() => this.#readFinal(clients)) : { problem };
     if ('problem' in final) {
       const finalProblem = { problem: `the final state could not be read: ${final.problem}` };
       return { ...common, history: clients, finalStates: [], finalProblem };
     }
-    const { operations, states: finalStates = [], text } = final;
+    const { operations, states: finalStates = [], text, watch } = final;
     this.finalReads = text;
     return this.#orProblem(async () => {
       writeFinalReads(join(runDirectory, FINAL_FILE), runId, operations);
       const history = await this.#reader.read(this.#paths([FINAL_FILE]), signal);
-      return { ...common, history, finalStates };
+      return { ...common, history, finalStates, watch };
     });
   }
 
@@ -207,7 +241,7 @@ class CheckersStage {
     const read = FINAL_READERS[checkers.model];
     if (read === undefined) throw new Error(`the model ${checkers.model} has no final reads`);
     onProgress('reading all entries');
-    return read({ ...rest, checkers, claims, equalWithinMs, history });
+    return read({ ...rest, checkers, claims, equalWithinMs, history, terms: this.#terms });
   }
 
   #paths(files: readonly string[]): string[] {

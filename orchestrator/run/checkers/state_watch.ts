@@ -27,7 +27,9 @@ export async function watchStates(
     return new ReplicaWatch({ see: () => readStates(asked, stateOf), required, terms, pollMs: POLL_MS, signal });
   };
   if (state !== undefined)
-    return watch(nodes, ({ url }) => within(STATE_MS_MAX, '`checkers.state`', () => state(url, signal), signal)).settle();
+    return watch(nodes, ({ url }) =>
+      within(STATE_MS_MAX, '`checkers.state`', () => state(url, signal), signal),
+    ).settle();
   const running = nodes.filter((node) => node.bridgeUrl !== undefined && isRunning(node));
   if (!(await offersState(running, signal))) return undefined;
   const atBridge: StateOf = async ({ bridgeUrl }) =>

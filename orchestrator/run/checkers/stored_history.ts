@@ -6,6 +6,7 @@ import type { Tally } from '../../home/checkers/checker.ts';
 import { readHistory } from '../../home/checkers/history/read_history.ts';
 import { CHECKERS, recordedResult } from '../../home/checkers/list.ts';
 import type { CheckerName } from '../../model/checkers.ts';
+import type { OwnCheckersSource } from '../../model/own_checkers.ts';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';
 import type { Verdict } from '../../model/verdict.ts';
 import { FINAL_FILE, storedFinalStates } from './final_reads.ts';
@@ -53,11 +54,13 @@ export function withStoredHistory(
 /**
  * Runs every checker of the history that has a recorded result again, and compares the two results. Rejects if a file
  * cannot be read.
+ * @param own the checkers of the manifest that the command was given; code that only run.json names is never run
  */
 export async function recheckHistory(
   runDirectory: string,
   record: RunRecord,
   signal: AbortSignal,
+  own?: OwnCheckersSource,
 ): Promise<StoredHistoryResult[]> {
   const checkers = CHECKERS.filter((checker) => checker.input !== 'nodes').filter(
     (checker) => recordedResult(record.checkers, checker) != null,
@@ -78,7 +81,14 @@ export async function recheckHistory(
   const results: StoredHistoryResult[] = [];
   for (const checker of checkers) {
     if (checker.input === 'final reads' && !hasFinalReads) continue;
-    const again = await checker.check({ model, claims, history, finalStates, signal });
+    if (checker.field !== undefined && own === undefined) {
+      results.push({
+        text: `the manifest's \`${checker.field}\` were not run again: name it with --system`,
+        same: false,
+      });
+      continue;
+    }
+    const again = await checker.check({ model, claims, own, history, finalStates, signal });
     const recorded = recordedResult(record.checkers, checker);
     const { found } = checker.tally(again);
     const compared = compare(checker.tally(again), checker.tally(recorded));

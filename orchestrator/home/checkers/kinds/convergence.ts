@@ -4,7 +4,7 @@ import { counted } from '../../../../kit/counted.ts';
 import type { NodeState } from '../../../model/checkers.ts';
 import type { ConvergenceResult } from '../../../model/convergence.ts';
 import { compareStates } from '../algorithms/states.ts';
-import { appliesTo, type Checker, type NodesInput, type NoResult } from '../checker.ts';
+import type { Checker, NodesInput, NoResult } from '../checker.ts';
 import { describeStuck, nodesText } from '../replicas/describe.ts';
 import type { Settled } from '../replicas/watch.ts';
 import { NOTHING_SUCCEEDED, ONE_NODE, states } from './states.ts';
@@ -29,7 +29,8 @@ export const convergence: Checker<ConvergenceResult> = {
     },
   },
   summary: ({ converged, reason }) => ({ result: converged ? 'pass' : 'fail', line: reason }),
-  finding: ({ converged, odd, reason }) => (converged ? null : { text: `after the load, ${reason}`, count: odd.length }),
+  finding: ({ converged, odd, reason }) =>
+    converged ? null : { text: `after the load, ${reason}`, count: odd.length },
   examples: ({ differences, differentEntries }) => ({
     title: 'Entries in which the replicas differ',
     items: differences,
@@ -52,7 +53,7 @@ async function check(input: NodesInput): Promise<Outcome> {
 
 /** Replicas that have applied the same, and differ, will stay so. Where the checker of states runs, it says that. */
 function differentHashes({ outcome, replicas }: Settled<NodeState>, { hooks }: NodesInput): Outcome | undefined {
-  if (outcome !== 'met' || (hooks.state !== undefined && appliesTo(states, hooks.model))) return undefined;
+  if (outcome !== 'met' || (hooks.state !== undefined && states.models!.includes(hooks.model))) return undefined;
   const { result, odd, reason } = compareStates(replicas);
   if (result !== 'different') return undefined;
   return { result: { converged: false, nodes: replicas.map(({ node }) => node), odd, reason, ...NO_DIFFERENCES } };

@@ -32,7 +32,10 @@ export interface WatchOptions<Seen extends Replica> {
 }
 
 /** How a watch ended. Replicas have `met` if they have the same index, or the same entries. */
-export type Settled<Seen extends Replica = Replica> = { readonly replicas: readonly Seen[]; readonly seconds: number } & (
+export type Settled<Seen extends Replica = Replica> = {
+  readonly replicas: readonly Seen[];
+  readonly seconds: number;
+} & (
   | { readonly outcome: 'met' }
   | { readonly outcome: 'stuck'; readonly leaders: readonly number[] }
   | { readonly outcome: 'excused'; readonly excuse: string }

@@ -1,0 +1,64 @@
+# The alerts on replicas that do not converge, and on a manifest's own checkers. Their results exist only after the load.
+rule_files: [../gameday.rules.yml]
+evaluation_interval: 1s
+
+tests:
+  - name: NotConverged, two replicas are stuck, known at 31 s
+    interval: 1s
+    input_series:
+      - { series: 'gameday_checker_pending{job="gameday", instance="g", checker="convergence"}', values: "1x30 stale" }
+      - { series: 'gameday_replicas_not_converged{job="gameday", instance="g"}', values: "_x31 2x20" }
+    alert_rule_test:
+      - { alertname: NotConverged, eval_time: 30s, exp_alerts: [] }
+      - alertname: NotConverged
+        eval_time: 31s
+        exp_alerts:
+          - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
+            exp_annotations:
+              summary: A replica stays different from the others.
+              description: "Replicas that answer, differ and make no progress after the load: 2. Which ones, and in what they differ, is in run.json, checkers.convergence."
+              measures: replicas that do not converge
+              runbook_url: docs/runbooks/NotConverged.md
+              dashboard_url: d/gameday-overview
+              drill: graph/drills/stuck
+              stays: the load is over, and the replicas are not looked at again
+
+  - name: NotConverged, nothing is wrong, or the checker has no result
+    interval: 1s
+    input_series:
+      - series: 'gameday_checker_pending{job="gameday", instance="g", checker="convergence"}'
+        values: "1x30 stale _x10 0x20"
+      - { series: 'gameday_replicas_not_converged{job="gameday", instance="g"}', values: "_x31 0x9 stale" }
+    alert_rule_test:
+      - { alertname: NotConverged, eval_time: 35s, exp_alerts: [] }
+      - { alertname: NotConverged, eval_time: 50s, exp_alerts: [] }
+
+  - name: OwnCheckerFailed, two findings, known at 31 s
+    interval: 1s
+    input_series:
+      - { series: 'gameday_checker_pending{job="gameday", instance="g", checker="own"}', values: "1x30 stale" }
+      - { series: 'gameday_own_checker_findings{job="gameday", instance="g"}', values: "_x31 2x20" }
+    alert_rule_test:
+      - { alertname: OwnCheckerFailed, eval_time: 30s, exp_alerts: [] }
+      - alertname: OwnCheckerFailed
+        eval_time: 31s
+        exp_alerts:
+          - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
+            exp_annotations:
+              summary: A checker of the manifest has found something wrong.
+              description: "Findings of the manifest's ownCheckers: 2. Their words are in run.json, checkers.own.checks."
+              measures: findings
+              runbook_url: docs/runbooks/OwnCheckerFailed.md
+              dashboard_url: d/gameday-overview
+              drill: orchestrator/run/checkers/runs.full.test.ts
+              stays: the load is over, and what was seen does not change
+
+  - name: OwnCheckerFailed, nothing is wrong, or the checker has no result
+    interval: 1s
+    input_series:
+      - series: 'gameday_checker_pending{job="gameday", instance="g", checker="own"}'
+        values: "1x30 stale _x10 0x20"
+      - { series: 'gameday_own_checker_findings{job="gameday", instance="g"}', values: "_x31 0x9 stale" }
+    alert_rule_test:
+      - { alertname: OwnCheckerFailed, eval_time: 35s, exp_alerts: [] }
+      - { alertname: OwnCheckerFailed, eval_time: 50s, exp_alerts: [] }
