@@ -183,15 +183,27 @@ describe('what is wrong is found', () => {
     expect(series.gameday_acknowledged_writes_lost).toBe('1');
     expect(series.gameday_linearizability_violations).toBe('1');
     expect(result.durability?.lost[0]?.reason).toMatch(/entry a is missing.*\(read at node 1\)$/);
+    expect(result.convergence?.differences).toEqual(['entry a is missing at node 1, but "a1" at node 0']);
 
     // One that is only behind is waited for.
     setTimeout(() => Object.assign(stored[1]!, { a: 'a1' }), 100);
     expect((await play({ options: { checkers } })).series.gameday_acknowledged_writes_lost).toBe('0');
   });
 
+  test('a node that stays one entry behind: no result is missing then', async () => {
+    const { result, series } = await play({
+      states: [[[7, 'x']], [[6, 'w']], [[7, 'x']]],
+      options: { equalWithinMs: 1 },
+    });
+    expect(result.convergence).toMatchObject({ converged: false, odd: [1] });
+    expect(result.convergence?.reason).toMatch(/^node 1 stays at index 6, while node 0 is at 7; no node has changed/);
+    expect(series.gameday_replicas_not_converged).toBe('1');
+    expect(Object.keys(series).filter((name) => /pending|distinct/.test(name))).toEqual([]);
+  });
+
   test('different states', async () => {
     const { series } = await play({ states: [[[7, 'x']], [[7, 'y']]] });
-    expect(series.gameday_state_hashes_distinct).toBe('2');
+    expect(series).toMatchObject({ gameday_state_hashes_distinct: '2', gameday_replicas_not_converged: '0' });
   });
 });
 
@@ -247,6 +259,7 @@ describe('no result is no metric, and says why', () => {
     expect(result.problems).toEqual({
       linearizability: writes,
       durability: writes,
+      convergence: 'no operation of the load succeeded, so the nodes had nothing to differ in',
       states: 'no operation of the load succeeded, so the nodes had nothing to differ in',
     });
     expect(Object.keys(series).filter((name) => /violations|lost|checked|distinct/.test(name))).toEqual([]);
@@ -278,7 +291,8 @@ describe('no result is no metric, and says why', () => {
 
   test('nor are equal states, of one node', async () => {
     const { result, series } = await play({ states: [[[7, 'x']]] });
-    expect(result.problems).toEqual({ states: 'one node alone has nothing to differ from' });
+    const alone = 'one node alone has nothing to differ from';
+    expect(result.problems).toEqual({ states: alone, convergence: alone });
     expect(Object.keys(series).filter((name) => /pending|distinct/.test(name))).toEqual([]);
   });
 

@@ -31,7 +31,7 @@ import { FINAL_READERS } from './final_readers.ts';
 import { FINAL_FILE, type ReadNode, writeFinalReads } from './final_reads.ts';
 import { hasNothingSucceeded, readCounts, whyIncomplete } from './load_counts.ts';
 import type { CheckerMetrics } from './metrics.ts';
-import { watchStates } from './state_watch.ts';
+import { offersState, watchStates } from './state_watch.ts';
 
 export interface CheckersStageOptions {
   readonly checkers: SystemCheckers;
@@ -94,9 +94,7 @@ export async function runCheckers(options: CheckersStageOptions): Promise<Checke
   const recorded = await stage.collect();
   for (const checker of checkers.filter((each) => !runsBeforeFinalReads(each)))
     await stage.run(checker, () =>
-      checker.input === 'nodes'
-        ? stage.checkNodes(checker, recorded)
-        : checkHistory(checker, recorded, runDirectory),
+      checker.input === 'nodes' ? stage.checkNodes(checker, recorded) : checkHistory(checker, recorded, runDirectory),
     );
   const { results, problems, finalReads } = stage;
   return { model, claims, history: historyRecord(recorded), finalReads, ...ALWAYS_RECORDED, ...results, problems };
@@ -177,7 +175,9 @@ class CheckersStage {
     this.results[checker.name] = null;
     const hook = missingHook(checker, hooks);
     if (hook !== undefined) {
-      this.problems[checker.name] = `the manifest has no \`checkers.${hook}\``;
+      // The checker of convergence compares the hashes of a connection's `state()`.
+      if (await this.#connectionHas(hook)) this.results[checker.name] = undefined;
+      else this.problems[checker.name] = `the manifest has no \`checkers.${hook}\``;
       return;
     }
     onProgress(checker.progress);
@@ -212,6 +212,11 @@ class CheckersStage {
       const history = await this.#reader.read(this.#paths([FINAL_FILE]), signal);
       return { ...common, history, finalStates, watch };
     });
+  }
+
+  async #connectionHas(hook: string): Promise<boolean> {
+    const { nodes, signal } = this.#options;
+    return hook === 'state' && (await offersState(nodes, signal));
   }
 
   async #readClientHistory(): Promise<History | NoResult> {

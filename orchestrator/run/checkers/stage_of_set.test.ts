@@ -1,13 +1,13 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { createMetrics } from '../../../kit/metrics.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
 import { noteEarlierKeys } from './earlier_keys.ts';
 import { createCheckerMetrics } from './metrics.ts';
-import { runCheckers } from './stage.ts';
+import { type CheckersStageOptions, runCheckers } from './stage.ts';
 import { recheckHistory } from './stored_history.ts';
 import { type FakeNode, fakeBridge } from './testing/fake_bridge.ts';
 
@@ -27,15 +27,20 @@ interface Play {
   readonly operations?: number;
   readonly before?: FakeNode['entries'];
   readonly leader: FakeNode['entries'];
+  /** What differs at the follower, which otherwise holds every write. */
+  readonly follower?: Partial<FakeNode>;
+  readonly options?: Partial<CheckersStageOptions>;
 }
 
 /** Checks a load whose writes are all at the follower, node 0. */
-async function play({ acknowledged = 50, operations = acknowledged, before = {}, leader }: Play) {
+async function play({ acknowledged = 50, operations = acknowledged, before = {}, leader, follower, options }: Play) {
   const nodes = ['replica', 'leader'].map((role): FakeNode => ({ role, entries: before }));
   using bridge = await fakeBridge(nodes);
   const earlierProblem = await noteEarlierKeys(directory, bridge.urls, signal);
   nodes[0]!.entries = first(acknowledged);
   nodes[1]!.entries = leader;
+  Object.assign(nodes[0]!, follower);
+  nodes[1]!.state = follower?.state && { appliedIndex: 9, hash: 'x' };
   const write = { process: 1, operation: 'create', outcome: 'ok', node: 0 };
   const writes = keys(acknowledged).map((key, at) => ({ ...write, key, value: `value-${key}`, start: at, end: at }));
   const lines = [{ header: { version: 1 } }, ...writes].map((line) => `${JSON.stringify(line)}\n`);
@@ -51,7 +56,13 @@ async function play({ acknowledged = 50, operations = acknowledged, before = {},
   const checkers = await runCheckers({
     checkers: { model: 'set', readAll: entriesAtBridge },
     workload: 'set',
-    nodes: bridge.urls.map((bridgeUrl, index) => ({ index, url: '', bridgeUrl, isReady: async () => true })),
+    nodes: bridge.urls.map((bridgeUrl, index) => ({
+      index,
+      url: '',
+      bridgeUrl,
+      isReady: async () => true,
+      hasRole: async () => index === 1,
+    })),
     runDirectory: directory,
     runId: 'r',
     historyFiles: ['history/0.ndjson'],
@@ -62,13 +73,14 @@ async function play({ acknowledged = 50, operations = acknowledged, before = {},
     equalWithinMs: 0,
     signal,
     onProgress: () => {},
+    ...options,
   });
   return { ...checkers, earlierProblem };
 }
 
 test.each([20, 0])('a leader with %d of 50 writes: every lost one is in the file, and recheck agrees', async (kept) => {
   const checkers = await play({ leader: first(kept) });
-  expect(checkers.problems).toEqual({});
+  expect(Object.keys(checkers.problems)).toEqual(['convergence']);
   expect(checkers.durability).toMatchObject({ lostWrites: 50 - kept, writes: 50, isExact: true });
   const lost = readFileSync(join(directory, 'lost-writes.ndjson'), 'utf8').trim().split('\n');
   expect(lost.map((line) => JSON.parse(line).key)).toEqual(keys(50).slice(kept));
@@ -102,4 +114,37 @@ test.each([
 
 test('a loss counts however few writes were acknowledged', async () => {
   expect((await play({ acknowledged: 3, leader: first(2) })).durability?.lostWrites).toBe(1);
+});
+
+describe('the follower', () => {
+  const waiting = { leader: first(50), options: { equalWithinMs: 1 } };
+
+  test('holds the same', async () => {
+    const { convergence } = await play({ leader: first(50) });
+    expect(convergence).toMatchObject({ converged: true, reason: '2 replicas hold the same 50 entries' });
+  });
+
+  test('lacks writes for good, which the leader has', async () => {
+    const { durability, convergence } = await play({ ...waiting, follower: { entries: first(48) } });
+    expect(durability?.durable).toBe(true);
+    expect(convergence).toMatchObject({ converged: false, odd: [0], differentEntries: 2 });
+    expect(convergence?.reason).toMatch(/^node 0 differs from node 1, which leads, in 2 entries; /);
+  });
+
+  test('has the same entries, and another hash at the same index', async () => {
+    const { convergence } = await play({ leader: first(50), follower: { state: { appliedIndex: 9, hash: 'y' } } });
+    expect(convergence?.converged).toBe(false);
+    expect(convergence?.reason).toContain('at index 9 (node 0 y, node 1 x)');
+  });
+
+  test.each<[Partial<Play>, string]>([
+    [{ follower: { entries: null } }, 'only one node could be read'],
+    [
+      { follower: { entries: {} }, options: { claims: { convergesWithinSeconds: 'never' } } },
+      'the replicas differ, but the manifest does not claim that they converge',
+    ],
+  ])('is not judged, case %#', async (change, problem) => {
+    const { convergence, problems } = await play({ leader: first(50), ...change });
+    expect([convergence, problems.convergence]).toEqual([null, problem]);
+  });
 });

@@ -30,18 +30,17 @@ export async function watchStates(
     return watch(nodes, ({ url }) =>
       within(STATE_MS_MAX, '`checkers.state`', () => state(url, signal), signal),
     ).settle();
-  const running = nodes.filter((node) => node.bridgeUrl !== undefined && isRunning(node));
-  if (!(await offersState(running, signal))) return undefined;
+  if (!(await offersState(nodes, signal))) return undefined;
   const atBridge: StateOf = async ({ bridgeUrl }) =>
     JSON.parse(await askBridge(`${bridgeUrl}/state`, { timeoutMs: STATE_MS_MAX, signal }));
-  return watch(running, atBridge).settle(terms.unpromised === undefined);
+  return watch(nodes.filter(isRunning), atBridge).settle(terms.unpromised === undefined);
 }
 
-/** Asks the first node that can be reached. */
-async function offersState(nodes: readonly ReadNode[], signal: AbortSignal): Promise<boolean> {
-  for (const { bridgeUrl } of nodes) {
+/** Whether the nodes have a connection with `state()`. Asks the first that can be reached. */
+export async function offersState(nodes: readonly ReadNode[], signal: AbortSignal): Promise<boolean> {
+  for (const { bridgeUrl } of nodes.filter((node) => node.bridgeUrl !== undefined && isRunning(node))) {
     const methods = await methodsAtBridge(bridgeUrl!, signal).catch(() => signal.throwIfAborted());
-    if (methods !== undefined) return methods.state;
+    if (methods !== undefined) return methods.state === true;
   }
   return false;
 }

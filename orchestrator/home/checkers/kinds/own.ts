@@ -3,11 +3,11 @@ import { counted, grouped } from '../../../../kit/counted.ts';
 import { listText } from '../../../../kit/list_text.ts';
 import type { OwnCheck, OwnCheckersResult } from '../../../model/own_checkers.ts';
 import { FINAL_READER } from '../../../model/record.ts';
-import type { Checker } from '../checker.ts';
+import type { HistoryChecker } from '../checker.ts';
 import { type History, UNKNOWN } from '../history/history.ts';
 import { runOwnCheckers } from '../own/threads.ts';
 
-export const own: Checker<OwnCheckersResult> = {
+export const own: HistoryChecker<OwnCheckersResult> = {
   name: 'own',
   title: "The manifest's checkers",
   alert: 'OwnCheckerFailed',

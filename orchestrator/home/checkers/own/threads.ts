@@ -1,6 +1,5 @@
 /** Runs each checker of a manifest in a thread of its own, which can be ended even in an endless loop. */
 import { Worker } from 'node:worker_threads';
-import { messageOf } from '../../../../kit/errors.ts';
 import { MODULE_ENDING } from '../../../../kit/installation.ts';
 import type { OwnCheck, OwnCheckersResult, OwnCheckersSource } from '../../../model/own_checkers.ts';
 import type { HistoryInput } from '../checker.ts';
@@ -33,7 +32,7 @@ async function onThread(task: OwnTask, withinMs: number, signal: AbortSignal): P
     const answer = await new Promise<OwnAnswer>((resolve) => {
       limit.addEventListener('abort', () => resolve({ problem: `has not finished after ${withinMs / 1000} s` }));
       thread.once('message', resolve);
-      thread.on('error', (error) => resolve({ problem: `failed: ${messageOf(error)}` }));
+      thread.on('error', (error?: Error) => resolve({ problem: `failed: ${error?.message ?? error}` }));
       thread.once('exit', () => resolve({ problem: 'ended without an answer' }));
     });
     signal.throwIfAborted();
