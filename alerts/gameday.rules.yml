@@ -267,6 +267,37 @@ groups:
           drill: kv/drills/lost-writes
           stays: the load is over, and states that differ stay so
 
+      - alert: NotConverged
+        # The result exists only after the load: see NotLinearizable.
+        expr: |
+          (gameday_replicas_not_converged or on () 0 * (gameday_checker_pending{checker="convergence"} == 1)) > 0
+        labels: { severity: critical, route: ci, system: gameday }
+        annotations:
+          summary: A replica stays different from the others.
+          description: >-
+            Replicas that answer, differ and make no progress after the load: {{ $value | printf "%.0f" }}. Which ones, and in what they
+            differ, is in run.json, checkers.convergence.
+          measures: replicas that do not converge
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/NotConverged.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
+          drill: graph/drills/stuck
+          stays: the load is over, and the replicas are not looked at again
+
+      - alert: OwnCheckerFailed
+        # The result exists only after the load: see NotLinearizable.
+        expr: |
+          (gameday_own_checker_findings or on () 0 * (gameday_checker_pending{checker="own"} == 1)) > 0
+        labels: { severity: critical, route: ci, system: gameday }
+        annotations:
+          summary: A checker of the manifest has found something wrong.
+          description: >-
+            Findings of the manifest's ownCheckers: {{ $value | printf "%.0f" }}. Their words are in run.json, checkers.own.checks.
+          measures: findings
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/OwnCheckerFailed.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
+          drill: orchestrator/run/checkers/runs.full.test.ts
+          stays: the load is over, and what was seen does not change
+
       - alert: AcknowledgedWriteLost
         # The result exists only after the load: see NotLinearizable.
         expr: |

@@ -1,5 +1,4 @@
 /** What a manifest says its system promises, and what `gameday search` may try against that. */
-import type { ParameterValues } from './system.ts';
 
 /**
  * From the weakest to the strongest, as Adya defines them (1999). `repeatable-read` differs from `serializable` only
@@ -23,6 +22,8 @@ export interface Claims {
   readonly delivery?: 'exactly-once' | 'at-least-once';
   /** Whether messages keep their order; true when absent. */
   readonly ordered?: boolean;
+  /** How long replicas that differ may show no progress after the load; 30 when absent. `never` if they need not converge. */
+  readonly convergesWithinSeconds?: number | 'never';
 }
 
 /** The limits of `gameday search`. Each list is, when absent, all that the system offers. */
@@ -36,4 +37,4 @@ export interface SearchSpace {
 }
 
 /** A field of the manifest that may depend on the run's parameters. */
-export type ByParameters<T> = T | ((parameters: ParameterValues) => T);
+export type ByParameters<T> = T | ((parameters: Readonly<Record<string, string>>) => T);

@@ -1,4 +1,6 @@
 import type { Claims, SystemCheckers } from '../../kit/system.ts';
+import type { ConvergenceResult } from './convergence.ts';
+import type { OwnCheckersResult } from './own_checkers.ts';
 
 /** The operations of a history and the checkers' results. Times are epoch milliseconds unless a name says otherwise. */
 
@@ -212,6 +214,10 @@ export interface CheckersRecord {
   readonly reads?: ReadsResult | null;
   readonly durability: DurabilityResult | null;
   readonly states: StateComparison | null;
+  /** Absent in models without entries, and in the records of older versions. */
+  readonly convergence?: ConvergenceResult | null;
+  /** Absent unless the manifest has `ownCheckers`. */
+  readonly own?: OwnCheckersResult | null;
 }
 
 /** The name of a checker in `home/checkers/list.ts`. */

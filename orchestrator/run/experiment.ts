@@ -6,6 +6,7 @@
 import { join } from 'node:path';
 import { programFolders } from '../../tools/programs/obtain.ts';
 import { claimsOf } from '../home/manifest/claims.ts';
+import { ownCheckersOf } from '../home/manifest/own_checkers.ts';
 import { toolPaths } from '../home/manifest/systems.ts';
 import { scriptFile } from '../home/scenario/script_file.ts';
 import { processesOf } from '../model/hosting.ts';
@@ -170,6 +171,9 @@ export class Experiment {
     const { id, path } = journal.directory;
     const checkers = await runCheckers({
       checkers: loaded.manifest.checkers,
+      clusterSize: this.cluster.nodes.length,
+      faults: journal.record.faults,
+      own: ownCheckersOf(loaded.manifest, loaded.scenario.parameters),
       claims: claimsOf(loaded.manifest, loaded.scenario.parameters),
       ...(await this.#witnesses()),
       clockSteps,
