@@ -1,6 +1,6 @@
 /** Draws the load of a trial. */
 import type { Prng } from '../../../kit/prng.ts';
-import { type Cards, type Decks, evenly, roll } from './decks.ts';
+import { type Cards, type Decks, evenly } from './decks.ts';
 import type { Load } from './design.ts';
 import type { Choices, WorkloadChoice } from './space.ts';
 
@@ -39,7 +39,7 @@ const SHORT_DEADLINE = '2s';
 
 /** The load of a first trial, which has to work before anything is known about the connection. */
 export function plainLoad({ workloads: [workload], scripts: [script] }: Choices): Load {
-  return workload === undefined ? script! : { workload: workload.name, clients: PLAIN_CLIENTS };
+  return workload === undefined ? withDeadline(script!) : { workload: workload.name, clients: PLAIN_CLIENTS };
 }
 
 export function drawLoad(choices: Choices, decks: Decks, random: Prng): Load {
@@ -86,13 +86,19 @@ function drawMix({ name, writes, reads }: WorkloadChoice, decks: Decks, random: 
   return Object.fromEntries(kinds.filter((kind) => on.has(kind)).map((kind) => [kind, weightOf(kind)]));
 }
 
+/** k6 prepares a client for each operation that may be open, so a short deadline also lets it start sooner. */
+function withDeadline(load: Load): Load {
+  return load.rate === undefined ? load : { ...load, deadline: load.deadline ?? SHORT_DEADLINE };
+}
+
 function variedScript(load: Load, decks: Decks, random: Prng): Load {
   // Without a rate the script's own executors make the load.
   if (load.rate === undefined) return load;
   return {
-    ...load,
+    ...withDeadline(load),
     rate: Math.ceil(load.rate * decks.deal(`rate of ${load.script}`, evenly(RATE_FACTORS))),
-    clients: load.clients && roll(random, CLIENTS.slice(1)),
+    // A counted load with too few clients would outlast its duration.
+    clients: load.clients && load.clients * random.pick([1, 2]),
     readShare: random.pick([undefined, undefined, '10%', '80%']),
   };
 }

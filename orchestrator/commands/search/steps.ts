@@ -168,6 +168,7 @@ function* milderFaults(design: Design): Iterable<Step> {
 
 function* smallerLoad(design: Design): Iterable<Step> {
   const { load } = design;
+  if (load.workload === undefined) return;
   const changed = (name: string, change: Partial<Load>): Step => ({
     name,
     design: { ...design, load: { ...load, ...change } },
@@ -176,5 +177,5 @@ function* smallerLoad(design: Design): Iterable<Step> {
   for (const clients of [1, 4, 16].filter((count) => count < (load.clients ?? 0)))
     yield changed(counted(clients, 'client'), { clients });
   if (load.keys !== undefined && load.keys > 100) yield changed('100 keys', { keys: 100 });
-  if (load.workload !== undefined && load.keys !== 1 && (load.keys ?? 0) <= FEW_KEYS) yield changed('1 key', { keys: 1 });
+  if (load.keys !== 1 && (load.keys ?? 0) <= FEW_KEYS) yield changed('1 key', { keys: 1 });
 }

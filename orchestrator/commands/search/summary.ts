@@ -48,7 +48,7 @@ function searchRows({ trials, seconds, seed, trialsPerMinute, faultsPerMinute, c
   const counts = `${counted(trials, 'trial')}, ${counted(faults, 'fault')} and ${counted(covered.operations, 'operation')}`;
   return [
     ['searched', `${counts} in ${durationLiteral(seconds * 1000)}, with seed ${seed}`],
-    ['a minute', `${trialsPerMinute} trials, ${faultsPerMinute} faults`],
+    ['a minute', `${trialsPerMinute.toFixed(1)} trials, ${faultsPerMinute.toFixed(1)} faults`],
   ];
 }
 
