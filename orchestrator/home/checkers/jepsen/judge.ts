@@ -120,7 +120,7 @@ function withoutOperations({ calls, remarks, format }: Recording, cut: string | 
   if (cut !== undefined) return `no operation: ${cut}`;
   if (remarks > 0) return `no operation of a client, only ${counted(remarks, 'entry', 'entries')} of the nemesis`;
   if (format !== 'log') return 'no operation: the history is empty';
-  return 'no operation: expected maps in EDN or JSON, or lines such as "0 :invoke :read nil"';
+  return 'no operation: expected maps in EDN or JSON with nothing before them, or lines such as "0 :invoke :read nil"';
 }
 
 function whyWrongModel(model: ModelName, known: readonly Call[], foreign: readonly Call[]): string | undefined {

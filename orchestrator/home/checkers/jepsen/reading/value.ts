@@ -45,10 +45,11 @@ export function textOf(value: Value): string {
 
 const SHOWN_LENGTH_MAX = 80;
 
-/** Like {@link textOf}, but short enough for a message. */
+/** Like {@link textOf}, but short enough for a message. The end stays, since names often differ only there. */
 export function shownValue(value: Value): string {
   const text = textOf(value);
-  return text.length <= SHOWN_LENGTH_MAX ? text : `${text.slice(0, SHOWN_LENGTH_MAX)}…`;
+  const half = SHOWN_LENGTH_MAX / 2;
+  return text.length <= SHOWN_LENGTH_MAX ? text : `${text.slice(0, half)}…${text.slice(-half)}`;
 }
 
 /** `read` for `:read`, `:my.test/read`, `"read"` and `":read"`, which is how JSON has keywords. */
