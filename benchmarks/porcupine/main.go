@@ -23,6 +23,7 @@ type line struct {
 	Operation string    `json:"operation"`
 	Key       *string   `json:"key"`
 	Value     *string   `json:"value"`
+	Expected  *string   `json:"expected"`
 	Start     int64     `json:"start"`
 	End       *int64    `json:"end"`
 	Outcome   string    `json:"outcome"`
@@ -35,9 +36,10 @@ const (
 	update
 	remove
 	read
+	compareAndSet
 )
 
-var kinds = map[string]kind{"create": create, "update": update, "delete": remove, "read": read}
+var kinds = map[string]kind{"create": create, "update": update, "delete": remove, "read": read, "compare_and_set": compareAndSet}
 
 type outcome uint8
 
@@ -45,27 +47,35 @@ const (
 	ok outcome = iota
 	absent
 	unknown
+	refused
 )
 
-var outcomes = map[string]outcome{"ok": ok, "absent": absent, "unknown": unknown}
+var outcomes = map[string]outcome{"ok": ok, "absent": absent, "unknown": unknown, "refused": refused}
 
 // What was asked and what came of it: Porcupine's model needs both at once.
 type input struct {
-	kind    kind
-	outcome outcome
-	key     int32
-	value   int32
+	kind     kind
+	outcome  outcome
+	key      int32
+	value    int32
+	expected int32
 }
 
 // The register holds nothing.
 const nothing int32 = -1
 
-// The register of orchestrator/home/checkers/algorithms/search.ts.
+// The register of orchestrator/home/checkers/algorithms/transitions.ts.
 func step(state, in, _ any) (bool, any) {
 	held := state.(int32)
 	operation := in.(input)
 	if operation.outcome == absent {
 		return held == nothing, state
+	}
+	if operation.kind == compareAndSet {
+		if held == operation.expected {
+			return operation.outcome != refused, operation.value
+		}
+		return operation.outcome != ok, state
 	}
 	if operation.kind == create {
 		return true, operation.value
@@ -143,7 +153,7 @@ func load(path string) [][]porcupine.Operation {
 		}
 		operation := porcupine.Operation{
 			ClientId: parsed.Process,
-			Input:    input{kinds[parsed.Operation], outcomes[parsed.Outcome], keys.of(parsed.Key), values.of(parsed.Value)},
+			Input:    input{kinds[parsed.Operation], outcomes[parsed.Outcome], keys.of(parsed.Key), values.of(parsed.Value), values.of(parsed.Expected)},
 			Call:     parsed.Start,
 			Return:   math.MaxInt64,
 		}

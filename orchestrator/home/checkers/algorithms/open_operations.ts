@@ -58,9 +58,11 @@ export class OpenOperations {
     for (const kind of kinds.values()) kind.starts.sort((a, b) => a - b);
   }
 
-  /** The states that they can leave. */
-  get effects(): Iterable<number> {
-    return this.#byEffect.keys();
+  /** Why none that has started by `now` can bring the state about; undefined if one can. */
+  shortageOf(state: number, now: number): Shortage | undefined {
+    if (!this.#byEffect.has(state)) return NO_SHORTAGE;
+    const quest: Quest = { from: state, now, shortage: NO_SHORTAGE };
+    return this.#leadingTo(quest, state).length > 0 ? undefined : quest.shortage;
   }
 
   /** The ways to make a guard hold that does not hold in the state `from`, with what has started by `now`. */

@@ -8,12 +8,13 @@
  *
  * 1. An observation that fits is taken at once. It changes nothing, so an order in which it comes later stays one when
  *    it is moved to the front.
- * 2. A state that a remaining operation needs is not left when nothing can bring it back.
+ * 2. A state that a remaining operation needs is not left when nothing can bring it back in time.
  * 3. Of ready operations that do the same, only the one that ends first is tried: the two can change places.
  * 4. Operations of unknown outcome are taken only on a detour to a ready operation that does not fit without them.
  * 5. A dead end is remembered with the shortage of those that caused it, and so holds for many ways of using them.
  */
 import { DeadEnds } from './dead_ends.ts';
+import { LinkedLists } from './linked_lists.ts';
 import { type Detours, joined, NO_SHORTAGE, NOT_YET, OpenOperations, type Shortage } from './open_operations.ts';
 import { ascending } from './order.ts';
 import { ANYTHING, holds, KEEP, OPEN, type Transitions } from './transitions.ts';
@@ -42,6 +43,8 @@ const FIRST = 1;
 const LANES = 2;
 /** So many looks at dead ends take about as long as a step. */
 const LOOKS_PER_STEP = 16;
+/** Before a state is left, so many of the operations that need it are looked at. */
+const NEEDY_MAX = 16;
 
 export class Walk {
   /** The operations with an end, numbered in the order of their ends. The number `#count` is the head of the list. */
@@ -53,12 +56,11 @@ export class Walk {
   /** Operations that overlap have different lanes. A configuration has a bit for each: is its operation taken? */
   readonly #lanes: Int32Array;
   /** The remaining operations, as a list in the order of their starts. */
-  readonly #next: Int32Array;
-  readonly #previous: Int32Array;
+  readonly #remaining: LinkedLists;
   readonly #isTaken: Uint8Array;
-  /** By state: the remaining operations that need it, and those that can bring it about. */
-  readonly #needs: Int32Array;
-  readonly #sources: Int32Array;
+  /** By state: the remaining operations that need it, by their ends, and those that bring it about, by their starts. */
+  readonly #needy: LinkedLists;
+  readonly #sources: LinkedLists;
   readonly #open: OpenOperations;
   readonly #deadEnds: DeadEnds;
   readonly #configuration: Int32Array;
@@ -83,12 +85,11 @@ export class Walk {
     this.#starts = new Float64Array(count + 1);
     this.#ends = new Float64Array(count + 1);
     this.#lanes = new Int32Array(count);
-    this.#next = new Int32Array(count + 1);
-    this.#previous = new Int32Array(count + 1);
+    this.#remaining = new LinkedLists(count, 1);
     this.#isTaken = new Uint8Array(count + 1);
     this.#trail = new Int32Array(count);
-    this.#needs = new Int32Array(transitions.stateCount);
-    this.#sources = new Int32Array(transitions.stateCount);
+    this.#needy = new LinkedLists(count, transitions.stateCount);
+    this.#sources = new LinkedLists(count, transitions.stateCount);
     this.#open = new OpenOperations(transitions, isLenient);
     this.#state = state;
     this.#copy(transitions, byEnd);
@@ -126,7 +127,7 @@ export class Walk {
   /** Takes the observations that fit, and opens a fork unless this is a dead end. Returns whether all is taken. */
   #arrive(): boolean {
     const state = this.#state;
-    for (let at = this.#next[this.#count]!; this.#isReady(at); at = this.#next[at]!)
+    for (let at = this.#remaining.first(0); this.#isReady(at); at = this.#remaining.after(at))
       if (this.#effects[at] === KEEP && holds(this.#guards[at]!, state)) this.#take(at);
     if (this.#first === this.#count) return true;
     if (this.#first > this.#furthest) this.#furthest = this.#first;
@@ -146,7 +147,7 @@ export class Walk {
         this.#apply(operation);
         return true;
       }
-      if (this.#open.used.length === 0 || this.#needsLeft(fork.state) > 0) return false;
+      if (this.#open.used.length === 0 || !this.#canLeave(fork, -1)) return false;
       fork.detours = this.#detours(fork.state);
     }
     const { done, value } = fork.detours.next(failure);
@@ -157,20 +158,22 @@ export class Walk {
   /** The next ready operation that fits, in the order of their ranks; -1 if there is none. */
   #choose(fork: Fork): number {
     const { state } = fork;
-    const needs = this.#needsLeft(state);
     for (;;) {
       let best = -1;
       let bestRank = Number.POSITIVE_INFINITY;
-      for (let at = this.#next[this.#count]!; this.#isReady(at); at = this.#next[at]!) {
+      for (let at = this.#remaining.first(0); this.#isReady(at); at = this.#remaining.after(at)) {
         const guard = this.#guards[at]!;
-        if ((state !== ANYTHING && !holds(guard, state)) || needs > (guard === state ? 1 : 0)) continue;
+        if (state !== ANYTHING && !holds(guard, state)) continue;
         const rank = this.#rankOf(at);
         if (rank <= fork.tried || rank >= bestRank) continue;
         best = at;
         bestRank = rank;
       }
       fork.tried = bestRank;
-      if (best < 0 || !this.#hasEarlierTwin(best)) return best;
+      if (best < 0) return best;
+      if (this.#canLeave(fork, best)) {
+        if (!this.#hasEarlierTwin(best)) return best;
+      } else if (this.#guards[best] !== state) return -1;
     }
   }
 
@@ -183,7 +186,7 @@ export class Walk {
   *#detours(state: number): Detours {
     const now = this.#ends[this.#first]!;
     const blocked: number[] = [];
-    for (let at = this.#next[this.#count]!; this.#isReady(at); at = this.#next[at]!)
+    for (let at = this.#remaining.first(0); this.#isReady(at); at = this.#remaining.after(at))
       if (state !== ANYTHING && !holds(this.#guards[at]!, state) && !this.#hasEarlierTwin(at)) blocked.push(at);
     let shortage = NO_SHORTAGE;
     for (const operation of blocked.sort((a, b) => a - b)) {
@@ -200,15 +203,34 @@ export class Walk {
     return shortage;
   }
 
-  /** The number of remaining operations that need the state, if nothing can bring it back; otherwise 0. */
-  #needsLeft(state: number): number {
-    return this.#sources[state] === 0 ? this.#needs[state]! : 0;
+  /**
+   * Whether the state can come back in time for the operations that need it, other than the one that leaves it. Each
+   * that changes it needs a write of its own. Observations can share the first.
+   */
+  #canLeave(fork: Fork, leaving: number): boolean {
+    const { state } = fork;
+    const firstSource = this.#sources.first(state);
+    let source = firstSource;
+    let needy = this.#needy.first(state);
+    for (let looks = 0; needy < this.#count && looks < NEEDY_MAX; looks++, needy = this.#needy.after(needy)) {
+      const isObservation = this.#effects[needy] === KEEP;
+      if (needy === leaving || (isObservation && source !== firstSource)) continue;
+      const end = this.#ends[needy]!;
+      if (source >= this.#count || this.#starts[source]! > end) {
+        const shortage = this.#open.shortageOf(state, end);
+        if (shortage === undefined) return true;
+        fork.shortage = joined(fork.shortage, shortage);
+        return false;
+      }
+      if (!isObservation) source = this.#sources.after(source);
+    }
+    return true;
   }
 
   #hasEarlierTwin(operation: number): boolean {
     const guard = this.#guards[operation];
     const effect = this.#effects[operation];
-    for (let at = this.#next[this.#count]!; this.#isReady(at); at = this.#next[at]!)
+    for (let at = this.#remaining.first(0); this.#isReady(at); at = this.#remaining.after(at))
       if (at < operation && this.#guards[at] === guard && this.#effects[at] === effect) return true;
     return false;
   }
@@ -231,12 +253,11 @@ export class Walk {
     this.#failure = undefined;
   }
 
-  /** Leaves the operation's own links as they are, so that {@link #undo} can restore the list. */
   #take(operation: number): void {
     this.#trail[this.#depth++] = operation;
-    this.#next[this.#previous[operation]!] = this.#next[operation]!;
-    this.#previous[this.#next[operation]!] = this.#previous[operation]!;
-    this.#tally(operation, -1);
+    this.#remaining.remove(operation);
+    if (this.#guards[operation]! >= 0) this.#needy.remove(operation);
+    if (this.#effects[operation] !== KEEP) this.#sources.remove(operation);
     this.#isTaken[operation] = 1;
     this.#flipLane(operation);
     while (this.#isTaken[this.#first] === 1) this.#flipLane(this.#first++);
@@ -247,21 +268,14 @@ export class Walk {
     while (this.#first > operation) this.#flipLane(--this.#first);
     this.#flipLane(operation);
     this.#isTaken[operation] = 0;
-    this.#tally(operation, 1);
-    this.#next[this.#previous[operation]!] = operation;
-    this.#previous[this.#next[operation]!] = operation;
+    this.#remaining.restore(operation);
+    if (this.#guards[operation]! >= 0) this.#needy.restore(operation);
+    if (this.#effects[operation] !== KEEP) this.#sources.restore(operation);
   }
 
   #flipLane(operation: number): void {
     const lane = this.#lanes[operation]!;
     this.#configuration[LANES + (lane >> 5)]! ^= 1 << (lane & 31);
-  }
-
-  #tally(operation: number, by: 1 | -1): void {
-    const guard = this.#guards[operation]!;
-    const effect = this.#effects[operation]!;
-    if (guard >= 0) this.#needs[guard]! += by;
-    if (effect !== KEEP) this.#sources[effect]! += by;
   }
 
   #copy({ guards, effects, starts, ends }: Transitions, byEnd: Int32Array): void {
@@ -271,9 +285,8 @@ export class Walk {
       this.#effects[operation] = effects[index]!;
       this.#starts[operation] = starts[index]!;
       this.#ends[operation] = ends[index]!;
-      this.#tally(operation, 1);
+      if (guards[index]! >= 0) this.#needy.append(guards[index]!, operation);
     }
-    for (const effect of this.#open.effects) this.#sources[effect]!++;
     // The head of the list is never ready, and nothing is once all is taken.
     this.#starts[this.#count] = Number.POSITIVE_INFINITY;
     this.#ends[this.#count] = Number.NEGATIVE_INFINITY;
@@ -285,13 +298,10 @@ export class Walk {
     const free: number[] = [];
     let lanes = 0;
     let ended = 0;
-    let tail = this.#count;
-    for (let rank = 0; rank <= this.#count; rank++) {
+    for (let rank = 0; rank < this.#count; rank++) {
       const operation = byStart[rank]!;
-      this.#next[tail] = operation;
-      this.#previous[operation] = tail;
-      tail = operation;
-      if (operation === this.#count) break;
+      this.#remaining.append(0, operation);
+      if (this.#effects[operation] !== KEEP) this.#sources.append(this.#effects[operation]!, operation);
       while (this.#ends[ended]! < this.#starts[operation]!) free.push(this.#lanes[ended++]!);
       this.#lanes[operation] = free.pop() ?? lanes++;
     }

@@ -10,7 +10,7 @@ import { impossibleOf, reasonOf } from './window_words.ts';
 
 /** The step limit for the search of one candidate set. A set that needs more counts as one that can be ordered. */
 const STEPS_MAX = 200_000;
-/** A window that could not be shrunk in time is cut to this many operations, to stay readable. */
+/** A longer window is cut to this many operations, to stay readable. */
 const SHOWN_MAX = 40;
 
 /** Finds the window of one key. Operations are given by their index in the key's rows. */
@@ -46,7 +46,7 @@ export class WindowFinder {
       key: history.keyNames[history.keys[this.#rows[0]!]!]!,
       reason:
         rows.length > SHOWN_MAX
-          ? `${rows.length} operations are not possible in any order, of which ${SHOWN_MAX} are shown; the smallest set was not found in time`
+          ? `${rows.length} operations are not possible in any order, of which ${SHOWN_MAX} are shown${this.#hasTime ? '' : '; the smallest set was not found in time'}`
           : reasonOf(history, this.#rows, rows, rows[impossible]!),
       window: rows.slice(first, first + SHOWN_MAX).map((row) => operationAt(history, row)),
       impossible: impossible - first,
