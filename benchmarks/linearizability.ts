@@ -2,11 +2,6 @@
  * Our linearizability checker beside Porcupine, on the same histories: equal answers on many small ones, and the time that a
  * million operations take. `npm run node -- benchmarks/linearizability.ts`
  */
-import { createWriteStream } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { pipeline } from 'node:stream/promises';
 import { Prng } from '../kit/prng.ts';
 import {
   checkLinearizability,
@@ -21,7 +16,7 @@ import { type History, historyOf } from '../orchestrator/home/checkers/history/h
 import type { BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
 import type { Operation } from '../orchestrator/model/checkers.ts';
 import { beside, median } from './bench.ts';
-import { buildPorcupine, PORCUPINE_VERSION, Porcupine } from './porcupine.ts';
+import { buildPorcupine, PORCUPINE, Porcupine, writeHistories } from './porcupine.ts';
 
 export interface Equality {
   readonly histories: number;
@@ -33,8 +28,6 @@ export interface Equality {
 
 /** The part of a benchmark's context that reports progress and cancels the work. */
 export type Watcher = Pick<BenchContext, 'onProgress' | 'signal'>;
-
-const PEER = `Porcupine ${PORCUPINE_VERSION}`;
 
 /** A million operations on a thousand keys by fifty clients. */
 const LARGE: Workload = {
@@ -50,10 +43,14 @@ const LARGE: Workload = {
   pauseMax: 2,
 };
 
-/** Registers, whose values tell the writes apart; and entries that are deleted and created again with values used before. */
+/**
+ * Registers, whose values tell the writes apart; entries that are deleted and created again with values used before;
+ * and registers with compare-and-set, of which most are refused.
+ */
 export const LARGE_WORKLOADS = {
   registers: LARGE,
   entries: { ...LARGE, deletes: 0.05, creates: 0.1, repeated: 0.05 },
+  swaps: { ...LARGE, swaps: 0.25 },
 } as const satisfies Record<string, Workload>;
 
 const ROUNDS = 7;
@@ -64,9 +61,11 @@ export async function compareWithPorcupine(watcher: Watcher, rounds = ROUNDS): P
   if (binary === null) return null;
   const registers = await timeBoth(binary, LARGE_WORKLOADS.registers, rounds, watcher);
   const entries = await timeBoth(binary, LARGE_WORKLOADS.entries, rounds, watcher);
+  const swaps = await timeBoth(binary, LARGE_WORKLOADS.swaps, rounds, watcher);
   return [
-    beside('linearizability_seconds', registers.ours, 'seconds', PEER, registers.peer),
-    beside('linearizability_with_deletes_seconds', entries.ours, 'seconds', PEER, entries.peer),
+    beside('linearizability_seconds', registers.ours, 'seconds', PORCUPINE, registers.peer),
+    beside('linearizability_with_deletes_seconds', entries.ours, 'seconds', PORCUPINE, entries.peer),
+    beside('linearizability_with_compare_and_set_seconds', swaps.ours, 'seconds', PORCUPINE, swaps.peer),
   ];
 }
 
@@ -84,24 +83,22 @@ export async function timeBoth(
 ): Promise<Times> {
   onProgress(`a history of ${workload.operations.toLocaleString('en')} operations …`);
   const operations = simulate(new Prng(1), workload);
-  await using directory = await temporaryDirectory();
-  const file = join(directory.path, 'history.ndjson');
-  await writeHistories(file, [operations]);
+  await using file = await writeHistories([operations]);
   const history = historyOf(operations);
   // So that neither side is timed while this process cleans up a million objects.
   operations.length = 0;
-  await using porcupine = await Porcupine.start(binary, file);
+  await using porcupine = await Porcupine.start(binary, file.path);
   const ours: number[] = [];
   const peer: number[] = [];
   for (let round = 0; round < rounds; round++) {
     signal.throwIfAborted();
     ours.push(await timeOurs(history));
     const answer = await porcupine.check();
-    if (!answer.results.every(Boolean))
-      throw new Error(`${PEER} refuses a history that is linearizable by construction`);
+    if (!answer.results.every((result) => result === true))
+      throw new Error(`${PORCUPINE} refuses a history that is linearizable by construction`);
     peer.push(answer.seconds);
     onProgress(
-      `round ${round + 1}/${rounds}: Gameday ${ours.at(-1)!.toFixed(3)} s, ${PEER} ${answer.seconds.toFixed(3)} s`,
+      `round ${round + 1}/${rounds}: Gameday ${ours.at(-1)!.toFixed(3)} s, ${PORCUPINE} ${answer.seconds.toFixed(3)} s`,
     );
   }
   return { ours: median(ours), peer: median(peer) };
@@ -119,12 +116,10 @@ async function timeOurs(history: History): Promise<number> {
 /** Answers on `count` small histories: about half of them are not linearizable. */
 export async function compareAnswers(binary: string, count: number): Promise<Equality> {
   const histories = Array.from({ length: count }, (_, seed) => smallHistory(seed));
-  await using directory = await temporaryDirectory();
-  const file = join(directory.path, 'histories.ndjson');
-  await writeHistories(file, histories);
-  await using porcupine = await Porcupine.start(binary, file);
+  await using file = await writeHistories(histories);
+  await using porcupine = await Porcupine.start(binary, file.path);
   const { results } = await porcupine.check();
-  if (results.length !== count) throw new Error(`${count} histories, and ${results.length} answers of ${PEER}`);
+  if (results.length !== count) throw new Error(`${count} histories, and ${results.length} answers of ${PORCUPINE}`);
   const different = histories.flatMap((operations, seed) =>
     checkLinearizabilityAtOnce(historyOf(operations)).linearizable === results[seed] ? [] : [seed],
   );
@@ -142,6 +137,7 @@ export function smallHistory(seed: number): Operation[] {
     reads: 0.45,
     deletes: prng.pick([0, 0.1, 0.2]),
     creates: isRepeated ? 0.15 : 0,
+    swaps: prng.pick([0, 0.2]),
     unknown: prng.pick([0, 0.1, 0.25]),
     repeated: isRepeated ? 0.3 : 0,
     durationMax: prng.pick([3, 10, 30]),
@@ -151,32 +147,12 @@ export function smallHistory(seed: number): Operation[] {
   return operations;
 }
 
-/** In the format of `history/*.ndjson`, with a header before each history. */
-async function writeHistories(file: string, histories: readonly (readonly Operation[])[]): Promise<void> {
-  const lines = function* () {
-    for (const [segment, operations] of histories.entries()) {
-      yield `${JSON.stringify({ header: { version: 1, segment, runId: 'benchmark' } })}\n`;
-      for (let from = 0; from < operations.length; from += 1000)
-        yield `${operations
-          .slice(from, from + 1000)
-          .map((operation) => JSON.stringify(operation))
-          .join('\n')}\n`;
-    }
-  };
-  await pipeline(lines, createWriteStream(file));
-}
-
-async function temporaryDirectory(): Promise<AsyncDisposable & { readonly path: string }> {
-  const path = await mkdtemp(join(tmpdir(), 'gameday-benchmark-'));
-  return { path, [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }) };
-}
-
 const EQUALITY_HISTORIES = 10_000;
 
 async function main(): Promise<void> {
   const say = (line: string) => console.error(line);
   const binary = await buildPorcupine();
-  if (binary === null) return say(`skipped: ${PEER} is built with Go, and Go is not on the PATH (https://go.dev/dl)`);
+  if (binary === null) return say(`skipped: ${PORCUPINE} is built with Go, and Go is not on the PATH (https://go.dev/dl)`);
   const { histories, wrong, different } = await compareAnswers(binary, EQUALITY_HISTORIES);
   say(
     `${histories} histories, ${wrong} not linearizable, ${different.length} answers differ${different.length > 0 ? `: seeds ${different.slice(0, 20).join(', ')}` : ''}`,

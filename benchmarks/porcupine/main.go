@@ -2,6 +2,7 @@
 //
 // The file has the format of a run's history/*.ndjson; every header begins another history. Prints {"ready":…} when all is
 // read, then for each line of input one {"results":"+-…","seconds":…}: a sign a history, and the time of checking alone.
+// The second argument is the time limit for each history, such as 5s, or 0 for none. The sign of one that takes longer is "?".
 package main
 
 import (
@@ -174,7 +175,13 @@ func fail(err error) {
 	os.Exit(1)
 }
 
+var signs = map[porcupine.CheckResult]byte{porcupine.Ok: '+', porcupine.Illegal: '-', porcupine.Unknown: '?'}
+
 func main() {
+	limit, err := time.ParseDuration(os.Args[2])
+	if err != nil {
+		fail(err)
+	}
 	histories := load(os.Args[1])
 	output := json.NewEncoder(os.Stdout)
 	output.Encode(map[string]int{"ready": len(histories)})
@@ -184,11 +191,7 @@ func main() {
 		var results strings.Builder
 		begin := time.Now()
 		for _, history := range histories {
-			if porcupine.CheckOperations(model, history) {
-				results.WriteByte('+')
-			} else {
-				results.WriteByte('-')
-			}
+			results.WriteByte(signs[porcupine.CheckOperationsTimeout(model, history, limit)])
 		}
 		seconds := time.Since(begin).Seconds()
 		output.Encode(map[string]any{"results": results.String(), "seconds": seconds})

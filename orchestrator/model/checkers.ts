@@ -95,6 +95,8 @@ export interface Violation {
   readonly reason: string;
   /** The smallest violating set found, ordered by start time. Without any one operation the rest is linearizable. */
   readonly window: readonly Operation[];
+  /** Set if the violating set is too long to show: the number of its operations that `window` lacks. */
+  readonly omitted?: number;
   /** Index in `window` of the operation that cannot be explained, given the others. */
   readonly impossible: number;
   /** The register's state before the window: empty, or any value that the omitted earlier operations wrote. */

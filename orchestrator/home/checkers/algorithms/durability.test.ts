@@ -41,6 +41,11 @@ describe('checkDurability', () => {
     ['an update brings no entry back', ['create a 0-1', 'update b 5-20', 'delete ok 10-11'], 'b', ['delete ok 10-11']],
     ['created again', ['create a 0-1', 'delete ok 2-3', 'create b 4-5', 'update c 6-7'], 'c', []],
     ['a value that nobody wrote', ['create a 0-1'], 'z', ['create a 0-1']],
+    ['a compare-and-set is gone', ['create a 0-1', 'swap a b 2-3'], 'a', ['swap a b 2-3']],
+    ['replaced by an unknown compare-and-set', ['create a 0-1', 'swap a b 2-?'], 'b', []],
+    ['a refusal is no write', ['create a 0-1', 'refused z b 2-3'], 'a', []],
+    ['a refusal replaces nothing', ['create a 0-1', 'refused z b 2-3'], 'b', ['create a 0-1']],
+    ['created again if absent', ['create a 0-1', 'delete ok 2-3', 'swap absent b 4-5'], 'b', []],
     ['an update that found nothing is no write', ['create a 0-1', 'delete ok 2-3', 'update absent 4-5'], null, []],
   ])('%s', (_, lines, found, expected) => {
     expect(lost(lines, found)).toEqual(expected.map(op));
@@ -72,6 +77,7 @@ describe('checkDurability', () => {
         reads: 0.1,
         deletes: 0.15,
         creates: prng.pick([0, 0.2]),
+        swaps: prng.pick([0, 0.3]),
         unknown: prng.pick([0, 0.3]),
         repeated: prng.pick([0, 0.2]),
         durationMax: 15,

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import type { LinearizabilityResult, Violation } from '../../../model/checkers.ts';
 import type { History } from '../history/history.ts';
 import { dateViolations } from './dating.ts';
-import { groupByKey, type RowsByKey } from './order.ts';
+import { groupByKey, type RowsByKey, rowsOf } from './order.ts';
 import { Search, type SearchResult } from './search.ts';
 import { searchOnThreads } from './search_threads.ts';
 import { WindowFinder } from './window.ts';
@@ -118,8 +118,7 @@ class Check {
   }
 
   decideAll(): void {
-    const limits = { deadline: this.#deadline, stepsMax: Number.POSITIVE_INFINITY };
-    for (const key of this.#undecided) this.take([[key, this.#searcher.run(this.#rows(key), 'absent', limits)]]);
+    if (this.#undecided.length > 0) this.take(this.#searcher.runEach(this.#undecided, this.byKey, this.#deadline));
   }
 
   take(results: Iterable<readonly [key: number, result: SearchResult]>): void {
@@ -173,7 +172,6 @@ class Check {
   }
 
   #rows(key: number): Int32Array {
-    const { offsets, rows } = this.byKey;
-    return rows.subarray(offsets[key]!, offsets[key + 1]!);
+    return rowsOf(this.byKey, key);
   }
 }

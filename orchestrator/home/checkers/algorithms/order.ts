@@ -27,6 +27,10 @@ export interface RowsByKey {
   readonly rows: Int32Array;
 }
 
+export function rowsOf({ offsets, rows }: RowsByKey, key: number): Int32Array {
+  return rows.subarray(offsets[key]!, offsets[key + 1]!);
+}
+
 /** A counting sort; rows with a negative key are left out. Both columns can be shared between threads. */
 export function groupByKey(keys: Int32Array, keyCount: number): RowsByKey {
   const offsets = new Int32Array(new SharedArrayBuffer((keyCount + 1) * 4));

@@ -6,6 +6,7 @@
  * longer parts around that place: if a part has no order, the whole has none.
  */
 import type { Columns } from '../history/history.ts';
+import { type RowsByKey, rowsOf } from './order.ts';
 import { ANYTHING, between, NOTHING, OPEN, type Transitions, Translator, tightened } from './transitions.ts';
 import { Walk } from './walk.ts';
 
@@ -26,6 +27,8 @@ const STEPS_PER_DEADLINE_CHECK = 1024;
 /** The first turn of a walk has so many steps, and so many more for each operation. Each further turn is twice as long. */
 const TURN_STEPS = 1024;
 const TURN_STEPS_PER_OPERATION = 4;
+/** A key gets so many first turns before the next key has its chance. */
+const BRIEF_TURNS = 16;
 /** The shortest part has so many operations on each side of the place. */
 const REACH_MIN = 8;
 
@@ -43,6 +46,19 @@ export class Search {
     this.#bytesMax = bytesMax;
   }
 
+  /** The answer for each key. Each is searched briefly at first, so that a hard one does not take the time of all. */
+  runEach(keys: Iterable<number>, byKey: RowsByKey, deadline: number): Map<number, SearchResult> {
+    const results = new Map<number, SearchResult>();
+    for (const key of keys) {
+      const rows = rowsOf(byKey, key);
+      results.set(key, this.run(rows, 'absent', { deadline, stepsMax: BRIEF_TURNS * firstTurnOf(rows) }));
+    }
+    for (const [key, result] of results)
+      if (result === 'out of time')
+        results.set(key, this.run(rowsOf(byKey, key), 'absent', { deadline, stepsMax: Number.POSITIVE_INFINITY }));
+    return results;
+  }
+
   /** Whether the operations, all of one key, can be ordered. @param before what the register held before them */
   run(rows: ArrayLike<number>, before: 'absent' | 'anything', limits: SearchLimits): SearchResult {
     this.#deadline = limits.deadline;
@@ -52,7 +68,7 @@ export class Search {
     const state = before === 'absent' ? NOTHING : ANYTHING;
     const walk = new Walk(transitions, { state, bytesMax: this.#bytesMax * (1 - PART_SHARE) });
     const parts = { around: Number.NaN, reach: REACH_MIN };
-    for (let steps = TURN_STEPS + TURN_STEPS_PER_OPERATION * rows.length; ; steps *= 2) {
+    for (let steps = firstTurnOf(rows); ; steps *= 2) {
       const result = this.#advance(walk, steps);
       this.stuckAt = walk.stuckAt;
       if (result !== undefined) return result;
@@ -87,4 +103,8 @@ export class Search {
     }
     return undefined;
   }
+}
+
+function firstTurnOf(rows: ArrayLike<number>): number {
+  return TURN_STEPS + TURN_STEPS_PER_OPERATION * rows.length;
 }

@@ -20,15 +20,12 @@ export interface SearchTask {
 export type SearchAnswers = readonly (readonly [key: number, result: SearchResult])[];
 
 function work({ columns, byKey, keys, taken, timeLimitMs, memoryLimitBytes }: SearchTask): SearchAnswers {
-  const search = new Search(columns, memoryLimitBytes);
-  const limits = { deadline: performance.now() + timeLimitMs, stepsMax: Number.POSITIVE_INFINITY };
-  const answers: [number, SearchResult][] = [];
-  for (;;) {
-    const key = keys[Atomics.add(taken, 0, 1)];
-    if (key === undefined) return answers;
-    const rows = byKey.rows.subarray(byKey.offsets[key]!, byKey.offsets[key + 1]!);
-    answers.push([key, search.run(rows, 'absent', limits)]);
-  }
+  const deadline = performance.now() + timeLimitMs;
+  return [...new Search(columns, memoryLimitBytes).runEach(untaken(keys, taken), byKey, deadline)];
+}
+
+function* untaken(keys: Int32Array, taken: Int32Array): Generator<number> {
+  for (let at = Atomics.add(taken, 0, 1); at < keys.length; at = Atomics.add(taken, 0, 1)) yield keys[at]!;
 }
 
 parentPort?.postMessage(work(workerData as SearchTask));

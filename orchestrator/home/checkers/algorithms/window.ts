@@ -49,6 +49,7 @@ export class WindowFinder {
           ? `${rows.length} operations are not possible in any order, of which ${SHOWN_MAX} are shown${this.#hasTime ? '' : '; the smallest set was not found in time'}`
           : reasonOf(history, this.#rows, rows, rows[impossible]!),
       window: rows.slice(first, first + SHOWN_MAX).map((row) => operationAt(history, row)),
+      ...(rows.length > SHOWN_MAX && { omitted: rows.length - SHOWN_MAX }),
       impossible: impossible - first,
       before: this.#excerpts.of(kept).before,
     };

@@ -1,27 +1,27 @@
-/** The definition, tried out: every order of every choice of the operations whose outcome is unknown. For at most eight. */
+/** The definition, tried out: every order of every choice of the operations whose outcome is unknown. For at most twenty. */
 import type { Operation } from '../../../../model/checkers.ts';
 
 export function isLinearizable(operations: readonly Operation[]): boolean {
   const keys = new Set(operations.map(({ key }) => key));
-  return [...keys].every(
-    (key) =>
-      key === null ||
-      hasOrder(
-        operations.filter((operation) => operation.key === key),
-        null,
-      ),
-  );
+  return [...keys].every((key) => key === null || hasOrder(operations.filter((operation) => operation.key === key)));
 }
 
-/** @param state the register's value; null when it is absent */
-function hasOrder(left: readonly Operation[], state: string | null): boolean {
-  if (left.every(({ outcome }) => outcome === 'unknown')) return true;
-  return left.some((next, index) => {
-    // Operations that ended before this operation began must come first.
-    if (left.some(({ end }) => end !== null && end < next.start)) return false;
-    const after = step(next, state);
-    return after !== undefined && hasOrder(left.toSpliced(index, 1), after);
-  });
+function hasOrder(operations: readonly Operation[]): boolean {
+  const tried = new Set<string>();
+  /** @param left indices @param state the register's value; null when it is absent */
+  const canFinish = (left: readonly number[], state: string | null): boolean => {
+    const firstEnd = Math.min(...left.map((index) => operations[index]!.end ?? Number.POSITIVE_INFINITY));
+    if (firstEnd === Number.POSITIVE_INFINITY) return true;
+    const name = JSON.stringify([left, state]);
+    if (tried.has(name)) return false;
+    tried.add(name);
+    return left.some((index, place) => {
+      // Operations that ended before this operation began must come first.
+      const after = operations[index]!.start > firstEnd ? undefined : step(operations[index]!, state);
+      return after !== undefined && canFinish(left.toSpliced(place, 1), after);
+    });
+  };
+  return canFinish([...operations.keys()], null);
 }
 
 /** The register's next value; undefined if the operation could not have had its outcome. */
