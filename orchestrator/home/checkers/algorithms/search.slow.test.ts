@@ -70,6 +70,7 @@ function scarce(prng: Prng): Operation[] {
 describe.each<[string, (prng: Prng) => Operation[]]>([
   ['values that are written once', (prng) => changed(prng, {})],
   ['the same without refusals', (prng) => withoutRefusals(changed(prng, {}))],
+  ['the same with creates only', (prng) => withoutRefusals(changed(prng, { creates: 1, deletes: 0 }))],
   ['entries that come and go', (prng) => changed(prng, { creates: 0.1, repeated: 0.3 })],
   ['three values', (prng) => changed(prng, { values: 3 })],
   ['scarce unknown writes', scarce],
@@ -122,6 +123,14 @@ describe('within few steps', () => {
       const operations = simulate(new Prng(seed), { ...MIXED, ...workload });
       expect([searched(operations), searched(withoutRefusals(operations))]).toEqual([true, true]);
     }
+  });
+
+  test('a read of a value that was replaced long ago is found among many orders', () => {
+    const busy = simulate(new Prng(1), { ...MIXED, processes: 32, creates: 0.1 });
+    const stale = { ...busy.slice(1_000).find(({ operation }) => operation === 'read')!, start: 1e6, end: 1e6 };
+    expect(searched([...busy, stale])).toBe(false);
+    const { window, impossible } = checkLinearizabilityAtOnce(historyOf([...busy, stale])).violations[0]!;
+    expect(window[impossible]).toEqual(stale);
   });
 
   test('a wrong refusal is found after a time with too many orders to try', () => {

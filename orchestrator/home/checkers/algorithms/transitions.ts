@@ -127,18 +127,40 @@ export function tightened(transitions: Transitions): Transitions {
 }
 
 /**
+ * The operations that start after a time and need a state whose writes have all ended by then, so that it must be the
+ * state at that time. Of each such state, the first of them.
+ */
+export function witnessesOf({ guards, effects, starts, ends, stateCount }: Transitions, time: number): number[] {
+  const isSettled = new Uint8Array(stateCount).fill(1);
+  for (let index = 0; index < ends.length; index++)
+    if (effects[index] !== KEEP && ends[index]! > time) isSettled[effects[index]!] = 0;
+  const witnesses: number[] = [];
+  for (let index = 0; index < ends.length; index++) {
+    const guard = guards[index]!;
+    if (guard < 0 || isSettled[guard] === 0 || starts[index]! <= time || ends[index] === OPEN) continue;
+    isSettled[guard] = 0;
+    witnesses.push(index);
+  }
+  return witnesses;
+}
+
+/**
  * What happened between two times. An operation that reaches across one of them need not have happened in between, so
- * it becomes open. If the whole has an order, then this part has one that begins with {@link ANYTHING}.
+ * it becomes open. The witnesses of the later time become reads at that time. If the whole has an order, then this
+ * part has one that begins with {@link ANYTHING}.
  */
 export function between(transitions: Transitions, from: number, to: number): Transitions {
   const { guards, effects, starts, ends, stateCount } = transitions;
   const kept: number[] = [];
   for (let index = 0; index < ends.length; index++) if (ends[index]! >= from && starts[index]! <= to) kept.push(index);
+  const all = kept.concat(witnessesOf(transitions, to));
+  const isWitness = (index: number) => starts[index]! > to;
+  const endOf = (index: number) => (starts[index]! < from || ends[index]! > to ? OPEN : ends[index]!);
   return {
-    guards: Int32Array.from(kept, (index) => guards[index]!),
-    effects: Int32Array.from(kept, (index) => effects[index]!),
-    starts: Float64Array.from(kept, (index) => starts[index]!),
-    ends: Float64Array.from(kept, (index) => (starts[index]! < from || ends[index]! > to ? OPEN : ends[index]!)),
+    guards: Int32Array.from(all, (index) => guards[index]!),
+    effects: Int32Array.from(all, (index) => (isWitness(index) ? KEEP : effects[index]!)),
+    starts: Float64Array.from(all, (index) => Math.min(starts[index]!, to)),
+    ends: Float64Array.from(all, (index) => (isWitness(index) ? to : endOf(index))),
     stateCount,
   };
 }

@@ -5,7 +5,7 @@ import { type History, operationAt } from '../history/history.ts';
 import { Excerpts } from './excerpts.ts';
 import { ascending } from './order.ts';
 import type { Search } from './search.ts';
-import { KEEP, type Transitions } from './transitions.ts';
+import { KEEP, type Transitions, tightened, witnessesOf } from './transitions.ts';
 import { impossibleOf, reasonOf } from './window_words.ts';
 
 /** The step limit for the search of one candidate set. A set that needs more counts as one that can be ordered. */
@@ -59,13 +59,15 @@ export class WindowFinder {
   #firstProof(conflict: readonly number[]): number[] {
     const known = this.#completed(conflict);
     if (this.#cannotBeOrdered(known)) return known;
-    const { ends } = this.#transitions;
+    const transitions = tightened(this.#transitions);
+    const { ends } = transitions;
     this.#search.run(this.#rows, 'absent', { deadline: this.#deadline, stepsMax: STEPS_MAX + 2 * ends.length });
     const { stuckAt } = this.#search;
     const byEnd = [...ascending(ends)];
     const place = byEnd.findLastIndex((operation) => ends[operation]! <= stuckAt);
     for (let reach = 1; reach < ends.length && this.#hasTime; reach *= 2) {
-      const around = this.#completed(byEnd.slice(Math.max(0, place - reach), place + reach));
+      const near = byEnd.slice(Math.max(0, place - reach), place + reach);
+      const around = this.#completed([...near, ...witnessesOf(transitions, ends[near.at(-1)!]!)]);
       if (this.#cannotBeOrdered(around)) return around;
     }
     return byEnd;

@@ -34,6 +34,9 @@
  * happened if anything but absence was seen. Of deletes that nobody knows of, the one that started first does all that any
  * other could do, and is needed only if A is not empty and has no delete that is known to have found the entry.
  *
+ * **Several creates** do no harm to a key without updates and deletes, such as a register of Jepsen's: nothing but I asks
+ * whether the entry is there, so every create's cluster is one of the others, and A is empty.
+ *
  * Ties: intervals are closed, hence the strict `<`. Reads of what nobody wrote, and a second delete that found the entry, have
  * no order at all. `chains.ts` extends the proof to compare-and-set.
  */
@@ -82,6 +85,9 @@ export class Zones {
   readonly #heads: Int32Array | undefined;
   /** By key: whether a compare-and-set was refused. */
   readonly #hasRefusal: Uint8Array;
+  /** By key: whether it was created more than once, and whether it has an update or a delete. */
+  readonly #isRecreated: Uint8Array;
+  readonly #isEdited: Uint8Array;
   /** By key: row of the create, of the delete that found the entry, of the first delete of which nobody knows. */
   readonly #create: Int32Array;
   readonly #delete: Int32Array;
@@ -108,6 +114,8 @@ export class Zones {
     this.#s = new Float64Array(valueCount).fill(-INFINITY);
     this.#isSeen = new Uint8Array(valueCount);
     this.#hasRefusal = new Uint8Array(keyCount);
+    this.#isRecreated = new Uint8Array(keyCount);
+    this.#isEdited = new Uint8Array(keyCount);
     this.#create = new Int32Array(keyCount).fill(NONE);
     this.#delete = new Int32Array(keyCount).fill(NONE);
     this.#maybeDelete = new Int32Array(keyCount).fill(NONE);
@@ -124,7 +132,7 @@ export class Zones {
     const found = this.#found.get(key) ?? [];
     const values = found.filter((entry) => entry < 0).map((entry) => -1 - entry);
     const shown = new Set(found.filter((entry) => entry >= 0));
-    if (this.#create[key] !== NONE) shown.add(this.#create[key]!);
+    if (this.#create[key] !== NONE && this.#isRecreated[key] === 0) shown.add(this.#create[key]!);
     for (const value of values) for (const row of this.#extremes(value, rows)) shown.add(row);
     return { key, rows: [...shown].sort((a, b) => a - b) };
   }
@@ -147,6 +155,7 @@ export class Zones {
       const kind = kinds[row]!;
       const start = starts[row]!;
       const end = ends[row]!;
+      if (kind === UPDATE || kind === DELETE) this.#isEdited[key] = 1;
       if (kind === DELETE) {
         this.#gatherDelete(key, row);
         continue;
@@ -160,7 +169,7 @@ export class Zones {
         if (writer[value] !== NONE || mayCreate) this.verdicts[key] = UNDECIDED;
         writer[value] = row;
         if (kind === CREATE) {
-          if (this.#create[key] !== NONE) this.verdicts[key] = UNDECIDED;
+          if (this.#create[key] !== NONE) this.#isRecreated[key] = 1;
           this.#create[key] = row;
         }
       }
@@ -205,6 +214,7 @@ export class Zones {
     const { keyCount } = this.#columns;
     const { offsets, values } = this.#happened();
     for (let key = 0; key < keyCount; key++) {
+      if (this.#isRecreated[key] === 1 && this.#isEdited[key] === 1) this.verdicts[key] = UNDECIDED;
       if (this.verdicts[key] === UNDECIDED) continue;
       const shown = this.#found.get(key) ?? this.#orderKey(key, values.subarray(offsets[key]!, offsets[key + 1]!));
       if (this.#hasRefusal[key] === 1) this.verdicts[key] = UNDECIDED;
@@ -214,14 +224,15 @@ export class Zones {
     }
   }
 
-  /** Values by key that were certainly written, in the order of their numbers, without that of the create. */
+  /** Values by key that were certainly written, in the order of their numbers, without that of an only create. */
   #happened(): { offsets: Int32Array; values: Int32Array } {
     const { keyCount, valueCount, keys, outcomes, kinds } = this.#columns;
     const writer = this.#writer;
     const offsets = new Int32Array(keyCount + 1);
     const isBlock = (value: number) => {
       const row = writer[value]!;
-      return row !== NONE && kinds[row] === UPDATE && (outcomes[row] === OK || this.#isSeen[value] === 1);
+      if (row === NONE || (outcomes[row] !== OK && this.#isSeen[value] === 0)) return false;
+      return kinds[row] === UPDATE || (kinds[row] === CREATE && this.#isRecreated[keys[row]!] === 1);
     };
     for (let value = 0; value < valueCount; value++) if (isBlock(value)) offsets[keys[writer[value]!]! + 1]!++;
     for (let key = 0; key < keyCount; key++) offsets[key + 1]! += offsets[key]!;
@@ -248,10 +259,11 @@ export class Zones {
     const create = this.#create[key]!;
     if (create === NONE) return [this.#firstPresence(key)];
     const first = this.#columns.values[create]!;
-    if (!this.#isBlockSound(first)) return [-1 - first];
+    const hasFirst = this.#isRecreated[key] === 0;
+    if (hasFirst && !this.#isBlockSound(first)) return [-1 - first];
     const last = this.#last(key);
     if (!last.isSound) return last.rows;
-    const firstStart = this.#s[first]!;
+    const firstStart = hasFirst ? this.#s[first]! : -INFINITY;
     if (firstStart > last.f) return [-1 - first, ...last.rows];
     for (const value of values) {
       if (!this.#isBlockSound(value)) return [-1 - value];
