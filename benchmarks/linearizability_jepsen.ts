@@ -1,0 +1,88 @@
+/**
+ * Jepsen's histories of registers beside Porcupine: the answers, the time of the checkers alone, and that of the whole
+ * programs. `npm run node -- benchmarks/linearizability_jepsen.ts [--failed-cas mismatch] [--rounds 5] FILE…`
+ */
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { checkLinearizabilityAtOnce } from '../orchestrator/home/checkers/algorithms/linearizability.ts';
+import { type History, operationAt } from '../orchestrator/home/checkers/history/history.ts';
+import { registerHistory } from '../orchestrator/home/checkers/jepsen/models/register.ts';
+import { separateKeys } from '../orchestrator/home/checkers/jepsen/reading/keys.ts';
+import { readRecording } from '../orchestrator/home/checkers/jepsen/reading/read.ts';
+import { CHOICES, DEFAULTS, type Settings } from '../orchestrator/home/checkers/jepsen/settings.ts';
+import { EXIT } from '../orchestrator/model/exit_code.ts';
+import { beside, median } from './bench.ts';
+import { buildPorcupine, PORCUPINE, Porcupine, writeHistories } from './porcupine.ts';
+
+/** The time that each side gets for one history. */
+const LIMIT_SECONDS = 10;
+const PROGRAM = join(import.meta.dirname, '../bin/gameday.mjs');
+
+function historyIn(file: string, settings: Settings): History {
+  const { calls } = readRecording(readFileSync(file));
+  separateKeys(calls);
+  return registerHistory({ calls, settings });
+}
+
+async function timed<T>(work: () => T | Promise<T>): Promise<{ value: T; seconds: number }> {
+  const begin = performance.now();
+  const value = await work();
+  return { value, seconds: (performance.now() - begin) / 1000 };
+}
+
+function runCommand(files: readonly string[], failedCas: string): void {
+  const flags = ['--model', 'cas-register', '--failed-cas', failedCas, '--time-limit', `${LIMIT_SECONDS}`];
+  const { status } = spawnSync(process.execPath, [PROGRAM, 'history', 'check', ...flags, ...files], { stdio: 'ignore' });
+  if (status === null || status === EXIT.couldNotRun) throw new Error(`history check ended with ${status}`);
+}
+
+/** One round. Porcupine's whole time includes its start, and reading the operations as JSON. */
+async function compare(binary: string, file: string, histories: readonly History[], command: () => void) {
+  const options = { timeLimitMs: LIMIT_SECONDS * 1000, describe: false };
+  const ours = await timed(() => histories.map((history) => checkLinearizabilityAtOnce(history, options).linearizable));
+  const peer = await timed(async () => {
+    await using porcupine = await Porcupine.start(binary, file, LIMIT_SECONDS);
+    return await porcupine.check();
+  });
+  return { ours, peer, command: await timed(command) };
+}
+
+async function main(): Promise<void> {
+  const { values: flags, positionals: files } = parseArgs({
+    allowPositionals: true,
+    options: { 'failed-cas': { type: 'string', default: DEFAULTS.failedCas }, rounds: { type: 'string', default: '5' } },
+  });
+  const failedCas = CHOICES.failedCas.find((choice) => choice === flags['failed-cas']);
+  const count = Number(flags.rounds);
+  if (files.length === 0 || failedCas === undefined || !(count >= 1))
+    throw new Error(`expected [--failed-cas ${CHOICES.failedCas.join('|')}] [--rounds N] FILE…`);
+  const binary = await buildPorcupine();
+  if (binary === null) return console.error(`skipped: ${PORCUPINE} is built with Go, and Go is not on the PATH`);
+  const histories = files.map((file) => historyIn(file, { failedCas }));
+  await using file = await writeHistories(
+    histories.map((history) => Array.from({ length: history.length }, (_, row) => operationAt(history, row))),
+  );
+  const rounds: Awaited<ReturnType<typeof compare>>[] = [];
+  while (rounds.length < count)
+    rounds.push(await compare(binary, file.path, histories, () => runCommand(files, failedCas)));
+  const { ours, peer } = rounds[0]!;
+  const answers = files.map((name, index) => ({ name, ours: ours.value[index], peer: peer.value.results[index] }));
+  const namesOf = (test: (answer: (typeof answers)[number]) => boolean) => answers.filter(test).map(({ name }) => name);
+  const different = namesOf(({ ours, peer }) => ours !== 'unknown' && peer !== 'unknown' && ours !== peer);
+  const undecided = { ours: namesOf(({ ours }) => ours === 'unknown'), peer: namesOf(({ peer }) => peer === 'unknown') };
+  const middle = (seconds: (round: (typeof rounds)[number]) => number) => median(rounds.map(seconds));
+  const peerChecking = middle((round) => round.peer.value.seconds);
+  const commandSeconds = middle((round) => round.command.seconds);
+  const peerSeconds = middle((round) => round.peer.seconds);
+  const metrics = [
+    // Only the first round includes the time in which Node compiles the checker.
+    beside('checker_seconds', ours.seconds, 'seconds', PORCUPINE, peerChecking),
+    beside('command_seconds', commandSeconds, 'seconds', PORCUPINE, peerSeconds),
+  ];
+  console.log(JSON.stringify({ histories: files.length, different, undecided, metrics }, null, 2));
+  if (different.length > 0) process.exitCode = 1;
+}
+
+await main();
