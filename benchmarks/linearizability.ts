@@ -152,7 +152,8 @@ const EQUALITY_HISTORIES = 10_000;
 async function main(): Promise<void> {
   const say = (line: string) => console.error(line);
   const binary = await buildPorcupine();
-  if (binary === null) return say(`skipped: ${PORCUPINE} is built with Go, and Go is not on the PATH (https://go.dev/dl)`);
+  if (binary === null)
+    return say(`skipped: ${PORCUPINE} is built with Go, and Go is not on the PATH (https://go.dev/dl)`);
   const { histories, wrong, different } = await compareAnswers(binary, EQUALITY_HISTORIES);
   say(
     `${histories} histories, ${wrong} not linearizable, ${different.length} answers differ${different.length > 0 ? `: seeds ${different.slice(0, 20).join(', ')}` : ''}`,

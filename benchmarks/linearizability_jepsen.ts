@@ -34,7 +34,9 @@ async function timed<T>(work: () => T | Promise<T>): Promise<{ value: T; seconds
 
 function runCommand(files: readonly string[], failedCas: string): void {
   const flags = ['--model', 'cas-register', '--failed-cas', failedCas, '--time-limit', `${LIMIT_SECONDS}`];
-  const { status } = spawnSync(process.execPath, [PROGRAM, 'history', 'check', ...flags, ...files], { stdio: 'ignore' });
+  const { status } = spawnSync(process.execPath, [PROGRAM, 'history', 'check', ...flags, ...files], {
+    stdio: 'ignore',
+  });
   if (status === null || status === EXIT.couldNotRun) throw new Error(`history check ended with ${status}`);
 }
 
@@ -52,7 +54,10 @@ async function compare(binary: string, file: string, histories: readonly History
 async function main(): Promise<void> {
   const { values: flags, positionals: files } = parseArgs({
     allowPositionals: true,
-    options: { 'failed-cas': { type: 'string', default: DEFAULTS.failedCas }, rounds: { type: 'string', default: '5' } },
+    options: {
+      'failed-cas': { type: 'string', default: DEFAULTS.failedCas },
+      rounds: { type: 'string', default: '5' },
+    },
   });
   const failedCas = CHOICES.failedCas.find((choice) => choice === flags['failed-cas']);
   const count = Number(flags.rounds);
@@ -71,7 +76,10 @@ async function main(): Promise<void> {
   const answers = files.map((name, index) => ({ name, ours: ours.value[index], peer: peer.value.results[index] }));
   const namesOf = (test: (answer: (typeof answers)[number]) => boolean) => answers.filter(test).map(({ name }) => name);
   const different = namesOf(({ ours, peer }) => ours !== 'unknown' && peer !== 'unknown' && ours !== peer);
-  const undecided = { ours: namesOf(({ ours }) => ours === 'unknown'), peer: namesOf(({ peer }) => peer === 'unknown') };
+  const undecided = {
+    ours: namesOf(({ ours }) => ours === 'unknown'),
+    peer: namesOf(({ peer }) => peer === 'unknown'),
+  };
   const middle = (seconds: (round: (typeof rounds)[number]) => number) => median(rounds.map(seconds));
   const peerChecking = middle((round) => round.peer.value.seconds);
   const commandSeconds = middle((round) => round.command.seconds);

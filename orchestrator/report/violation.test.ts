@@ -36,8 +36,13 @@ describe('describeViolation', () => {
 
   test('says what a compare-and-set expected, and draws a refusal as an observation', () => {
     const swap = { ...window[1]!, operation: 'compare_and_set', expected: 'a' } as const;
-    const swaps = { ...violation, window: [{ ...swap, expected: null }, { ...swap, outcome: 'refused' as const }, swap] };
-    expect(describeViolation(swaps)).toMatch(/set "b" if absent .*\n.* set "b" if "a", refused .*\n.*✘.* set "b" if "a" /);
+    const swaps = {
+      ...violation,
+      window: [{ ...swap, expected: null }, { ...swap, outcome: 'refused' as const }, swap],
+    };
+    expect(describeViolation(swaps)).toMatch(
+      /set "b" if absent .*\n.* set "b" if "a", refused .*\n.*✘.* set "b" if "a" /,
+    );
     expect(drawViolation(swaps).match(/<rect class="\w+/g)).toEqual(
       ['write', 'observation', 'impossible'].map((kind) => `<rect class="${kind}`),
     );

@@ -34,7 +34,11 @@ describe('after "create a 0-1"', () => {
     ['a refusal by an unknown write', true, ['update b 2-?', 'refused a c 4-5']],
     ['a refusal by an unknown write that is gone', false, ['update b 2-?', 'refused a c 4-5', 'read a 6-7']],
     ['a refusal by an unknown one that cannot happen', false, ['swap z b 2-?', 'refused a c 4-5']],
-    ['two refusals by one unknown write', false, ['update b 2-?', 'refused a x 3-4', 'update c 5-6', 'refused c y 7-8']],
+    [
+      'two refusals by one unknown write',
+      false,
+      ['update b 2-?', 'refused a x 3-4', 'update c 5-6', 'refused c y 7-8'],
+    ],
     ['a value that comes back', true, ['swap a b 2-3', 'swap b a 4-5', 'swap a a 6-7', 'swap a b 8-9']],
     ['one that expects no entry', true, ['refused absent b 2-3', 'delete ok 4-5', 'swap absent c 6-7']],
     ['one that expects no entry too early', false, ['swap absent c 6-7']],

@@ -14,7 +14,7 @@ const verdict = (operations: readonly Operation[]) => checkLinearizabilityAtOnce
 /** Up to seven operations on one key; every kind of them, with up to three things changed. */
 function tinyHistory(seed: number): { operations: Operation[]; changes: number } {
   const prng = new Prng(seed);
-  const isRepeated = prng.float() < 0.5;
+  const isRepeated = prng.float() < 0.6;
   let operations = simulate(prng, {
     processes: prng.integer(2, 5),
     operations: prng.integer(2, 8),

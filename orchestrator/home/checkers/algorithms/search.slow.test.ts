@@ -90,7 +90,8 @@ describe.each<[string, (prng: Prng) => Operation[]]>([
   });
 
   test('a window has no order', () => {
-    const windowOf = (operations: Operation[]) => checkLinearizabilityAtOnce(historyOf(operations)).violations[0]!.window;
+    const windowOf = (operations: Operation[]) =>
+      checkLinearizabilityAtOnce(historyOf(operations)).violations[0]!.window;
     expect(wrong.slice(0, 200).map(windowOf).filter(isLinearizable)).toEqual([]);
   });
 
@@ -115,7 +116,10 @@ describe.each<[string, (prng: Prng) => Operation[]]>([
 describe('within few steps', () => {
   test.each<[string, Partial<Workload>]>([
     ['200 clients on one key', { processes: 200, operations: 5_000, unknown: 0.01 }],
-    ['a fifth of the outcomes unknown', { processes: 32, operations: 5_000, unknown: 0.2, durationMax: 2, pauseMax: 0 }],
+    [
+      'a fifth of the outcomes unknown',
+      { processes: 32, operations: 5_000, unknown: 0.2, durationMax: 2, pauseMax: 0 },
+    ],
     ['five values and 30 clients', { values: 5, processes: 30, unknown: 0.02 }],
     ['five values and a third of the outcomes unknown', { values: 5, unknown: 0.33 }],
   ])('an order is found for %s', (_, workload) => {
