@@ -2,7 +2,7 @@
 import { counted } from '../../../../../kit/counted.ts';
 import type { LinearizabilityResult, Operation, Violation } from '../../../../model/checkers.ts';
 import { checkLinearizability, checkLinearizabilityAtOnce } from '../../algorithms/linearizability.ts';
-import { HistoryBuilder } from '../../history/history.ts';
+import { type History, HistoryBuilder } from '../../history/history.ts';
 import {
   type Answer,
   byWhom,
@@ -37,7 +37,7 @@ export function checkMutex(input: ModelInput): Promise<Answer> {
 
 async function check(input: ModelInput, initial: string): Promise<Answer> {
   const { timeLimitMs, memoryLimitBytes, usesThreads } = input.limits;
-  const history = new Translation(input, initial).history();
+  const history = registerHistory(input, initial);
   const options = { timeLimitMs, memoryLimitBytes };
   const result = usesThreads
     ? await checkLinearizability(history, options)
@@ -46,14 +46,20 @@ async function check(input: ModelInput, initial: string): Promise<Answer> {
   return { findings, doubt: doubtOf(result), notes: notesOn(input, result) };
 }
 
-/** Makes the history that Gameday's own checker takes. */
+type Recorded = Pick<ModelInput, 'calls' | 'settings'>;
+
+/** The history that Gameday's own checker takes. */
+export function registerHistory(input: Recorded, initial: string = DEFAULTS.initial): History {
+  return new Translation(input, initial).history();
+}
+
 class Translation {
-  readonly #input: ModelInput;
+  readonly #input: Recorded;
   readonly #initial: string;
   /** True if nil is an absent entry. Where nil is written, or is not the first value, it is a value like any other. */
   readonly #isNilAbsent: boolean;
 
-  constructor(input: ModelInput, initial: string) {
+  constructor(input: Recorded, initial: string) {
     this.#input = input;
     this.#initial = initial;
     this.#isNilAbsent = initial === NIL && !input.calls.some(writesNil);
@@ -97,7 +103,7 @@ class Translation {
   }
 }
 
-function isJudged(call: Call, { settings }: ModelInput): boolean {
+function isJudged(call: Call, { settings }: Recorded): boolean {
   if (call.f === 'read') return call.outcome === 'ok' && (call.result !== null || settings.nilRead !== 'ignored');
   return call.outcome !== 'fail' || (settings.failedCas === 'mismatch' && mayBeMismatch(call));
 }
@@ -176,14 +182,14 @@ function earlierText(blamed: Call, window: readonly Call[], { calls, unit }: Mod
   return write === undefined ? `${any}:` : `${any} (${shownValue(wanted)} was written in ${placeOf(write, unit)}):`;
 }
 
-function whyNot(blamed: Call, { window, reason }: Violation, { calls }: ModelInput, initial: string): string {
+function whyNot(blamed: Call, { window, reason, omitted }: Violation, { calls }: ModelInput, initial: string): string {
   if (blamed.f === 'read' && blamed.result !== null) {
     const value = textOf(blamed.result);
     const writes = calls.filter((call) => call.key === blamed.key && newValueOf(call) === value);
     if (value !== initial && writes.every(({ outcome }) => outcome === 'fail'))
       return writes.length === 0 ? 'which nobody wrote (see --initial)' : 'but every write of that value failed';
   }
-  if (reason.includes('not found in time')) return `and ${reason}`;
+  if (omitted !== undefined) return `and ${reason}`;
   const count = window.filter(({ node }) => node !== INITIAL).length;
   return count === 1
     ? 'which nothing before it explains'
