@@ -6,7 +6,7 @@ import { within } from '../../../../kit/within.ts';
 import { type ConnectionMethods, LEADER, PROBE_PREFIX } from '../../../model/bridge.ts';
 import { MethodCall, methodsOf, Unsupported } from './methods.ts';
 import { checkedEntries, checkedMessages, checkedRole, checkedState, type Entry, mistakeIn } from './mistakes.ts';
-import { paced } from './pacing.ts';
+import { type OpeningBudget, paced } from './pacing.ts';
 import { unpadded } from './padding.ts';
 import { CallError, Pool } from './pool.ts';
 import type { Session } from './session.ts';
@@ -26,6 +26,8 @@ export interface DrivenNodeOptions {
   readonly open: () => Promise<Session>;
   /** The most connections of the load. */
   readonly connections: number;
+  /** The same for all nodes. */
+  readonly budget: OpeningBudget;
   readonly onCrowded: () => void;
   readonly onMistake: (message: string) => void;
   readonly onFailure: (message: string) => void;
@@ -46,14 +48,14 @@ export class DrivenNode {
   #polled: Promise<void> | undefined;
 
   constructor(options: DrivenNodeOptions) {
-    const { connections, onCrowded } = options;
+    const { connections, budget, onCrowded } = options;
     const open = paced(async () => {
-      const session = await options.open();
+      const session = await budget.spend(options.open);
       this.#methods = methodsOf(session.connection);
       return session;
     });
     this.#options = options;
-    this.#load = new Pool({ open, size: connections, refusesStale: true, onCrowded });
+    this.#load = new Pool({ open, size: connections, refusesStale: true, budget, onCrowded });
     this.#roles = new Pool({ open, size: ROLE_CONNECTIONS });
     this.#probes = new Pool({ open, size: PROBE_CONNECTIONS });
     this.#operator = new Pool({ open, size: OPERATOR_CONNECTIONS });

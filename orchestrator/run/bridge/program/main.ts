@@ -10,6 +10,7 @@ import type { BridgeOrder } from '../../../model/bridge.ts';
 import { strayDial } from './confinement.ts';
 import { DrivenNode } from './driven_node.ts';
 import { reasonOf } from './mistakes.ts';
+import { OpeningBudget } from './pacing.ts';
 import { bridgeRoutes } from './routes.ts';
 import { openSession } from './session.ts';
 import { watchSockets } from './sockets.ts';
@@ -42,11 +43,13 @@ const watch = watchSockets((address) => {
   throw stray;
 });
 const strainWatch = new StrainWatch(connections);
+const budget = new OpeningBudget();
 const nodes = plan.nodes.map(
   (place) =>
     new DrivenNode({
       open: () => openSession(() => manifest.connect!(place, { ...plan, parameters: plan.parameters ?? {} }), watch),
       connections,
+      budget,
       onCrowded: () => strainWatch.noteCrowded(),
       onFailure: (message) => log(`node ${place.index}: ${message}`),
       onMistake: (message) => {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { paced } from './pacing.ts';
+import { OpeningBudget, paced } from './pacing.ts';
 
 /** Each attempt works for `workMs`, and fails while `isDown`. */
 function setUp(workMs: number) {
@@ -35,4 +35,17 @@ test.each([
   state.now = pauseMs;
   await open();
   expect(state.begun).toEqual([0, pauseMs]);
+});
+
+test('after a connection, further ones wait as long as it took to open, but not after a failure', async () => {
+  let now = 0;
+  const budget = new OpeningBudget({ now: () => now, workMs: () => now });
+  await budget.spend(async () => (now += 700));
+  expect(budget.waitMs).toBe(700);
+  const hang = async () => {
+    now += 3000;
+    throw new Error('no answer');
+  };
+  await expect(budget.spend(hang)).rejects.toThrow('no answer');
+  expect(budget.waitMs).toBe(0);
 });

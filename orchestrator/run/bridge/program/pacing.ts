@@ -5,6 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 const WORK_FACTOR = { opened: 2, failed: 4 };
 const FAILED_MS_MIN = 100;
 const PAUSE_MS_MAX = 500;
+const BUDGET_MS_MAX = 3000;
 
 export interface PacingClock {
   now(): number;
@@ -47,4 +48,32 @@ export function paced<T>(open: () => Promise<T>, clock = systemClock): () => Pro
     queue = result.catch(() => undefined);
     return result;
   };
+}
+
+/**
+ * The time that the bridge may spend on connections which the load could do without: at most half of it, for all nodes
+ * together. Node accepts one client in each turn of its event loop. If every turn opened a connection, clients would time
+ * out before they are accepted, and come back as new ones.
+ */
+export class OpeningBudget {
+  readonly #clock: Pick<PacingClock, 'now' | 'workMs'>;
+  #notBefore = 0;
+
+  constructor(clock: Pick<PacingClock, 'now' | 'workMs'> = systemClock) {
+    this.#clock = clock;
+  }
+
+  /** How long a further connection has to wait. */
+  get waitMs(): number {
+    return Math.max(0, this.#notBefore - this.#clock.now());
+  }
+
+  /** Runs `open`, and counts the work of the process meanwhile. A failure is not counted: it may have hung for seconds. */
+  async spend<T>(open: () => Promise<T>): Promise<T> {
+    const workBefore = this.#clock.workMs();
+    const opened = await open();
+    const pauseMs = Math.min(this.#clock.workMs() - workBefore, BUDGET_MS_MAX);
+    this.#notBefore = Math.max(this.#notBefore, this.#clock.now() + pauseMs);
+    return opened;
+  }
 }

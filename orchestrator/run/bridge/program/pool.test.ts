@@ -23,11 +23,12 @@ function poolOf(size: number, refuses = (_number: number) => false) {
       close: () => void seen.closed.push(number),
     };
   };
-  const pool = new Pool({ open, size, refusesStale: true, onCrowded: () => void seen.crowded++ });
+  const budget = { waitMs: 0 };
+  const pool = new Pool({ open, size, budget, refusesStale: true, onCrowded: () => void seen.crowded++ });
   const numberOf = (connection: Connection) => (connection as unknown as { number: number }).number;
   const call = (work: (connection: Connection) => unknown = numberOf, timeoutMs = 1000) =>
     outcomeOf(pool.call('write', timeoutMs, work));
-  return { call, seen };
+  return { call, seen, budget };
 }
 
 test('calls that follow each other share one connection', async () => {
@@ -147,4 +148,23 @@ test('a node that blocks every call gets few more connections than the size, unt
   const last = Number(await call());
   void call(never);
   expect(await call()).toBe(last + 1);
+});
+
+test('while the budget is spent, only the first connection is opened', async () => {
+  const { call, seen, budget } = poolOf(4);
+  budget.waitMs = 100;
+  void call(never);
+  const second = call();
+  await jest.advanceTimersByTimeAsync(99);
+  expect(seen.opened).toBe(1);
+  budget.waitMs = 0;
+  await jest.advanceTimersByTimeAsync(1);
+  expect(await second).toBe(2);
+});
+
+test('while the budget is spent, a connection that is rejected again and again is kept', async () => {
+  const { call, seen, budget } = poolOf(4);
+  budget.waitMs = 100;
+  for (let count = 0; count < 5; count++) await call(() => Promise.reject(new Error('READONLY')));
+  expect([seen.opened, seen.closed]).toEqual([1, []]);
 });

@@ -35,6 +35,8 @@ export interface PoolOptions {
   readonly size: number;
   /** Whether a call that has waited half its time is refused. */
   readonly refusesStale?: boolean;
+  /** While it says wait, a pool that has a connection opens no further one, and replaces none that was only rejected. */
+  readonly budget?: { readonly waitMs: number };
   /** Called when a call succeeds while others wait because no further connection can be had. */
   readonly onCrowded?: () => void;
 }
@@ -59,6 +61,7 @@ export class Pool {
   #abandoned = 0;
   readonly #rejections = new WeakMap<Session, number>();
   #isOpening = false;
+  #budgetTimer: NodeJS.Timeout | undefined;
   #replaceAt = 0;
   #refusedUntil = 0;
 
@@ -141,7 +144,7 @@ export class Pool {
     if (!session.isSeenOpen()) return false;
     const rejections = (this.#rejections.get(session) ?? 0) + 1;
     this.#rejections.set(session, rejections);
-    if (rejections < REJECTIONS_MAX || performance.now() < this.#replaceAt) return true;
+    if (rejections < REJECTIONS_MAX || performance.now() < this.#replaceAt || this.#options.budget?.waitMs) return true;
     this.#replaceAt = performance.now() + REPLACE_EVERY_MS;
     return false;
   }
@@ -164,7 +167,13 @@ export class Pool {
     }
     const hasRoom = this.#busy < Math.max(1, this.#options.size - this.#abandoned);
     const mayOpen = !this.#isOpening && !this.#isRefusing() && hasRoom;
-    if (mayOpen && this.#waiting.size > 0) void this.#open();
+    if (!mayOpen || this.#waiting.size === 0) return;
+    const waitMs = this.#busy === 0 ? 0 : (this.#options.budget?.waitMs ?? 0);
+    if (waitMs === 0) return void this.#open();
+    this.#budgetTimer ??= setTimeout(() => {
+      this.#budgetTimer = undefined;
+      this.#serve();
+    }, waitMs);
   }
 
   /** Whether the node serves the open connections but takes no more, as at its own limit. */
