@@ -417,7 +417,7 @@ chmod 755 "$2"
       /^etcd: the download failed \(http.*HTTP 404 Not Found\), so it is built from source, once/,
       /^etcd: building from source, downloading example\.org\/module v1\.0\.0$/,
       /^etcd: building from source, 1 of 2 packages in \d+ s$/,
-      /^etcd 3\.6\.8 \(built\)$/,
+      /^etcd 3\.7\.5 \(built\)$/,
     ];
     expect(progress).toEqual(expect.arrayContaining(steps.map((step) => expect.stringMatching(step))));
   });

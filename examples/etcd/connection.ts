@@ -19,8 +19,7 @@ const keyOf = (key: string) => encoded(ENTRIES + key);
 const putOf = (key: string, value: string) => ({ key: keyOf(key), value: encoded(value) });
 
 export async function connect({ host, ports }: NodePlace) {
-  const { ask, close } = keptConnection(host, ports.client!);
-  const status = () => ask<EtcdStatus>('maintenance/status', {});
+  const { ask, close } = await keptConnection(host, ports.client!);
   const range = async (key: string, more = {}) =>
     valueIn(await ask<EtcdRange>('kv/range', { key: keyOf(key), ...more }), key);
   /** Resolves with whether the comparisons held, and so the entry was put. */
@@ -29,7 +28,6 @@ export async function connect({ host, ports }: NodePlace) {
   const mustPut = async (compare: readonly object[], key: string, value: string) => {
     if (!(await putIf(compare, key, value))) throw new Error('a comparison that always holds has failed');
   };
-  await status();
   return {
     write: (key, value) => ask('kv/put', putOf(key, value)),
     writes: {
@@ -52,7 +50,7 @@ export async function connect({ host, ports }: NodePlace) {
     },
     readAll: () => entriesOf(ask),
     async role() {
-      const { leader, header } = await status();
+      const { leader, header } = await ask<EtcdStatus>('maintenance/status', {});
       return leader === header.member_id ? 'leader' : 'follower';
     },
     state: () => stateAtRest(ask),

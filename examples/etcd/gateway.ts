@@ -1,5 +1,7 @@
 /** etcd's JSON gateway as the orchestrator uses it: https://etcd.io/docs/v3.6/dev-guide/api_grpc_gateway/ */
+import { once } from 'node:events';
 import { Agent, type IncomingMessage, request } from 'node:http';
+import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 
 interface Header {
@@ -68,12 +70,20 @@ export async function ask<Answer>(nodeUrl: string, call: string, body: object, s
   throw new Refusal(url, response.status, await response.text());
 }
 
-/** One socket that stays open. It costs much less than `fetch`, and never sends a request again. */
-export function keptConnection(host: string, port: number): { readonly ask: Ask; close(): void } {
-  const agent = new Agent({ keepAlive: true, maxSockets: 1 });
+/**
+ * One socket that stays open. It costs much less than `fetch`, and never sends a request again. The member need not answer
+ * for it to open, so requests also reach one that is paused.
+ */
+export async function keptConnection(host: string, port: number): Promise<{ readonly ask: Ask; close(): void }> {
+  const socket = connect({ host, port, noDelay: true });
+  await once(socket, 'connect');
+  // A request reports the errors of its time. Between requests the socket just closes.
+  socket.on('error', () => {});
+  const agent = Object.assign(new Agent({ keepAlive: true, maxSockets: 1 }), { createConnection: () => socket });
   return {
     async ask<Answer>(call: string, body: object) {
       const path = `/v3/${call}`;
+      if (socket.destroyed) throw new Error('the connection is closed');
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
         request({ host, port, path, agent, method: 'POST' }, resolve).on('error', reject).end(JSON.stringify(body));
       });
@@ -81,6 +91,6 @@ export function keptConnection(host: string, port: number): { readonly ask: Ask;
       if (response.statusCode === 200) return JSON.parse(answer) as Answer;
       throw new Refusal(path, response.statusCode!, answer);
     },
-    close: () => agent.destroy(),
+    close: () => socket.destroy(),
   };
 }

@@ -252,6 +252,22 @@ test('all entries are read, page by page, at one revision', async () => {
   expect(keys.filter((key) => entries[key] !== key)).toEqual([]);
 });
 
+test('a connection writes and reads in each of its ways, and a key without an entry reads as none', async () => {
+  const { write, writes, read, reads, compareAndSet, close } = await manifest.connect(plan.nodes[0]!);
+  const readInEveryWay = (key: string) => Promise.all([read, ...Object.values(reads)].map((each) => each(key)));
+  for (const [name, each] of Object.entries({ write, ...writes })) {
+    await each('way-b', name);
+    expect(await readInEveryWay('way-b')).toEqual([name, name, name]);
+  }
+  expect(await readInEveryWay('way-a')).toEqual([null, null, null]);
+  await write('way-b', 'old');
+  expect(await compareAndSet('way-b', 'other', 'wrong')).toBe(false);
+  expect(await compareAndSet('way-b', 'old', 'new')).toBe(true);
+  expect(await read('way-b')).toBe('new');
+  close();
+  await expect(read('way-b')).rejects.toThrow('the connection is closed');
+});
+
 test('a member says its version, and it is one that the manifest accepts', async () => {
   expect(await manifest.release.of(urlOf(0))).toBe(distributionOf('etcd').version);
 });

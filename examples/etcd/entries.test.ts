@@ -1,0 +1,23 @@
+import { expect, test } from '@jest/globals';
+import { hashOfKeys } from './entries.ts';
+import { type Ask, Refusal } from './gateway.ts';
+
+/** A member of etcd 3.5.2 with one key. It answers only for its own copy. */
+function member(entry: object, status = 404): Ask {
+  return async <Answer>(call: string, { serializable }: { serializable?: boolean }) => {
+    if (call !== 'kv/range' || !serializable) throw new Refusal(call, status, 'no');
+    const kvs = [{ key: 'YQ==', value: 'dg==', create_revision: '2', mod_revision: '5', version: '3', ...entry }];
+    return { header: { revision: '5' }, kvs } as Answer;
+  };
+}
+
+test('without the route for a hash, the keys are read, and a skipped write shows although it was overwritten', async () => {
+  const whole = await hashOfKeys(member({}));
+  expect(whole.revision).toBe(5);
+  expect(await hashOfKeys(member({}))).toEqual(whole);
+  expect((await hashOfKeys(member({ version: '2' }))).hash).not.toBe(whole.hash);
+});
+
+test('any other refusal is no reason to hash in another way than the other members', async () => {
+  await expect(hashOfKeys(member({}, 503))).rejects.toThrow('503');
+});
