@@ -3,7 +3,7 @@
  * what the process holds afterwards. For tests, and to measure what a trial costs besides its load.
  * Usage: trials.ts --system <name or path> [--set name=value] [--times N] <file…>
  */
-import { readdirSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { scenarioLoader } from '../../../../home/project.ts';
@@ -35,15 +35,26 @@ async function trials(called: Context, files: readonly string[], flags: Flags): 
     for (const loaded of scenarios) {
       const plan = await choice.plan(loaded, []);
       const onDirectory = (path: string) => signals.watch(path);
+      const before = processorTimes();
       const result = await runTrial({ root, directories, plan, seed, signal: signals.signal, onDirectory });
+      const [own, children] = processorTimes().map((ms, place) => ms - before[place]!);
       const { phases } = readRecord({ id: '', path: result.directory });
       const phasesMs = Object.fromEntries(phases.map(({ name, from, to = from }) => [name, to - from]));
       const overheadMs = Math.round(result.seconds * 1000) - loaded.scenario.load.durationMs;
       if (!flags.keep) rmSync(result.directory, { recursive: true });
-      print(context, JSON.stringify({ ...result, phasesMs, overheadMs, held: held() }));
+      print(context, JSON.stringify({ ...result, phasesMs, overheadMs, processorMs: { own, children }, held: held() }));
     }
   }
   return EXIT.pass;
+}
+
+/** The milliseconds of processor time that this process and its ended children have used. Linux only. */
+function processorTimes(): number[] {
+  if (process.platform !== 'linux') return [];
+  const stat = readFileSync('/proc/self/stat', 'utf8');
+  // Fields 14 to 17 of proc_pid_stat(5), in hundredths of a second.
+  const ticks = stat.slice(stat.lastIndexOf(')') + 2).split(' ').slice(11, 15).map(Number);
+  return [10 * (ticks[0]! + ticks[1]!), 10 * (ticks[2]! + ticks[3]!)];
 }
 
 function held() {
