@@ -1,5 +1,7 @@
-/** What the faults of a scenario with `judge: safety` have to show. Single injections may find no target, or come too late. */
-import type { FaultRecord } from './record.ts';
+/** What the faults and nodes of a scenario with `judge: safety` have to show. Single injections may find no target, or come too late. */
+import { rivalsText } from './bridge.ts';
+import { recoveryStart } from './permanent_faults.ts';
+import { type FaultRecord, injectionName, type RunRecord } from './record.ts';
 
 /** The start of the error of an injection whose heal has failed. */
 export const NOT_HEALED = 'could not be healed';
@@ -11,4 +13,13 @@ export function hasFailedToHeal({ error }: FaultRecord): boolean {
 /** Whether the effect of the injection was seen, and it has ended as planned. */
 export function tookEffect({ effect, noEffect, healedAt, undoneAt }: FaultRecord): boolean {
   return effect !== undefined && noEffect === undefined && (healedAt ?? undoneAt) !== undefined;
+}
+
+/** Sentences on what has not come back after the faults: nodes, or else the service. Such a system was hardly tested. */
+export function lastingDamage({ casualties, faults }: Pick<RunRecord, 'casualties' | 'faults'>): readonly string[] {
+  if (casualties !== undefined) return casualties;
+  const fault = faults.find((each) => recoveryStart(each) !== undefined && each.recoveredAt === undefined);
+  if (fault === undefined) return [];
+  const why = fault.rivalLeaders === undefined ? '' : `: ${rivalsText(fault.rivalLeaders)}`;
+  return [`the system had not recovered from "${injectionName(fault)}" when the run ended${why}`];
 }

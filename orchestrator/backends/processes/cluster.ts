@@ -95,7 +95,9 @@ export class ProcessCluster implements Cluster {
 
   async discard(): Promise<void> {
     await this.bridge?.stop();
-    const ended = forAll<ProcessNode, unknown>(this.all, (node) => (node.state === 'stopped' ? node.terminate(0) : node.kill()));
+    const ended = forAll<ProcessNode, unknown>(this.all, (node) =>
+      node.state === 'stopped' ? node.terminate(0) : node.kill(),
+    );
     await ended.finally(() => forEachDisk(this.all, (disk) => disk.discard()));
   }
 }

@@ -3,7 +3,7 @@ import { groupBy } from '../../../kit/group_by.ts';
 import { CHECKERS, recordedResult } from '../../home/checkers/list.ts';
 import { errorText } from '../../model/error.ts';
 import { injectionName, type RunRecord } from '../../model/record.ts';
-import { hasFailedToHeal, tookEffect } from '../../model/safety.ts';
+import { hasFailedToHeal, lastingDamage, tookEffect } from '../../model/safety.ts';
 import type { Objection, TrialResult } from '../../model/trial.ts';
 
 type Recorded = Pick<RunRecord, 'checkers' | 'faults' | 'load' | 'casualties' | 'error'>;
@@ -27,8 +27,7 @@ export function resultOf(
   );
   const byKind = groupBy(record.faults.filter(tookEffect), ({ kind }) => kind);
   const problems = [
-    ...(error === undefined ? [] : [errorText(error)]),
-    ...(casualties ?? []),
+    ...(error === undefined ? lastingDamage(record) : [errorText(error)]),
     ...record.faults.filter(hasFailedToHeal).map((fault) => `fault "${injectionName(fault)}" ${fault.error}`),
   ];
   return {

@@ -4,7 +4,7 @@ import { verdictOf } from '../conclusion.ts';
 import { type Given, inputOf } from '../testing/evidence.ts';
 
 const KILL = { name: 'dies', kind: 'kill', target: 'leader' } as const;
-const STRUCK = { ...KILL, injectedAt: 2000, healedAt: 2200, effect: 'its process ended' };
+const STRUCK = { ...KILL, injectedAt: 2000, healedAt: 2200, recoveredAt: 2500, effect: 'its process ended' };
 const NO_TARGET = { ...KILL, error: 'no running node matched the target "leader"' };
 
 /** A run in which half of the operations fail. */
@@ -38,6 +38,7 @@ test.each<[string, Parameters<typeof verdict>]>([
   ['never took effect: no write met it', [[{ ...STRUCK, effect: undefined, noEffect: 'no write met it' }]]],
   ['could not be healed', [[STRUCK, { ...KILL, injectedAt: 3000, error: 'could not be healed: full' }]]],
   ['node 1 stopped by itself', [[STRUCK], { record: { casualties: ['node 1 stopped by itself'] } }]],
+  ['had not recovered from "dies"', [[{ ...STRUCK, recoveredAt: undefined }]]],
   ['no checker has a result', [[STRUCK], { record: { checkers: { durability: null } } }]],
   ['only 19 acknowledged operations', [[STRUCK], {}, 19]],
 ])('no pass: %s', (reason, given) => {

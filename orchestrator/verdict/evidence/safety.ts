@@ -7,7 +7,7 @@ import { listText } from '../../../kit/list_text.ts';
 import { CHECKERS, recordedResult } from '../../home/checkers/list.ts';
 import type { Finding } from '../../model/evidence.ts';
 import { injectionName, type RunRecord } from '../../model/record.ts';
-import { hasFailedToHeal, tookEffect } from '../../model/safety.ts';
+import { hasFailedToHeal, lastingDamage, tookEffect } from '../../model/safety.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { operationsOf } from '../k6_output.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
@@ -33,9 +33,9 @@ export function briskFaultFindings({ name, kind, target }: FaultPlan, { faults }
 
 /** Says that only safety was judged, and by what. Empty for any other scenario. */
 export function safetyFindings({ record, load }: EvidenceInput): Finding[] {
-  const { scenario, checkers, casualties = [] } = record;
+  const { scenario, checkers } = record;
   if (scenario.judge !== 'safety') return [];
-  const gone = casualties.map(missing);
+  const gone = lastingDamage(record).map(missing);
   const names = CHECKERS.filter((checker) => recordedResult(checkers, checker) != null).map(({ name }) => name);
   if (names.length === 0) return [...gone, missing('only safety is judged, and no checker has a result')];
   if (load === null) return gone;

@@ -53,7 +53,11 @@ function processorTimes(): number[] {
   if (process.platform !== 'linux') return [];
   const stat = readFileSync('/proc/self/stat', 'utf8');
   // Fields 14 to 17 of proc_pid_stat(5), in hundredths of a second.
-  const ticks = stat.slice(stat.lastIndexOf(')') + 2).split(' ').slice(11, 15).map(Number);
+  const ticks = stat
+    .slice(stat.lastIndexOf(')') + 2)
+    .split(' ')
+    .slice(11, 15)
+    .map(Number);
   return [10 * (ticks[0]! + ticks[1]!), 10 * (ticks[2]! + ticks[3]!)];
 }
 
