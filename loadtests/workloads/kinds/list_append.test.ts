@@ -25,13 +25,15 @@ function attempts(kind: string, keys: number, name = 'run-1'): (readonly Recorde
 }
 
 test.each([
-  ['mixed', ['append', 'read'], [2, 3, 4, 5]],
-  ['read_only', ['read'], [1, 2, 3, 4, 5]],
-  ['append_only', ['append'], [1, 2, 3, 4, 5]],
-])('%s has the steps %j, and no element twice', (kind, operations, lengths) => {
+  ['mixed', ['append', 'read'], 2],
+  ['read_only', ['read'], 1],
+  ['append_only', ['append'], 1],
+])('%s has the steps %j, and no element twice', (kind, operations, shortest) => {
   const made = attempts(kind, 8);
   expect(new Set(made.flat().map(([operation]) => operation))).toEqual(new Set(operations));
-  expect(new Set(made.map(({ length }) => length))).toEqual(new Set(lengths));
+  const lengths = made.map(({ length }) => length);
+  expect([Math.min(...lengths), Math.max(...lengths)]).toEqual([shortest, 12]);
+  expect(lengths.filter((length) => length <= 5).length / lengths.length).toBeCloseTo(7 / 8, 1);
   const elements = made.flat().flatMap(([operation, , element]) => (operation === 'append' ? [element] : []));
   expect(new Set(elements).size).toBe(elements.length);
 });

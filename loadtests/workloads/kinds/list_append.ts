@@ -6,11 +6,14 @@ import { transaction } from '../calls.ts';
 import type { Store, Workload } from '../workload.ts';
 
 const STEPS_MAX = 5;
+/** A few transactions are longer. Others begin and commit while they run, which short ones seldom allow. */
+const LONG_SHARE = 1 / 8;
+const LONG_STEPS_MAX = 12;
 /**
  * A list is retired after about so many transactions for each list in use, by its place among them. Short lives make
  * transactions meet on a list that does not exist yet. Long ones give long chains of versions.
  */
-const LIVES = [8, 2, 4, 32, 2, 4, 16, 2];
+const LIVES = [4, 4, 2, 32, 4, 4, 8, 4];
 const READ_SHARES: Readonly<Record<string, number>> = { mixed: 0.5, read_only: 1, append_only: 0 };
 
 type TransactionStep = Parameters<typeof transaction>[0][number];
@@ -36,8 +39,7 @@ export const listAppend: Workload<Shared> = {
   hasValueSize: false,
   setUp: (store) => ({ prefix: digestOf(store.newName()), appends: 0 }),
   operate(store, shared, { kind }) {
-    const stepsMin = kind === 'mixed' ? 2 : 1;
-    const length = stepsMin + store.random.below(STEPS_MAX - stepsMin + 1);
+    const length = lengthOf(kind, store);
     const nextStep = (): TransactionStep => {
       const key = `${shared.prefix}-${listInUse(store)}`;
       if (store.random.float() < READ_SHARES[kind]!) return { operation: 'read', key };
@@ -46,6 +48,12 @@ export const listAppend: Workload<Shared> = {
     store.perform(() => transaction(Array.from({ length }, nextStep)));
   },
 };
+
+function lengthOf(kind: string, { random }: Store): number {
+  const between = (least: number, most: number) => least + random.below(most - least + 1);
+  if (random.float() < LONG_SHARE) return between(STEPS_MAX + 1, LONG_STEPS_MAX);
+  return between(kind === 'mixed' ? 2 : 1, STEPS_MAX);
+}
 
 /** The number of one of the lists in use. Clients share no memory, but they agree on how far the load has come. */
 function listInUse({ keys, random, operationNumber }: Store): number {

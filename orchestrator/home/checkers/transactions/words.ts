@@ -6,7 +6,7 @@ import { type Hop, RW, WR, WW } from './graph.ts';
 import { NONE, type Steps } from './steps.ts';
 
 const ELEMENTS_SHOWN = 4;
-const STEPS_SHOWN = 8;
+const STEPS_SHOWN = 6;
 const LINKS_SHOWN = 12;
 const DEPENDENCY_KINDS = { [WW]: 'ww', [WR]: 'wr', [RW]: 'rw', realtime: 'realtime' } as const;
 
