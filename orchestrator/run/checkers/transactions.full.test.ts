@@ -33,12 +33,12 @@ async function run(connection: string, defect = 'none') {
 }
 
 test('IsolationViolated fires for a store that does not isolate transactions, and every report says why', async () => {
-  const { code, stdout, alert } = await run('good', 'no-isolation');
+  const { code, stderr, alert } = await run('good', 'no-isolation');
   expect([code, alert]).toEqual([1, 'fail']);
   const [markdown, page] = ['md', 'html'].map((end) =>
     readFileSync(join(playground.runDirectory, `report.${end}`), 'utf8'),
   );
-  for (const text of [stdout, markdown, page]) expect(text).toMatch(/So T\d+ comes before itself/);
+  for (const text of [stderr, markdown, page]) expect(text).toMatch(/So T\d+ comes before itself/);
   expect(page).toContain('<path class="arrow"');
   expect(await playground.run('recheck', playground.runDirectory)).toMatchObject({ code: 1 });
 });
