@@ -30,10 +30,7 @@ async function finalReads(...nodes: FakeNode[]): Promise<string[]> {
   const { operations } = await readLists({
     history: historyOf([t('x+1 x+2 z='), t('y+3', { outcome: 'unknown', end: null })]),
     checkers: { model: 'list-append', readAll: entriesAtBridge },
-    claims: {},
     nodes: nodes.map((_, index) => ({ index, url, bridgeUrl: `${url}/${index}`, isReady: async () => true })),
-    runDirectory: '',
-    ranBefore: false,
     equalWithinMs: 0,
     signal: new AbortController().signal,
   });

@@ -14,8 +14,10 @@ const ATTEMPTS_MAX = 5;
 /** A list takes a query of its own, and so the time of this many entries of `readAll`. */
 const ENTRIES_PER_LIST = 25;
 
+type Input = Pick<FinalReaderInput, 'history' | 'checkers' | 'nodes' | 'equalWithinMs' | 'signal'>;
+
 /** The lists are the entries of a `FinalState`, as JSON. Of deciding nodes that differ, the one that lacks least counts. */
-export async function readLists(input: FinalReaderInput): Promise<FinalReads> {
+export async function readLists(input: Input): Promise<FinalReads> {
   const { checkers, nodes, signal } = input;
   const acknowledged = acknowledgedAppends(input);
   const keys = [...acknowledged.keys()];
@@ -35,7 +37,7 @@ export async function readLists(input: FinalReaderInput): Promise<FinalReads> {
 }
 
 /** The acknowledged elements of each list to which anybody tried to append. */
-function acknowledgedAppends({ history }: FinalReaderInput): Map<string, string[]> {
+function acknowledgedAppends({ history }: Input): Map<string, string[]> {
   const lists = new Map<string, string[]>();
   for (const { outcome, steps } of transactionsOf(history))
     for (const [kind, key, element] of steps) {
