@@ -83,7 +83,7 @@ export class Reduction {
       finding.isSmallest = step === undefined;
       if (step === undefined || !this.#mayShrink()) return;
       const shown = await this.#tryStep(step);
-      tried.add(step.name);
+      if (this.#leftMs > 0) tried.add(step.name);
       if (shown === undefined) continue;
       finding.steps = [...finding.steps, step.name];
       finding.record({ design: step.design, objection: shown });
