@@ -28,7 +28,7 @@ const EFFECTS: Readonly<Partial<Record<FaultKind, readonly [Effect, cards: numbe
 };
 
 const TARGETS: Readonly<Record<Effect, Readonly<Record<string, number>>>> = {
-  crash: { all: 4, leader: 2, any: 2, follower: 1, majority: 1, minority: 1 },
+  crash: { all: 6, leader: 2, any: 2, follower: 1, majority: 1, minority: 1 },
   cut: { leader: 7, any: 1, follower: 1, minority: 1, majority: 1, all: 1 },
   hold: { leader: 2, all: 2, any: 1, follower: 1, majority: 1, minority: 1 },
   nuisance: { leader: 2, all: 2, any: 1, follower: 1, majority: 1, minority: 1 },
