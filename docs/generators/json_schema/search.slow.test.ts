@@ -1,0 +1,18 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { type Behaviour, fakeSearch, LOST } from '../../../orchestrator/commands/search/testing/fake_search.ts';
+import { schemaProblems } from '../testing/schema.ts';
+
+const parent = mkdtempSync(join(tmpdir(), 'gameday-schema-'));
+afterAll(() => rmSync(parent, { recursive: true }));
+
+test.each<[string, Behaviour]>([
+  ['with a finding', () => ({ objections: [LOST] })],
+  ['with a lost node', (_, __, number) => (number === 2 ? { casualties: ['gone'] } : { undecided: { reads: 'none' } })],
+  ['that is inconclusive', () => ({ problem: 'no start' })],
+])('the document search is the result of a search %s', async (_, behaviour) => {
+  const { result } = await fakeSearch(parent, behaviour, { searchMs: 60_000 });
+  expect(schemaProblems('search', JSON.parse(JSON.stringify(result)))).toEqual([]);
+});
