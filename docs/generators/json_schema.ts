@@ -18,6 +18,7 @@ import {
 import { HISTORY_DOCUMENTS } from './json_schema/histories.ts';
 import { KV_DOCUMENTS } from './json_schema/kv.ts';
 import { MEASUREMENT_DOCUMENTS } from './json_schema/measurements.ts';
+import { SEARCH_DOCUMENTS } from './json_schema/search.ts';
 
 const span = { from: time, to: time };
 const intervals = list({
@@ -399,6 +400,7 @@ export const DOCUMENTS = {
   }),
   ...MEASUREMENT_DOCUMENTS,
   ...HISTORY_DOCUMENTS,
+  ...SEARCH_DOCUMENTS,
   ...AVALANCHE_DOCUMENTS,
   ...KV_DOCUMENTS,
 };
