@@ -20,8 +20,8 @@ const DAY_SECONDS = 86_400;
 
 /** The settings have no defaults here, since an exported run brings its own. */
 export function withCheckFlags(command: Command): Command {
-  const choice = (flags: string, name: keyof typeof CHOICES & keyof typeof DEFAULTS, text: string) =>
-    new Option(flags, `${text} (default: ${DEFAULTS[name]})`).choices(CHOICES[name]);
+  const choice = (flags: string, name: keyof typeof CHOICES & keyof typeof DEFAULTS, text: string, unless = '') =>
+    new Option(flags, `${text} (default: ${DEFAULTS[name]}${unless})`).choices(CHOICES[name]);
   return command
     .argument(
       '<file...>',
@@ -30,10 +30,22 @@ export function withCheckFlags(command: Command): Command {
     .addOption(
       new Option('--model <name>', 'What the operations act on (default: what they show)').choices(CHOICES.model),
     )
-    .addOption(choice('--isolation <level>', 'isolation', 'For list-append: the level that is promised'))
+    .addOption(
+      choice(
+        '--isolation <level>',
+        'isolation',
+        'For list-append: the level that is promised',
+        '; serializable without invocations',
+      ),
+    )
     .option('--initial <value>', `For registers: the first value, in EDN (default: ${DEFAULTS.initial})`, ednValue)
     .addOption(
-      choice('--failed-cas <meaning>', 'failedCas', 'For registers: what a :fail of :cas without an error says'),
+      choice(
+        '--failed-cas <meaning>',
+        'failedCas',
+        'For registers: what a :fail of :cas without an error says',
+        "; mismatch in a log like Porcupine's",
+      ),
     )
     .addOption(choice('--nil-read <meaning>', 'nilRead', 'For registers: what a read of nil says'))
     .addOption(choice('--delivery <promise>', 'delivery', 'For queue: how often a message may be delivered'))

@@ -266,7 +266,7 @@ describe('what cannot be concluded', () => {
     op(`create ${index % 8} 0-1000`),
     op(`read ${(index * 5) % 8} ${index * 40}-${index * 40 + 39}`),
   ]).flat();
-  const impossible = [...hard, op('read 3 1001-1002'), op('read 4 1003-1004')];
+  const impossible = [...hard, op('read 3 1001-1002'), op('refused 3 4 1003-1004')];
 
   test('a search that runs out of time is no answer', async () => {
     const history = historyOf(impossible);

@@ -5,10 +5,11 @@ import { historyOf } from '../history/history.ts';
 import { Excerpts } from './excerpts.ts';
 import { checkLinearizabilityAtOnce } from './linearizability.ts';
 import { Search } from './search.ts';
+import { exhaustedAt } from './supply.ts';
 import { isLinearizable } from './testing/brute_force.ts';
 import { operation as op } from './testing/operation.ts';
 import { mutate, simulate, type Workload } from './testing/simulated_register.ts';
-import { ANYTHING, between, tightened } from './transitions.ts';
+import { ANYTHING, between, NOTHING, Translator, tightened } from './transitions.ts';
 import { Walk } from './walk.ts';
 import { LINEARIZABLE, UNDECIDED, Zones } from './zones.ts';
 
@@ -89,6 +90,15 @@ describe.each<[string, (prng: Prng) => Operation[]]>([
     expect(wrong.filter(differs(false))).toEqual([]);
   });
 
+  test('counting the writes objects only to histories without an order', () => {
+    const isExhausted = (operations: Operation[]) => {
+      const transitions = new Translator(historyOf(operations)).translate([...operations.keys()]);
+      return (exhaustedAt(tightened(transitions), NOTHING) ?? exhaustedAt(transitions, ANYTHING)) !== undefined;
+    };
+    expect(right.filter(isExhausted)).toEqual([]);
+    expect(wrong.filter(isExhausted).length).toBeGreaterThan(wrong.length / 4);
+  });
+
   test('a window has no order', () => {
     const windowOf = (operations: Operation[]) =>
       checkLinearizabilityAtOnce(historyOf(operations)).violations[0]!.window;
@@ -135,6 +145,18 @@ describe('within few steps', () => {
     expect(searched([...busy, stale])).toBe(false);
     const { window, impossible } = checkLinearizabilityAtOnce(historyOf([...busy, stale])).violations[0]!;
     expect(window[impossible]).toEqual(stale);
+  });
+
+  test('values that come back more often than unknown writes can bring them are found among 30 clients', () => {
+    const busy = simulate(new Prng(0), { ...MIXED, values: 5, processes: 30, operations: 1_000, unknown: 0.04 });
+    const read = busy.find(({ operation, outcome }) => operation === 'read' && outcome === 'ok')!;
+    const flapping = Array.from({ length: 30 }, (_, at) => ({
+      ...read,
+      value: `${at % 2}`,
+      start: 1e6 + at,
+      end: 1e6 + at,
+    }));
+    expect(searched([...busy, ...flapping])).toBe(false);
   });
 
   test('a wrong refusal is found after a time with too many orders to try', () => {

@@ -3,10 +3,12 @@
  *
  * A walk (`walk.ts`) finds an order quickly where there is one. To show that there is none, it has to go back through
  * all that came before the place where it is stuck. So a walk that takes long takes turns with walks through ever
- * longer parts around that place: if a part has no order, the whole has none.
+ * longer parts around that place: if a part has no order, the whole has none. Before that, the writes
+ * are counted (`supply.ts`).
  */
 import type { Columns } from '../history/history.ts';
 import { type RowsByKey, rowsOf } from './order.ts';
+import { exhaustedAt } from './supply.ts';
 import { ANYTHING, between, NOTHING, OPEN, type Transitions, Translator, tightened } from './transitions.ts';
 import { Walk } from './walk.ts';
 
@@ -72,6 +74,11 @@ export class Search {
       const result = this.#advance(walk, steps);
       this.stuckAt = walk.stuckAt;
       if (result !== undefined) return result;
+      const exhausted = steps === firstTurnOf(rows) ? exhaustedAt(transitions, state) : undefined;
+      if (exhausted !== undefined) {
+        this.stuckAt = exhausted;
+        return false;
+      }
       if (parts.around !== walk.stuckAt) Object.assign(parts, { around: walk.stuckAt, reach: REACH_MIN });
       for (; parts.reach < 4 * rows.length; parts.reach *= 4) {
         const part = this.#advance(this.#walkAround(transitions, state, parts.around, parts.reach), steps);

@@ -112,6 +112,12 @@ describe('bad input', () => {
     expect(notes).toContain('1 operation is left out by --ignore');
   });
 
+  it('says that a register shows nothing if it was never read', async () => {
+    const unread = edn(write, done('read', 'nil', 'nil', 'fail'));
+    expect((await judged(unread)).notes).toContainEqual(expect.stringContaining('shows nothing'));
+    expect((await judged(edn(write, done('cas', '[1 2]')))).notes).toEqual(['the model is taken from the operations']);
+  });
+
   it('says that nothing but failures show nothing', async () => {
     const { notes } = await judged(edn(done('write', '1', '1', 'fail')), { model: 'register' });
     expect(notes).toEqual([

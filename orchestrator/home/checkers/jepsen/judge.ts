@@ -1,6 +1,7 @@
 /** Judges one history of Jepsen: reads it, chooses the model, and says what was left out. */
 import { counted } from '../../../../kit/counted.ts';
 import { listText } from '../../../../kit/list_text.ts';
+import { impliedSettings } from './implied.ts';
 import { type Answer, type Finding, noteOn, placeOf } from './model.ts';
 import { functionOf, MODELS, obviousModel } from './models/list.ts';
 import type { Call } from './reading/calls.ts';
@@ -43,7 +44,7 @@ export async function judge(input: Input, flags: Settings, limits: Limits): Prom
   try {
     const recording = readRecording(input.bytes);
     unit = recording.unit;
-    const settings = { ...settingsIn(recording.settings), ...flags };
+    const settings = { ...impliedSettings(recording), ...settingsIn(recording.settings), ...flags };
     const timeLimitMs = Math.max(0, deadline - performance.now());
     return await judgeRecording(recording, input, settings, { ...limits, timeLimitMs });
   } catch (error) {

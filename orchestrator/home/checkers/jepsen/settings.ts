@@ -10,6 +10,7 @@ export const MODEL_NAMES = [
   'set',
   'set-full',
   'counter',
+  'pn-counter',
   'queue',
 ] as const;
 export type ModelName = (typeof MODEL_NAMES)[number];
@@ -42,7 +43,7 @@ export interface Settings {
   readonly run?: { readonly doubt: string | undefined };
 }
 
-/** Those of Jepsen's checkers, except that Knossos takes a read of nil for one whose value is not known. */
+/** Those of Jepsen's checkers, except that Knossos takes a read of nil for one whose value is not known. See also `implied.ts`. */
 export const DEFAULTS = {
   isolation: 'strict-serializable',
   initial: 'nil',

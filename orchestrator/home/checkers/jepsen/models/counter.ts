@@ -55,7 +55,7 @@ function add(sums: Sums, amount: bigint): void {
   else sums.down += amount;
 }
 
-function integerOf(call: Call, value: Value): bigint {
+export function integerOf(call: Call, value: Value): bigint {
   if (typeof value === 'number' ? Number.isInteger(value) : typeof value === 'string' && /^-?\d+$/.test(value))
     return BigInt(value as number | string);
   throw misfit(call, value, 'a whole number');

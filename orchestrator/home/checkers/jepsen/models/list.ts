@@ -21,6 +21,7 @@ export const MODELS: Readonly<Record<ModelName, Model>> = {
   set: { functions: ['add', 'read'], load: async () => (await import('./set.ts')).checkSet },
   'set-full': { functions: ['add', 'read'], load: async () => (await import('./set.ts')).checkFullSet },
   counter: { functions: ['add', 'read'], load: async () => (await import('./counter.ts')).checkCounter },
+  'pn-counter': { functions: ['add', 'read'], load: async () => (await import('./pn_counter.ts')).checkFinalSums },
   queue: {
     functions: ['enqueue', 'dequeue', 'drain'],
     load: async () => (await import('./queue.ts')).checkMessages,
@@ -56,6 +57,7 @@ function appends({ argument }: Call): boolean {
 function modelOfAdds(calls: readonly Call[]): ModelName | undefined {
   const reads = calls.filter(({ f, result }) => f === 'read' && result !== null);
   if (reads.length === 0) return undefined;
-  if (reads.some(({ result }) => elementsOf(result) === undefined)) return 'counter';
+  if (reads.some(({ result }) => elementsOf(result) === undefined))
+    return calls.some(({ isFinal }) => isFinal) ? 'pn-counter' : 'counter';
   return reads.length > new Set(reads.map(({ key }) => key)).size ? 'set-full' : 'set';
 }

@@ -48,6 +48,26 @@ describe('cas-register', () => {
   ]);
 });
 
+describe('a failed cas that would have fitted', () => {
+  const log = (prefix: string, ...entries: string[]) =>
+    ['invoke :write 1', 'ok :write 1', ...entries].map((entry) => `${prefix}0 :${entry}\n`).join('');
+  const bare = (...entries: string[]) => log('INFO  jepsen.util - ', 'invoke :cas [1 2]', ...entries);
+  const refusal = 'fail :cas [1 2]';
+  itJudges('cas-register', [
+    ["in a log like Porcupine's", false, bare(refusal)],
+    ['the same, if the flag says otherwise', true, bare(refusal), { failedCas: 'ignored' }],
+    ['the same, beside a read that timed out', false, bare(refusal, 'invoke :read nil', 'fail :read :timed-out')],
+    ['the same, beside a write that fails without an error', true, bare(refusal, 'invoke :write 2', 'fail :write 2')],
+    ['the same, with an error', true, bare(`${refusal}  :down`)],
+    ['the same, with an error for a value and no line end', true, bare('fail :cas :timed-out').trimEnd()],
+    ['in another log', true, log('', 'invoke :cas [1 2]', refusal)],
+  ]);
+
+  it('names the other reading', async () => {
+    expect((await judged(bare(refusal))).notes).toContainEqual(expect.stringContaining('--failed-cas ignored'));
+  });
+});
+
 describe('a register that is too hard', () => {
   // All at once: a walk between twelve values, and two changes of which only one can come last.
   const prng = new Prng(1);
@@ -77,11 +97,14 @@ describe('list-append', () => {
   const append = done('txn', '[[:append :x 1]]');
   const stale = edn(append, done('txn', '[[:r :x nil]]'), done('txn', '[[:r :x nil]]', '[[:r :x [1]]]'));
   const skew = edn('0 ok txn [[:r :x nil] [:append :y 1]]', '1 ok txn [[:r :y nil] [:append :x 1]]');
+  const untimed = edn('0 ok txn [[:append :x 1]]', '1 ok txn [[:r :x [1]]]');
   itJudges('list-append', [
     ['a stale read', false, stale],
     ['the same, without real time', true, stale, { isolation: 'serializable' }],
     ['write skew', false, skew, { isolation: 'serializable' }],
     ['the same, where it is allowed', true, skew, { isolation: 'snapshot-isolation' }],
+    ['no invocations', true, untimed],
+    ['the same, if real time is asked for', 'unknown', untimed, { isolation: 'strict-serializable' }],
     ['an aborted read', false, edn(append, failed('txn', '[[:append :x 2]]'), done('txn', '[[:r :x [1 2]]]'))],
     ['a read of an unknown append', true, edn('1 invoke txn [[:append :x 1]]', done('txn', '[[:r :x [1]]]'))],
   ]);
@@ -116,6 +139,18 @@ describe('counter', () => {
     ['a read below them', false, edn(adds, read('3'))],
     ['a read above them', false, edn(adds, read('8'))],
     ['a read beside an add', true, edn('1 invoke read', done('add', '5'), '1 ok read 0')],
+  ]);
+});
+
+describe('pn-counter', () => {
+  const lagging = edn(done('add', '5'), failed('add', '100'), '1 invoke add 2', '2 invoke add -1', read('0'));
+  const final = (value: number) => lagging + edn(read(`${value}`)).replaceAll('}', ', :final? true}');
+  itJudges(undefined, [
+    ['a read that lags, and a final one that is a sum', true, final(6)],
+    ['a final read that lags', false, final(0)],
+    ['a final read between two sums', false, edn('3 invoke add 10') + final(10)],
+    ['no final read', 'unknown', lagging, { model: 'pn-counter' }],
+    ['the read that lags, as Jepsen has it', false, final(6), { model: 'counter' }],
   ]);
 });
 

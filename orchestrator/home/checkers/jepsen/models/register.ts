@@ -141,13 +141,24 @@ function notesOn({ calls, settings }: ModelInput, { violatingKeys, violations }:
   const nilReads = calls.filter(({ f, outcome, result }) => f === 'read' && outcome === 'ok' && result === null).length;
   const blamesNil = violations.some(({ window, impossible }) => {
     const call = calls[window[impossible]!.node];
-    return call?.f === 'read' && call.result === null && !areJudged;
+    return call?.f === 'read' && call.result === null;
   });
+  const needsMismatch = violations.some(({ window }) => window.some(({ outcome }) => outcome === 'refused'));
+  // A run has recorded what its reads and refusals mean.
+  const isOpenToReading = settings.run === undefined;
+  const succeeded = calls.filter(({ outcome }) => outcome === 'ok');
+  const isUnread = succeeded.length > 0 && succeeded.every(({ f }) => f === 'write');
   return [
+    ...(isUnread && violatingKeys === 0
+      ? ['only writes succeeded, so the history shows nothing about the system']
+      : []),
     ...noteOn(violatingKeys - violations.length, 'more key is not linearizable', 'more keys are not linearizable'),
     ...noteOn(leftOut, `failed operation is left out${hint}`, `failed operations are left out${hint}`),
     ...noteOn(settings.nilRead === 'ignored' ? nilReads : 0, 'read of nil is left out', 'reads of nil are left out'),
-    ...(blamesNil ? ['Knossos passes over reads of nil: --nil-read ignored does the same'] : []),
+    ...(blamesNil && isOpenToReading ? ['Knossos passes over reads of nil: --nil-read ignored does the same'] : []),
+    ...(needsMismatch && isOpenToReading
+      ? ['Knossos passes over a failed :cas: --failed-cas ignored does the same']
+      : []),
   ];
 }
 

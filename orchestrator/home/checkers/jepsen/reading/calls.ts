@@ -21,6 +21,7 @@ export interface Call {
   /** In EDN; empty in a history of one object. */
   key: string;
   error: Value;
+  readonly isFinal: boolean;
   readonly ifPresent: boolean;
   /** The positions of both entries among all. Without an invocation: just after the process' last entry. */
   readonly start: number;
@@ -133,7 +134,8 @@ export class Pairing {
     return client;
   }
 
-  #begin({ process, f, value, key, ifPresent, runClient, line }: Event, client: Client, start: number): Call {
+  #begin(event: Event, client: Client, start: number): Call {
+    const { process, f, value, key, isFinal, ifPresent, runClient, line } = event;
     const call: Call = {
       client: runClient ?? client.number,
       process,
@@ -143,6 +145,7 @@ export class Pairing {
       result: null,
       key: key === null ? '' : textOf(key),
       error: null,
+      isFinal,
       ifPresent,
       start,
       end: Number.POSITIVE_INFINITY,
@@ -172,7 +175,9 @@ export class Pairing {
       );
     call.outcome = type;
     call.end = this.#position;
-    call.error = error;
+    // Early clients put the error in the place of the value: `:fail :cas :timed-out`.
+    const isValueError = type === 'fail' && typeof value === 'string' && value !== call.argument;
+    call.error = error ?? (isValueError ? value : null);
     if (type === 'ok') call.result = value;
     client.last = this.#position;
   }

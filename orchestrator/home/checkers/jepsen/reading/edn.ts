@@ -83,6 +83,11 @@ export class EdnReader {
     return this.#line;
   }
 
+  /** The position of the first byte that is not taken. */
+  get position(): number {
+    return this.#at;
+  }
+
   /** Confines the reader to a part of its bytes, which begins on `line`. */
   moveTo(from: number, to: number, line: number): void {
     this.#at = from;

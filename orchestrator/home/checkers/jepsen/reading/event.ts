@@ -14,6 +14,8 @@ export interface Event {
   readonly key: Value;
   readonly error: Value;
   readonly index: Value;
+  /** Maelstrom's `:final?`, on a read after the system has had time to settle. */
+  readonly isFinal: boolean;
   /** Set in an exported run, on a write that needs its register to hold a value. */
   readonly ifPresent: boolean;
   /** Set in an exported run: the client behind the process, or `FINAL_READER`. */

@@ -44,7 +44,10 @@ export function eventInMessage(message: string, line: number): Event | undefined
 function isCutOff(text: string, followsOperation: boolean): boolean {
   const match = OPERATION.exec(text);
   if (match === null) return followsOperation && text.trim() !== '';
-  return UNFINISHED_VALUE.test(text.slice(match.index + match[0].length)) && match[3] !== 'info';
+  const value = text.slice(match.index + match[0].length);
+  // The name of an error says the same if it lacks its end.
+  if (match[3] === 'info' || (match[3] === 'fail' && value.startsWith(':'))) return false;
+  return UNFINISHED_VALUE.test(value);
 }
 
 interface Place {
@@ -68,7 +71,7 @@ function eventOf(text: string, { reader, from, line, isUnended }: Place): Event 
   reader.moveTo(from + valueAt, from + text.length, line);
   // The value of an :info is never used, and may be any text.
   const value = isNemesis || type === 'info' ? null : readValue(reader, isUnended);
-  const errorAt = type === 'fail' ? text.indexOf('\t', valueAt) : -1;
+  const error = type === 'fail' ? text.slice(reader.position - from).trim() : '';
   return {
     line,
     type,
@@ -76,8 +79,9 @@ function eventOf(text: string, { reader, from, line, isUnended }: Place): Event 
     f: match[4] === 'nil' ? null : nameOf(match[4]!),
     value,
     key: null,
-    error: errorAt < 0 ? null : text.slice(errorAt).trim(),
+    error: error === '' ? null : error,
     index: null,
+    isFinal: false,
     ifPresent: false,
     runClient: null,
   };

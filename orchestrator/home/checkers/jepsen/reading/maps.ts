@@ -69,7 +69,7 @@ class MapsReader {
   }
 
   #takeFields(fields: Fields, line: number): void {
-    const { process, value, key, error, index, message, ifPresent, runClient } = fields;
+    const { process, value, key, error, index, message, isFinal, ifPresent, runClient } = fields;
     if (fields.type === null && typeof message === 'string' && message.startsWith('"')) {
       const event = eventInMessage(JSON.parse(message) as string, line);
       if (event !== undefined) this.#take(event);
@@ -83,7 +83,7 @@ class MapsReader {
         line,
       );
     const f = fields.f === null ? null : this.#nameOf(fields.f);
-    this.#take({ line, type, process, f, value, key, error, index, ifPresent, runClient });
+    this.#take({ line, type, process, f, value, key, error, index, isFinal, ifPresent, runClient });
   }
 
   #nameOf(value: Value): string {
@@ -96,6 +96,7 @@ class MapsReader {
 }
 
 interface Fields extends Record<'type' | 'process' | 'f' | 'value' | 'key' | 'error' | 'index' | 'message', Value> {
+  isFinal: boolean;
   ifPresent: boolean;
   runClient: number | null;
   /** True for the header of a file in a run's `history/`. */
@@ -112,6 +113,7 @@ function noFields(): Fields {
     error: null,
     index: null,
     message: null,
+    isFinal: false,
     ifPresent: false,
     runClient: null,
     isOfRun: false,
@@ -125,7 +127,8 @@ function setField(fields: Fields, name: string, value: Value): void {
   else if (name === 'value') fields.value = value;
   else if (name === 'index') fields.index = value;
   else if (name === 'key') fields.key = value;
-  else if (name === 'error') fields.error = value;
+  else if (name === 'error' || name === 'exception') fields.error ??= value;
+  else if (name === 'final?') fields.isFinal = value === true;
   else if (name === 'message') fields.message = value;
   else if (name === 'if-present') fields.ifPresent = value === true;
   else if (name === 'run-client' && typeof value === 'number') fields.runClient = value;

@@ -9,6 +9,8 @@ export type Format = 'edn' | 'json' | 'log';
 
 export interface Recording extends Paired {
   readonly format: Format;
+  /** True for a log such as Porcupine's test data, which begins with an operation after `INFO jepsen.util -`. */
+  readonly isBareLog: boolean;
   /** The line in which the text ends too early; null if it is whole. */
   readonly cutAt: number | null;
   /** True for a log whose last line is an operation without a line end: its value may lack digits. */
@@ -16,11 +18,13 @@ export interface Recording extends Paired {
 }
 
 const HEAD_BYTES = 4096;
+const BARE_LOG = /^\s*INFO\s+jepsen\.util\s+-\s+\d+\s+:invoke\s/;
 const NEWLINE = 0x0a;
 
 /** @param bytes UTF-8 @throws SyntaxProblem unless the only problem is that the text is cut off */
 export function readRecording(bytes: Buffer): Recording {
-  const format = formatOf(bytes.toString('latin1', 0, HEAD_BYTES));
+  const head = bytes.toString('latin1', 0, HEAD_BYTES);
+  const format = formatOf(head);
   const pairing = new Pairing();
   let cutAt: number | null = null;
   try {
@@ -32,7 +36,7 @@ export function readRecording(bytes: Buffer): Recording {
     cutAt = error.line;
   }
   const mayBeCut = format === 'log' && cutAt === null && endsInNumber(bytes);
-  return { ...pairing.finish(), format, cutAt, mayBeCut };
+  return { ...pairing.finish(), format, isBareLog: BARE_LOG.test(head), cutAt, mayBeCut };
 }
 
 function formatOf(head: string): Format {
