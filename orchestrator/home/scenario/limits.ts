@@ -87,7 +87,8 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
       `no \`checkers\`: linearizability, lost writes and diverged states are not checked${alertsNeeding(isCheckerMetric)}`,
     ],
     ...CHECKERS.map((checker): [boolean, string] => [
-      checkers !== undefined && appliesTo(checker, checkers.model) && missingHook(checker, checkers) !== undefined,
+      // The replicas of a system with `connect` are compared through the connection.
+      hasOnlyHttp && checkers !== undefined && appliesTo(checker, checkers.model) && missingHook(checker, checkers) !== undefined,
       `no \`checkers.${checker.requires?.hook}\`: ${checker.requires?.question} is not checked${alertsNeeding((metric) => checkerExporting(metric) === checker)}`,
     ]),
     [hasOnlyHttp && roles === undefined, 'no `roles`: faults can only target `any`, `all` and `node:N`'],
