@@ -13,11 +13,12 @@ import { type Context, note, print, printJson } from '../cli/context.ts';
 import { exitCodeOfVerdict } from '../cli/exit_code.ts';
 import { type Done, inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
 import { EXIT_CODES } from '../cli/help.ts';
+import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
 import { widthOf } from '../cli/terminal.ts';
 import { nextSteps, resultText, withFigures } from '../run/ending.ts';
 import { nameOf, withRun } from './stored_run.ts';
 
-interface RecheckFlags {
+interface RecheckFlags extends SystemFlags {
   /** The alert rules to judge by: those stored with the run, or those of the working tree. */
   readonly rules: 'run' | 'current';
   readonly json: boolean;
@@ -37,6 +38,7 @@ export function addRecheckCommand(program: Command, context: Context, done: Done
         .choices(['run', 'current'])
         .default('run'),
     )
+    .option('--system <name or path>', 'Manifest whose own checkers run again (default: system.ts in this folder)')
     .option('--json', JSON_ONLY, false)
     .addOption(inconclusiveOption())
     .addHelpText('after', EXIT_CODES)
@@ -54,7 +56,7 @@ async function recheckCommand(context: Context, word: string | undefined, flags:
       input.directory.path,
       input.record,
       input.signal,
-      await ownCheckersFor(context, input.record),
+      await ownCheckersFor(context, flags, input.record),
     );
     const completed = { ...input, record: withCompletedCheckers(input.record, history) };
     const judged = isCurrent
@@ -80,9 +82,15 @@ async function recheckCommand(context: Context, word: string | undefined, flags:
   });
 }
 
-/** The checkers that the command's manifest brings, if that describes the run's system. */
-async function ownCheckersFor({ systems }: Context, { system, scenario, checkers }: RunRecord) {
-  if (checkers?.own == null || !systems.names().includes(system)) return undefined;
+/**
+ * The checkers that the command's manifest brings, if that describes the run's system. A broken manifest is an error only if
+ * `--system` names it.
+ */
+async function ownCheckersFor(context: Context, flags: SystemFlags, { system, scenario, checkers }: RunRecord) {
+  if (checkers?.own == null) return undefined;
+  const chosen = contextOf(context, flags);
+  const { systems } = await (flags.system === undefined ? chosen.catch(() => context) : chosen);
+  if (!systems.names().includes(system)) return undefined;
   return ownCheckersOf(await systems.manifest(system), scenario.parameters);
 }
 

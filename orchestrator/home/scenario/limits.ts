@@ -88,7 +88,10 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
     ],
     ...CHECKERS.map((checker): [boolean, string] => [
       // The replicas of a system with `connect` are compared through the connection.
-      hasOnlyHttp && checkers !== undefined && appliesTo(checker, checkers.model) && missingHook(checker, checkers) !== undefined,
+      hasOnlyHttp &&
+        checkers !== undefined &&
+        appliesTo(checker, checkers.model) &&
+        missingHook(checker, checkers) !== undefined,
       `no \`checkers.${checker.requires?.hook}\`: ${checker.requires?.question} is not checked${alertsNeeding((metric) => checkerExporting(metric) === checker)}`,
     ]),
     [hasOnlyHttp && roles === undefined, 'no `roles`: faults can only target `any`, `all` and `node:N`'],

@@ -14,5 +14,5 @@ faults:
   - { name: withholds, at: 4s, misbehave: node:1, as: withhold, heal_after: never }
 
 criteria:
-  - { alert: NotConverged, expect: firing }
+  - { alert: NotConverged, expect: firing, during: withholds }
   - { alert: others, not_judged: a drill is about its own alerts }
