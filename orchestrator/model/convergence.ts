@@ -1,3 +1,11 @@
+/** What the replicas hold after the load. */
+
+export interface NodeEntries {
+  readonly node: number;
+  /** Value by key. */
+  readonly entries: ReadonlyMap<string, string>;
+}
+
 /** `checkers.convergence` in run.json: whether the replicas came to hold the same after the load. */
 export interface ConvergenceResult {
   readonly converged: boolean;

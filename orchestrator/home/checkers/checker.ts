@@ -2,6 +2,7 @@
 import type { Model, SystemCheckers } from '../../../kit/checkers.ts';
 import type { Claims } from '../../../kit/claims.ts';
 import type { NodeState, Occurrences, Operation, Violation } from '../../model/checkers.ts';
+import type { NodeEntries } from '../../model/convergence.ts';
 import type { OwnCheckersSource } from '../../model/own_checkers.ts';
 import type { TitledAnomaly } from '../../model/transactions.ts';
 import type { Result } from '../../model/verdict.ts';
@@ -9,6 +10,7 @@ import type { History } from './history/history.ts';
 import type { Settled } from './replicas/watch.ts';
 
 export type { EntryModel, Model } from '../../../kit/checkers.ts';
+export type { NodeEntries } from '../../model/convergence.ts';
 
 /** The time that nodes get to catch up after the last heal. No scenario's objective allows a longer recovery. */
 export const EQUAL_WITHIN_MS = 30_000;
@@ -83,12 +85,6 @@ export interface HistoryInput {
   /** With fewer acknowledged writes, a clean result proves nothing. Default: 1. */
   readonly writesMin?: number;
   readonly signal: AbortSignal;
-}
-
-export interface NodeEntries {
-  readonly node: number;
-  /** Value by key. */
-  readonly entries: ReadonlyMap<string, string>;
 }
 
 export interface NodesInput {

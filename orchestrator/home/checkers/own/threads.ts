@@ -26,7 +26,7 @@ export async function runOwnCheckers(
 async function onThread(task: OwnTask, withinMs: number, signal: AbortSignal): Promise<OwnAnswer> {
   // What a checker prints must not get into the output of `--json`.
   const thread = new Worker(WORKER, { workerData: task, stdout: true });
-  thread.stdout.pipe(process.stderr, { end: false });
+  thread.stdout.resume();
   const limit = AbortSignal.any([signal, AbortSignal.timeout(withinMs)]);
   try {
     const answer = await new Promise<OwnAnswer>((resolve) => {

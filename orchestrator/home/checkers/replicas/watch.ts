@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeState } from '../../../model/checkers.ts';
-import type { NodeEntries } from '../checker.ts';
+import type { NodeEntries } from '../../../model/convergence.ts';
 
 /** What one node showed at one look: its index and hash, or its entries. */
 export type Replica = NodeState | NodeEntries;
