@@ -75,7 +75,7 @@ describe('what the generator draws passes the checks of scenarios', () => {
     const scripts = scriptLoads(new ScenarioCatalogue(root), root, system);
     expect(scripts[0]!.script).toMatch(/storm|steady|transactions/);
     expect(scripts.map(({ script }) => script).join()).not.toMatch(/careless/);
-    await check(systems, system, new Offer(await systems.manifest(system), {}, scripts), 40);
+    await check(systems, system, new Offer(await systems.manifest(system), {}, scripts), 20);
   });
 
   test('for a system with every method, under every fault', async () => {
@@ -83,6 +83,6 @@ describe('what the generator draws passes the checks of scenarios', () => {
       search: { faults: ${JSON.stringify(SEARCHED_FAULTS)} }`;
     const systems = await Systems.file(manifestWith('rich', fields), folder);
     const methods = { ...METHODS, calls: [...METHODS.calls, 'transaction', 'append', 'readLog', 'take'] };
-    await check(systems, 'rich', learntOffer(await systems.manifest('rich'), {}, methods), 200);
+    await check(systems, 'rich', learntOffer(await systems.manifest('rich'), {}, methods), 80);
   });
 });

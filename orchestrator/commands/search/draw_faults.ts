@@ -46,14 +46,15 @@ const LENGTHS: Readonly<Record<Effect, Readonly<Record<keyof typeof LENGTHS_MS, 
 /** Of six strands, how many have a second fault in each round. */
 const PAIRS: Readonly<Record<Effect, number>> = { crash: 1, cut: 2, hold: 5, nuisance: 2 };
 
+/** The numbers of strands. The cards for none are added to them. */
 const STRANDS: Cards<number> = [
-  [0, 1],
   [1, 4],
   [2, 5],
   [3, 2],
 ];
 /** No kind is dealt more often than this before all have had their turn. */
 const KIND_LEAD = 3;
+const CALM_CARDS = { usual: 1, racy: 6 };
 const GAPS_MS = [700, 1000, 1500, 2500];
 
 const PROBABILITIES = ['5%', '20%', '50%'];
@@ -77,11 +78,13 @@ export interface Table {
   readonly random: Prng;
 }
 
-export function drawStrands(table: Table): Strand[] {
+/** @param isRacy whether the load should often run without a fault */
+export function drawStrands(table: Table, isRacy: boolean): Strand[] {
   const { decks, random } = table;
   const usable = table.choices.faults.filter((fault) => targetsOf(fault, table).length > 0);
   if (usable.length === 0) return [];
-  const count = Math.min(decks.deal('strands', STRANDS), usable.length);
+  const pace = isRacy ? 'racy' : 'usual';
+  const count = Math.min(decks.deal(`${pace} strands`, [[0, CALM_CARDS[pace]], ...STRANDS]), usable.length);
   const strands: Strand[] = [];
   while (strands.length < count) {
     const left = usable.filter(({ kind }) => strands.every((strand) => strand.kind !== kind));

@@ -75,14 +75,15 @@ function drawKeys({ name, keysMax }: WorkloadChoice, decks: Decks): number | und
 }
 
 /** One kind has its turn and the greatest weight. Each other kind is on or off, as in swarm testing (Groce et al., ISSTA 2012). */
-function drawMix({ name, writes, reads }: WorkloadChoice, decks: Decks, random: Prng): Load['mix'] {
+function drawMix({ name, writes, reads, core }: WorkloadChoice, decks: Decks, random: Prng): Load['mix'] {
   const kinds = [...writes, ...reads];
   if (kinds.length < 2) return undefined;
   const featured = decks.deal(`operation of ${name}`, evenly(kinds));
   const share = random.pick([0, 0.5, 0.5, 1]);
-  const on = new Set([featured, ...kinds.filter(() => random.float() < share)]);
+  const on = new Set([featured, ...kinds.filter((kind) => random.float() < share || kind === core)]);
   if (writes.length > 0 && !writes.some((kind) => on.has(kind))) on.add(random.pick(writes));
-  const weightOf = (kind: string) => (on.size === 1 ? 1 : kind === featured ? 8 : random.pick([1, 1, 2, 8]));
+  const weightOf = (kind: string) =>
+    on.size === 1 ? 1 : kind === featured || kind === core ? 8 : random.pick([1, 1, 2, 8]);
   return Object.fromEntries(kinds.filter((kind) => on.has(kind)).map((kind) => [kind, weightOf(kind)]));
 }
 

@@ -109,6 +109,13 @@ test('transactions need a claim of isolation, and then come first', () => {
   expect(first(learntOffer(fakeManifest({ claims: { isolation: 'serializable' } }), {}, methods))).toBe('list-append');
 });
 
+test('transactions often run without a fault, and always both read and append', () => {
+  const manifest = fakeManifest({ claims: { isolation: 'serializable' } });
+  const designs = drawn(17, 1, learntOffer(manifest, {}, { ...METHODS, calls: ['transaction'] }));
+  expect(designs.filter(({ strands }) => strands.length === 0)).toHaveLength(6);
+  expect(designs.every(({ load }) => load.mix!.mixed! > 0 && load.clients! >= 4)).toBe(true);
+});
+
 test('a system of one or two nodes is not tried with more', () => {
   expect(learntOffer(fakeManifest({ nodes: 1 })).space().sizes).toEqual([1]);
   expect(learntOffer(fakeManifest({ nodes: 2 })).space().sizes).toEqual([2, 1]);

@@ -10,6 +10,8 @@ const PLAIN_MS = 6000;
 /** Early trials are short, so that much is tried soon. Later ones also reach what needs a longer history. */
 const EARLY_TRIALS = 12;
 const EARLY_MS = 10_000;
+/** A race may show only once in thousands of operations. */
+const RACE_MS = 15_000;
 const LATER_MS: Cards<number> = [
   [10_000, 3],
   [15_000, 2],
@@ -48,10 +50,12 @@ export class Generator {
       'nodes',
       space.sizes.map((size, place) => [size, place === 0 ? USUAL_SIZE_CARDS : 1]),
     );
-    const strands = drawStrands({ choices, processes: nodes / space.hostNodes, decks, random });
+    const load = drawLoad(choices, decks, random);
+    const isRacy = choices.workloads.some((each) => each.name === load.workload && each.isRacy);
+    const strands = drawStrands({ choices, processes: nodes / space.hostNodes, decks, random }, isRacy);
     this.#drawn += 1;
     const wantedMs = this.#drawn <= EARLY_TRIALS ? EARLY_MS : decks.deal('duration', LATER_MS);
-    const durationMs = Math.max(wantedMs, shortestMs(strands));
-    return { nodes, parameters, load: drawLoad(choices, decks, random), durationMs, strands };
+    const durationMs = Math.max(wantedMs, shortestMs(strands), isRacy && strands.length === 0 ? RACE_MS : 0);
+    return { nodes, parameters, load, durationMs, strands };
   }
 }

@@ -25,7 +25,7 @@ const CLUSTER_NODES_MIN = 3;
 const LIMITS: Readonly<Record<string, Partial<WorkloadChoice>>> = {
   log: { keysMax: 3 },
   queue: { keysMax: 3 },
-  'list-append': { keysMax: 16, clientsMin: 4 },
+  'list-append': { keysMax: 16, clientsMin: 4, core: 'mixed', isRacy: true },
 };
 
 /** The flags that narrow a search. */

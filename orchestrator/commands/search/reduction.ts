@@ -9,7 +9,10 @@ import { outcomeText, type Setting } from './exploration.ts';
 import type { Finding, Reproduction, Specimen } from './finding.ts';
 import { type Step, stepsFrom } from './steps.ts';
 
-const REPEATS_MAX = 6;
+/** The tries to repeat a finding as it is, and then with a longer load. */
+const REPEATS_EACH = 3;
+const LONGER_BY = 2;
+const LONGER = 'a longer load, so that it reproduces';
 const CONFIRMATIONS = 10;
 /** The share of the budget that shrinking may always use. It leaves the rest to the confirmations, as far as they need it. */
 const SHRINKING_SHARE = 0.6;
@@ -46,7 +49,7 @@ export class Reduction {
     const finding = this.#finding;
     finding.hasRepeated = await this.#repeat();
     if (!finding.hasRepeated) return;
-    const original = { ...finding.specimen, reproduction: finding.reproduction, steps: [] };
+    const original = { ...finding.specimen, reproduction: finding.reproduction, steps: finding.steps };
     await this.#shrink();
     await this.#confirmBest(original);
     await this.#report();
@@ -56,19 +59,27 @@ export class Reduction {
     return this.#startedAt + this.#budgetMs - this.#setting.lab.now();
   }
 
-  /** Of several checkers that objected at first, the one that does so again is followed. */
+  /** Of several checkers that objected at first, the one that does so again is followed. The later tries are longer. */
   async #repeat(): Promise<boolean> {
     const finding = this.#finding;
-    const { design, result, seed } = finding.hit;
+    const { design: found, result, seed } = finding.hit;
     const checkers = result.objections.map(({ checker }) => checker);
-    for (let trials = 1; trials <= REPEATS_MAX && (trials === 1 || this.#leftMs > 0); trials += 1) {
-      const objection = await this.#try(`repeat ${trials}`, designText(design), design, {
-        checkers,
-        seed: trials === 1 ? seed : undefined,
-      });
-      this.#seen = { objected: objection ? 1 : 0, trials };
-      finding.record(objection ? { design, objection } : finding.specimen, this.#seen);
-      if (objection) return true;
+    const longer = { ...found, durationMs: LONGER_BY * found.durationMs };
+    for (let trials = 1; trials <= 2 * REPEATS_EACH && (trials === 1 || this.#leftMs > 0); trials += 1) {
+      const design = trials <= REPEATS_EACH ? found : longer;
+      const options = { checkers, seed: trials === 1 ? seed : undefined };
+      const objection = await this.#try(`repeat ${trials}`, designText(design), design, options);
+      if (!objection) {
+        finding.record(finding.specimen, { objected: 0, trials });
+        continue;
+      }
+      this.#seen = { objected: 1, trials };
+      finding.steps = design === longer ? [LONGER] : [];
+      finding.record(
+        { design, objection },
+        { objected: 1, trials: design === longer ? trials - REPEATS_EACH : trials },
+      );
+      return true;
     }
     return false;
   }
@@ -114,19 +125,18 @@ export class Reduction {
     return undefined;
   }
 
-  /** If the smallest design hardly reproduces, it gets more rounds, and after that the original is taken. */
+  /** If the smallest design hardly reproduces, it gets a longer load, and after that the original is taken. */
   async #confirmBest(original: Measured): Promise<void> {
     const finding = this.#finding;
-    const { specimen, steps } = finding;
-    if (steps.length === 0) return void (await this.#confirm(original, false));
-    const smallest = { ...specimen, steps, reproduction: { objected: 0, trials: 0 } };
-    const durationMs = Math.max(original.design.durationMs, 2 * specimen.design.durationMs);
-    const longer = { ...smallest, design: { ...specimen.design, durationMs }, steps: [...steps, 'more rounds again'] };
-    for (const candidate of [smallest, longer]) {
-      if (await this.#confirm(candidate, true)) return;
-      finding.isSmallest = false;
-    }
-    await this.#confirm(original, false);
+    const { specimen, steps, reproduction } = finding;
+    const smallest = { ...specimen, steps, reproduction };
+    if (await this.#confirm(smallest, true)) return;
+    const isShrunk = specimen.design !== original.design;
+    const durationMs = Math.max(original.design.durationMs, LONGER_BY * specimen.design.durationMs);
+    const design = { ...specimen.design, durationMs };
+    const longer = { ...specimen, design, steps: [...steps, LONGER], reproduction: { objected: 0, trials: 0 } };
+    finding.isSmallest = false;
+    if (!(await this.#confirm(longer, isShrunk))) await this.#confirm(original, false);
   }
 
   /** @returns false if the design was given up */
@@ -143,7 +153,7 @@ export class Reduction {
       objected += shown ? 1 : 0;
       objection = shown ?? objection;
       finding.record({ design, objection }, { objected, trials });
-      const hasTime = this.#leftMs > PROBATION * (2 * design.durationMs + this.#overheadMs);
+      const hasTime = this.#leftMs > PROBATION * (LONGER_BY * design.durationMs + this.#overheadMs);
       if (mayGiveUp && trials === PROBATION && objected <= 1 && hasTime) return false;
     }
     return true;

@@ -154,6 +154,14 @@ describe('a finding', () => {
     expect(parse(textOf(result)).faults).toEqual(parse(readFileSync(result.finding!.original, 'utf8')).faults);
   });
 
+  test('that needs more operations than its trial had gets a longer load', async () => {
+    const { result } = await run(
+      ({ durationMs }, _, number) => (number === 1 || durationMs > 10_000) && { objections: [LOST] },
+    );
+    expect(result.finding).toMatchObject({ hasRepeated: true, reproduces: { objected: 10, trials: 10 } });
+    expect(parse(textOf(result)).load.duration).toBe('12s');
+  });
+
   test('that does not repeat is kept, and said to be so', async () => {
     const { result } = await run((_, __, number) => number === 3 && { objections: [LOST] });
     expect(result).toMatchObject({ exitCode: 1, finding: { hasRepeated: false, trial: 3, report: null } });

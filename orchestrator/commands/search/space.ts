@@ -38,6 +38,10 @@ export interface WorkloadChoice {
   readonly keysMax: number;
   /** With fewer clients its checker has nothing to judge. */
   readonly clientsMin: number;
+  /** A kind that is in every mix, because the others only add to it. */
+  readonly core?: string;
+  /** Set if its bugs are races, which need many operations and no fault. */
+  readonly isRacy?: true;
   readonly hasValueSize: boolean;
 }
 
