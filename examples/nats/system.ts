@@ -19,7 +19,7 @@ export default {
   programs: ({ version }) => [`go:github.com/nats-io/nats-server/v2@v${version}`],
   start({ index, host, ports, dataDirectory }, { nodes, parameters }) {
     const routes = nodes.map((node) => `nats://${node.host}:${node.ports.route}`);
-    const cluster = { name: 'test', host, port: ports.route, routes };
+    const cluster = nodes.length > 1 ? { name: 'test', host, port: ports.route, routes } : undefined;
     const storage = { store_dir: dataDirectory, sync_interval: parameters.sync_interval };
     const settings = { server_name: `nats-${index}`, host, port: ports.client, cluster, jetstream: storage };
     return { command: ['nats-server', '--config', 'nats.json'], files: { 'nats.json': JSON.stringify(settings) } };
