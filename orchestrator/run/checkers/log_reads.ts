@@ -15,11 +15,12 @@ import type { Operation } from '../../model/checkers.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { readTimeoutMs } from './final_reads.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
+import { Waited } from './waited.ts';
 
 /** Nodes that still catch up get so many times the usual wait. */
 const WAITS_MAX = 4;
 
-type Input = Pick<FinalReaderInput, 'history' | 'claims' | 'equalWithinMs' | 'signal'>;
+type Input = Pick<FinalReaderInput, 'history' | 'claims' | 'terms' | 'signal'>;
 
 type Read = LogRead & { readonly problem?: string };
 
@@ -29,17 +30,15 @@ export function readLogs(input: FinalReaderInput): Promise<FinalReads> {
 
 /** Rejects if a node that is behind cannot be told from one that has lost messages. */
 export async function readLogsAt(nodes: MessageNodes, input: Input, pollMs = POLL_MS): Promise<FinalReads> {
-  const { history, equalWithinMs, signal } = input;
+  const { history, signal } = input;
   const appendsByName = groupBy(operationsOf(history), ({ key }) => key!);
   const logs = [...appendsByName].map(([name, appends]) => new WatchedLog(name, appends, nodes, input));
-  let deadline: number | undefined;
   for (let open = logs; ; ) {
     await forEachFew(open, (log) => log.look());
     signal.throwIfAborted();
-    open = open.filter((log) => !log.isSettled());
+    const leaders = await input.terms.leaders();
+    open = open.filter((log) => !log.isSettled(leaders));
     if (open.length === 0) break;
-    deadline ??= performance.now() + WAITS_MAX * equalWithinMs;
-    if (performance.now() > deadline) throw new Error(`the copies of the log ${quoted(open[0]!.name)} keep changing`);
     await forEachFew(open, (log) => log.mark());
     await delay(pollMs, undefined, { signal });
   }
@@ -53,9 +52,7 @@ class WatchedLog {
   readonly #appends: readonly Operation[];
   readonly #nodes: MessageNodes;
   readonly #input: Input;
-  #changedAt = performance.now();
-  /** How long the copies had been the same when the last look began. */
-  #stillMs = 0;
+  readonly #waited = new Waited();
   #markings = 0;
   #markerProblem: string | undefined;
 
@@ -68,11 +65,10 @@ class WatchedLog {
 
   async look(): Promise<void> {
     const before = this.reads;
-    const begin = performance.now();
+    this.#waited.look();
     this.reads = await Promise.all(this.#nodes.running.map((node) => this.#read(node)));
     const isStill = before.length > 0 && this.reads.every((read, place) => isSame(read, before[place]!));
-    if (!isStill) this.#changedAt = performance.now();
-    this.#stillMs = begin - this.#changedAt;
+    if (!isStill) this.#waited.change();
   }
 
   /** Appends a marker, unless one is acknowledged. */
@@ -87,12 +83,12 @@ class WatchedLog {
     });
     if (line !== undefined) this.markers.push(line);
     this.#markerProblem = problem;
-    if (problem === undefined) this.#changedAt = performance.now();
+    if (problem === undefined) this.#waited.change();
   }
 
   /** Whether the last look can be judged. Throws if the wait is over and it cannot. */
-  isSettled(): boolean {
-    const { claims, equalWithinMs } = this.#input;
+  isSettled(leaders: readonly number[]): boolean {
+    const { claims, terms } = this.#input;
     const copies = this.reads.filter((read): read is Read & LogCopy => read.messages !== undefined);
     const unread = this.reads.filter(({ messages }) => messages === undefined);
     const inspection = inspectLogs([...this.#appends, ...this.markers], copies, claims);
@@ -102,12 +98,19 @@ class WatchedLog {
     const isLossOpen = inspection.has(['lost']) && !hasCaughtUp;
     const differs = inspection.has(['disagreeing']);
     if (unread.length === 0 && !isLossOpen && !differs) return true;
-    if (this.#stillMs < equalWithinMs) return false;
+    const log = `the log ${quoted(this.name)}`;
+    if (this.#waited.stillMs < terms.patienceMs) {
+      if (this.#waited.totalMs > WAITS_MAX * terms.patienceMs) throw new Error(`the copies of ${log} keep changing`);
+      return false;
+    }
     if (copies.length === 0 || (isLossOpen && unread.length > 0)) throw new Error(unread.map(whyUnread).join('; '));
+    const read = copies.map(({ node }) => node);
+    const excuse = differs ? terms.excuse(read, leaders) : undefined;
+    if (excuse !== undefined) throw new Error(`${log} differs between the nodes, but ${excuse}`);
     if (marker !== undefined || !(isLossOpen || differs)) return true;
     const wrong = isLossOpen ? 'lacks messages' : 'differs between the nodes';
     throw new Error(
-      `the log ${quoted(this.name)} ${wrong}, but takes no new message, so the system has not recovered (${this.#markerProblem})`,
+      `${log} ${wrong}, but takes no new message, so the system has not recovered (${this.#markerProblem})`,
     );
   }
 

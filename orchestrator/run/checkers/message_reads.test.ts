@@ -16,7 +16,10 @@ const abc = [append('a', 0), append('b', 10), append('c', 20)];
 
 /** The time of the readers. Each round lets 2 s pass. */
 let now = 0;
+/** Why the nodes need not converge. */
+let excuse: string | undefined;
 beforeEach(() => {
+  excuse = undefined;
   now = 0;
   jest.spyOn(performance, 'now').mockImplementation(() => now);
 });
@@ -38,7 +41,8 @@ const nodesWith = (methods: Partial<MessageNodes>): MessageNodes => ({
 async function judge(model: 'log' | 'queue', nodes: MessageNodes, load: Operation[] = abc, claims: Claims = {}) {
   const { signal } = new AbortController();
   const read = model === 'log' ? readLogsAt : drainQueuesAt;
-  const { operations } = await read(nodes, { history: historyOf(load), claims, equalWithinMs: WAIT_MS, signal }, 0);
+  const terms = { patienceMs: WAIT_MS, leaders: async () => [0], excuse: () => excuse };
+  const { operations } = await read(nodes, { history: historyOf(load), claims, terms, signal }, 0);
   const input: HistoryInput = { model, claims, history: historyOf([...load, ...operations]), finalStates: [], signal };
   const said: Record<string, string> = {};
   for (const checker of MESSAGE_CHECKERS.filter(({ models }) => models!.includes(model))) {
@@ -80,6 +84,24 @@ test('a node that stays behind disagrees', async () => {
   const stuck = logs((node, markers) => (node === 0 ? [...'abc', ...markers] : [...'ab']));
   expect(await judge('log', stuck)).toEqual({ LogsDisagree: 'the nodes disagree on 1 log' });
   expect(now).toBeGreaterThan(WAIT_MS);
+});
+
+test('a node may stay behind under a lasting fault, or if the manifest says so', async () => {
+  const stuck = () => logs((node, markers) => (node === 0 ? [...'abc', ...markers] : []));
+  expect(await judge('log', stuck(), abc, { convergesWithinSeconds: 'never' })).toEqual({
+    LogsDisagree: 'the manifest does not claim that the nodes converge',
+  });
+  excuse = 'the fault slow is never healed';
+  await expect(judge('log', stuck())).rejects.toThrow(`the log "q" differs between the nodes, but ${excuse}`);
+});
+
+test('a machine that stands still does not use up the wait', async () => {
+  let looks = 0;
+  const frozen = logs((node, markers) => {
+    now += WAIT_MS;
+    return node === 0 || ++looks > 5 ? [...'abc', ...markers] : [];
+  });
+  expect(await judge('log', frozen)).toEqual({});
 });
 
 test('nothing is lost while all nodes are behind', async () => {

@@ -7,13 +7,14 @@ import { operationsOf } from '../../home/checkers/messages/recorded.ts';
 import type { Operation } from '../../model/checkers.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
+import { Waited } from './waited.ts';
 
 /** The share of the wait that messages get which a take with an unknown outcome may have removed. */
 const EXCUSED_WAIT_SHARE = 0.1;
 /** A queue that gives more than so many messages for each operation of the load never gets empty. */
 const TAKES_PER_OPERATION_MAX = 3;
 
-type Input = Pick<FinalReaderInput, 'history' | 'claims' | 'equalWithinMs' | 'signal'>;
+type Input = Pick<FinalReaderInput, 'history' | 'claims' | 'terms' | 'signal'>;
 
 export function drainQueues(input: FinalReaderInput): Promise<FinalReads> {
   return drainQueuesAt(nodesAtBridge(input), input);
@@ -48,9 +49,8 @@ class Drain {
   readonly #nodes: MessageNodes;
   readonly #input: Input;
   #takesLeft: number;
-  #lastMessageAt: number | undefined;
-  /** How long no message had come when the last round began. */
-  #quietMs = 0;
+  /** For the next message. */
+  readonly #waited = new Waited();
 
   constructor(name: string, ofLoad: readonly Operation[], nodes: MessageNodes, input: Input) {
     this.#name = name;
@@ -62,8 +62,7 @@ class Drain {
 
   /** One round: takes at each node until it has nothing, or fails. */
   async takeAll(): Promise<void> {
-    const begin = performance.now();
-    this.#lastMessageAt ??= begin;
+    this.#waited.look();
     this.problem = undefined;
     let empty: Operation | undefined;
     for (const node of await this.#nodes.serving()) {
@@ -72,17 +71,17 @@ class Drain {
       else empty = end;
     }
     this.empty = this.problem === undefined ? empty : undefined;
-    this.#quietMs = begin - this.#lastMessageAt;
   }
 
   /** A queue may hold a message back for a while, such as one that it gave to a client whose connection broke. */
   isOver(): boolean {
-    const { claims, equalWithinMs } = this.#input;
-    if (this.#takesLeft === 0 || this.#quietMs >= equalWithinMs) return true;
+    const { claims, terms } = this.#input;
+    const { stillMs } = this.#waited;
+    if (this.#takesLeft === 0 || stillMs >= terms.patienceMs) return true;
     if (this.problem !== undefined) return false;
     const inspection = inspectQueues([...this.#ofLoad, ...this.takes], { ...claims, ordered: false, isDrained: true });
     if (inspection.has(['lost'])) return false;
-    return inspection.counts.excused === 0 || this.#quietMs >= EXCUSED_WAIT_SHARE * equalWithinMs;
+    return inspection.counts.excused === 0 || stillMs >= EXCUSED_WAIT_SHARE * terms.patienceMs;
   }
 
   /** @returns the take that found nothing, or why there is none */
@@ -94,7 +93,7 @@ class Drain {
       if (line?.outcome === 'absent') return line;
       if (line !== undefined) this.takes.push(line);
       if (problem !== undefined) return problem;
-      this.#lastMessageAt = performance.now();
+      this.#waited.change();
     }
     return `node ${node} gives far more messages than were sent`;
   }

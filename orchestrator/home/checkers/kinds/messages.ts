@@ -80,7 +80,9 @@ function whyLossIsHidden(input: HistoryInput): NoResult | undefined {
   };
 }
 
-function whyNothingCompared({ history }: HistoryInput): NoResult | undefined {
+function whyNothingCompared({ history, claims }: HistoryInput): NoResult | undefined {
+  if (claims.convergesWithinSeconds === 'never')
+    return { problem: 'the manifest does not claim that the nodes converge', isNotAsked: true };
   const { length, processes, kinds, outcomes, nodes } = history;
   const read = new Set<number>();
   for (let row = 0; row < length; row++) {

@@ -12,7 +12,7 @@ import { occurrencesOf } from '../history/occurrences.ts';
 
 const DESCRIBED_MAX = 20;
 
-export type MessageClaims = Pick<Claims, 'delivery' | 'ordered'>;
+export type MessageClaims = Pick<Claims, 'delivery' | 'ordered' | 'convergesWithinSeconds'>;
 
 interface Case {
   /** The append of the message, if the case has one. */
@@ -23,6 +23,7 @@ interface Case {
 export class Inspection {
   readonly isOrdered: boolean;
   readonly allowsRepeats: boolean;
+  readonly mustAgree: boolean;
   readonly counts = { operations: 0, acknowledged: 0, names: 0, delivered: 0, repeated: 0, excused: 0 };
   readonly cases: Readonly<Record<MessageMistake, Case[]>> = {
     lost: [],
@@ -35,9 +36,10 @@ export class Inspection {
   doubt: string | null = null;
   readonly #begin = performance.now();
 
-  constructor({ delivery = 'exactly-once', ordered = true }: MessageClaims) {
+  constructor({ delivery = 'exactly-once', ordered = true, convergesWithinSeconds }: MessageClaims) {
     this.isOrdered = ordered;
     this.allowsRepeats = delivery === 'at-least-once';
+    this.mustAgree = convergesWithinSeconds !== 'never';
   }
 
   /** Notes a message that came more often than it was sent. */

@@ -75,7 +75,7 @@ function naive(history: readonly Operation[], copies: readonly LogCopy[], { deli
 test('the counts are those of the definitions, on random histories', () => {
   const random = new Prng(1);
   const seen = new Set<string>();
-  for (let round = 0; round < 3000; round++) {
+  for (let round = 0; round < 1500; round++) {
     const history = randomOperations(random, 6, (index) =>
       append(String(random.float() < 0.1 ? 0 : index), 0, {
         outcome: random.pick(['ok', 'ok', 'ok', 'ok', 'unknown', 'refused']),

@@ -76,6 +76,7 @@ function inspectLog(inspection: Inspection, appends: readonly Operation[], copie
     else inspection.repeat({ append, describe: () => `${has} ${times(count)}, but it was sent ${times(sends)}` });
   }
   if (inspection.isOrdered) inspectOrder(inspection, sent, [first, ...differing]);
+  if (!inspection.mustAgree) return;
   for (const copy of differing) {
     const difference = inspection.isOrdered ? sequenceDifference(first, copy) : contentDifference(first, copy);
     if (difference === undefined) continue;

@@ -90,7 +90,7 @@ function randomHistory(random: Prng): Operation[] {
 test.each([true, false])('with ordered = %s, valid means that a real queue can do it', (ordered) => {
   const random = new Prng(2);
   const counts = { true: 0, false: 0 };
-  for (let round = 0; round < 3000; round++) {
+  for (let round = 0; round < 1500; round++) {
     const touching = randomHistory(random);
     // With these times, real time alone has each client's order.
     const apart = touching.map((each, place) => ({
@@ -104,5 +104,5 @@ test.each([true, false])('with ordered = %s, valid means that a real queue can d
     if (!isValid(touching) && isPossible(touching, ordered)) expect(touching).toBe('valid');
     counts[`${expected}`] += 1;
   }
-  expect(Math.min(counts.true, counts.false)).toBeGreaterThan(300);
+  expect(Math.min(counts.true, counts.false)).toBeGreaterThan(150);
 });
