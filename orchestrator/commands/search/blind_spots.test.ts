@@ -1,0 +1,64 @@
+/** Searches that must not end with exit code 0, or lose their finding, although most of their trials go well. */
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { blowsOf, type Design } from './design.ts';
+import { Offer } from './offer.ts';
+import { type Behaviour, type FakeOptions, fakeManifest, fakeSearch, LOST } from './testing/fake_search.ts';
+
+const parent = mkdtempSync(join(tmpdir(), 'gameday-search-'));
+afterAll(() => rmSync(parent, { recursive: true, force: true }));
+
+const DIED = { casualties: ['node 0 stopped by itself'], problem: 'node 0 stopped by itself' };
+const UNREAD = { judged: ['linearizability'], undecided: { durability: 'no node is ready' } };
+
+const has = (design: Design, kind: string) => blowsOf(design).some((blow) => blow.kind === kind);
+
+test.each<[string, Behaviour, RegExp, FakeOptions?]>([
+  [
+    'no node comes back from one kind of fault',
+    (design) => has(design, 'power_failure') && DIED,
+    /^none of the \d+ trials with power_failure could be judged: node 0 stopped by itself$/,
+  ],
+  [
+    'one workload always breaks off',
+    ({ load }) => load.workload === 'register' && { problem: 'k6 ended' },
+    /^none of the \d+ trials with register could be judged/,
+  ],
+  [
+    'a checker has a result only without faults',
+    ({ strands }) => strands.length > 0 && UNREAD,
+    /^the checker durability never had a result under a fault: no node is ready$/,
+  ],
+  [
+    'none of the named faults can be tried',
+    () => false,
+    /^none of the named faults can be tried/,
+    { wishes: { faults: ['partition'], nodes: 1 }, searchMs: 60_000 },
+  ],
+])('a search is inconclusive if %s', async (_, behaviour, reason, options = {}) => {
+  const { result } = await fakeSearch(parent, behaviour, options);
+  expect(result).toMatchObject({ exitCode: 3, reason: expect.stringMatching(reason) });
+});
+
+test('a finding stays the result if a later trial cannot run', async () => {
+  const { result } = await fakeSearch(parent, (_, __, number) => {
+    if (number > 3) throw new Error('no space left');
+    return number > 1 && { objections: [LOST] };
+  });
+  expect(result).toMatchObject({ exitCode: 1, finding: { trial: 2, hasRepeated: true } });
+  expect(existsSync(result.finding!.scenario)).toBe(true);
+});
+
+test("packets are lost on the machine's own loopback only if that fault is named", () => {
+  const links = { port: 'client' };
+  const losesPackets = (...given: ConstructorParameters<typeof Offer>) =>
+    new Offer(...given)
+      .space()
+      .choices({})
+      .faults.some(({ kind }) => kind === 'packet_loss');
+  expect(losesPackets(fakeManifest({ links }), {}, [])).toBe(false);
+  expect(losesPackets(fakeManifest({ links }), { faults: ['packet_loss'] }, [])).toBe(true);
+  expect(losesPackets(fakeManifest({ links, network: 'isolated' }), {}, [])).toBe(true);
+});
