@@ -187,6 +187,8 @@ export interface RunRecord {
   readonly inconclusive: readonly string[];
   /** With `judge: safety`: a sentence for each node that ended by itself or was not ready again; absent if there is none. */
   readonly casualties?: readonly string[];
+  /** With `judge: safety`: set if all nodes were ready in the end, and none served a client. */
+  readonly servesNobody?: true;
   /** The checkers' results; absent if the checkers did not run. */
   readonly checkers?: CheckersRecord & {
     /** Why a checker has no result, by its name. */

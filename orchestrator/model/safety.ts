@@ -16,10 +16,11 @@ export function tookEffect({ effect, noEffect, healedAt, undoneAt }: FaultRecord
 }
 
 /** Sentences on what has not come back after the faults: nodes, or else the service. Such a system was hardly tested. */
-export function lastingDamage({ casualties, faults }: Pick<RunRecord, 'casualties' | 'faults'>): readonly string[] {
+export function lastingDamage(record: Pick<RunRecord, 'casualties' | 'servesNobody' | 'faults'>): readonly string[] {
+  const { casualties, servesNobody, faults } = record;
   if (casualties !== undefined) return casualties;
   const fault = faults.find((each) => recoveryStart(each) !== undefined && each.recoveredAt === undefined);
-  if (fault === undefined) return [];
+  if (fault === undefined) return servesNobody ? ['no node served a client when the run ended'] : [];
   const why = fault.rivalLeaders === undefined ? '' : `: ${rivalsText(fault.rivalLeaders)}`;
   return [`the system had not recovered from "${injectionName(fault)}" when the run ended${why}`];
 }

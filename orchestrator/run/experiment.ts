@@ -225,8 +225,10 @@ export class Experiment {
     const { faults, load } = journal.record;
     if (scenario.judge !== 'safety') return { nodes: remainingNodes(this.cluster.nodes, faults) };
     const giveUpAt = load!.to! + scenario.settleMs;
-    const { casualties, ...witnesses } = await rollCall(this.cluster.all, faults, manifest, giveUpAt, options.signal);
+    const called = await rollCall(this.cluster.all, faults, manifest, giveUpAt, options.signal);
+    const { casualties, servesNobody, ...witnesses } = called;
     if (casualties.length > 0) journal.update({ casualties });
+    if (servesNobody) journal.update({ servesNobody });
     return witnesses;
   }
 

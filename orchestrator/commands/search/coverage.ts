@@ -5,8 +5,8 @@ import { blowsOf, type Design } from './design.ts';
 
 type Counts = Record<string, number>;
 
-/** A checker that has no result in so many trials, and none in any other, is a blind spot. */
-const UNDECIDED_MIN = 3;
+/** A checker, a load or a kind of fault is a blind spot if so many trials with it had no result, and none had one. */
+const MISSES_MIN = 3;
 
 /** Whether the trial ran to its end, and a checker had a result. */
 export function isJudged({ problem, judged, objections }: TrialResult): boolean {
@@ -17,6 +17,23 @@ export function isJudged({ problem, judged, objections }: TrialResult): boolean 
 export function whyUnjudged({ problem, undecided }: TrialResult): string {
   const whole = problem ?? Object.values(undecided)[0] ?? 'no checker had a result';
   return whole.split('\n').slice(0, 2).join(': ');
+}
+
+/** Notes for each name whether the trials with it had a result. */
+class BlindSpots {
+  readonly #seen = new Set<string>();
+  readonly #misses = new Map<string, { readonly name: string; readonly trials: number; readonly reason: string }>();
+
+  /** @param reason why the trial had no result; undefined if it had one */
+  add(name: string, reason?: string): void {
+    if (reason === undefined) this.#seen.add(name);
+    else this.#misses.set(name, { name, trials: (this.#misses.get(name)?.trials ?? 0) + 1, reason });
+  }
+
+  /** With the reason of its last trial. */
+  first() {
+    return [...this.#misses.values()].find(({ name, trials }) => trials >= MISSES_MIN && !this.#seen.has(name));
+  }
 }
 
 export class Coverage {
@@ -38,6 +55,9 @@ export class Coverage {
   /** The trials in which a checker had none, and the last reason. It counts all trials that ran to their end. */
   readonly undecided: Record<string, { readonly trials: number; readonly reason: string }> = {};
   #hasPlannedFaults = false;
+  readonly #loadsAndFaults = new BlindSpots();
+  readonly #checkers = new BlindSpots();
+  readonly #checkersUnderFaults = new BlindSpots();
 
   get injections(): number {
     return Object.values(this.faults).reduce((sum, count) => sum + count, 0);
@@ -48,6 +68,7 @@ export class Coverage {
     this.#hasPlannedFaults ||= blowsOf(design).length > 0;
     for (const [checker, reason] of Object.entries(result.problem === undefined ? result.undecided : {}))
       this.undecided[checker] = { trials: (this.undecided[checker]?.trials ?? 0) + 1, reason };
+    this.#noteBlindSpots(design, result);
     if (!isJudged(result)) return;
     const { workload, script, mix = {} } = design.load;
     this.judgedTrials += 1;
@@ -69,10 +90,28 @@ export class Coverage {
       return this.#hasPlannedFaults
         ? 'no fault took effect in a trial that was judged'
         : 'the time was over before the first fault: raise --minutes';
-    const blind = Object.entries(this.undecided).find(
-      ([checker, { trials: count }]) => count >= UNDECIDED_MIN && this.checkers[checker] === undefined,
-    );
-    return blind && `the checker ${blind[0]} never had a result: ${blind[1].reason}`;
+    return this.#blindSpot();
+  }
+
+  #noteBlindSpots(design: Design, result: TrialResult): void {
+    const { workload, script } = design.load;
+    for (const name of new Set([workload ?? script!, ...blowsOf(design).map(({ kind }) => kind)]))
+      this.#loadsAndFaults.add(name, isJudged(result) ? undefined : whyUnjudged(result));
+    if (result.problem !== undefined) return;
+    const hasFaults = Object.values(result.faults).some((count) => count > 0);
+    for (const spots of hasFaults ? [this.#checkers, this.#checkersUnderFaults] : [this.#checkers]) {
+      for (const checker of result.judged) spots.add(checker);
+      for (const [checker, reason] of Object.entries(result.undecided)) spots.add(checker, reason);
+    }
+  }
+
+  #blindSpot(): string | undefined {
+    const always = this.#checkers.first();
+    if (always !== undefined) return `the checker ${always.name} never had a result: ${always.reason}`;
+    const struck = this.#checkersUnderFaults.first();
+    if (struck !== undefined) return `the checker ${struck.name} never had a result under a fault: ${struck.reason}`;
+    const tried = this.#loadsAndFaults.first();
+    return tried && `none of the ${tried.trials} trials with ${tried.name} could be judged: ${tried.reason}`;
   }
 }
 

@@ -25,6 +25,8 @@ export interface Offering {
   space(): Space;
   /** Whether any fault can be tried. */
   hasFaults(): boolean;
+  /** Whether `--faults`, or else the manifest, names any. */
+  namesFaults(): boolean;
   /** What cannot be tried, each with the reason. */
   leftOut(): string[];
   /** @returns true if the trial only showed that the connection does not offer its workload */

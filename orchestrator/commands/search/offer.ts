@@ -7,6 +7,7 @@ import { missingFor } from '../../home/scenario/fault_support.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
 import { GamedayError } from '../../model/error.ts';
 import { FAULT_KINDS, FAULTS, type FaultKind, familyOf } from '../../model/fault_kinds.ts';
+import { canBeIsolated } from '../../model/isolation.ts';
 import { parameterValues } from '../../model/parameters.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { isJudged, whyUnjudged } from './coverage.ts';
@@ -100,6 +101,10 @@ export class Offer implements Offering {
     return choices.faults.some(({ kind }) => fits({ kind, target: 'any' }, Math.max(...sizes) / hostNodes, choices));
   }
 
+  namesFaults(): boolean {
+    return (this.#namedFaults(this.#parameters) ?? []).length > 0;
+  }
+
   /** @throws USAGE if the connection offers none of the workloads */
   learn({ nodes, parameters, load }: Design, result: TrialResult): boolean {
     const { methods, hasLeader = false } = result;
@@ -177,9 +182,16 @@ export class Offer implements Offering {
     return missingFor(kind, this.#manifest) === undefined;
   }
 
+  #namedFaults(parameters: ParameterValues): readonly string[] | undefined {
+    return this.#wishes.faults ?? searchSpaceOf(this.#manifest, parameters).faults;
+  }
+
   #wantedFaults(parameters: ParameterValues): FaultKind[] {
-    const named = this.#wishes.faults ?? searchSpaceOf(this.#manifest, parameters).faults;
-    return SEARCHED_FAULTS.filter((kind) => named?.includes(kind) ?? !ONLY_IF_NAMED.includes(kind));
+    const named = this.#namedFaults(parameters);
+    // Without namespaces, losing packets takes a queue on the loopback that the whole machine uses.
+    const sharesLoopback = this.#manifest.start !== undefined && !canBeIsolated(this.#manifest);
+    const isUsual = (kind: FaultKind) => !ONLY_IF_NAMED.includes(kind) && !(kind === 'packet_loss' && sharesLoopback);
+    return SEARCHED_FAULTS.filter((kind) => named?.includes(kind) ?? isUsual(kind));
   }
 
   #fault(kind: FaultKind, parameters: ParameterValues): FaultChoice | undefined {

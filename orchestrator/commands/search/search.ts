@@ -1,8 +1,9 @@
 /** A whole search, and its result as `--json` prints it. */
+import { errorRecord, errorText } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { interruptedBy } from '../../model/interruption.ts';
 import type { Coverage } from './coverage.ts';
-import { Exploration, type Incident, type Setting } from './exploration.ts';
+import { Exploration, type Incident, type Offering, type Setting } from './exploration.ts';
 import { Finding, type Reproduction } from './finding.ts';
 import { Reduction } from './reduction.ts';
 import type { Space } from './space.ts';
@@ -62,7 +63,10 @@ export interface FindingResult {
   readonly directory: string;
 }
 
-/** An interruption ends the search with what it has. @throws USAGE if the system allows no trial */
+/**
+ * An interruption ends the search with what it has, and so does an error after a finding.
+ * @throws USAGE if the system allows no trial
+ */
 export async function search(setting: Setting, budgets: Budgets, signal: AbortSignal): Promise<SearchResult> {
   const exploration = new Exploration(setting);
   let finding: Finding | undefined;
@@ -72,7 +76,8 @@ export async function search(setting: Setting, budgets: Budgets, signal: AbortSi
     if (finding !== undefined) setting.watcher.found(finding.scenario);
     if (finding !== undefined && budgets.shrinkMs > 0) await new Reduction(finding, setting, budgets.shrinkMs).run();
   } catch (error) {
-    if (!signal.aborted) throw error;
+    if (!signal.aborted && finding === undefined) throw error;
+    if (!signal.aborted) setting.watcher.ended(`the search ends here: ${errorText(errorRecord(error))}`, true);
   } finally {
     setting.folder.close();
   }
@@ -87,7 +92,7 @@ function resultOf(
 ): SearchResult {
   const space = offer.space();
   const interrupted = interruptedBy(signal);
-  const reason = finding ? undefined : coverage.whyInconclusive(offer.hasFaults());
+  const reason = finding ? undefined : whyInconclusive(offer, coverage);
   const ownCode = finding ? EXIT.fail : reason === undefined ? EXIT.pass : EXIT.inconclusive;
   const perMinute = (count: number) => (elapsedMs === 0 ? 0 : Math.round((600_000 * count) / elapsedMs) / 10);
   const { operations, faults, loads, operationKinds, nodes, parameters, checkers, undecided } = coverage;
@@ -109,6 +114,13 @@ function resultOf(
     casualties,
     unjudged,
   };
+}
+
+function whyInconclusive(offer: Offering, coverage: Coverage): string | undefined {
+  const hasFaults = offer.hasFaults();
+  const reason = coverage.whyInconclusive(hasFaults);
+  if (reason !== undefined || hasFaults || !offer.namesFaults()) return reason;
+  return 'none of the named faults can be tried: name others with --faults, or `none` to search the load alone';
 }
 
 function findingResult(finding: Finding): FindingResult {

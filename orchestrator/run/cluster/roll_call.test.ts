@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import type { SystemManifest } from '../../../kit/system.ts';
 import type { FaultRecord } from '../../model/record.ts';
 import { rollCall } from './roll_call.ts';
 import type { ClusterNode } from './types.ts';
@@ -11,7 +12,11 @@ const DEAD = {
 const LEADS = { hasRole: async () => true };
 const ROLES = { roles: { leader: async () => true } };
 
-function call(traits: readonly Partial<ClusterNode>[], faults: readonly Partial<FaultRecord>[] = [], manifest = ROLES) {
+function call(
+  traits: readonly Partial<ClusterNode>[],
+  faults: readonly Partial<FaultRecord>[] = [],
+  manifest: Partial<SystemManifest> = ROLES,
+) {
   const nodes = traits.map((own, index) => ({
     index,
     name: `node ${index}`,
@@ -22,7 +27,7 @@ function call(traits: readonly Partial<ClusterNode>[], faults: readonly Partial<
     serves: async () => true,
     ...own,
   }));
-  return rollCall(nodes, faults as FaultRecord[], manifest, 0, new AbortController().signal);
+  return rollCall(nodes, faults as FaultRecord[], manifest as SystemManifest, 0, new AbortController().signal);
 }
 
 test('a dead node is named with the cause from its log, and a leader that serves speaks for the others', async () => {
@@ -57,4 +62,14 @@ test('a node that a permanent fault has lost is not missed', async () => {
 test('nodes under a fault that could not be healed prove nothing', async () => {
   const { unreadable } = await call([LEADS, {}], [{ name: 'cut', injection: 2, error: 'could not be healed: no nft' }]);
   expect(unreadable).toBe('the fault "cut-2" may still be in force');
+});
+
+test('nodes that are all ready have to serve a client, if the manifest has a probe', async () => {
+  const probed = { paths: { probe: '/probe' } };
+  const wedged = { serves: async () => false };
+  const answers = [false, true];
+  const busy = { serves: async () => answers.shift()! };
+  expect(await call([wedged, wedged], [], probed)).toMatchObject({ servesNobody: true, unreadable: undefined });
+  expect(await call([wedged, busy], [], probed)).toMatchObject({ servesNobody: false });
+  expect(await call([wedged, wedged])).toMatchObject({ servesNobody: false });
 });

@@ -2,12 +2,14 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { listText } from '../../../kit/list_text.ts';
 import type { SystemManifest } from '../../../kit/system.ts';
+import { isProbed } from '../../home/manifest/connected.ts';
 import { LEADER } from '../../model/bridge.ts';
 import { remainingNodes } from '../../model/permanent_faults.ts';
 import { type FaultRecord, injectionName } from '../../model/record.ts';
 import { hasFailedToHeal } from '../../model/safety.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';
 import { exitText, LOG_LINES } from './readiness.ts';
+import { isAnyServing } from './serving.ts';
 import type { ClusterNode } from './types.ts';
 
 const POLL_MS = 50;
@@ -27,13 +29,15 @@ export interface RollCall<Node> {
   readonly nodes: readonly Node[];
   /** Why what they hold proves nothing; undefined if it does. */
   readonly unreadable: string | undefined;
+  /** Whether all are ready, and yet none answers the manifest's probe. */
+  readonly servesNobody: boolean;
 }
 
-/** Waits until `giveUpAt` (epoch milliseconds) for members that run and are not ready. */
+/** Waits until `giveUpAt` (epoch milliseconds) for members that run and are not ready, and for a client to be served. */
 export async function rollCall<Node extends Member>(
   members: readonly Node[],
   faults: readonly FaultRecord[],
-  manifest: Pick<SystemManifest, 'roles'>,
+  manifest: SystemManifest,
   giveUpAt: number,
   signal: AbortSignal,
 ): Promise<RollCall<Node>> {
@@ -42,13 +46,24 @@ export async function rollCall<Node extends Member>(
   const absent = expected.filter((_, position) => absences[position] !== undefined);
   const nodes = expected.filter((member) => member.service === undefined && !absent.includes(member));
   const casualties = absences.filter((absence) => absence !== undefined);
+  const found = { casualties, nodes, unreadable: undefined, servesNobody: false };
   const unhealed = faults.find(hasFailedToHeal);
   if (unhealed !== undefined)
-    return { casualties, nodes, unreadable: `the fault "${injectionName(unhealed)}" may still be in force` };
-  if (absent.length === 0 || (await hasServingLeader(nodes, manifest, signal)))
-    return { casualties, nodes, unreadable: undefined };
+    return { ...found, unreadable: `the fault "${injectionName(unhealed)}" may still be in force` };
+  if (absent.length === 0)
+    return { ...found, servesNobody: isProbed(manifest) && !(await comesToServe(nodes, giveUpAt, signal)) };
+  if (await hasServingLeader(nodes, manifest, signal)) return found;
   const names = listText(absent.map(({ name }) => name));
-  return { casualties, nodes, unreadable: `${names} may hold what the others lack, and no leader serves clients` };
+  return { ...found, unreadable: `${names} may hold what the others lack, and no leader serves clients` };
+}
+
+/** The recovery from a fault does not show this: a system may serve during the fault, and hang when a node comes back. */
+async function comesToServe(nodes: readonly Member[], giveUpAt: number, signal: AbortSignal): Promise<boolean> {
+  for (let tries = 1; !(await isAnyServing(nodes, PROBE_MS, signal)); tries += 1) {
+    if (tries >= TRIES_MIN && Date.now() >= giveUpAt) return false;
+    await delay(POLL_MS, undefined, { signal });
+  }
+  return true;
 }
 
 async function absenceOf(member: Member, giveUpAt: number, signal: AbortSignal): Promise<string | undefined> {

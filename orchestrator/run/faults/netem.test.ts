@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from '@jest/globals';
 import { lossIn, netemAvailable, netemScript } from './netem.ts';
 
@@ -36,6 +37,12 @@ describe('packet loss', () => {
     expect(script).toContain('netem loss 0.5%');
     expect(script.match(/match ip dport \d+/g)).toEqual(['match ip dport 9081', 'match ip dport 9082']);
     expect(script.split('\n').slice(0, 2)).toEqual(['trap "tc qdisc del dev lo root" EXIT', 'trap "exit 0" TERM INT']);
+  });
+
+  test("leaves a queue alone that is somebody else's", () => {
+    const refusing = 'tc() { echo "$1 $2"; return 2; }';
+    const { stdout } = spawnSync('sh', ['-c', `${refusing}\n${netemScript([9081], 0.5)}`], { encoding: 'utf8' });
+    expect(stdout).toBe('qdisc add\n');
   });
 });
 

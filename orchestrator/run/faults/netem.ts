@@ -49,7 +49,8 @@ export function netemScript(ports: readonly number[], probability: number): stri
   return [
     'trap "tc qdisc del dev lo root" EXIT',
     'trap "exit 0" TERM INT',
-    'tc qdisc add dev lo root handle 1: prio bands 2 priomap 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 || exit 1',
+    // If this fails, the queue that is there is somebody else's.
+    'tc qdisc add dev lo root handle 1: prio bands 2 priomap 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 || { trap - EXIT; exit 1; }',
     `tc qdisc add dev lo parent 1:2 handle 20: netem loss ${percent}% || exit 1`,
     ...ports.map(
       (port) =>

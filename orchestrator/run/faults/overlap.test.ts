@@ -59,6 +59,14 @@ test('a silent node does not delay a fault that follows', async () => {
   expect(cluster.nodes[0]!.log[1]).toBe('6120 kill');
 });
 
+test('before a single fault of an ordinary scenario, a node that answers slowly counts as ready', async () => {
+  const nap = plan({ name: 'nap', kind: 'pause', target: 'node:0', healAfterMs: 2000 });
+  const { clock, cluster, scheduler, run } = setUp([nap, plan({ target: 'node:1', atMs: 5100 })]);
+  const slow = () => Object.assign(cluster.nodes[2]!, { isReady: () => clock.until(6200).then(() => true) });
+  await clock.drive(run(), { 6050: slow });
+  expect(scheduler.outcomes[1]!.healthBefore).toBe('2/3');
+});
+
 test('a round without a target is left out with what follows it, and the next one happens', async () => {
   const { clock, cluster, scheduler, run } = setUp([{ ...NAP, target: 'leader' }, BLOW], undefined, SAFETY);
   cluster.leaderlessUntil = 9200;

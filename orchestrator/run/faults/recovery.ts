@@ -4,6 +4,7 @@
  */
 import type { FaultRecord } from '../../model/record.ts';
 import { leadershipOf } from '../bridge/leaders.ts';
+import { isAnyServing } from '../cluster/serving.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Clock } from './clock.ts';
 
@@ -37,16 +38,8 @@ export class RecoveryWatch {
   async service({ signal, isOver, note }: Wait): Promise<boolean> {
     const clock = this.#clock;
     while (!isOver() && !signal.aborted) {
-      const probes = this.#remaining()
-        .filter(({ service }) => service === undefined)
-        .map(async (node) => {
-          if (!(await node.serves(PROBE_TIMEOUT_MS, signal))) throw new Error('no answer');
-        });
-      const served = await Promise.any(probes).then(
-        () => true,
-        () => false,
-      );
-      if (served) {
+      const nodes = this.#remaining().filter(({ service }) => service === undefined);
+      if (await isAnyServing(nodes, PROBE_TIMEOUT_MS, signal)) {
         note({ serviceRecoveredAt: clock.now() });
         return true;
       }

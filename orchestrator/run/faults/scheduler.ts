@@ -61,7 +61,7 @@ export interface Schedule {
 const TARGET_TIMEOUT_MS = 3000;
 /** An injection that is delayed by no more than this counts as on time. */
 const LATE_MS_MIN = 250;
-/** While another fault is under way, nodes get this long to say how they are. Waiting for a silent one would spoil the timing. */
+/** Before a brisk fault that overlaps another, nodes get this long to say how they are. A silent one would spoil the timing. */
 const PATIENCE_MS = 20;
 /** The longest rest between a recovery and the next round that is overdue. */
 const REST_MS_MAX = 500;
@@ -281,9 +281,11 @@ export class FaultScheduler {
   }
 
   async #noteAim({ name, plan }: Injection, aim: Aim, signal: AbortSignal): Promise<void> {
-    const { clock, nodes } = this.#options;
+    const { clock, nodes, judge } = this.#options;
+    const isBrisk = judge === 'safety' || plan.after?.isEachTime;
     const isBusy = this.outcomes.some(({ injectedAt, healthAfter, error }) => injectedAt && !(healthAfter ?? error));
-    const patience = isBusy ? clock.until(clock.now() + PATIENCE_MS, signal).catch(() => undefined) : undefined;
+    const patience =
+      isBrisk && isBusy ? clock.until(clock.now() + PATIENCE_MS, signal).catch(() => undefined) : undefined;
     this.#targets.set(name, aim.nodes);
     const [leadership, healthBefore] = await Promise.all([
       Promise.race([this.#leadership(plan, aim), ...(patience === undefined ? [] : [patience])]),

@@ -6,14 +6,16 @@ import { injectionName, type RunRecord } from '../../model/record.ts';
 import { hasFailedToHeal, lastingDamage, tookEffect } from '../../model/safety.ts';
 import type { Objection, TrialResult } from '../../model/trial.ts';
 
-type Recorded = Pick<RunRecord, 'checkers' | 'faults' | 'load' | 'casualties' | 'error'>;
+type Recorded = Pick<RunRecord, 'checkers' | 'faults' | 'load' | 'casualties' | 'servesNobody' | 'error'>;
 
 /** @param notAsked the checkers that had nothing to judge, such as that of equal states in a cluster of one */
 export function resultOf(
   record: Recorded,
   notAsked: ReadonlySet<string>,
 ): Omit<TrialResult, 'seconds' | 'directory' | 'methods' | 'hasLeader'> {
-  const { checkers, casualties, error } = record;
+  const { casualties, error } = record;
+  // The checkers may have read through a bridge that had failed. An ordinary run has no verdict then, either.
+  const checkers = error === undefined ? record.checkers : undefined;
   const judged = CHECKERS.filter((checker) => recordedResult(checkers, checker) != null);
   const objections = judged.flatMap((checker): Objection[] => {
     const finding = checker.finding(recordedResult(checkers, checker));
@@ -34,7 +36,7 @@ export function resultOf(
     objections,
     judged: judged.map(({ name }) => name),
     undecided: Object.fromEntries(undecided),
-    operations: checkers?.history.operations ?? 0,
+    operations: record.checkers?.history.operations ?? 0,
     faults: Object.fromEntries([...byKind].map(([kind, faults]) => [kind, faults.length])),
     ...(problems.length > 0 && { problem: problems.join('; ') }),
     ...(casualties && { casualties }),
