@@ -130,6 +130,22 @@ describe('errors', () => {
     expect(response.json().error).toEqual({ code: 'NO_QUORUM', message: 'no leader', definite: false });
   });
 
+  test('an error says whether it is the first answer on its connection', async () => {
+    const { app } = await build();
+    const request = 'GET /refused HTTP/1.1\r\nHost: node\r\n';
+    const { port } = new URL(await app.listen({ host: '127.0.0.1', port: 0 }));
+    const socket = connect(Number(port), '127.0.0.1').setEncoding('utf8');
+    socket.write(`${request}\r\n`);
+    socket.once('data', () => socket.write(`${request}Connection: close\r\n\r\n`));
+    let text = '';
+    socket.on('data', (chunk) => {
+      text += chunk;
+    });
+    await new Promise((resolve) => socket.on('close', resolve));
+    const answers = text.split('HTTP/1.1 503').slice(1);
+    expect(answers.map((answer) => answer.includes('x-new-connection: true'))).toEqual([true, false]);
+  });
+
   test('a bug is INTERNAL: the client learns nothing, the log everything', async () => {
     const { app, lines } = await build();
     const response = await app.inject('/broken');

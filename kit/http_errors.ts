@@ -43,6 +43,8 @@ export function toServiceError(error: unknown, bodyBytesMax: number): ServiceErr
 
 export function sendError(reply: FastifyReply, error: ServiceError): FastifyReply {
   if (error.retryAfterSeconds !== undefined) reply.header('Retry-After', String(error.retryAfterSeconds));
+  // It tells a client that its HTTP library has sent the request again: `definite` speaks only for this copy.
+  if (reply.request.raw.socket.bytesWritten === 0) reply.header('X-New-Connection', 'true');
   return reply.code(error.status).send(errorBody(error));
 }
 
