@@ -1,7 +1,7 @@
 /** One attempt at a node with Gameday's own HTTP interface: its time-out, its idempotency keys, its errors. */
 import type { RefinedResponse } from 'k6/http';
 import http from 'k6/http';
-import type { Reply } from './operation.ts';
+import { hasFailedToDial, type Reply } from './operation.ts';
 
 export interface Call {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
@@ -47,7 +47,19 @@ export function send<T>(url: string, call: Call, timeoutSeconds: number, tracepa
     headers: response.headers,
     body: json<T>(response),
     definite: isDefinite(response),
+    isResent: call.idempotencyKey !== undefined && hasChangedConnection(response),
   };
+}
+
+/**
+ * Whether the request began on an old connection and ended with a new one. When an old connection breaks, k6 silently
+ * sends a request with an `Idempotency-Key` again, and reports only what became of that copy.
+ */
+function hasChangedConnection(response: RefinedResponse<'text'>): boolean {
+  // Only a request that had a connection has an address.
+  if (hasFailedToDial(response.error_code)) return response.remote_ip !== '';
+  // `connecting` is that of the first connection. The header is from kit/http_errors.ts.
+  return response.timings.connecting === 0 && response.headers['X-New-Connection'] !== undefined;
 }
 
 function json<T>(response: RefinedResponse<'text'>): T | null {

@@ -12,6 +12,8 @@ export interface Reply {
   readonly seconds: number;
   /** The node says that the request has not been and will not be executed. */
   readonly definite?: boolean;
+  /** k6 has sent the request again by itself. The reply is about the second copy; the first may have been executed. */
+  readonly isResent?: boolean;
 }
 
 /**
@@ -39,11 +41,15 @@ const K6_REQUEST_TIMEOUT = 1050;
 const K6_DIAL_FIRST = 1210;
 const K6_DIAL_LAST = 1219;
 
+export function hasFailedToDial(errorCode: number): boolean {
+  return errorCode >= K6_DIAL_FIRST && errorCode <= K6_DIAL_LAST;
+}
+
 export function attemptOutcome(reply: Reply): AttemptOutcome {
   const { status, errorCode } = reply;
   if (status === 0) {
     if (errorCode === K6_REQUEST_TIMEOUT) return 'timeout';
-    return errorCode >= K6_DIAL_FIRST && errorCode <= K6_DIAL_LAST ? 'refused' : 'broken';
+    return hasFailedToDial(errorCode) && reply.isResent !== true ? 'refused' : 'broken';
   }
   if (status >= 200 && status < 300) return 'ok';
   return status >= 500 || [408, 421, 425, 429].includes(status) ? 'unavailable' : 'rejected';
@@ -51,6 +57,7 @@ export function attemptOutcome(reply: Reply): AttemptOutcome {
 
 /** Whether a request that did not succeed may have been, or may yet be, executed. */
 export function isUncertain(reply: Reply): boolean {
+  if (reply.isResent === true) return true;
   const outcome = attemptOutcome(reply);
   return outcome !== 'refused' && outcome !== 'rejected' && reply.definite !== true;
 }
