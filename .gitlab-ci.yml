@@ -29,6 +29,13 @@ nightly:
     - ci/gameday.sh run kv/RS-004 kv/RS-005 avalanche/CT-001 --ci
     - ci/gameday.sh gate --base HEAD --all
 
+search:
+  rules: [{ if: $SCHEDULE == "nightly" }]
+  parallel:
+    matrix: [{ SYSTEM: [kv, counter, graph, avalanche] }]
+  script: node bin/install.mjs && node bin/gameday.mjs search --system "$SYSTEM" --minutes 10
+  artifacts: { when: on_failure, paths: [.gameday/searches] }
+
 weekly:
   rules: [{ if: $SCHEDULE == "weekly" }]
   script: ci/gameday.sh run avalanche/ST-002

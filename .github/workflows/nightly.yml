@@ -30,6 +30,40 @@ jobs:
           path: .gameday/reports
           include-hidden-files: true
 
+  search:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [kv, counter, graph, avalanche]
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/setup
+      - run: ci/install_programs.sh && node bin/install.mjs
+      # Faults of disks need root.
+      - run: sudo --preserve-env env "PATH=$PATH" node bin/gameday.mjs search --system ${{ matrix.system }} --minutes 10
+      - if: ${{ failure() }}
+        run: sudo chown -R "$USER" .gameday
+      - if: ${{ failure() }}
+        uses: actions/upload-artifact@v6
+        with:
+          name: search-${{ matrix.system }}
+          path: .gameday/searches
+          include-hidden-files: true
+
+  known-bugs:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/setup
+      - run: ci/install_programs.sh && node bin/install.mjs
+      # The runner's image has conda and Go, which obtain the affected versions.
+      - run: sudo --preserve-env env "PATH=$PATH" npm test -- --strict tests/examples/known_bugs.full.test.ts
+
   long-tests:
     runs-on: ubuntu-latest
     timeout-minutes: 180
