@@ -12,12 +12,10 @@ import { type LeaderReadsOptions, readAtLeader, readRunning, rolesAtBridge } fro
 const WATCH_POLL_MS = 500;
 
 export async function readEntries(input: FinalReaderInput): Promise<FinalReads> {
-  const { checkers, nodes, history, terms, signal } = input;
+  const { checkers, nodes, history, signal } = input;
   const options = { ...input, select: selector(input), known: history.keyCount };
-  const watchBy = (see: () => Promise<FinalState[]>) =>
-    new ReplicaWatch({ see, required: [], terms, pollMs: WATCH_POLL_MS, signal });
   if (checkers.readAll !== entriesAtBridge) {
-    const watch = checkers.state === undefined ? watchBy(() => readNow(options)) : undefined;
+    const watch = checkers.state === undefined ? watchEntries(() => readNow(options), input) : undefined;
     const states = await readFinalStates({ ...options, onLook: (look) => watch?.note(look) });
     return { states, watch, operations: readsOf(states, history.keyNames) };
   }
@@ -26,9 +24,17 @@ export async function readEntries(input: FinalReaderInput): Promise<FinalReads> 
     roles: () => rolesAtBridge(nodes[0]!.bridgeUrl!, signal),
     lacksWrites: (state) => DURABILITY_BY_MODEL[checkers.model as EntryModel](history, [state]).lostWrites > 0,
   };
-  const watch = watchBy(() => readRunning(atBridge));
+  const watch = watchEntries(() => readRunning(atBridge), input);
   const { states, text } = await readAtLeader({ ...atBridge, onLook: (look) => watch.note(look) });
   return { states, text, watch, operations: readsOf(states, history.keyNames) };
+}
+
+/** The watch that goes on from the final reads. @param see one more look at the nodes */
+export function watchEntries(
+  see: () => Promise<FinalState[]>,
+  { terms, signal }: Pick<FinalReaderInput, 'terms' | 'signal'>,
+): ReplicaWatch<FinalState> {
+  return new ReplicaWatch({ see, required: [], terms, pollMs: WATCH_POLL_MS, signal });
 }
 
 /** Leaves out the entries that were, or may have been, there before the load. */

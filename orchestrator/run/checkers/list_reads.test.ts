@@ -6,6 +6,7 @@ import { afterEach, expect, test } from '@jest/globals';
 import { historyOf } from '../../home/checkers/history/history.ts';
 import { transaction as t } from '../../home/checkers/transactions/testing/notation.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
+import { termsOf } from './convergence_terms.ts';
 import { readLists } from './list_reads.ts';
 
 interface FakeNode {
@@ -16,8 +17,8 @@ interface FakeNode {
 let bridge: Server;
 afterEach(() => void bridge.close());
 
-/** The final reads after a load that has appended 1 and 2 to x, and perhaps 3 to y: `node: key=elements`. */
-async function finalReads(...nodes: FakeNode[]): Promise<string[]> {
+/** Reads the nodes after a load that has appended 1 and 2 to x, and perhaps 3 to y. */
+async function read(...nodes: FakeNode[]) {
   bridge = createServer(async (request, response) => {
     response.setHeader('connection', 'close');
     if (request.url!.endsWith('/roles')) return response.end(JSON.stringify(nodes.map(({ role }) => role)));
@@ -27,13 +28,20 @@ async function finalReads(...nodes: FakeNode[]): Promise<string[]> {
   }).listen(0, '127.0.0.1');
   await once(bridge, 'listening');
   const url = `http://127.0.0.1:${(bridge.address() as AddressInfo).port}`;
-  const { operations } = await readLists({
+  const places = nodes.map((_, index) => ({ index, url, bridgeUrl: `${url}/${index}`, isReady: async () => true }));
+  return readLists({
     history: historyOf([t('x+1 x+2 z='), t('y+3', { outcome: 'unknown', end: null })]),
     checkers: { model: 'list-append', readAll: entriesAtBridge },
-    nodes: nodes.map((_, index) => ({ index, url, bridgeUrl: `${url}/${index}`, isReady: async () => true })),
+    nodes: places,
+    terms: termsOf({ nodes: places, claims: {}, equalWithinMs: 1 }),
     equalWithinMs: 0,
     signal: new AbortController().signal,
   });
+}
+
+/** `node: key=elements` */
+async function finalReads(...nodes: FakeNode[]): Promise<string[]> {
+  const { operations } = await read(...nodes);
   return [...operations].flatMap(({ node, steps }) => steps!.map(([, key, list]) => `${node}: ${key}=${list}`));
 }
 
@@ -41,6 +49,14 @@ const leader = (...x: string[]): FakeNode => ({ role: 'leader', lists: { x } });
 
 test("the leader's lists count, also those of unknown appends", async () => {
   expect(await finalReads({ ...leader('1', '2'), role: 'follower' }, leader('1'))).toEqual(['1: x=1', '1: y=']);
+});
+
+test.each([
+  [['1', '2'], 'met'],
+  [['1'], 'stuck'],
+])('with a follower that keeps %j, the replicas are %s', async (held, outcome) => {
+  const { watch } = await read(leader('1', '2'), { ...leader(...held), role: 'follower' });
+  expect(await watch?.settle()).toMatchObject({ outcome });
 });
 
 test('of leaders that all lack appends, the one that lacks least counts', async () => {

@@ -3,9 +3,10 @@ import { transactionsOf } from '../../home/checkers/transactions/recorded.ts';
 import type { Operation } from '../../model/checkers.ts';
 import { FINAL_READER } from '../../model/record.ts';
 import { callAtBridge } from '../../programs/bridge_api.ts';
+import { watchEntries } from './entry_reads.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import type { FinalState } from './final_reads.ts';
-import { readAtLeader, rolesAtBridge } from './leader_reads.ts';
+import { type LeaderReadsOptions, readAtLeader, readRunning, rolesAtBridge } from './leader_reads.ts';
 
 /** Some databases limit the keys of a transaction. */
 const LISTS_AT_ONCE = 20;
@@ -14,26 +15,28 @@ const ATTEMPTS_MAX = 5;
 /** A list takes a query of its own, and so the time of this many entries of `readAll`. */
 const ENTRIES_PER_LIST = 25;
 
-type Input = Pick<FinalReaderInput, 'history' | 'checkers' | 'nodes' | 'equalWithinMs' | 'signal'>;
+type Input = Pick<FinalReaderInput, 'history' | 'checkers' | 'nodes' | 'equalWithinMs' | 'terms' | 'signal'>;
 
 /** The lists are the entries of a `FinalState`, as JSON. Of deciding nodes that differ, the one that lacks least counts. */
 export async function readLists(input: Input): Promise<FinalReads> {
   const { checkers, nodes, signal } = input;
   const acknowledged = acknowledgedAppends(input);
   const keys = [...acknowledged.keys()];
-  const { states, text } = await readAtLeader({
+  const options: LeaderReadsOptions = {
     ...input,
     checkers: { ...checkers, readAll: (url, limited) => listsAt(url, keys, limited) },
     known: keys.length * ENTRIES_PER_LIST,
     select: (entries) => entries,
     roles: () => rolesAtBridge(nodes[0]!.bridgeUrl!, signal),
     lacksWrites: (state) => countMissing(acknowledged, state) > 0,
-  });
+  };
+  const watch = watchEntries(() => readRunning(options), input);
+  const { states, text } = await readAtLeader({ ...options, onLook: (look) => watch.note(look) });
   const missing = states.map((state) => countMissing(acknowledged, state));
   const least = Math.min(...missing);
   if (least === 0 && missing.some((count) => count > 0))
     throw new Error(`one node holds every acknowledged append and another does not, and either may prevail (${text})`);
-  return { operations: readsOf(states[missing.indexOf(least)]!), text };
+  return { operations: readsOf(states[missing.indexOf(least)]!), text, watch: keys.length > 0 ? watch : undefined };
 }
 
 /** The acknowledged elements of each list to which anybody tried to append. */

@@ -41,7 +41,9 @@ const nodesWith = (methods: Partial<MessageNodes>): MessageNodes => ({
 async function judge(model: 'log' | 'queue', nodes: MessageNodes, load: Operation[] = abc, claims: Claims = {}) {
   const { signal } = new AbortController();
   const read = model === 'log' ? readLogsAt : drainQueuesAt;
-  const terms = { patienceMs: WAIT_MS, leaders: async () => [0], excuse: () => excuse };
+  const { convergesWithinSeconds: seconds } = claims;
+  const patienceMs = typeof seconds === 'number' ? seconds * 1000 : WAIT_MS;
+  const terms = { patienceMs, leaders: async () => [0], excuse: () => excuse };
   const { operations } = await read(nodes, { history: historyOf(load), claims, terms, signal }, 0);
   const input: HistoryInput = { model, claims, history: historyOf([...load, ...operations]), finalStates: [], signal };
   const said: Record<string, string> = {};
@@ -158,6 +160,21 @@ test('the drain waits for a message that is held back, and then calls it lost', 
   const late = queue(() => (messages.length > 1 || now > 20_000 ? messages.shift() : undefined));
   expect(await judge('queue', late)).toEqual({});
   expect(await judge('queue', holding('ac'))).toEqual({ MessageLost: '1 of 3 acknowledged messages is lost' });
+});
+
+test('replicas that converge sooner do not shorten the wait for a message', async () => {
+  const messages = [...'abc'];
+  const late = queue(() => (messages.length > 1 || now > 20_000 ? messages.shift() : undefined));
+  expect(await judge('queue', late, abc, { convergesWithinSeconds: 2 })).toEqual({});
+});
+
+test('the time in which a queue does not answer is no part of the wait for its messages', async () => {
+  const messages = [...'abc'];
+  const recovering = queue(() => {
+    if (now < WAIT_MS) throw new BridgeCallError('no connection', false);
+    return now > WAIT_MS + 10_000 ? messages.shift() : undefined;
+  });
+  expect(await judge('queue', recovering)).toEqual({});
 });
 
 test('a queue that cannot be drained has lost nothing', async () => {

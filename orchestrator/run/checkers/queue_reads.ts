@@ -2,6 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { counted } from '../../../kit/counted.ts';
 import { groupBy } from '../../../kit/group_by.ts';
+import { EQUAL_WITHIN_MS } from '../../home/checkers/checker.ts';
 import { inspectQueues } from '../../home/checkers/messages/queue.ts';
 import { operationsOf } from '../../home/checkers/messages/recorded.ts';
 import type { Operation } from '../../model/checkers.ts';
@@ -51,6 +52,8 @@ class Drain {
   #takesLeft: number;
   /** For the next message. */
   readonly #waited = new Waited();
+  /** The same, but only since a node last failed: a queue that has just recovered may not give its messages yet. */
+  readonly #answered = new Waited();
 
   constructor(name: string, ofLoad: readonly Operation[], nodes: MessageNodes, input: Input) {
     this.#name = name;
@@ -63,6 +66,7 @@ class Drain {
   /** One round: takes at each node until it has nothing, or fails. */
   async takeAll(): Promise<void> {
     this.#waited.look();
+    this.#answered.look();
     this.problem = undefined;
     let empty: Operation | undefined;
     for (const node of await this.#nodes.serving()) {
@@ -71,17 +75,19 @@ class Drain {
       else empty = end;
     }
     this.empty = this.problem === undefined ? empty : undefined;
+    if (this.problem !== undefined) this.#answered.change();
   }
 
   /** A queue may hold a message back for a while, such as one that it gave to a client whose connection broke. */
   isOver(): boolean {
     const { claims, terms } = this.#input;
-    const { stillMs } = this.#waited;
-    if (this.#takesLeft === 0 || stillMs >= terms.patienceMs) return true;
-    if (this.problem !== undefined) return false;
+    const patienceMs = Math.max(terms.patienceMs, EQUAL_WITHIN_MS);
+    const stillMs = Math.min(this.#waited.stillMs, this.#answered.stillMs);
+    if (this.#takesLeft === 0 || stillMs >= patienceMs) return true;
+    if (this.problem !== undefined) return this.#waited.stillMs >= patienceMs;
     const inspection = inspectQueues([...this.#ofLoad, ...this.takes], { ...claims, ordered: false, isDrained: true });
     if (inspection.has(['lost'])) return false;
-    return inspection.counts.excused === 0 || stillMs >= EXCUSED_WAIT_SHARE * terms.patienceMs;
+    return inspection.counts.excused === 0 || stillMs >= EXCUSED_WAIT_SHARE * patienceMs;
   }
 
   /** @returns the take that found nothing, or why there is none */

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { ENTRY_MODELS } from '../../../kit/checkers.ts';
 import type { Tally } from '../../home/checkers/checker.ts';
 import { readHistory } from '../../home/checkers/history/read_history.ts';
 import { CHECKERS, recordedResult } from '../../home/checkers/list.ts';
@@ -77,7 +78,8 @@ export async function recheckHistory(
   const hasFinalReads = existsSync(finalFile);
   // The oldest records name no model.
   const { model = 'register', claims = {} } = record.checkers ?? {};
-  const finalStates = hasFinalReads ? await storedFinalStates(finalFile, signal) : [];
+  const hasEntries = ENTRY_MODELS.some((each) => each === model);
+  const finalStates = hasFinalReads && hasEntries ? await storedFinalStates(finalFile, signal) : [];
   const results: StoredHistoryResult[] = [];
   for (const checker of checkers) {
     if (checker.input === 'final reads' && !hasFinalReads) continue;

@@ -52,3 +52,11 @@ test('the final reads find acknowledged appends that were never stored', async (
   const dropping = `{ ...good, transaction: async (steps) => (${isDropped} ? [null] : good.transaction(steps)) }`;
   expect(await run(dropping)).toMatchObject({ code: 1, alert: 'fail', types: ['lost-append'] });
 });
+
+test('a follower that leaves out appends does not converge', async () => {
+  const atFollower = 'Promise.all(steps.map(({ key }) => good.readLog(key)))';
+  const isFollowerRead = `steps.every((step) => step.operation === 'read') && (await good.role()) === 'follower'`;
+  const reading = `{ ...good, transaction: async (steps) => (${isFollowerRead} ? ${atFollower} : good.transaction(steps)) }`;
+  expect(await run(reading, 'diverged')).toMatchObject({ code: 1, alert: 'pass' });
+  expect(playground.record().checkers?.convergence?.odd).toEqual([1]);
+});

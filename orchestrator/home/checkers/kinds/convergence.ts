@@ -12,13 +12,18 @@ import { NOTHING_SUCCEEDED, ONE_NODE, states } from './states.ts';
 type Outcome = { readonly result: ConvergenceResult } | NoResult;
 
 const NO_DIFFERENCES = { differentEntries: 0, differences: [] };
+const NO_VIEW: NoResult = {
+  problem: 'only `state()` of the connection can show what each node holds',
+  isNotAsked: true,
+};
 
 export const convergence: Checker<ConvergenceResult> = {
   name: 'convergence',
   title: 'Convergence',
   alert: 'NotConverged',
   progress: 'waiting until the replicas hold the same',
-  models: ENTRY_MODELS,
+  // The copies of logs have a checker of their own.
+  models: [...ENTRY_MODELS, 'list-append', 'queue'],
   input: 'nodes',
   isAfterFinalReads: true,
   check,
@@ -47,7 +52,7 @@ async function check(input: NodesInput): Promise<Outcome> {
   const byEntries = await replicas.byEntries();
   const ofEntries = byEntries && ('problem' in byEntries ? byEntries : outcomeOf(byEntries, input));
   if (ofEntries !== undefined && 'result' in ofEntries && !ofEntries.result.converged) return ofEntries;
-  const outcome = ofStates ?? ofEntries!;
+  const outcome = ofStates ?? ofEntries ?? NO_VIEW;
   return 'result' in outcome && input.hasNothingSucceeded() ? NOTHING_SUCCEEDED : outcome;
 }
 

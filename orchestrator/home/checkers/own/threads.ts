@@ -1,6 +1,7 @@
 /** Runs each checker of a manifest in a thread of its own, which can be ended even in an endless loop. */
 import { Worker } from 'node:worker_threads';
 import { MODULE_ENDING } from '../../../../kit/installation.ts';
+import { within } from '../../../../kit/within.ts';
 import type { OwnCheck, OwnCheckersResult, OwnCheckersSource } from '../../../model/own_checkers.ts';
 import type { HistoryInput } from '../checker.ts';
 import type { OwnAnswer, OwnTask } from './worker.ts';
@@ -27,16 +28,16 @@ async function onThread(task: OwnTask, withinMs: number, signal: AbortSignal): P
   // What a checker prints must not get into the output of `--json`.
   const thread = new Worker(WORKER, { workerData: task, stdout: true });
   thread.stdout.resume();
-  const limit = AbortSignal.any([signal, AbortSignal.timeout(withinMs)]);
+  const answer = new Promise<OwnAnswer>((resolve) => {
+    thread.once('message', resolve);
+    thread.on('error', (error?: Error) => resolve({ problem: `failed: ${error?.message ?? error}` }));
+    thread.once('exit', () => resolve({ problem: 'ended without an answer' }));
+  });
   try {
-    const answer = await new Promise<OwnAnswer>((resolve) => {
-      limit.addEventListener('abort', () => resolve({ problem: `has not finished after ${withinMs / 1000} s` }));
-      thread.once('message', resolve);
-      thread.on('error', (error?: Error) => resolve({ problem: `failed: ${error?.message ?? error}` }));
-      thread.once('exit', () => resolve({ problem: 'ended without an answer' }));
-    });
+    return await within(withinMs, 'the checker', () => answer, signal);
+  } catch {
     signal.throwIfAborted();
-    return answer;
+    return { problem: `has not finished after ${withinMs / 1000} s` };
   } finally {
     await thread.terminate();
   }

@@ -15,6 +15,14 @@ test('the filler cannot be compressed away', () => {
   expect(deflateSync(padded('a', 200_000)).length).toBeGreaterThan(140_000);
 });
 
+test.each([4096, 65_536, 131_072, 262_144])(
+  'a value with a block of %i bytes in place of the next is damaged',
+  (block) => {
+    const value = padded('a', 3 * block);
+    expect(unpadded(value.slice(0, 2 * block) + value.slice(block, 2 * block))).toContain('damaged');
+  },
+);
+
 test.each<[string, (value: string) => string]>([
   ['cut off', (value) => value.slice(0, 500)],
   ['longer', (value) => `${value}x`],

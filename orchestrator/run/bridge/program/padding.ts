@@ -7,9 +7,12 @@ import { createHash } from 'node:crypto';
 /** Follows the name in a padded value: `NAME_pad_SIZE_FILLER`. */
 const MARK = '_pad_';
 const PADDED = /^(.{0,255}?)_pad_(\d{1,8})_/;
-/** Compressors that look back less far than this cannot shorten the filler. */
-const FILLER_BYTES = 96 * 1024;
-const FILLER = createHash('shake256', { outputLength: FILLER_BYTES }).digest('base64url');
+/**
+ * Compressors that look back less far than this cannot shorten the filler. It is a prime, so that the blocks into which a
+ * system cuts a longer value differ.
+ */
+const FILLER_LENGTH = 131_071;
+const FILLER = createHash('shake256', { outputLength: FILLER_LENGTH }).digest('base64url').slice(0, FILLER_LENGTH);
 const DIGEST_LENGTH = 8;
 
 /** A value that has no room for the mark stays as it is. */
