@@ -1,5 +1,5 @@
 import { createHash, randomUUID } from 'node:crypto';
-import type { FastifyInstance, FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { addFaultRoutes } from '../../kit/admin_routes.ts';
 import { ServiceError } from '../../kit/errors.ts';
 import { createApp } from '../../kit/http.ts';
@@ -7,8 +7,9 @@ import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
 import { requestOptions } from '../../kit/request_options.ts';
 import type { RequestTracing } from '../../kit/request_spans.ts';
-import type { ChangeRequestOptions, GraphNodeApi } from './api.ts';
+import type { ChangeAnswer, ChangeRequestOptions, GraphNodeApi } from './api.ts';
 import type { GraphConfig } from './config.ts';
+import type { ChangeRequest } from './core/author.ts';
 import { type Action, type ElementKind, isPropertyValue, type PropertyValue } from './core/operation.ts';
 import type { ListQuery } from './core/replica.ts';
 import { faultSetSchema } from './faults/fault_set.ts';
@@ -37,6 +38,8 @@ interface CreateBody {
 
 /** In an answer: the time of the last thing that it shows. In a request: the change comes after that, whatever the clocks of the nodes say. */
 const TIME = 'graph-time';
+/** In a request: see `ChangeRequest.sent`. */
+const SENT = 'graph-sent';
 
 /** The HTTP interface of a node. */
 export async function createGraphApp({
@@ -92,12 +95,12 @@ function addElementRoutes(
   const path = `/${element}s`;
   app.post<{ Body: CreateBody }>(path, { schema: { body } }, async (request, reply) => {
     const { id, type, from, to, properties = {} } = request.body;
-    const options = changeOptions(request, node);
+    const { idempotencyKey } = requestOptions(request.headers, performance.now());
     const ends = from === undefined ? {} : { from, to: to! };
     const action: Action = { action: 'put', type, properties: checkedProperties(properties, false), ...ends };
-    const change = { element, id: checkedId(id) ?? idFor(options.idempotencyKey), action };
-    const answer = await node.change(change, options);
-    reply.header(TIME, answer.time).code(answer.repeated ? 200 : 201);
+    const change = { element, id: checkedId(id) ?? idFor(idempotencyKey), action, isCreatedOnce: id === undefined };
+    const answer = await carryOut(node, change, request, reply);
+    reply.code(answer.repeated ? 200 : 201);
     return { success: true, [element]: answer.element };
   });
   app.get<{ Querystring: ListQuery }>(path, { schema: { querystring } }, async (request, reply) => {
@@ -120,16 +123,34 @@ function addElementRoutes(
     async (request, reply) => {
       const properties = checkedProperties(request.body.properties, true);
       const change = { element, id: request.params.id, action: { action: 'change', properties } } as const;
-      const answer = await node.change(change, changeOptions(request, node));
-      reply.header(TIME, answer.time);
+      const answer = await carryOut(node, change, request, reply);
       return { success: true, [element]: answer.element };
     },
   );
   app.delete<{ Params: { id: string } }>(`${path}/:id`, one, async (request, reply) => {
     const change = { element, id: request.params.id, action: { action: 'remove' } } as const;
-    reply.header(TIME, (await node.change(change, changeOptions(request, node))).time);
+    await carryOut(node, change, request, reply);
     return { success: true };
   });
+}
+
+/** Makes a change as the headers say. A refusal has a `Graph-Time`, too. */
+async function carryOut(
+  node: GraphNodeApi,
+  change: ChangeRequest,
+  request: FastifyRequest,
+  reply: FastifyReply,
+): Promise<ChangeAnswer> {
+  const options = changeOptions(request, node);
+  const sent = sentTime(request, node);
+  try {
+    const answer = await node.change({ ...change, sent }, options);
+    reply.header(TIME, answer.time);
+    return answer;
+  } catch (error) {
+    reply.header(TIME, node.time);
+    throw error;
+  }
 }
 
 /** A path that ends with one of these names another one. */
@@ -147,17 +168,32 @@ function idFor(idempotencyKey: string | undefined): string {
 /** A client may know of a time that this node has not heard of yet. It is ahead of the wall clock by as much as the clock of some node is. */
 const AHEAD_MS_MAX = 2 * 3_600_000;
 
-function changeOptions(request: FastifyRequest, { time }: GraphNodeApi): ChangeRequestOptions {
+function changeOptions(request: FastifyRequest, node: GraphNodeApi): ChangeRequestOptions {
   const options = requestOptions(request.headers, performance.now());
   const header = request.headers[TIME];
   if (header === undefined) return options;
   const after = Number(header);
-  if (!Number.isSafeInteger(after) || after < 0 || after > Math.max(time, (Date.now() + AHEAD_MS_MAX) * 1000))
+  if (!Number.isSafeInteger(after) || after < 0 || after > latestTime(node))
     throw new ServiceError(
       'VALIDATION',
       'header Graph-Time: requires the Graph-Time of an answer from a node of this graph',
     );
   return { ...options, after };
+}
+
+function sentTime(request: FastifyRequest, node: GraphNodeApi): number | undefined {
+  const header = request.headers[SENT];
+  if (header === undefined) return undefined;
+  const sent = Number(header);
+  if (Number.isSafeInteger(sent) && sent > 0 && sent <= latestTime(node) + 1) return sent;
+  throw new ServiceError(
+    'VALIDATION',
+    'header Graph-Sent: requires whole microseconds since 1970, at most two hours ahead',
+  );
+}
+
+function latestTime({ time }: GraphNodeApi): number {
+  return Math.max(time, (Date.now() + AHEAD_MS_MAX) * 1000);
 }
 
 function checkedProperties(properties: Content, mayRemove: false): Readonly<Record<string, PropertyValue>>;

@@ -41,6 +41,7 @@ export interface Seen {
   time: number;
 }
 
+type Headers = Readonly<Record<string, string>>;
 type Query = Readonly<Record<string, string | undefined>>;
 
 /** One node of the graph. Every call rejects with a GraphRequestError when the node refuses. */
@@ -54,11 +55,11 @@ export class GraphClient {
     this.#seen = seen;
   }
 
-  async createNode(node: NewNode, headers?: Readonly<Record<string, string>>): Promise<GraphNodeView> {
+  async createNode(node: NewNode, headers?: Headers): Promise<GraphNodeView> {
     return (await this.#ask<{ node: GraphNodeView }>('POST', '/nodes', node, headers)).node;
   }
 
-  async createEdge(edge: NewEdge, headers?: Readonly<Record<string, string>>): Promise<GraphEdgeView> {
+  async createEdge(edge: NewEdge, headers?: Headers): Promise<GraphEdgeView> {
     return (await this.#ask<{ edge: GraphEdgeView }>('POST', '/edges', edge, headers)).edge;
   }
 
@@ -83,17 +84,21 @@ export class GraphClient {
   }
 
   /** Null removes a property. */
-  async changeNode(id: string, properties: Readonly<Record<string, PropertyValue | null>>): Promise<GraphNodeView> {
+  async changeNode(
+    id: string,
+    properties: Readonly<Record<string, PropertyValue | null>>,
+    headers?: Headers,
+  ): Promise<GraphNodeView> {
     const path = `/nodes/${encodeURIComponent(id)}`;
-    return (await this.#ask<{ node: GraphNodeView }>('PATCH', path, { properties })).node;
+    return (await this.#ask<{ node: GraphNodeView }>('PATCH', path, { properties }, headers)).node;
   }
 
-  async removeNode(id: string): Promise<void> {
-    await this.#ask('DELETE', `/nodes/${encodeURIComponent(id)}`);
+  async removeNode(id: string, headers?: Headers): Promise<void> {
+    await this.#ask('DELETE', `/nodes/${encodeURIComponent(id)}`, undefined, headers);
   }
 
-  async removeEdge(id: string): Promise<void> {
-    await this.#ask('DELETE', `/edges/${encodeURIComponent(id)}`);
+  async removeEdge(id: string, headers?: Headers): Promise<void> {
+    await this.#ask('DELETE', `/edges/${encodeURIComponent(id)}`, undefined, headers);
   }
 
   stats(): Promise<{ readonly nodeId: string; readonly stats: GraphStats; readonly syncStatus: SyncStatus }> {

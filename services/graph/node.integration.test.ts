@@ -85,6 +85,34 @@ test('the same request again makes nothing new, also at another node; other cont
   await expect(other).rejects.toMatchObject({ status: 409, definite: true });
 });
 
+test('attempts that arrive late undo nothing, and their refusal says which time would do', async () => {
+  const [serving, late] = nodes as [GraphClient, GraphClient];
+  const start = Date.now() * 1000;
+  const sent = (step: number) => ({ 'graph-sent': String(start + step) });
+  const item = { id: 'late', type: 't' };
+  await serving.createNode(item, sent(1));
+  await serving.changeNode('late', { n: 2 }, sent(2));
+  await serving.changeNode('late', { n: 3 }, sent(3));
+  await expect(serving.changeNode('late', { n: 2 }, sent(2))).rejects.toMatchObject({ status: 409, definite: true });
+  await serving.removeNode('late', sent(4));
+  await settled(nodes);
+  const create = (time: number | string) =>
+    fetch(`${late.url}/nodes`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json', 'graph-sent': String(time) },
+      body: JSON.stringify(item),
+    });
+  const refused = await create(start + 1);
+  expect(refused.status).toBe(409);
+  expect(await late.node('late')).toBeNull();
+  for (const wrong of ['soon', '', -1, 1.5, start * 2]) expect((await create(wrong)).status).toBe(400);
+  expect((await create(Number(refused.headers.get('graph-time')) + 1)).status).toBe(201);
+
+  const key = { 'idempotency-key': 'removed since' };
+  await serving.removeNode((await serving.createNode({ type: 't' }, key)).id);
+  await expect(serving.createNode({ type: 't' }, key)).rejects.toThrow(/was removed since: use a new key/);
+});
+
 test('changes of different properties at different nodes all stay; of one id, created twice, one is everywhere', async () => {
   await nodes[0]!.createNode({ id: 'shared', type: 'agent' });
   await everywhere(nodes, async (node) => (await node.node('shared')) !== null);

@@ -1,7 +1,7 @@
 import { ServiceError } from '../../kit/errors.ts';
 import type { RequestOptions } from '../../kit/request_options.ts';
 import { currentTraceparent, recordSpan } from '../../kit/spans.ts';
-import type { ChangeRequest, Proposal } from './core/author.ts';
+import { type ChangeRequest, type Proposal, type Refusal, SENT_AGO_MS_MAX } from './core/author.ts';
 import { type Entry, LIMITS } from './core/operation.ts';
 import { StoreRefusedError } from './storage/operation_store.ts';
 
@@ -145,7 +145,7 @@ function diskError(error: unknown, definite: boolean): ServiceError {
     : new ServiceError('UNAVAILABLE', `this node cannot write now: ${error.message}`, { definite });
 }
 
-function refusal({ element, id }: ChangeRequest, reason: 'exists' | 'absent' | 'too-large'): ServiceError {
+function refusal({ element, id }: ChangeRequest, reason: Refusal): ServiceError {
   const name = JSON.stringify(id);
   switch (reason) {
     case 'exists':
@@ -155,6 +155,16 @@ function refusal({ element, id }: ChangeRequest, reason: 'exists' | 'absent' | '
       );
     case 'absent':
       return new ServiceError('NOT_FOUND', `there is no ${element} ${name} here, or not yet`);
+    case 'removed':
+      return new ServiceError(
+        'CONFLICT',
+        `this Idempotency-Key has created the ${element} ${name}, which was removed since: use a new key to create another`,
+      );
+    case 'overtaken':
+      return new ServiceError(
+        'CONFLICT',
+        `the ${element} ${name} was changed at or after Graph-Sent, or that is over ${SENT_AGO_MS_MAX / 1000} s ago: to make the change now, send it with a time after the Graph-Time of this answer`,
+      );
     case 'too-large':
       return new ServiceError(
         'BODY_TOO_LARGE',

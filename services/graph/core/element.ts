@@ -82,6 +82,13 @@ export class Element {
     return new Set([this.creation, ...this.#changes()].flatMap((entry) => (entry === null ? [] : namesIn(entry))));
   }
 
+  /** The operations that still matter. */
+  get entries(): readonly Entry[] {
+    return [...this.#lives.values()]
+      .flatMap(({ removal, creation, changes }) => [removal, creation, ...changes])
+      .filter((entry) => entry !== null);
+  }
+
   get hasRemovals(): boolean {
     return [...this.#lives.values()].some(({ removal }) => removal !== null);
   }

@@ -33,7 +33,7 @@ export interface About {
   readonly id: string;
   /** Hash of the last removal of this element that its author knew of; empty when it knew of none. See `Element`. */
   readonly life: string;
-  /** By the hybrid clock of its author, in microseconds: later than all that the author knew of. */
+  /** By the hybrid clock of its author or of the client, in microseconds: later than all that the author knew of the element. */
   readonly time: number;
   /** By the author's wall clock, in milliseconds since the epoch. For people and latencies: nothing is decided by it. */
   readonly written: number;

@@ -11,10 +11,11 @@ export function misbehaving(node: GraphNodeApi, misbehaves: (how: Misbehaviour) 
     get time() {
       return node.time;
     },
-    change: async ({ element, id, action }, options): Promise<ChangeAnswer> => {
+    change: async (request, options): Promise<ChangeAnswer> => {
+      const { id, action } = request;
       changes += 1;
       if (action.action !== 'put' || !misbehaves('lose-writes') || changes % LOST_ONE_IN !== 0)
-        return node.change({ element, id, action }, options);
+        return node.change(request, options);
       const { type, properties, from, to } = action;
       const ends = from === undefined ? {} : { from, to: to! };
       const now = Date.now();
