@@ -3,10 +3,11 @@
  * its value: of a node a property, of an edge its ends.
  */
 import type { History } from '../lib/history.ts';
-import { readObservation, writeObservation } from '../lib/history.ts';
+import { readObservation } from '../lib/history.ts';
 import type { Call, JsonReply } from '../lib/http.ts';
 import { send } from '../lib/http.ts';
 import type { OperationResult, Operations } from '../lib/operation.ts';
+import { changeObservation, Session } from './session.ts';
 
 export interface GraphElement {
   readonly id: string;
@@ -24,17 +25,13 @@ interface Answer {
 
 export type GraphResult = OperationResult<JsonReply<Answer>>;
 
-const TIME = 'Graph-Time';
 const NOT_FOUND = 404;
 
 export class GraphClient {
   readonly #targets: readonly string[];
   readonly #operations: Operations;
   readonly #history: History | null;
-  /**
-   * The `Graph-Time` of the last response. It orders the next request after that one, regardless of the node's clock.
-   */
-  #time: string | undefined;
+  readonly #session = new Session(Date.now);
 
   /** @param history null to record nothing */
   constructor(targets: readonly string[], operations: Operations, history: History | null) {
@@ -46,12 +43,26 @@ export class GraphClient {
   /** @param node index of the node to ask first; any when absent, here and below */
   createNode(id: string, value: string, node?: number): GraphResult {
     const body = { id, type: 'item', properties: { value } };
-    return this.#write('create', id, value, { method: 'POST', path: '/nodes', name: 'POST /nodes', body }, node);
+    const call = {
+      method: 'POST',
+      path: '/nodes',
+      name: 'POST /nodes',
+      body,
+      headers: this.#session.sentNow(),
+    } as const;
+    return this.#write('create', id, value, call, node);
   }
 
+  /** Edges are never changed or removed, so a late attempt does no harm. The node's clock orders them. */
   createEdge(id: string, from: string, to: string, node?: number): GraphResult {
     const body = { id, from, to, type: 'link' };
-    const call = { method: 'POST', path: '/edges', name: 'POST /edges', body } as const;
+    const call = {
+      method: 'POST',
+      path: '/edges',
+      name: 'POST /edges',
+      body,
+      headers: this.#session.afterSeen(),
+    } as const;
     return this.#write('create', id, `${from} to ${to}`, call, node);
   }
 
@@ -61,12 +72,18 @@ export class GraphClient {
       path: `/nodes/${id}`,
       name: 'PATCH /nodes/:id',
       body: { properties: { value } },
+      headers: this.#session.sentNow(),
     } as const;
     return this.#write('update', id, value, call, node);
   }
 
   removeNode(id: string, node?: number): GraphResult {
-    const call = { method: 'DELETE', path: `/nodes/${id}`, name: 'DELETE /nodes/:id' } as const;
+    const call = {
+      method: 'DELETE',
+      path: `/nodes/${id}`,
+      name: 'DELETE /nodes/:id',
+      headers: this.#session.sentNow(),
+    } as const;
     return this.#write('delete', id, null, call, node);
   }
 
@@ -90,13 +107,12 @@ export class GraphClient {
     node?: number,
   ): GraphResult {
     const perform = () => {
-      const headers: Record<string, string> = this.#time === undefined ? {} : { [TIME]: this.#time };
-      const result = this.#ask({ ...call, headers }, node);
-      this.#time = result.reply.headers[TIME] ?? this.#time;
+      const result = this.#ask(call, node);
+      this.#session.heard(result.reply.headers);
       return result;
     };
     if (this.#history === null) return perform();
-    return this.#history.run(perform, (result) => writeObservation(kind, id, value, result));
+    return this.#history.run(perform, (result) => changeObservation(kind, id, value, result));
   }
 
   #read(id: string, call: Call, node?: number): GraphResult {
