@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
+import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { GamedayError } from '../../model/error.ts';
 import { kubernetesFacts } from '../../model/repetition.ts';
 import { durationLiteral } from '../../model/units.ts';
@@ -107,12 +108,7 @@ export const kubernetes: Backend<KubernetesFlags> = {
     if (owned === undefined)
       return `not removed, since its runner may hold its results. If it is still there, \`${cleanUp}\` removes it`;
     const kubectl = await connect(removed.context, removed.namespace, host);
-    const left = await removeOwned(
-      kubectl,
-      owned,
-      cleanUp,
-      AbortSignal.any([host.signal, AbortSignal.timeout(REMOVAL_MS)]),
-    );
+    const left = await removeOwned(kubectl, owned, cleanUp, withTimeLimit(host.signal, REMOVAL_MS));
     if (left !== undefined) throw new GamedayError('KUBERNETES', left);
     writeRecord(directory.path, { ...record, kubernetes: removed, backendFacts: kubernetesFacts(removed) });
     return `removed its pods from the namespace ${removed.namespace} of ${removed.context}`;

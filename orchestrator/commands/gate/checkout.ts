@@ -2,9 +2,11 @@
  * Checks a version out as a clone with its submodules would have it, so that a build can ask git for the commit, tags and status. Each
  * checkout is a repository of its own that borrows the objects of the user's, so no build can change that one.
  */
+
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
+import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { entriesOf, git, submodulesOf, tryGit, withIndex } from './git.ts';
 import type { Version } from './repository.ts';
 
@@ -126,7 +128,7 @@ async function nameOf(path: string, target: string): Promise<string> {
 async function fetchSubmodule(target: string, path: string, signal: AbortSignal): Promise<MissingSubmodule[]> {
   try {
     await git(target, ['submodule', 'update', '--init', '--recursive', '--checkout', '--', path], {
-      signal: AbortSignal.any([signal, AbortSignal.timeout(FETCH_MS_MAX)]),
+      signal: withTimeLimit(signal, FETCH_MS_MAX),
     });
     return [];
   } catch (error) {

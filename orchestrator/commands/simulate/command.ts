@@ -2,6 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
+import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { describePlan, milliseconds } from '../../../simulator/describe.ts';
 import { EMPTY_TALLY, type Found, runFleet, type Tally } from '../../../simulator/fleet.ts';
 import { type Calm, type Reduction, reduce } from '../../../simulator/reduction.ts';
@@ -121,7 +122,7 @@ class Simulation {
     const progress = new SimulationProgress(this.#context.terminal, duration === undefined ? seeds : null);
     const startedAt = performance.now();
     const { signal } = this.#context.signals;
-    const until = duration === undefined ? signal : AbortSignal.any([signal, AbortSignal.timeout(duration)]);
+    const until = duration === undefined ? signal : withTimeLimit(signal, duration);
     let tally = EMPTY_TALLY;
     try {
       tally = await runFleet({
