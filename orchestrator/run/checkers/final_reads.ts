@@ -7,6 +7,7 @@ import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemCheckers } from '../../../kit/system.ts';
+import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { within } from '../../../kit/within.ts';
 import { withValue } from '../../home/checkers/algorithms/ledger.ts';
 import type { NodeEntries } from '../../home/checkers/checker.ts';
@@ -115,7 +116,7 @@ export async function readOne(
   const { checkers, select, signal } = options;
   const start = Date.now();
   const entries = new Map<string, string>();
-  const limited = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
+  const limited = withTimeLimit(signal, timeoutMs);
   const isWrittenOnce = checkers.model === 'ledger' || checkers.model === 'set';
   const read = async () => {
     for await (const entry of checkers.readAll(node.url, limited)) {
