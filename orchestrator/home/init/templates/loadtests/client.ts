@@ -19,6 +19,9 @@ export const client: RegisterClient = {
 interface Answer {
   readonly status: number;
   readonly error_code: number;
+  readonly remote_ip: string;
+  readonly url: string;
+  readonly request: { readonly url: string };
   readonly timings: { readonly blocked: number; readonly connecting: number; readonly duration: number };
 }
 
@@ -26,7 +29,10 @@ interface Answer {
  * Reports a response to Gameday. 2xx means success and 404 that the key does not exist. After a 5xx, or status 0 for no
  * response, another node is tried.
  */
-function reply({ status, error_code: errorCode, timings }: Answer) {
+function reply({ status, error_code: errorCode, remote_ip: address, url, request, timings }: Answer) {
   // `blocked` includes `connecting`, but is 0 if there never was a connection.
-  return { status, errorCode, seconds: (Math.max(timings.blocked, timings.connecting) + timings.duration) / 1000 };
+  const seconds = (Math.max(timings.blocked, timings.connecting) + timings.duration) / 1000;
+  // k6 follows redirects, and may send a request again when its connection breaks. It reports only the last try.
+  const isResent = url !== request.url || (status === 0 && address !== '');
+  return { status, errorCode, seconds, isResent };
 }
