@@ -9,6 +9,7 @@ import type { LoadInput } from './environment.ts';
 import type { History } from './history.ts';
 import { readObservation, writeObservation } from './history.ts';
 import type { Attempt, OperationResult, Operations, Reply } from './operation.ts';
+import { hasFailedToDial } from './operation.ts';
 import type { StoreClient, StoredEntry, StoreReply, StoreResult } from './user.ts';
 import { StoreUser } from './user.ts';
 
@@ -49,7 +50,7 @@ export class RegisterUser extends StoreUser {
   }
 }
 
-class RegisterStore implements StoreClient {
+export class RegisterStore implements StoreClient {
   readonly idempotent = false;
   readonly #targets: readonly string[];
   readonly #client: RegisterClient;
@@ -94,7 +95,9 @@ class RegisterStore implements StoreClient {
     const perform = () =>
       this.#operations.run<StoreReply>((attempt) => {
         const reply = this.#client.write({ ...this.#request(key, attempt), value });
-        return { ...reply, body: reply.status >= 200 && reply.status < 300 ? entry : null };
+        // A dial that fails takes no time by k6's timings, so this request had another connection before.
+        const isResent = reply.isResent ?? (hasFailedToDial(reply.errorCode) && reply.seconds > 0);
+        return { ...reply, isResent, body: reply.status >= 200 && reply.status < 300 ? entry : null };
       }, node);
     return this.#recorded(perform, (result) => writeObservation(operation, key, value, result));
   }
