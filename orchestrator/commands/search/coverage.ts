@@ -9,8 +9,8 @@ type Counts = Record<string, number>;
 const MISSES_MIN = 3;
 
 /** Whether the trial ran to its end, and a checker had a result. */
-export function isJudged({ problem, judged, objections }: TrialResult): boolean {
-  return objections.length > 0 || (problem === undefined && judged.length > 0);
+export function isJudged({ problem, judged, objections, operations }: TrialResult): boolean {
+  return objections.length > 0 || (problem === undefined && judged.length > 0 && operations > 0);
 }
 
 /** Why a trial was not judged, in one line. Its `run.json` has the whole message. */

@@ -73,6 +73,11 @@ describe('without a finding', () => {
 });
 
 describe('is inconclusive', () => {
+  test('when only the nodes were compared, and no history could be read', async () => {
+    const { result } = await run(() => ({ operations: 0, judged: ['states'] }));
+    expect(result).toMatchObject({ exitCode: 3, judgedTrials: 0 });
+  });
+
   const cases: [string, Behaviour, RegExp][] = [
     ['if the system never starts', () => ({ problem: 'no start', judged: [] }), /no trial could be judged/],
     ['if no checker has a result', () => ({ judged: [], undecided: { durability: 'no write' } }), /no trial could/],
