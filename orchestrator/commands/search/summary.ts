@@ -111,7 +111,10 @@ function findingRows(finding: FindingResult, { interrupted }: SearchResult): Row
     found,
     ['shrunk', `${steps.length === 0 ? 'no' : steps.join('; ')}${rest}`],
     ['reproduces', reproduces.trials === 0 ? 'not measured' : often],
-    ['report', hasRepeated === true && report === null && !interrupted && 'none: no ordinary run has shown the finding'],
+    [
+      'report',
+      hasRepeated === true && report === null && !interrupted && 'none: no ordinary run has shown the finding',
+    ],
   ];
 }
 
