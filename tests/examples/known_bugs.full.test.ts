@@ -19,9 +19,9 @@ afterEach(() => playground.remove());
 describeWith('conda', hasConda).each([
   ['etcd-skipped-write', 'etcd', 'NotConverged', 'version=3.5.5'],
   ['etcd-lost-write', 'etcd', 'AcknowledgedWriteLost', 'version=3.5.5'],
-  ['nats-power-failure', 'nats', 'MessageLost', 'sync_interval=always'],
+  ['nats-power-failure', 'nats', 'AcknowledgedWriteLost', 'sync_interval=always'],
   ['postgres-g2-item', 'postgres', 'IsolationViolated', 'version=13.2'],
-  ['redis-failover', 'redis', 'AcknowledgedWriteLost', 'wait=1'],
+  ['redis-failover', 'redis', 'AcknowledgedWriteLost', 'wait=2'],
 ])('%s', (name, example, alert, mend) => {
   const scenario = join(import.meta.dirname, 'known_bugs', `${name}.yaml`);
   const manifest = join(import.meta.dirname, '../../examples', example, 'system.ts');
