@@ -1,9 +1,6 @@
 /** A JetStream stream with a replica on each node. With `sync_interval=always` a server syncs before it acknowledges. */
-import { type ConsumerInfo, jetstream, jetstreamManager, type StreamInfo } from '@nats-io/jetstream';
-import { connect } from '@nats-io/transport-node';
 import type { System } from '../../kit/system.ts';
-
-const READER = { ack_policy: 'none', num_replicas: 1, mem_storage: true } as const;
+import { connectClient } from './client.ts';
 
 export default {
   version: 1,
@@ -24,46 +21,5 @@ export default {
     const settings = { server_name: `nats-${index}`, host, port: ports.client, cluster, jetstream: storage };
     return { command: ['nats-server', '--config', 'nats.json'], files: { 'nats.json': JSON.stringify(settings) } };
   },
-  async connect({ index, host, ports }, { nodes }) {
-    const client = await connect({ servers: `${host}:${ports.client}`, reconnect: false });
-    const { streams, consumers } = await jetstreamManager(client, { timeout: 1000 });
-    const messages = jetstream(client);
-    const stream = { name: 'data', subjects: ['data.>', 'log.>'], num_replicas: nodes.length };
-    const info = () => streams.info('data').catch(() => streams.add(stream));
-    const isHere = ({ cluster }: ConsumerInfo | StreamInfo) =>
-      nodes.length === 1 || cluster?.leader === `nats-${index}`;
-
-    /** A consumer reads the copy of the server that it is on, which NATS picks at random. */
-    async function consumerHere(subject: string): Promise<ConsumerInfo> {
-      for (let tries = 0; tries < 50; tries += 1) {
-        const consumer = await consumers.add('data', { ...READER, filter_subject: subject });
-        if (isHere(consumer)) return consumer;
-      }
-      throw new Error('NATS puts no consumer on this server');
-    }
-
-    async function* ownCopy(subject: string) {
-      const consumer = await consumerHere(subject);
-      const reader = messages.consumers.getConsumerFromInfo(consumer);
-      for (let read = 0; read < consumer.num_pending; ) {
-        const batch = await reader.fetch({ max_messages: Math.min(500, consumer.num_pending - read) });
-        for await (const message of batch) {
-          read += 1;
-          if (message.info.deliverySequence !== read) throw new Error('the consumer has skipped a message');
-          yield { key: message.subject.replace('data.', ''), value: message.string() };
-        }
-      }
-    }
-
-    return {
-      role: async () => (isHere(await info()) ? 'leader' : 'follower'),
-      write: (key, value) => messages.publish(`data.${key}`, value),
-      read: async (key) => (await streams.getMessage('data', { last_by_subj: `data.${key}` }))?.string(),
-      readAll: () => ownCopy('data.>'),
-      append: (name, message) => messages.publish(`log.${name}`, message),
-      async *readLog(name) {
-        for await (const { value } of ownCopy(`log.${name}`)) yield value;
-      },
-    };
-  },
+  connect: connectClient,
 } satisfies System;

@@ -16,7 +16,7 @@ export default {
   setUp({ index, dataDirectory }, { nodes: [first] }) {
     if (index === 0) return [['initdb', '--username=postgres', '--auth=trust', '--no-sync', dataDirectory]];
     const primary = ['--host', first.host, '--port', first.ports.sql, '--username=postgres'];
-    const backup = ['pg_basebackup', ...primary, '--checkpoint=fast', '--write-recovery-conf', '-D', dataDirectory];
+    const backup = ['pg_basebackup', ...primary, '--checkpoint=fast', '-RC', `--slot=s${index}`, '-D', dataDirectory];
     return [['psql', ...primary, '--command', TABLE], backup];
   },
   start({ index, host, ports, dataDirectory }, { parameters: { sync } }) {

@@ -15,7 +15,7 @@ export function addHistoryCommand(program: Command, context: Context, done: Done
         section('Exit codes', ['0 valid, 1 not valid, 2 wrong usage or no history of the model, 3 unknown']),
         examples(
           'gameday history check store/latest/history.edn --model cas-register',
-          'gameday history check history.json --model list-append --isolation snapshot-isolation',
+          'gameday history check history.json --isolation snapshot-isolation',
           'gameday history check store/etcd/*/jepsen.log --json',
         ),
       ].join('\n'),

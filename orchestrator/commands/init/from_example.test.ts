@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
@@ -20,19 +20,24 @@ test('the help names every example', async () => {
   expect(readFileSync(join(import.meta.dirname, 'command.ts'), 'utf8')).toContain('nats, postgres or redis');
 });
 
-test.each(exampleNames())('%s stands alone, in at most 40 lines, with the driver that is tested', async (example) => {
-  expect(await init('--from', example)).toMatchObject({ code: 0 });
-  expect(read('system.ts').trimEnd().split('\n').length).toBeLessThanOrEqual(40);
-  for (const path of ['system.ts', 'README.md', 'scenarios/failover.yaml']) expect(read(path)).not.toContain('../..');
-  for (const [, path] of read('system.ts').matchAll(/ from '(\..+)';$/gm)) expect(read(path!)).not.toContain('../..');
-  expect(existsSync(join(folder, '.gameday/scenario.schema.json'))).toBe(true);
-  const ours = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const tested = { ...ours.dependencies, ...ours.devDependencies };
-  const { dependencies } = JSON.parse(read('package.json'));
-  const imported = [...read('system.ts').matchAll(/^import (?!type).* from '([^.].*)';$/gm)].map(([, name]) => name!);
-  expect(Object.keys(dependencies)).toEqual(imported);
-  for (const name of imported) expect([name, satisfies(tested[name], dependencies[name])]).toEqual([name, true]);
-});
+test.each(exampleNames())(
+  '%s stands alone, with a manifest of at most 40 lines and the driver that is tested',
+  async (example) => {
+    expect(await init('--from', example)).toMatchObject({ code: 0 });
+    expect(read('system.ts').trimEnd().split('\n').length).toBeLessThanOrEqual(40);
+    for (const path of ['system.ts', 'README.md', 'scenarios/failover.yaml']) expect(read(path)).not.toContain('../..');
+    for (const [, path] of read('system.ts').matchAll(/ from '(\..+)';$/gm)) expect(read(path!)).not.toContain('../..');
+    expect(existsSync(join(folder, '.gameday/scenario.schema.json'))).toBe(true);
+    const ours = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+    const tested = { ...ours.dependencies, ...ours.devDependencies };
+    const { dependencies } = JSON.parse(read('package.json'));
+    const sources = readdirSync(folder).filter((name) => name.endsWith('.ts'));
+    const code = sources.map(read).join('\n');
+    const imported = [...code.matchAll(/^import (?!type).* from '([^.].*)';$/gm)].map(([, name]) => name!);
+    expect(Object.keys(dependencies)).toEqual(imported);
+    for (const name of imported) expect([name, satisfies(tested[name], dependencies[name])]).toEqual([name, true]);
+  },
+);
 
 test('--name renames the system, and the next steps name the folder', async () => {
   const { stdout } = await init('my cache', '--from', 'redis', '--name', 'cache');

@@ -15,7 +15,7 @@ const MINUTES_MAX = 10_080;
 export function addSearchCommand(program: Command, context: Context, done: Done): void {
   const workloads = WORKLOADS.map(({ name }) => name);
   withSystem(program.command('search'))
-    .description('Run random trials until a safety checker objects, and shrink what it finds')
+    .description('Try random loads and faults, and shrink what breaks safety')
     .addOption(setOption())
     .option('--nodes <count>', "Number of nodes (default: mostly the manifest's, sometimes 1, 3 or 5)", integerFrom(1))
     .option('--minutes <number>', 'Time after which no further trial begins', minutes(false), 10)

@@ -105,10 +105,6 @@ export const MESSAGE_CHECKERS: readonly MessageChecker[] = [
     verb: 'acknowledged',
     metrics: {
       gameday_messages_lost: gauge('lost', 'Acknowledged messages that no log holds, or that a queue never gave.'),
-      gameday_messages_checked: {
-        help: 'Acknowledged messages that were checked.',
-        value: ({ acknowledged }) => acknowledged,
-      },
     },
     cleanText: (result) => [lossText(result), excusedText(result.excused)].filter(Boolean).join('; '),
     wrongText: lossText,

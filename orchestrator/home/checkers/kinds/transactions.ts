@@ -42,10 +42,6 @@ export const transactions: Checker<TransactionsResult> = {
       help: 'Anomalies of transactions that the claimed isolation level forbids: a lower bound.',
       value: (result) => countOf(forbiddenOf(result)),
     },
-    gameday_transactions_checked: {
-      help: 'Transactions in the history that was checked, with the aborted ones.',
-      value: (result) => result.transactions,
-    },
   },
   summary(result) {
     const { valid, isolation, committed, aborted, unknown, anomalies } = result;
