@@ -44,6 +44,8 @@ spec:
       labels:
         gameday/role: load
     env:
+      - name: K6_NO_USAGE_REPORT
+        value: "true"
       - name: K6_PROMETHEUS_RW_SERVER_URL
         value: http://prometheus-operated.monitoring:9090/api/v1/write
       - name: K6_PROMETHEUS_RW_TREND_AS_NATIVE_HISTOGRAM
@@ -52,8 +54,6 @@ spec:
         value: "true"
       - name: K6_PROMETHEUS_RW_PUSH_INTERVAL
         value: 1s
-      - name: K6_NO_USAGE_REPORT
-        value: "true"
       - name: K6_DNS
         value: ttl=1s
     initContainers:
