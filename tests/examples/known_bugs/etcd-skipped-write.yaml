@@ -5,10 +5,25 @@ id: etcd-finding
 title: The checker durability objects (AcknowledgedWriteLost)
 system: etcd
 nodes: 3
-parameters: { version: '3.5.2', quota_backend_bytes: '2147483648', snapshot_count: 'default', backend_batch_interval: 'default', backend_batch_limit: 'default' }
+parameters:
+  {
+    version: "3.5.2",
+    quota_backend_bytes: "2147483648",
+    snapshot_count: "default",
+    backend_batch_interval: "default",
+    backend_batch_limit: "default",
+  }
 judge: safety
 
-load: { workload: set, concurrency: 16, duration: 10s, mix: { put_after_range_comparison: 1 }, send_to: leader, deadline: 2s }
+load:
+  {
+    workload: set,
+    concurrency: 16,
+    duration: 10s,
+    mix: { put_after_range_comparison: 1 },
+    send_to: leader,
+    deadline: 2s,
+  }
 settle: 20s
 
 faults:

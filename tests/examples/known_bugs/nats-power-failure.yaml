@@ -5,7 +5,7 @@ id: nats-finding
 title: The checker durability objects (AcknowledgedWriteLost)
 system: nats
 nodes: 1
-parameters: { version: '2.12.1', sync_interval: '2m' }
+parameters: { version: "2.12.1", sync_interval: "2m" }
 judge: safety
 
 load: { workload: set, concurrency: 1, duration: 5s, send_to: leader, deadline: 2s }

@@ -5,7 +5,7 @@ id: postgres-finding
 title: The checker transactions objects (IsolationViolated)
 system: postgres
 nodes: 2
-parameters: { version: '12.3', sync: 'local', isolation: 'serializable' }
+parameters: { version: "12.3", sync: "local", isolation: "serializable" }
 judge: safety
 
 load: { workload: list-append, concurrency: 16, duration: 8s, mix: { mixed: 1 }, send_to: leader, deadline: 2s }

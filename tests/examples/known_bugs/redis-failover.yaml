@@ -5,7 +5,7 @@ id: redis-finding
 title: The checker durability objects (AcknowledgedWriteLost)
 system: redis
 nodes: 3
-parameters: { version: '8.8', wait: '0' }
+parameters: { version: "8.8", wait: "0" }
 judge: safety
 
 load: { workload: set, concurrency: 1, duration: 7s, send_to: leader, deadline: 2s }
