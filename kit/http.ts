@@ -2,9 +2,9 @@ import { Ajv } from 'ajv';
 import Fastify, { type FastifyInstance } from 'fastify';
 import { ServiceError } from './errors.ts';
 import { answerUnparsable, schemaError, sendError, toServiceError } from './http_errors.ts';
-import type { Logger } from './logger.ts';
-import type { HttpMetrics, Metrics } from './metrics.ts';
-import type { RequestTracing } from './request_spans.ts';
+import { type Logger, traceFields } from './logger.ts';
+import type { Metrics } from './metrics.ts';
+import { type RequestTrace, type RequestTracing, STATUS_CLIENT_GONE } from './request_spans.ts';
 import { RouteTable } from './route_table.ts';
 
 declare module 'fastify' {
@@ -13,8 +13,8 @@ declare module 'fastify' {
     vital?: boolean;
   }
   interface FastifyRequest {
-    /** Set when the request is traced. */
-    traceId: string | undefined;
+    /** Null unless the request is traced. */
+    trace: RequestTrace | null;
   }
 }
 
@@ -66,9 +66,8 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     clientErrorHandler: answerUnparsable(),
     frameworkErrors: (error, _request, reply) => void sendError(reply, toServiceError(error, bodyBytesMax)),
   });
-  app.decorateRequest('traceId', undefined);
-  if (options.tracing) app.addHook('onRequest', options.tracing);
-  const shutdown = admitRequests(app, options.metrics.http, options.requestsMax ?? 2_000);
+  app.decorateRequest('trace', null);
+  const shutdown = admitRequests(app, options);
   acceptEmptyBodies(app);
   validateStrictly(app, options.formats);
   answerErrors(app, options.logger, bodyBytesMax);
@@ -83,8 +82,6 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
 
 /** The `route` label of a request that matches no route. */
 const UNMATCHED = 'unmatched';
-/** The status that proxies log when a client disconnects before the response. */
-const STATUS_CLIENT_GONE = 499;
 
 interface ShutdownState {
   closing: boolean;
@@ -94,13 +91,17 @@ interface ShutdownState {
  * Every request is measured; all but the vital ones are refused from the start of `app.close()` on, and when too many are worked on.
  * Every answer then ends its connection, so that the drain ends too. It is one hook, because each costs every request something.
  */
-function admitRequests(app: FastifyInstance, metrics: HttpMetrics, requestsMax: number): ShutdownState {
+function admitRequests(app: FastifyInstance, options: AppOptions): ShutdownState {
+  const { tracing = null, requestsMax = 2_000 } = options;
+  const metrics = options.metrics.http;
   const state: ShutdownState = { closing: false };
   let admitted = 0;
   app.addHook('onRequest', (request, reply, done) => {
     const startMs = performance.now();
     // The pattern, never the path: a label's values must be bounded.
-    const { config, url: route = UNMATCHED } = request.routeOptions;
+    const { config, url: route } = request.routeOptions;
+    if (tracing !== null && !config?.vital)
+      request.trace = tracing.begin(request.method, route, request.url, request.headers);
     const refusal = config?.vital ? null : refusalOf(state, admitted, requestsMax);
     const isAdmitted = !config?.vital && refusal === null;
     if (isAdmitted) admitted++;
@@ -109,7 +110,14 @@ function admitRequests(app: FastifyInstance, metrics: HttpMetrics, requestsMax: 
     reply.raw.on('close', () => {
       const status = reply.raw.writableEnded ? reply.raw.statusCode : STATUS_CLIENT_GONE;
       if (isAdmitted) admitted--;
-      metrics.ended(request.method, route, status, (performance.now() - startMs) / 1000, request.traceId);
+      metrics.ended(
+        request.method,
+        route ?? UNMATCHED,
+        status,
+        (performance.now() - startMs) / 1000,
+        request.trace?.traceId,
+      );
+      request.trace?.end(status);
     });
     if (refusal === null) done();
     else done(refusal);
@@ -156,7 +164,12 @@ function answerErrors(app: FastifyInstance, logger: Logger, bodyBytesMax: number
     const error = toServiceError(thrown, bodyBytesMax);
     if (error.code === 'INTERNAL')
       logger.error(
-        { err: thrown, method: request.method, route: request.routeOptions.url ?? UNMATCHED },
+        {
+          err: thrown,
+          method: request.method,
+          route: request.routeOptions.url ?? UNMATCHED,
+          ...traceFields(request.trace),
+        },
         'request failed',
       );
     return sendError(reply, error);

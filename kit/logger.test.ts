@@ -1,5 +1,4 @@
-import { afterEach, describe, expect, test } from '@jest/globals';
-import { type ContextManager, context, ROOT_CONTEXT, trace } from '@opentelemetry/api';
+import { describe, expect, test } from '@jest/globals';
 import { createLogger, type LogLevel } from './logger.ts';
 
 function capture(level: LogLevel = 'info') {
@@ -9,8 +8,6 @@ function capture(level: LogLevel = 'info') {
 }
 
 describe('createLogger', () => {
-  afterEach(() => context.disable());
-
   test('a line has time, level by name and the bindings', () => {
     const { lines, logger } = capture();
     logger.warn({ peer: 1 }, 'lost');
@@ -29,24 +26,5 @@ describe('createLogger', () => {
     });
     expect(JSON.stringify(lines)).not.toContain('s3cret');
     expect(JSON.stringify(lines)).toContain('[redacted]');
-  });
-
-  test('an active span puts its ids on the line', () => {
-    const traceId = '0af7651916cd43dd8448eb211c80319c';
-    const spanId = 'b7ad6b7169203331';
-    const active = trace.setSpanContext(ROOT_CONTEXT, { traceId, spanId, traceFlags: 1 });
-    const manager: ContextManager = {
-      active: () => active,
-      with: (_context, fn, thisArg, ...parameters) => fn.call(thisArg as never, ...parameters),
-      bind: (_context, target) => target,
-      enable: () => manager,
-      disable: () => manager,
-    };
-    const { lines, logger } = capture();
-    logger.info('outside');
-    context.setGlobalContextManager(manager);
-    logger.info('inside');
-    expect(lines[0]).not.toHaveProperty('trace_id');
-    expect(lines[1]).toMatchObject({ trace_id: traceId, span_id: spanId });
   });
 });

@@ -1,5 +1,5 @@
-import { trace } from '@opentelemetry/api';
 import { type DestinationStream, destination, type LevelWithSilent, type Logger, pino } from 'pino';
+import type { Trace } from './spans.ts';
 
 export type { Logger } from 'pino';
 export type LogLevel = LevelWithSilent;
@@ -18,7 +18,7 @@ export interface LoggerOptions {
 const SECRET_FIELDS = ['authorization', 'cookie', 'token', 'adminToken', 'password', 'secret', 'privateKey', 'key_pem'];
 
 /**
- * JSON lines, one event each, with ISO time and a level by name; trace_id and span_id while a span is active.
+ * JSON lines, one event each, with ISO time and a level by name.
  * Standard output is written synchronously: what a killed process said last is what a game day wants to read.
  */
 export function createLogger({ level, bindings, stream }: LoggerOptions): Logger {
@@ -28,14 +28,13 @@ export function createLogger({ level, bindings, stream }: LoggerOptions): Logger
       base: bindings,
       timestamp: pino.stdTimeFunctions.isoTime,
       formatters: { level: (label) => ({ level: label }) },
-      mixin: activeTrace,
       redact: { paths: SECRET_FIELDS.flatMap((name) => [name, `*.${name}`, `*.*.${name}`]), censor: '[redacted]' },
     },
     stream ?? destination({ dest: 1, sync: true }),
   );
 }
 
-function activeTrace(): object {
-  const context = trace.getActiveSpan()?.spanContext();
-  return context === undefined ? {} : { trace_id: context.traceId, span_id: context.spanId };
+/** The fields that link a line about a request to its trace. */
+export function traceFields(trace: Trace | null): object {
+  return trace === null ? {} : { trace_id: trace.traceId, span_id: trace.spanId };
 }

@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { ServiceError } from './errors.ts';
+import type { Trace } from './spans.ts';
 
 /** The options that a client sends with an operation. */
 export interface RequestOptions {
@@ -7,6 +8,8 @@ export interface RequestOptions {
   readonly deadlineMs: number;
   /** 1–128 printable ASCII characters; a repeat of the same request returns the first answer. */
   readonly idempotencyKey?: string;
+  /** Set if the request is traced. */
+  readonly trace?: Trace | null;
 }
 
 const TIMEOUT_SECONDS_DEFAULT = 5;
@@ -16,14 +19,14 @@ const TIMEOUT_SECONDS_MAX = 30;
  * Parses the headers `Request-Timeout` (seconds, decimal) and `Idempotency-Key` (1–128 printable ASCII characters).
  * @param nowMs when the request arrived, on the clock of `performance.now()`
  */
-export function requestOptions(headers: IncomingHttpHeaders, nowMs: number): RequestOptions {
+export function requestOptions(headers: IncomingHttpHeaders, nowMs: number, trace?: Trace | null): RequestOptions {
   const deadlineMs = nowMs + 1000 * timeoutSeconds(headers['request-timeout']);
   const idempotencyKey = headers['idempotency-key'];
-  if (idempotencyKey === undefined) return { deadlineMs };
+  if (idempotencyKey === undefined) return { deadlineMs, trace };
   if (typeof idempotencyKey !== 'string' || !/^[\x20-\x7e]{1,128}$/.test(idempotencyKey)) {
     throw new ServiceError('VALIDATION', 'header Idempotency-Key: requires 1 to 128 printable ASCII characters');
   }
-  return { deadlineMs, idempotencyKey };
+  return { deadlineMs, idempotencyKey, trace };
 }
 
 function timeoutSeconds(header: string | readonly string[] | undefined): number {

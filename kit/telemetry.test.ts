@@ -83,9 +83,9 @@ describe('with an endpoint', () => {
     app = await createApp({ logger, metrics, ready: () => ({ ready: true }), tracing: telemetry.tracing });
     app.post('/things/:id', async () => {
       await new Promise((resolve) => setImmediate(resolve));
-      logger.info('in the handler');
       return {};
     });
+    app.get('/broken', () => Promise.reject(new Error('broken')));
     const url = await app.listen({ host: '127.0.0.1', port: 0 });
     const headers = {
       authorization: 'Bearer s3cret',
@@ -95,6 +95,7 @@ describe('with an endpoint', () => {
     for (const path of ['/metrics', '/health', '/ready']) await fetch(url + path);
     await postSlowly(`${url}/things/7?q=s3cret`, headers, '{"value":"s3cret"}');
     await fetch(`${url}/nowhere`);
+    await fetch(`${url}/broken`);
     await telemetry.stop();
   });
   afterAll(async () => {
@@ -104,7 +105,7 @@ describe('with an endpoint', () => {
 
   test('one span arrives for each request, none for what watches the node', () => {
     const serverSpans = spansOf(bodies).filter((span) => span.kind === SPAN_KIND_SERVER);
-    expect(serverSpans.map((span) => span.name)).toEqual(['POST /things/:id', 'GET']);
+    expect(serverSpans.map((span) => span.name)).toEqual(['POST /things/:id', 'GET', 'GET /broken']);
   });
 
   test("a span continues the caller's trace and carries route and status", () => {
@@ -131,10 +132,10 @@ describe('with an endpoint', () => {
     for (const secret of ['s3cret', 'process.command', process.execPath]) expect(sent).not.toContain(secret);
   });
 
-  test('what a handler logs carries the ids of its span, also after the body has arrived', () => {
-    const [span] = spansOf(bodies);
+  test('the line about a failed request carries the ids of its span', () => {
+    const span = spansOf(bodies).at(-1);
     expect(lines).toContainEqual(
-      expect.objectContaining({ msg: 'in the handler', trace_id: PARENT, span_id: span!.spanId }),
+      expect.objectContaining({ msg: 'request failed', trace_id: span!.traceId, span_id: span!.spanId }),
     );
   });
 });

@@ -11,8 +11,7 @@ import type { ClusterPlan } from './system.ts';
 
 /** A node that gets one request, with the headers in its argument, and records a span of batched work for it. */
 const NODE = `
-  import Fastify from 'fastify';
-  import { currentTraceparent, recordSpan } from './kit/spans.ts';
+  import { recordSpan } from './kit/spans.ts';
   import { startTelemetry } from './kit/telemetry.ts';
   const { tracing, stop } = await startTelemetry({
     endpoint: process.env.OTEL_EXPORTER_OTLP_ENDPOINT ?? null,
@@ -20,11 +19,9 @@ const NODE = `
     service: { name: 'demo', instance: '0', version: '1' },
     logger: console,
   });
-  const app = Fastify();
-  if (tracing) app.addHook('onRequest', tracing);
-  app.get('/thing', async () => recordSpan('batched work', currentTraceparent(), performance.now()) ?? {});
-  await fetch(await app.listen({ host: '127.0.0.1', port: 0 }) + '/thing', { headers: JSON.parse(process.argv[1]) });
-  await app.close();
+  const trace = tracing?.begin('GET', '/thing', '/thing', JSON.parse(process.argv[1]));
+  recordSpan('batched work', trace?.traceparent, performance.now());
+  trace?.end(200);
   await stop();
   process.exit(0);`;
 const TRACE_ID = '0af7651916cd43dd8448eb211c80319c';

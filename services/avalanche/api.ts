@@ -1,6 +1,8 @@
 /** The methods that the HTTP interface calls on a process, and the types of its responses. */
+
 import type { ServiceError } from '../../kit/errors.ts';
 import type { Readiness } from '../../kit/http.ts';
+import type { Trace } from '../../kit/spans.ts';
 import type { ConsensusConfig, Height, Id, NodeIndex } from './core/types.ts';
 
 /** A transaction as a client sends it: bytes in base64. */
@@ -105,7 +107,7 @@ export interface AvalancheNodeApi {
    */
   admit(): void;
   /** @throws ServiceError with `details.reason`, a value of the label of `avalanche_refused_total` */
-  submit(transaction: TransactionBody): Promise<Submission>;
+  submit(transaction: TransactionBody, trace?: Trace | null): Promise<Submission>;
   /** Counts one that did not come so far. */
   refuse(reason: 'size' | 'malformed'): void;
   /** @throws NOT_FOUND */

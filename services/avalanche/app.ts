@@ -70,14 +70,14 @@ export async function createAvalancheApp({
       },
     },
     async (request, reply) => {
-      const { body } = request;
+      const { body, trace } = request;
       const awaited = waiter(request, reply);
       if ('transactions' in body) {
         reply.code(ACCEPTED);
-        const items = body.transactions.map(async (each) => awaited((await node.submit(each)).transaction));
+        const items = body.transactions.map(async (each) => awaited((await node.submit(each, trace)).transaction));
         return { transactions: await Promise.all(items.map(itemOf)) };
       }
-      const { repeated, transaction } = await node.submit(body);
+      const { repeated, transaction } = await node.submit(body, trace);
       reply.code(repeated ? 200 : ACCEPTED);
       return awaited(transaction);
     },

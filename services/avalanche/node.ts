@@ -4,6 +4,7 @@ import type { Readiness } from '../../kit/http.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
 import type { Prng } from '../../kit/prng.ts';
+import type { Trace } from '../../kit/spans.ts';
 import { makeSyncedDirectory } from '../../kit/synced_directory.ts';
 import type {
   AvalancheNodeApi,
@@ -199,8 +200,8 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     this.#clients.admit();
   }
 
-  submit(body: TransactionBody): Promise<Submission> {
-    return this.#clients.submit(body);
+  submit(body: TransactionBody, trace?: Trace | null): Promise<Submission> {
+    return this.#clients.submit(body, trace);
   }
 
   refuse(reason: 'size' | 'malformed'): void {

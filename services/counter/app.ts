@@ -45,7 +45,7 @@ export async function createCounterApp({
         node.add(
           request.params.name,
           sign * (request.body?.by ?? 1),
-          requestOptions(request.headers, performance.now()),
+          requestOptions(request.headers, performance.now(), request.trace),
         ),
     );
   }

@@ -21,7 +21,7 @@ import { type CounterMetrics, createCounterMetrics } from './metrics.ts';
 import { awaitOutcome, keyReused, type PendingOperation, refused } from './pending.ts';
 import { type NodeDecorators, Reader } from './reader.ts';
 import { Session } from './session.ts';
-import { currentTrace, traceHeaders } from './tracing.ts';
+import { traceHeaders } from './tracing.ts';
 
 export interface NodeParts {
   readonly logger: Logger;
@@ -148,7 +148,7 @@ export class CounterNode implements CounterNodeApi {
         value: () => this.#valueOf(name),
         withdraw: (it) => this.#author.withdraw(it),
       },
-      currentTrace(),
+      options.trace ?? undefined,
     );
     this.#submit(pending);
     return answer;

@@ -1,13 +1,14 @@
 import { deferred } from '../../kit/deferred.ts';
 import { ServiceError } from '../../kit/errors.ts';
 import type { RequestOptions } from '../../kit/request_options.ts';
+import type { Trace } from '../../kit/spans.ts';
 import type { CounterAnswer } from './api.ts';
 import type { Operation, Outcome } from './core/author.ts';
 
 /** An operation whose client may be waiting. */
 export interface PendingOperation extends Operation {
-  /** W3C trace context of the request, as headers. */
-  readonly trace?: Readonly<Record<string, string>>;
+  /** Set if the request is traced. */
+  readonly trace?: Trace;
   /** Answers the client. Absent for an operation from the journal, which was answered before. */
   readonly settle?: (outcome: Outcome) => void;
   /** Tells the client that the operation will not count. Absent where `settle` is. */

@@ -169,7 +169,7 @@ function idFor(idempotencyKey: string | undefined): string {
 const AHEAD_MS_MAX = 2 * 3_600_000;
 
 function changeOptions(request: FastifyRequest, node: GraphNodeApi): ChangeRequestOptions {
-  const options = requestOptions(request.headers, performance.now());
+  const options = requestOptions(request.headers, performance.now(), request.trace);
   const header = request.headers[TIME];
   if (header === undefined) return options;
   const after = Number(header);

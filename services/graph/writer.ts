@@ -1,6 +1,6 @@
 import { ServiceError } from '../../kit/errors.ts';
 import type { RequestOptions } from '../../kit/request_options.ts';
-import { currentTraceparent, recordSpan } from '../../kit/spans.ts';
+import { recordSpan } from '../../kit/spans.ts';
 import { type ChangeRequest, type Proposal, type Refusal, SENT_AGO_MS_MAX } from './core/author.ts';
 import { type Entry, LIMITS } from './core/operation.ts';
 import { StoreRefusedError } from './storage/operation_store.ts';
@@ -41,7 +41,7 @@ export class Writer {
   }
 
   /** @throws ServiceError */
-  change(request: ChangeRequest, { deadlineMs }: RequestOptions): Promise<'changed' | 'repeated'> {
+  change(request: ChangeRequest, { deadlineMs, trace }: RequestOptions): Promise<'changed' | 'repeated'> {
     return new Promise((resolve, reject) => {
       const answer = (settle: () => void) => {
         clearTimeout(timer);
@@ -50,7 +50,7 @@ export class Writer {
       };
       const pending: Pending = {
         request,
-        traceparent: currentTraceparent(),
+        traceparent: trace?.traceparent,
         done: (result) => answer(() => resolve(result)),
         failed: (error) => answer(() => reject(error)),
         isUnderWay: false,

@@ -64,7 +64,7 @@ function addWriteRoutes(app: FastifyInstance, node: KvNodeApi): void {
     { schema: { body: schemas.createBody, response: { 201: schemas.entry } } },
     async (request, reply) => {
       refuseHalfCharacters(request.body);
-      const entry = await node.create(request.body, requestOptions(request.headers, performance.now()));
+      const entry = await node.create(request.body, requestOptions(request.headers, performance.now(), request.trace));
       return reply.code(201).header('Location', `/api/kv/${entry.id}`).send(entry);
     },
   );
@@ -73,14 +73,18 @@ function addWriteRoutes(app: FastifyInstance, node: KvNodeApi): void {
     { schema: { params: schemas.entryPath, body: schemas.updateBody, response: { 200: schemas.entry } } },
     async (request) => {
       refuseHalfCharacters(request.body);
-      return node.update(idOf(request.params), request.body, requestOptions(request.headers, performance.now()));
+      return node.update(
+        idOf(request.params),
+        request.body,
+        requestOptions(request.headers, performance.now(), request.trace),
+      );
     },
   );
   app.delete<{ Params: EntryPath }>(
     '/api/kv/:id',
     { schema: { params: schemas.entryPath } },
     async (request, reply) => {
-      await node.delete(idOf(request.params), requestOptions(request.headers, performance.now()));
+      await node.delete(idOf(request.params), requestOptions(request.headers, performance.now(), request.trace));
       return reply.code(204).send();
     },
   );

@@ -1,4 +1,5 @@
 import { ServiceError } from '../../../kit/errors.ts';
+import type { Trace } from '../../../kit/spans.ts';
 import type { Submission, TransactionBody, TransactionView } from '../api.ts';
 import type { Id, Transaction } from '../core/types.ts';
 import type { AvalancheMetrics } from '../metrics.ts';
@@ -47,9 +48,9 @@ export class Clients {
     }
   }
 
-  async submit(body: TransactionBody): Promise<Submission> {
+  async submit(body: TransactionBody, trace: Trace | null = null): Promise<Submission> {
     try {
-      return await this.#submit(readTransaction(body));
+      return await this.#submit(readTransaction(body), trace);
     } catch (error) {
       throw this.#counted(error);
     }
@@ -66,7 +67,7 @@ export class Clients {
     );
   }
 
-  async #submit(transaction: Transaction): Promise<Submission> {
+  async #submit(transaction: Transaction, trace: Trace | null): Promise<Submission> {
     const { host, transactions, metrics } = this.#parts;
     const { id } = transaction;
     const sinceMs = performance.now();
@@ -89,7 +90,7 @@ export class Clients {
         'premature',
         'a sequence is too far beyond the first unspent one: wait until that is final',
       );
-    transactions.submitted(transaction, sinceMs, TransactionTrace.begin(id));
+    transactions.submitted(transaction, sinceMs, trace && new TransactionTrace(trace, id));
     host.submit(transaction, performance.now() - sinceMs);
     metrics.submitted.inc();
     return { repeated: false, transaction: this.transaction(id) };

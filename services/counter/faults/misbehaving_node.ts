@@ -12,8 +12,8 @@ export function misbehaving(node: CounterNodeApi, misbehaves: (how: Misbehaviour
     operations += 1;
     if (misbehaves('lose-increments') && operations % LOST_ONE_IN === 0)
       return { name, value: shownBy(node, name) + BigInt(amount), repeated: false };
-    const { deadlineMs } = options;
-    return node.add(name, amount, misbehaves('forget-idempotency') ? { deadlineMs } : options);
+    const { deadlineMs, trace } = options;
+    return node.add(name, amount, misbehaves('forget-idempotency') ? { deadlineMs, trace } : options);
   };
   return {
     add,

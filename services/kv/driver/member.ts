@@ -187,7 +187,7 @@ export class Member {
 
   /** Replicates a command and resolves with its result. @throws ServiceError */
   write(encode: (requestId: string) => Uint8Array, options: RequestOptions): Promise<ApplyResult> {
-    return this.#writes.submit(this.#spans.carrying(encode), options);
+    return this.#writes.submit(this.#spans.carrying(encode, options.trace), options);
   }
 
   /** Resolves when the local state is linearizable as of the call. @throws ServiceError */

@@ -2,7 +2,7 @@
  * The way of a traced write: `forward` at the node that was asked, `append` at the leader, then `fsync`, `commit` and `apply` at each node.
  * The trace travels at the end of the command's request id, which other nodes do not interpret, so the protocol and the log stay as they are.
  */
-import { currentTraceparent, recordSpan, TRACEPARENT_LENGTH } from '../../../kit/spans.ts';
+import { recordSpan, TRACEPARENT_LENGTH, type Trace } from '../../../kit/spans.ts';
 import type { Entry, LogIndex, Message, Persist } from '../core/raft/types.ts';
 import { longRequestId } from '../core/store/command.ts';
 
@@ -25,9 +25,9 @@ export class WriteSpans {
   /** With the number of the record that holds it, in that order. */
   readonly #unsynced: (Logged & { readonly number: number })[] = [];
 
-  /** Makes the command of the current request carry its trace, if it has one. */
-  carrying(encode: (requestId: string) => Uint8Array): (requestId: string) => Uint8Array {
-    const traceparent = currentTraceparent();
+  /** Makes the command of a request carry its trace, if it has one. */
+  carrying(encode: (requestId: string) => Uint8Array, trace?: Trace | null): (requestId: string) => Uint8Array {
+    const traceparent = trace?.traceparent;
     if (traceparent === undefined) return encode;
     this.#arrive(traceparent);
     return (requestId) => encode(`${requestId}@${traceparent}`);
