@@ -1,7 +1,7 @@
 /** Builds the peers that are written in Go. */
 import { join } from 'node:path';
-import { cacheDirectory } from '../tools/cache.mjs';
 import { findOnPath } from '../tools/locate.ts';
+import { cacheDirectory } from '../tools/places.mjs';
 import { thisMachine } from '../tools/surroundings.ts';
 import { buildOnce } from './build_once.ts';
 

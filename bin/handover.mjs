@@ -1,10 +1,8 @@
 // What the commands in this folder share: plain JavaScript that any Node can run. An installed package holds compiled
 // JavaScript for every supported Node. A clone holds TypeScript, which only a current Node runs as it stands: there this
 // finds the pinned Node, and hands over to it.
-import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import module from 'node:module';
-import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
@@ -54,7 +52,7 @@ function isAtLeast(wanted, version) {
 /** Path of the Node that runs the source: `GAMEDAY_NODE`, or the pinned one in the cache of tools; undefined when it is not there. */
 export async function sourceNode() {
   if (process.env.GAMEDAY_NODE) return process.env.GAMEDAY_NODE;
-  const { cachedNode } = await import('../tools/npm_package.mjs');
+  const { cachedNode } = await import('../tools/places.mjs');
   return cachedNode(process.env);
 }
 
@@ -115,6 +113,10 @@ export function handOver(node, parameters) {
   if (typeof process.execve === 'function')
     process.execve(node, [node, ...parameters], withDirectLoopback(process.env));
 
+  // A Node that runs the command itself does not load these.
+  const require = module.createRequire(import.meta.url);
+  const { spawn } = require('node:child_process');
+  const { constants } = require('node:os');
   // By this the orchestrator notices that its launcher was killed, and ends its run.
   const env = { ...withDirectLoopback(process.env), GAMEDAY_LAUNCHER: String(process.pid) };
   const child = spawn(node, parameters, { stdio: 'inherit', env });

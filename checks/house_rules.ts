@@ -234,7 +234,6 @@ const IMPURE_FILES: Readonly<Record<string, string>> = {
 /** Files of the orchestrator that use the process's own streams or hand them on, each with its reason. */
 const RAW_OUTPUT: Readonly<Record<string, string>> = {
   'orchestrator/commands/command_line.ts': 'makes the terminal',
-  'orchestrator/commands/history/alone.ts': 'makes the terminal',
   'orchestrator/commands/main.ts': 'waits until the output is written',
   'orchestrator/commands/run/enclosure/outside.ts': 'the same command in namespaces gets the terminal',
   'orchestrator/commands/script.ts': "the user's own script gets the terminal",

@@ -1,4 +1,4 @@
-export type Environment = Readonly<Record<string, string | undefined>>;
+import type { Environment } from './places.mjs';
 
 export interface CacheLock extends AsyncDisposable {
   /** An empty directory beside the final place; gone when the lock is released. */
@@ -8,8 +8,6 @@ export interface CacheLock extends AsyncDisposable {
   /** Moves each entry of the work directory to `<cache>/<name>/<version>`, in place of an entry of that name. By default the pinned version. */
   place(version?: string): Promise<void>;
 }
-
-export function cacheDirectory(environment: Environment): string;
 
 export function lockCache(
   distribution: { readonly name: string; readonly version: string },

@@ -1,30 +1,13 @@
 /**
- * The folder that tools are kept in, and the lock for writing to it. Plain JavaScript, because a clone needs it to obtain the
+ * The lock for writing to the folder that tools are kept in. Plain JavaScript, because a clone needs it to obtain the
  * Node that runs TypeScript.
  */
 import { mkdir, mkdtemp, open, readdir, rename, rm } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { cacheDirectory } from './places.mjs';
 
 const TEMPORARY = '.tmp-';
-
-/**
- * `$XDG_CACHE_HOME/gameday/tools`, by default `~/.cache/gameday/tools`.
- * @type {typeof import('./cache.d.mts').cacheDirectory}
- */
-export function cacheDirectory({ XDG_CACHE_HOME, HOME }) {
-  return join(XDG_CACHE_HOME || join(HOME || homeDirectory(), '.cache'), 'gameday', 'tools');
-}
-
-/** `/` for a user whom the system does not know, as containers have it: whatever cannot be written there is then reported. */
-function homeDirectory() {
-  try {
-    return homedir();
-  } catch {
-    return '/';
-  }
-}
 
 /**
  * Takes the lock that two runs share when they want the same distribution, and waits for it as long as `signal` allows. The

@@ -10,7 +10,7 @@ import type {
 } from './distribution.ts';
 import { grafana } from './grafana.ts';
 import { kubernetesCatalogue } from './kubernetes_catalogue.ts';
-import { pinnedVersion } from './npm_package.mjs';
+import { pinnedVersion } from './places.mjs';
 
 export type { GoDistribution, NpmDistribution, Release, Tool, ToolName } from './distribution.ts';
 

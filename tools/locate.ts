@@ -1,11 +1,12 @@
 import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { access, constants, readdir } from 'node:fs/promises';
+import { accessSync, constants, existsSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
 import { delimiter, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { rsort, satisfies } from 'semver';
-import { cacheDirectory } from './cache.mjs';
+import rsort from 'semver/functions/rsort.js';
+import satisfies from 'semver/functions/satisfies.js';
 import { type Distribution, distributionOf, isConda, type ToolName, variableOf } from './catalogue.ts';
+import { cacheDirectory } from './places.mjs';
 import { cachedPath, type Surroundings } from './surroundings.ts';
 
 export type Source = 'environment' | 'running' | 'path' | 'cache' | 'release' | 'conda-forge' | 'built' | 'npm';
@@ -46,7 +47,7 @@ export async function probe(
     ? [process.execPath, ...row.versionArguments, path]
     : [path, ...row.versionArguments];
   try {
-    await access(path, constants.X_OK);
+    accessSync(path, constants.X_OK);
   } catch (error) {
     const missing = (error as NodeJS.ErrnoException).code === 'ENOENT';
     return { reason: `${path} ${missing ? 'does not exist' : 'is not executable'}` };
@@ -150,16 +151,18 @@ async function accept(
 export async function findOnPath(name: string, surroundings: Surroundings): Promise<string | undefined> {
   for (const directory of (surroundings.environment.PATH ?? '').split(delimiter)) {
     const candidate = join(directory, name);
-    if (
-      directory &&
-      (await access(candidate, constants.X_OK).then(
-        () => true,
-        () => false,
-      ))
-    )
-      return candidate;
+    if (directory && isExecutable(candidate)) return candidate;
   }
   return undefined;
+}
+
+function isExecutable(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function firstLine(text: string): string {

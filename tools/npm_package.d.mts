@@ -1,4 +1,4 @@
-import type { Environment } from './cache.mjs';
+import type { Environment } from './places.mjs';
 
 export interface InstallOptions {
   /** npm's own variables, HTTPS_PROXY and PATH count. */
@@ -7,12 +7,6 @@ export interface InstallOptions {
   /** How far it is, in words for a person; once a second. */
   readonly onStep: (step: string) => void;
 }
-
-/** The version that `tools/<name>/package.json` pins. */
-export function pinnedVersion(name: string): string;
-
-/** Path of the pinned Node in the cache of tools, or undefined when it is not there. */
-export function cachedNode(environment: Environment): string | undefined;
 
 /**
  * Puts the pinned Node into the cache of tools, unless it is there and works, and resolves with its path. Throws an Error that

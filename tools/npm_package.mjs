@@ -3,13 +3,13 @@
  * registry, proxy and certificates. Plain JavaScript, because a clone needs it to obtain the Node that runs TypeScript.
  */
 import { execFile, spawn } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { cacheDirectory, lockCache } from './cache.mjs';
+import { lockCache } from './cache.mjs';
+import { cacheDirectory, cachedNode, pinnedVersion } from './places.mjs';
 
 const HERE = dirname(fileURLToPath(import.meta.url));
 const STEP_INTERVAL_MS = 1000;
@@ -43,19 +43,6 @@ const KEEP = {
     }
   },
 };
-
-/** @type {typeof import('./npm_package.d.mts').pinnedVersion} */
-export function pinnedVersion(name) {
-  const text = readFileSync(join(HERE, name, 'package.json'), 'utf8');
-  const { dependencies, optionalDependencies } = JSON.parse(text);
-  return Object.values({ ...dependencies, ...optionalDependencies })[0];
-}
-
-/** @type {typeof import('./npm_package.d.mts').cachedNode} */
-export function cachedNode(environment) {
-  const path = join(cacheDirectory(environment), 'node', pinnedVersion('node'), 'node');
-  return existsSync(path) ? path : undefined;
-}
 
 /** @type {typeof import('./npm_package.d.mts').obtainNode} */
 export async function obtainNode({ environment, signal, onStep }) {

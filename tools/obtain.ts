@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { satisfies } from 'semver';
 import { Builds, NO_GO } from './build.ts';
-import { cacheDirectory, lockCache } from './cache.mjs';
+import { lockCache } from './cache.mjs';
 import {
   allDistributions,
   type CondaDistribution,
@@ -30,6 +30,7 @@ import {
 } from './locate.ts';
 import { installPackage } from './npm_package.mjs';
 import { Patience } from './patience.ts';
+import { cacheDirectory } from './places.mjs';
 import { isSkippedInCi, type Surroundings, siteOf, thisMachine } from './surroundings.ts';
 
 export type { ToolName } from './catalogue.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { cacheDirectory } from './cache.mjs';
 import { type Distribution, isOptional, placeOf, type ReleasedDistribution, type ToolName } from './catalogue.ts';
 import type { Environment, Site } from './distribution.ts';
+import { cacheDirectory } from './places.mjs';
 
 /** The machine's environment, platform and Node. They are injected, so that tests can simulate another machine. */
 export interface Surroundings {

@@ -1,7 +1,7 @@
 /** docs/reference/commands.md, from the same definitions that parse the command line. */
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import type { Context } from '../../orchestrator/commands/cli/context.ts';
+import type { Cli } from '../../orchestrator/commands/cli/cli.ts';
 import { createTerminal } from '../../orchestrator/commands/cli/terminal.ts';
 import { createProgram } from '../../orchestrator/commands/program.ts';
 import { EXIT } from '../../orchestrator/model/exit_code.ts';
@@ -18,8 +18,8 @@ const EXIT_MEANINGS: Readonly<Record<keyof typeof EXIT, string>> = {
   SIGTERM: 'Interrupted by SIGTERM.',
 };
 
-export function commandsPage(): string {
-  const program = programForHelp();
+export async function commandsPage(): Promise<string> {
+  const program = await programForHelp();
   const overview = subcommands(program).map((command) => [
     `[${code(command.name())}](#${fullName(command).replaceAll(' ', '-')})`,
     plain(command.description()),
@@ -40,11 +40,11 @@ export function commandsPage(): string {
 }
 
 /** No action runs, so the program needs only what its help reads. */
-function programForHelp(): Command {
+function programForHelp(): Promise<Command> {
   const nowhere = { write: () => true };
   const terminal = createTerminal(nowhere, nowhere, {});
-  const context = { root: join(import.meta.dirname, '../..'), workingDirectory: '/', terminal };
-  return createProgram(context as Context, '', () => {});
+  const cli = { version: '', root: join(import.meta.dirname, '../..'), workingDirectory: '/', terminal };
+  return createProgram(cli as Cli);
 }
 
 function subcommands(command: Command): Command[] {

@@ -5,16 +5,12 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Command } from 'commander';
 import { IS_CLONE, MODULE_ENDING } from '../../kit/installation.ts';
-import { integerFrom } from '../backends/flag_values.ts';
 import type { Bench, BenchContext, BenchRegistry, BenchResult, BenchSettings, Metric } from '../model/benchmark.ts';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { suggestion } from '../model/problems.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
-import { type Done, JSON_ONLY } from './cli/flags.ts';
-import { examples } from './cli/help.ts';
 import { columns } from './cli/terminal.ts';
 
 /** Loads the benchmarks by path, like a manifest: they import the orchestrator, so it does not import them. */
@@ -24,7 +20,7 @@ export async function loadBenchmarks(root: string): Promise<BenchRegistry> {
   return benches;
 }
 
-interface BenchFlags {
+export interface BenchFlags {
   readonly json: boolean;
   /** Names of metrics, separated by commas. */
   readonly only?: string;
@@ -34,22 +30,7 @@ interface BenchFlags {
   readonly profile?: string;
 }
 
-export function addBenchCommand(program: Command, context: Context, done: Done): void {
-  program
-    .command('bench', { hidden: !IS_CLONE })
-    .description('Run benchmarks')
-    .argument('[name]', 'Name of the benchmark (default: list them)')
-    .option('--only <metrics>', 'Measure only these metrics (comma-separated)')
-    .option('--pairs <number>', 'Number of pairs of measurements; the result is their median', integerFrom(1))
-    .option('--seconds <number>', 'Length of each measurement', integerFrom(1))
-    .option('--seeds <number>', 'Number of simulated seeds', integerFrom(1))
-    .option('--profile <directory>', 'Write CPU profiles of the nodes to this directory instead of measuring')
-    .option('--json', JSON_ONLY, false)
-    .addHelpText('after', examples('gameday bench kv --json', 'gameday bench kv --only writes_per_second --pairs 3'))
-    .action(async (name: string | undefined, flags: BenchFlags) => done(await benchCommand(context, name, flags)));
-}
-
-async function benchCommand(context: Context, name: string | undefined, flags: BenchFlags): Promise<ExitCode> {
+export async function benchCommand(context: Context, name: string | undefined, flags: BenchFlags): Promise<ExitCode> {
   const benches = await loadBenchmarks(context.root);
   if (name === undefined) {
     const all = await Promise.all(Object.values(benches).map((load) => load()));

@@ -2,49 +2,29 @@
 
 import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import type { Command } from 'commander';
 import { counted } from '../../kit/counted.ts';
 import type { SystemManifest } from '../../kit/system.ts';
 import type { BackendChoice, BackendFlagValues } from '../backends/choice.ts';
 import { limitsOfSystem, scenarioLoader } from '../home/project.ts';
 import { HomeRules } from '../home/rules/home_rules.ts';
 import { type ScenarioCheck, scenarioFinder } from '../home/rules/links.ts';
-import { promtool } from '../home/rules/promtool.ts';
 import type { CatalogueEntry } from '../home/scenario/catalogue.ts';
 import type { LoadedScenario } from '../home/scenario/load.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { formatProblem, type Problem } from '../model/problems.ts';
-import { chooseBackend, withBackends } from './cli/backend_choice.ts';
+import { chooseBackend } from './cli/backend_choice.ts';
 import { type Context, isInside, MANIFEST, note, print, printJson } from './cli/context.ts';
-import type { Done, SetFlags } from './cli/flags.ts';
-import { AS_JSON, setOption, withSystem } from './cli/flags.ts';
-import { examples } from './cli/help.ts';
+import type { SetFlags } from './cli/flags.ts';
 import { withScriptScenarios } from './cli/script_scenarios.ts';
 import { manifestHere, type SystemFlags } from './cli/system_choice.ts';
 
-interface CheckFlags extends SystemFlags, SetFlags, BackendFlagValues {
+export interface CheckFlags extends SystemFlags, SetFlags, BackendFlagValues {
   readonly json: boolean;
 }
 
-export function addCheckCommand(program: Command, context: Context, done: Done): void {
-  withBackends(withSystem(program.command('check')).addOption(setOption()).option('--json', AS_JSON, false))
-    .description('Find mistakes in scenarios and manifests without running them')
-    .argument('[scenario...]', 'As for "gameday run" (default: all)')
-    .addHelpText(
-      'after',
-      examples(
-        'gameday check',
-        'gameday check scenarios/kv/leader-kill.yaml',
-        'gameday check kv --backend kubernetes',
-        'gameday check --system ./my-system/system.ts',
-      ),
-    )
-    .action(async (words: string[], flags: CheckFlags) => done(await checkCommand(context, words, flags)));
-}
-
 /** Checks the manifests, their rules, and the named scenarios (default: all), each in full length and with its `ci` overlay. */
-async function checkCommand(called: Context, named: readonly string[], given: CheckFlags): Promise<ExitCode> {
+export async function checkCommand(called: Context, named: readonly string[], given: CheckFlags): Promise<ExitCode> {
   const { context: command, words, flags } = await withScriptScenarios(called, named, given);
   if (words.length === 0 && flags.system === undefined && manifestHere(command) === undefined && !isInside(command))
     throw new GamedayError(
@@ -55,6 +35,8 @@ async function checkCommand(called: Context, named: readonly string[], given: Ch
   const { catalogue } = context;
   const entries = words.length === 0 ? catalogue.list() : catalogue.find(words, context.workingDirectory);
   const rules = new HomeRules(context.root, context.systems.home, { despiteMistakes: true });
+  // Asking promtool for its version takes a process, which can run while the manifests are loaded.
+  const promtool = rules.promtool();
   const loader = scenarioLoader(context.root, context.systems, rules);
   const manifests = await manifestsOf(context, words.length === 0 ? context.systems.names() : systemsOf(entries));
   const lostScenario = scenarioFinder(context.systems.home, catalogue);
@@ -63,7 +45,7 @@ async function checkCommand(called: Context, named: readonly string[], given: Ch
     words.length === 0 ? manifests.flatMap((manifest) => missingDefaultScenario(context, manifest, lostScenario)) : [];
   const found = new Map([...manifestProblems, ...ruleProblems].map((problem) => [formatProblem(problem), problem]));
   const limits = await limitsOf(manifests, rules);
-  if ((await promtool()) === undefined)
+  if ((await promtool) === undefined)
     limits.push('no promtool yet: functions and templates in rules are checked once a run has obtained Prometheus');
   const version1Files = new Set<string>();
   for (const { file } of entries) {

@@ -1,70 +1,57 @@
-/** Runs one command line: the only place that reads the environment, handles signals and decides the exit code. */
+/** Runs one command line: makes the terminal, and decides the exit code. It imports only what `--help` needs. */
 
 import { join, resolve } from 'node:path';
 import { type Command, CommanderError } from 'commander';
 import { printable } from '../../kit/printable.ts';
-import { DataDirectory } from '../files/data_directory.ts';
-import { Systems } from '../home/manifest/systems.ts';
-import { PROJECT_ROOT, projectVersion } from '../home/project.ts';
-import { ScenarioCatalogue } from '../home/scenario/catalogue.ts';
+import { VERSION } from '../../kit/version.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
-import { RunDirectories } from '../run/directory.ts';
-import { type Context, type Place, withProgramNames } from './cli/context.ts';
-import { describeError, errorDocument } from './cli/error_document.ts';
-import { exitCodeOfError } from './cli/exit_code.ts';
-import { LAUNCHER_VARIABLE, SignalWatch } from './cli/signals.ts';
-import { manifestHere } from './cli/system_choice.ts';
+import type { Cli } from './cli/cli.ts';
 import { createTerminal } from './cli/terminal.ts';
-import { showPrograms } from './cli/verbose.ts';
 
-/** A program's commands; `done` receives the exit code of the one that ran. */
-export type CreateProgram = (
-  context: Context,
-  version: string,
-  done: (code: ExitCode) => void,
-  environment: NodeJS.ProcessEnv,
-) => Command;
+const ROOT = resolve(import.meta.dirname, '../..');
+
+/** A program's commands, or at least those that the words of the command line call. */
+export type CreateProgram = (cli: Cli, words: readonly string[]) => Command | Promise<Command>;
 
 export async function runCommandLine(createProgram: CreateProgram): Promise<ExitCode> {
-  const terminal = createTerminal(process.stdout, process.stderr, process.env);
-  const place = { root: PROJECT_ROOT, workingDirectory: process.cwd(), isCalledByNpm: isCalledByNpm(process.env) };
+  // A reader that goes away (`| head`, a closed terminal) loses lines, nothing else.
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
   keepWarningsPrintable();
-  const isVerbose = hasFlag('--verbose');
-  const write = (text: string) => terminal.stderr.write(`${text}\n`);
-  const complaint = (error: unknown) =>
-    terminal.errColors.red(withProgramNames(place, describeError(error, isVerbose)));
-  const signals = new SignalWatch((message) => write(`\n${withProgramNames(place, message)}`));
-  guard(signals, (error) => write(`\n${complaint(error)}`));
-  if (isVerbose) showPrograms((line) => write(terminal.errColors.dim(line)));
+  const flags = { isVerbose: hasFlag('--verbose'), isJson: hasFlag('--json') };
   let exitCode: ExitCode = EXIT.pass;
-  const context = {
-    ...place,
-    terminal,
-    signals,
-    ownCommand: [process.execPath, ...process.execArgv, ...process.argv.slice(1)],
-    systems: await Systems.project(PROJECT_ROOT),
-    catalogue: new ScenarioCatalogue(PROJECT_ROOT),
-    directories: new RunDirectories(dataDirectory(place, process.env.GAMEDAY_DIRECTORY)),
+  const cli: Cli = {
+    root: ROOT,
+    workingDirectory: process.cwd(),
+    isCalledByNpm: isCalledByNpm(process.env),
+    terminal: createTerminal(process.stdout, process.stderr, process.env),
+    version: VERSION,
+    environment: process.env,
+    async run(command) {
+      const { openContext } = await import('./cli/open_context.ts');
+      exitCode = await command(await openContext(cli, flags.isVerbose));
+    },
+    done(code) {
+      exitCode = code;
+    },
   };
-  const done = (code: ExitCode) => {
-    exitCode = code;
-  };
-  const program = createProgram(context, projectVersion(PROJECT_ROOT), done, process.env);
+  const words = process.argv.slice(2);
+  const program = await createProgram(cli, words);
   try {
-    if (process.argv.length <= 2) program.outputHelp();
+    if (words.length === 0) program.outputHelp();
     else await program.parseAsync(process.argv);
     return exitCode;
   } catch (error) {
-    // Commander has written its own message.
-    if (!(error instanceof CommanderError)) write(complaint(error));
-    const code = exitCodeOfError(error);
-    // No command throws after it has printed its document.
-    if (hasFlag('--json') && code !== EXIT.pass) {
-      const document = errorDocument(error, code, (message) => withProgramNames(place, message));
-      terminal.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
-    }
-    return code;
+    // This is how commander ends after it has shown the help or the version.
+    if (error instanceof CommanderError && error.exitCode === 0) return EXIT.pass;
+    if (lacksDependency(error)) throw error;
+    return (await import('./cli/error_document.ts')).showError(cli, error, flags);
   }
+}
+
+/** Whether Gameday's own code imports a package that is not installed. `bin/handover.mjs` says what to do then. */
+function lacksDependency(error: unknown): boolean {
+  const { code, message = '' } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
+  return code === 'ERR_MODULE_NOT_FOUND' && message.startsWith('Cannot find package') && message.includes(ROOT);
 }
 
 /** Node prints warnings itself, past the terminal. Those of the YAML parser quote the file. */
@@ -83,25 +70,5 @@ function hasFlag(flag: string): boolean {
 
 /** Ignores the scripts of Gameday's own package.json: a clone is recognised by the working directory. */
 function isCalledByNpm({ npm_command: command, npm_package_json: file }: NodeJS.ProcessEnv): boolean {
-  return command === 'exec' || (file !== undefined && file !== join(PROJECT_ROOT, 'package.json'));
-}
-
-function dataDirectory(place: Place, named: string | undefined): DataDirectory {
-  const { root, workingDirectory } = place;
-  return named ? DataDirectory.named(resolve(named), manifestHere(place)) : DataDirectory.near(workingDirectory, root);
-}
-
-/** Handles the events that would end this process at once and leave a run's children behind. */
-function guard(signals: SignalWatch, complain: (error: unknown) => void): void {
-  // A reader that goes away (`| head`, a closed terminal) loses lines, nothing else.
-  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
-  process.on('uncaughtException', (error) => {
-    signals.endChildren();
-    complain(error);
-    process.exit(EXIT.couldNotRun);
-  });
-  const launcher = Number(process.env[LAUNCHER_VARIABLE]);
-  delete process.env[LAUNCHER_VARIABLE];
-  // The variable may be inherited from an earlier ancestor, where it meant another process.
-  if (launcher === process.ppid) signals.followLauncher(launcher);
+  return command === 'exec' || (file !== undefined && file !== join(ROOT, 'package.json'));
 }

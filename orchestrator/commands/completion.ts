@@ -4,10 +4,8 @@ import type { Command } from 'commander';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { FAULT_KINDS } from '../model/fault_kinds.ts';
-import { loadBenchmarks } from './bench.ts';
+import type { Cli } from './cli/cli.ts';
 import { type Context, print } from './cli/context.ts';
-import type { Done } from './cli/flags.ts';
-import { allRules } from './drill/command.ts';
 
 const SHELLS = ['bash', 'zsh', 'fish'] as const;
 
@@ -22,18 +20,17 @@ interface Words {
   readonly takesFiles: boolean;
 }
 
-export function addCompletionCommand(program: Command, context: Context, done: Done): void {
-  program
-    .command('completion')
-    .description('Print a completion script for your shell')
+export function declareCompletion(command: Command, cli: Cli): void {
+  command
     .argument('<shell>', SHELLS.join(', '))
-    .action(async (shell: string) => done(await completionCommand(context, shell, program)));
+    .action((shell: string) => cli.run((context) => completionCommand(context, shell, command.parent!)));
 }
 
 async function completionCommand(context: Context, shell: string, program: Command): Promise<ExitCode> {
   const script = { bash, zsh, fish }[shell as (typeof SHELLS)[number]];
   if (script === undefined)
     throw new GamedayError('USAGE', `no completion for "${shell}": expected ${SHELLS.join(', ')}`);
+  const [{ allRules }, { loadBenchmarks }] = await Promise.all([import('./drill/command.ts'), import('./bench.ts')]);
   const alerts = [...(await allRules(context)).keys()];
   const benchmarks = Object.keys(await loadBenchmarks(context.root));
   print(context, script(wordsOf(program, { ...context, alerts, benchmarks })));

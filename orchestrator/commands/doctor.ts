@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs';
 import { availableParallelism, freemem, release, totalmem, type } from 'node:os';
-import type { Command } from 'commander';
 import { freeBytes } from '../../kit/free_bytes.ts';
 import { listText } from '../../kit/list_text.ts';
 import { portOwner } from '../../kit/port_owner.ts';
@@ -16,7 +15,6 @@ import { namespaceAvailable } from '../programs/namespaces/availability.ts';
 import { isPortFree } from '../programs/process/ports.ts';
 import { netemAvailable } from '../run/faults/netem.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
-import { AS_JSON, type Done } from './cli/flags.ts';
 import { columns } from './cli/terminal.ts';
 
 interface Finding {
@@ -28,15 +26,7 @@ interface Finding {
 /** Enough for tools built from source (3 GB with Go's caches) and some runs. */
 const DISK_BYTES_MIN = 5e9;
 
-export function addDoctorCommand(program: Command, context: Context, done: Done): void {
-  program
-    .command('doctor')
-    .description('Check tools, ports, disk space, and which faults work here')
-    .option('--json', AS_JSON, false)
-    .action(async (flags: { json: boolean }) => done(await doctorCommand(context, flags)));
-}
-
-async function doctorCommand(context: Context, flags: { readonly json: boolean }): Promise<ExitCode> {
+export async function doctorCommand(context: Context, flags: { readonly json: boolean }): Promise<ExitCode> {
   const findings = [
     ...(await tools()),
     runtime(),

@@ -1,18 +1,15 @@
 /** `list`: shows the scenarios, or with `--runs` the stored runs. */
 
-import { type Command, Option } from 'commander';
 import { counted } from '../../kit/counted.ts';
 import { groupBy } from '../../kit/group_by.ts';
 import { type CatalogueEntry, folderOf, isDrill, type LoadLength } from '../home/scenario/catalogue.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { durationLiteral } from '../model/units.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
-import { AS_JSON, type Done, withSystem } from './cli/flags.ts';
 import { contextOf, type SystemFlags } from './cli/system_choice.ts';
 import { type Colors, columns, shorten, widthOf } from './cli/terminal.ts';
-import { listRunsCommand } from './runs/list.ts';
 
-interface ListFlags extends SystemFlags {
+export interface ListFlags extends SystemFlags {
   readonly drills: boolean;
   readonly runs: boolean;
   readonly json: boolean;
@@ -21,18 +18,7 @@ interface ListFlags extends SystemFlags {
 /** The room that a title needs. To make it, a terminal leaves out the ids, and then the lengths with `--ci`. */
 const TITLE_WIDTH_MIN = 30;
 
-export function addListCommand(program: Command, context: Context, done: Done): void {
-  withSystem(program.command('list'))
-    .description('List scenarios, or with --runs what was run')
-    .addOption(new Option('--drills', 'List the drills of alerts, too; --json always has them').conflicts('runs'))
-    .option('--runs', 'List runs: when, how long, and what came out', false)
-    .option('--json', AS_JSON, false)
-    .action(async (flags: ListFlags) =>
-      done(await (flags.runs ? listRunsCommand : listScenariosCommand)(context, flags)),
-    );
-}
-
-async function listScenariosCommand(command: Context, flags: ListFlags): Promise<ExitCode> {
+export async function listScenariosCommand(command: Context, flags: ListFlags): Promise<ExitCode> {
   const context = await contextOf(command, flags);
   const all = context.catalogue.list();
   if (flags.json) {

@@ -4,46 +4,23 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Command } from 'commander';
 import { NODES_VARIABLE } from '../../kit/script.ts';
-import { targetsOption } from '../backends/elsewhere/backend.ts';
 import { userProgram } from '../home/manifest/user_module.ts';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { type Context, note, pathWord } from './cli/context.ts';
-import { type Done, withSystem } from './cli/flags.ts';
-import { examples } from './cli/help.ts';
 import { runningCluster } from './cluster/running.ts';
 
 /** The time between SIGTERM and SIGKILL when the command is interrupted. */
 const GRACE_MS = 3000;
 
-interface ScriptFlags {
+export interface ScriptFlags {
   readonly system?: string;
   readonly targets?: readonly string[];
 }
 
-export function addScriptCommand(program: Command, context: Context, done: Done): void {
-  withSystem(program.command('script'))
-    .addOption(targetsOption())
-    .description('Run your own TypeScript test against a running cluster')
-    .argument('<file>', 'TypeScript file')
-    .argument('[arguments...]', 'Arguments of the script; write -- before one that starts with a dash')
-    .addHelpText(
-      'after',
-      examples(
-        'gameday up graph',
-        'gameday script my-test.ts',
-        'gameday script my-test.ts --targets http://10.0.0.1:3001',
-      ),
-    )
-    .action(async (file: string, words: string[], flags: ScriptFlags) =>
-      done(await scriptCommand(context, file, words, flags)),
-    );
-}
-
 /** @param words the script's own arguments */
-async function scriptCommand(
+export async function scriptCommand(
   context: Context,
   file: string,
   words: readonly string[],

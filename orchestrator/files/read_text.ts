@@ -15,7 +15,7 @@ export function readText(path: string, bytesMax = Number.POSITIVE_INFINITY): str
   try {
     const chunks: Buffer[] = [];
     for (let bytes = 0; bytes <= bytesMax; ) {
-      const chunk = Buffer.alloc(CHUNK_BYTES);
+      const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
       const length = readSync(file, chunk);
       if (length === 0) return decodeText(Buffer.concat(chunks));
       chunks.push(chunk.subarray(0, length));

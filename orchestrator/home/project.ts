@@ -25,7 +25,6 @@ export function scenarioLoader(
   rules = new HomeRules(root, systems.home),
 ): ScenarioLoader {
   return new ScenarioLoader({
-    root,
     home: systems.home,
     systemNames: () => systems.names(),
     manifest: (name) => systems.manifest(name),

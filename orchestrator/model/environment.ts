@@ -1,5 +1,4 @@
 /** Every environment variable that Gameday reads or sets. The help and docs/reference/environment.md are made from this table. */
-import { allDistributions, toolNames, variableOf } from '../../tools/catalogue.ts';
 
 /** The groups of the reference page, with their headings. Variables of the group `internal` are not on the page. */
 export const VARIABLE_GROUPS = {
@@ -25,11 +24,6 @@ export interface Variable {
   /** A short text for the first name in a command's help, as lines that fit into 80 columns. */
   readonly help?: { readonly page: HelpPage; readonly lines: readonly string[] };
 }
-
-const OTHER_TOOLS = allDistributions
-  .flatMap(toolNames)
-  .filter((tool) => !['k6', 'grafana', 'node', 'rocksdb'].includes(tool))
-  .map(variableOf);
 
 export const VARIABLES: readonly Variable[] = [
   {
@@ -61,7 +55,26 @@ export const VARIABLES: readonly Variable[] = [
     help: { page: 'gameday', lines: ['k6 binary to use; also GAMEDAY_PROMETHEUS and others,', 'see "gameday doctor"'] },
   },
   {
-    names: OTHER_TOOLS,
+    names: [
+      'GAMEDAY_PROMETHEUS',
+      'GAMEDAY_PROMTOOL',
+      'GAMEDAY_TOXIPROXY_SERVER',
+      'GAMEDAY_ETCD',
+      'GAMEDAY_NATS_SERVER',
+      'GAMEDAY_ALERTMANAGER',
+      'GAMEDAY_AMTOOL',
+      'GAMEDAY_OTELCOL_CONTRIB',
+      'GAMEDAY_JAEGER',
+      'GAMEDAY_KUBECTL',
+      'GAMEDAY_KUBE_APISERVER',
+      'GAMEDAY_KUBE_CONTROLLER_MANAGER',
+      'GAMEDAY_KUBE_SCHEDULER',
+      'GAMEDAY_KUBE_PROXY',
+      'GAMEDAY_KUBELET',
+      'GAMEDAY_COREDNS',
+      'GAMEDAY_CHAOS_CONTROLLER_MANAGER',
+      'GAMEDAY_CHAOS_DAEMON',
+    ],
     group: 'tools',
     meaning:
       'The binary of that tool, in the same way. With `off` for Alertmanager, the collector or Jaeger, `up --observe` goes without it.',

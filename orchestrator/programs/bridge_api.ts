@@ -1,5 +1,5 @@
 /** Requests to the bridge. Each uses a new connection and no proxy. */
-import { type IncomingMessage, request } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { type Calls, type ConnectionMethods, LEADER, TIMEOUT_HEADER } from '../model/bridge.ts';
 
@@ -101,6 +101,8 @@ async function send(
   signal: AbortSignal,
   body?: string,
 ): Promise<IncomingMessage> {
+  // Manifests name these functions, so `check` loads this file. It does not need Node's HTTP client.
+  const { request } = process.getBuiltinModule('node:http');
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     request(url, { method, headers, signal, agent: false }, resolve)
       .on('error', (cause) => reject(unanswered(cause)))

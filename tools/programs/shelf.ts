@@ -6,7 +6,8 @@ import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
-import { cacheDirectory, lockCache } from '../cache.mjs';
+import { lockCache } from '../cache.mjs';
+import { cacheDirectory } from '../places.mjs';
 import { type Errand, type Program, Unobtainable } from './types.ts';
 
 const RECEIPT = '.json';

@@ -1,12 +1,9 @@
 /** Nodes in the containers of a Compose file. Docker provides the hooks of the backend `elsewhere`. */
 
 import type { Backend } from '../../run/backend.ts';
-import { LIVE_FEATURES, liveSource } from '../../run/live_run.ts';
+import { LIVE_FEATURES } from '../../run/backend.ts';
 import { elsewhere } from '../elsewhere/backend.ts';
 import { COMPOSE_FILE, inContainers } from './containers.ts';
-import { cleanUpLabelled, labelledSource } from './labelled_services.ts';
-import { namedServicesDriver, withNamedServices } from './named_services.ts';
-import { copyLeftBy, removeCopy } from './removal.ts';
 
 export const compose: Backend = {
   name: 'compose',
@@ -14,18 +11,23 @@ export const compose: Backend = {
   features: LIVE_FEATURES,
   faults: elsewhere.faults,
   isAskedForBy: (manifest) => manifest.compose !== undefined && manifest.start === undefined,
-  manifest: (manifest, _flags, home) =>
-    manifest.compose === undefined ? inContainers(manifest, home) : withNamedServices(manifest, manifest.compose, home),
+  async manifest(manifest, _flags, home) {
+    if (manifest.compose === undefined) return inContainers(manifest, home);
+    return (await import('./named_services.ts')).withNamedServices(manifest, manifest.compose, home);
+  },
 
   async prepare(loaded) {
     const { manifest, home } = loaded;
-    if (manifest.compose === undefined) return labelledSource(loaded);
+    if (manifest.compose === undefined) return (await import('./labelled_services.ts')).labelledSource(loaded);
+    const { namedServicesDriver } = await import('./named_services.ts');
+    const { liveSource } = await import('../../run/live_run.ts');
     return liveSource(await namedServicesDriver(manifest, manifest.compose, home));
   },
 
   async cleanUp(run, { root }) {
+    const { copyLeftBy, removeCopy } = await import('./removal.ts');
     const left = copyLeftBy(run.directory.path);
-    if (left === undefined) return cleanUpLabelled(run, root);
+    if (left === undefined) return (await import('./labelled_services.ts')).cleanUpLabelled(run, root);
     await removeCopy(left);
     return `removed the Compose project ${left.name}`;
   },

@@ -7,7 +7,7 @@ import { GamedayError } from '../../model/error.ts';
 import type { ClusterDriver, Source, StoredRun } from '../../run/backend.ts';
 import type { RunDirectory } from '../../run/directory.ts';
 import { liveSource, runLive } from '../../run/live_run.ts';
-import { hookDriver } from '../elsewhere/backend.ts';
+import { hookDriver } from '../elsewhere/source.ts';
 import { composeOf, REMOVE_BY_HAND } from './containers.ts';
 
 /** A file in the run directory with the ids of the run's containers, for as long as they exist. It is empty until all have started. */

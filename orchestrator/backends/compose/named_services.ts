@@ -10,7 +10,7 @@ import { stopTimeoutMs } from '../../model/stop_timeout.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import type { ClusterDriver, RunContext } from '../../run/backend.ts';
 import type { Cluster, ClusterOptions } from '../../run/cluster/types.ts';
-import { hookDriver } from '../elsewhere/backend.ts';
+import { hookDriver } from '../elsewhere/source.ts';
 import { Addresses, portsToPublish, scriptVariables } from './addresses.ts';
 import { assertLocalDocker } from './engine.ts';
 import { OwnMounts } from './mounts.ts';

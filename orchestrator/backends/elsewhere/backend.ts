@@ -1,18 +1,12 @@
 /** Nodes that are already running, at the addresses of `--targets` or of the manifest's `elsewhere`. */
 
 import { Option } from 'commander';
-import type { SystemManifest } from '../../../kit/system.ts';
-import { systemTools } from '../../home/manifest/systems.ts';
 import { GamedayError } from '../../model/error.ts';
 import { FAULT_KINDS, FAULTS } from '../../model/fault_kinds.ts';
 import { baseUrl } from '../../model/node_address.ts';
-import type { Backend, ClusterDriver } from '../../run/backend.ts';
-import { Bridge } from '../../run/bridge/bridge.ts';
-import type { NodeClient } from '../../run/cluster/node_client.ts';
-import { LIVE_FEATURES, liveSource } from '../../run/live_run.ts';
+import type { Backend } from '../../run/backend.ts';
+import { LIVE_FEATURES } from '../../run/backend.ts';
 import { commaSeparated } from '../flag_values.ts';
-import { connectElsewhere } from './cluster.ts';
-import { disconnection } from './disconnection.ts';
 import { atTargets } from './targets.ts';
 
 export interface ElsewhereFlags {
@@ -42,7 +36,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
         `the manifest of ${manifest.name} has no ${lack}: give the addresses of running nodes, such as --targets http://10.0.0.1:2379, or set \`elsewhere\` in the manifest`,
       );
     }
-    return liveSource(hookDriver(manifest));
+    return import('./source.ts').then(({ hookSource }) => hookSource(manifest));
   },
 };
 
@@ -57,17 +51,4 @@ export function targetsOption(): Option {
     '--targets <urls>',
     'Use nodes that are already running, at these base URLs (comma-separated)',
   ).argParser(commaSeparated);
-}
-
-/** Drives the nodes through the hooks in the manifest's `elsewhere`. */
-export function hookDriver(manifest: SystemManifest, clients?: readonly NodeClient[]): ClusterDriver {
-  return {
-    tools: systemTools(manifest),
-    start: (options) => {
-      const { dataDirectory: sharedDirectory, tools = {}, parameters, programFolders } = options;
-      const plan = { sharedDirectory, tools, parameters, programFolders };
-      return connectElsewhere(options, (nodes) => Bridge.start(options, { ...plan, nodes }), clients);
-    },
-    faults: () => (manifest.elsewhere?.disconnect === undefined ? {} : { partition: disconnection }),
-  };
 }

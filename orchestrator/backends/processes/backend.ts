@@ -1,18 +1,9 @@
 /** Nodes as processes of this machine, started as the manifest's `start` says. */
 
-import type { SystemManifest } from '../../../kit/system.ts';
-import { systemTools } from '../../home/manifest/systems.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { FAULT_KINDS } from '../../model/fault_kinds.ts';
-import type { Backend, ClusterDriver, RunContext, Source } from '../../run/backend.ts';
-import { needsLinks } from '../../run/faults/run_faults.ts';
-import { LIVE_FEATURES, liveSource, runLive } from '../../run/live_run.ts';
-import { ProcessCluster } from './cluster.ts';
-import { inNamespaces, isIsolated, isolationObstacle } from './isolated.ts';
-import { Orphan } from './orphan.ts';
-import { assertOwnMounts, diskObstacle, ownDiskBytes, removeDisksOf } from './own_disks.ts';
-import { manifestOf, obtainPreviousVersion } from './previous_version.ts';
-import { watchable } from './watchable.ts';
+import type { Backend } from '../../run/backend.ts';
+import { LIVE_FEATURES } from '../../run/backend.ts';
+import { diskObstacle, isolationObstacle } from './obstacles.ts';
 
 export const processes: Backend = {
   name: 'processes',
@@ -22,42 +13,7 @@ export const processes: Backend = {
   faults: FAULT_KINDS,
   isDefaultFor: ({ manifest, scenario }) => manifest.start !== undefined && scenario.simulator === undefined,
   obstacle: (loaded) => isolationObstacle(loaded) ?? diskObstacle(loaded),
-  prepare: processSource,
-  cleanUp: removeDisksOf,
-  findKilledRun: ({ directory, record }) => Orphan.find(directory.path, record),
+  prepare: async (loaded) => (await import('./source.ts')).processSource(loaded),
+  cleanUp: async (run) => (await import('./own_disks.ts')).removeDisksOf(run),
+  findKilledRun: async ({ directory, record }) => (await import('./orphan.ts')).Orphan.find(directory.path, record),
 };
-
-export function processSource(loaded: LoadedScenario): Source {
-  const { manifest, scenario } = loaded;
-  const diskBytes = ownDiskBytes(loaded);
-  const hasOwnNetwork = isIsolated(loaded);
-  const driver: ClusterDriver = {
-    tools: [...(needsLinks(scenario) && !hasOwnNetwork ? ['toxiproxy-server' as const] : []), ...systemTools(manifest)],
-    async start(options, run) {
-      if (diskBytes !== undefined) assertOwnMounts();
-      return ProcessCluster.start({ ...options, diskBytes, earlier: await earlierManifest(run) });
-    },
-  };
-  const live = liveSource(driver);
-  const isolated: Pick<Source, 'gather' | 'drive'> = {
-    gather: (run) => inNamespaces(run, driver, (inside) => watchable(run, inside, (watched) => runLive(run, watched))),
-    drive: (run, use) => inNamespaces(run, driver, use),
-  };
-  return {
-    ...live,
-    ...(hasOwnNetwork && isolated),
-    namespaces: [
-      ...(hasOwnNetwork ? ['network' as const] : []),
-      ...(diskBytes === undefined ? [] : ['mount' as const]),
-    ],
-  };
-}
-
-/** The manifest of the release that the nodes start from, if the scenario upgrades them. */
-async function earlierManifest({ options, journal }: RunContext): Promise<SystemManifest | undefined> {
-  const { loaded, root, directories } = options;
-  if (loaded.scenario.startFrom === undefined) return undefined;
-  const previous = await obtainPreviousVersion(root, directories.base);
-  journal.update({ startedFrom: { version: previous.version, ref: previous.ref } });
-  return manifestOf(previous, loaded.scenario.system);
-}

@@ -6,7 +6,8 @@ import { assertFitsLoopback } from '../../model/isolation.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import type { Machine } from '../../programs/namespaces/availability.ts';
 import bare from '../../testing/bare/system.ts';
-import { isIsolated, isolationObstacle } from './isolated.ts';
+import { isIsolated } from './isolated.ts';
+import { isolationObstacle } from './obstacles.ts';
 
 const LINUX: Machine = {
   platform: 'linux',

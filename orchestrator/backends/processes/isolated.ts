@@ -1,9 +1,8 @@
 /** The nodes of a run in network namespaces: when they get them, and how they start there. */
 import type { PortPlan } from '../../../kit/system.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
-import { isAlwaysIsolated, isFilterFault, isolationOf } from '../../model/isolation.ts';
-import { type Machine, namespaceAvailable, THIS_MACHINE } from '../../programs/namespaces/availability.ts';
+import { isolationOf } from '../../model/isolation.ts';
+import { THIS_MACHINE } from '../../programs/namespaces/availability.ts';
 import { GATEWAY, NodeNetwork } from '../../programs/namespaces/node_network.ts';
 import { isInOwn } from '../../programs/namespaces/own.ts';
 import { type Entrance, openEntrance, relayTo } from '../../programs/relay.ts';
@@ -11,12 +10,12 @@ import type { ClusterDriver, RunContext } from '../../run/backend.ts';
 import type { Cluster, ClusterOptions } from '../../run/cluster/types.ts';
 import { filterFaults } from '../../run/faults/nftables.ts';
 import { LoopbackWatch } from './loopback_watch.ts';
+import type { Subject } from './obstacles.ts';
+import { isolationObstacle, networkAvailable } from './obstacles.ts';
 
 /** A new namespace has no listeners, so all ports are free. They differ between nodes, as they do on loopback. */
 const FIRST_PORT = 20_000;
 const USER_COLLECTOR = ['OTEL_EXPORTER_OTLP_ENDPOINT', 'OTEL_EXPORTER_OTLP_TRACES_ENDPOINT'];
-
-type Subject = Pick<LoadedScenario, 'manifest' | 'scenario'>;
 
 /** @throws FAULT_UNAVAILABLE if the scenario needs namespaces, and this machine has none */
 export function isIsolated(subject: Subject, machine = THIS_MACHINE): boolean {
@@ -24,24 +23,6 @@ export function isIsolated(subject: Subject, machine = THIS_MACHINE): boolean {
   if (obstacle !== undefined) throw new GamedayError('FAULT_UNAVAILABLE', obstacle);
   const isolation = isolationOf(subject.manifest, subject.scenario.faults);
   return isolation === 'needed' || (isolation === 'preferred' && networkAvailable(machine) === true);
-}
-
-/** The reason why the scenario needs namespaces and cannot have them. */
-export function isolationObstacle({ manifest, scenario }: Subject, machine = THIS_MACHINE): string | undefined {
-  if (isolationOf(manifest, scenario.faults) !== 'needed') return undefined;
-  const available = networkAvailable(machine);
-  if (available === true) return undefined;
-  const obstacle = (asker: string) =>
-    `${scenario.id} cannot run here: ${asker} needs a network namespace for each node, but ${available}`;
-  if (isAlwaysIsolated(manifest)) return obstacle("`network: 'isolated'`");
-  const { name, kind } = scenario.faults.find((fault) => isFilterFault(fault.kind))!;
-  const proxies = kind === 'packet_loss' ? '' : '. With `links` in the manifest, proxies inject it on any machine';
-  return obstacle(`the fault "${name}" (${kind})`) + proxies;
-}
-
-/** A process gets a network of its own only after that was tried, and trying again would slow each trial down. */
-function networkAvailable(machine: Machine): true | string {
-  return isInOwn('network') || namespaceAvailable('network', machine);
 }
 
 /** Lends a driver that starts the nodes of `driver` in namespaces, and whose faults of the network nftables injects. */

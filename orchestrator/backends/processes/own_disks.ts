@@ -5,17 +5,10 @@ import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
 import { faultOfOwnDisks } from '../../model/fault_kinds.ts';
 import { RUN_FILES } from '../../model/record.ts';
-import { whyNoOwnDisks } from '../../programs/disk/availability.ts';
 import { diskBytes, removeLeftDisks } from '../../programs/disk/node_disks.ts';
 import { isInOwn } from '../../programs/namespaces/own.ts';
 import type { StoredRun } from '../../run/backend.ts';
-
-/** Says what the scenario's faults of disks need that this machine lacks. */
-export function diskObstacle({ scenario, manifest }: LoadedScenario): string | undefined {
-  const fault = faultOfOwnDisks(scenario.faults, manifest);
-  const reason = fault && whyNoOwnDisks();
-  return reason && `${scenario.id} cannot run here: the fault "${fault.name}" (${fault.kind}) ${reason}`;
-}
+import { diskObstacle } from './obstacles.ts';
 
 /**
  * The size of each node's disk. Undefined if the scenario needs none.

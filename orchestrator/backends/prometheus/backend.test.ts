@@ -26,13 +26,13 @@ test.each([
   );
 });
 
-test('a scenario that asks about faults only has nothing to judge', () => {
+test('a scenario that asks about faults only has nothing to judge', async () => {
   const refusal = (criteria: object[]) =>
     prometheus.refusal!(
       { scenario: { criteria, faults: [{ name: 'f' }] } } as unknown as LoadedScenario,
       {} as Systems,
     );
   const during = { alert: 'A', expect: 'firing', during: 'f' };
-  expect(refusal([during])).toMatch(/^nothing to judge: .*A firing during f/);
-  expect(refusal([during, { alert: 'B', expect: 'silent' }])).toBeUndefined();
+  expect(await refusal([during])).toMatch(/^nothing to judge: .*A firing during f/);
+  expect(await refusal([during, { alert: 'B', expect: 'silent' }])).toBeUndefined();
 });

@@ -10,7 +10,6 @@ import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 import type { Backend, Host } from '../../run/backend.ts';
 import { parseMatch } from '../../verdict/foreign.ts';
 import { duration } from '../flag_values.ts';
-import { existingSystem, withoutFaults } from './existing.ts';
 
 export interface PrometheusFlags {
   readonly prometheus?: string;
@@ -55,7 +54,8 @@ export const prometheus: Backend<PrometheusFlags> = {
   },
   alsoChosenBy: 'processes',
 
-  refusal({ scenario }) {
+  async refusal({ scenario }) {
+    const { withoutFaults } = await import('./existing.ts');
     const { scenario: rest, notJudged } = withoutFaults(scenario);
     if (rest.criteria.length > 0) return undefined;
     const why =
@@ -63,8 +63,8 @@ export const prometheus: Backend<PrometheusFlags> = {
     return `nothing to judge: no fault is injected, and ${why}`;
   },
 
-  prepare: (_loaded, flags, host) =>
-    existingSystem({
+  prepare: async (_loaded, flags, host) =>
+    (await import('./existing.ts')).existingSystem({
       prometheus: endpointOf(flags, host),
       match: flags.match ?? [],
       window: windowOf(flags, Date.now()),

@@ -6,7 +6,6 @@ import { BackendChoice } from '../../backends/choice.ts';
 import { BACKENDS } from '../../backends/index.ts';
 import type { Feature, Host } from '../../run/backend.ts';
 import type { Context } from './context.ts';
-import { obtainTools } from './obtain_tools.ts';
 import type { Named, SystemFlags } from './system_choice.ts';
 import { contextOf } from './system_choice.ts';
 
@@ -29,7 +28,7 @@ export function hostOf(context: Context): Host {
     workingDirectory: context.workingDirectory,
     environment: process.env,
     signal: context.signals.signal,
-    obtain: (names) => obtainTools(context, names),
+    obtain: async (names) => (await import('./obtain_tools.ts')).obtainTools(context, names),
   };
 }
 

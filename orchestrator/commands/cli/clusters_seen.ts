@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { StandingClusters } from '../../backends/processes/standing.ts';
 import { findLeftovers, type Leftover, type LeftoverSearch } from '../../programs/process/leftovers.ts';
-import { type Context, standingClusters } from './context.ts';
+import type { Context } from './context.ts';
 
 /** A standing cluster that is running, or whose data are kept. */
 export interface ClusterSeen {
@@ -61,4 +61,9 @@ export function leftoversSeen(context: Pick<Context, 'directories'>): LeftoverSe
 
 export function leftoversOf({ name, clusters }: ClusterSeen): Leftover[] {
   return findLeftovers(clusters.baseOf(name)).leftovers.filter(({ runId }) => runId === `up-${name}`);
+}
+
+/** The clusters that `up` started, of the chosen systems. */
+export function standingClusters({ directories: { data }, systems: { manifestFile } }: Context): StandingClusters {
+  return new StandingClusters(data.own, manifestFile === undefined ? undefined : { base: data.earlier, manifestFile });
 }

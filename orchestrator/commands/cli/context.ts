@@ -1,5 +1,4 @@
 import { join, sep } from 'node:path';
-import { StandingClusters } from '../../backends/processes/standing.ts';
 import type { Systems } from '../../home/manifest/systems.ts';
 import type { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
 import { pathFrom, shellWord } from '../../model/shell_word.ts';
@@ -10,7 +9,7 @@ import type { Terminal } from './terminal.ts';
 /** In a folder with a file of this name no command needs `--system`. */
 export const MANIFEST = 'system.ts';
 
-/** The dependencies of a command. `command_line.ts` creates them once. */
+/** The dependencies of a command. `open_context.ts` creates them once. */
 export interface Context {
   /** The project's root. */
   readonly root: string;
@@ -68,11 +67,6 @@ export function commandFor(context: Context, command: string, system: string, re
 export function commandOn(context: Context, command: string, manifestFile: string): string {
   const isHere = manifestFile === join(context.workingDirectory, MANIFEST);
   return `${programName(context)} ${command}${isHere ? '' : ` --system ${pathWord(context, manifestFile)}`}`;
-}
-
-/** The clusters that `up` started, of the chosen systems. */
-export function standingClusters({ directories: { data }, systems: { manifestFile } }: Context): StandingClusters {
-  return new StandingClusters(data.own, manifestFile === undefined ? undefined : { base: data.earlier, manifestFile });
 }
 
 /** Lines for stdout: a command's result. */

@@ -5,7 +5,11 @@ import { messageOf } from '../../../kit/errors.ts';
 import type { ErrorRecord } from '../../model/error.ts';
 import { errorRecord, errorText, GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
+import { EXIT } from '../../model/exit_code.ts';
 import type { Problem } from '../../model/problems.ts';
+import type { Cli } from './cli.ts';
+import { withProgramNames } from './context.ts';
+import { exitCodeOfError } from './exit_code.ts';
 
 /** Causes can form a circle. */
 const CAUSES_MAX = 10;
@@ -16,6 +20,29 @@ export interface ErrorDocument {
     /** The mistakes in a scenario or rule file, each with its position. */
     readonly problems?: readonly Problem[];
   };
+}
+
+/** Shows the error that ended a command, and returns its exit code. */
+export function showError(
+  cli: Cli,
+  error: unknown,
+  flags: { readonly isVerbose: boolean; readonly isJson: boolean },
+): ExitCode {
+  const { stdout, stderr } = cli.terminal;
+  // Commander has written its own message.
+  if (!(error instanceof CommanderError)) stderr.write(`${complaint(cli, error, flags.isVerbose)}\n`);
+  const code = exitCodeOfError(error);
+  // No command throws after it has printed its document.
+  if (flags.isJson && code !== EXIT.pass) {
+    const document = errorDocument(error, code, (message) => withProgramNames(cli, message));
+    stdout.write(`${JSON.stringify(document, null, 2)}\n`);
+  }
+  return code;
+}
+
+/** The error as it is written to stderr. */
+export function complaint(cli: Cli, error: unknown, isVerbose: boolean): string {
+  return cli.terminal.errColors.red(withProgramNames(cli, describeError(error, isVerbose)));
 }
 
 /** @param typed rewrites the commands in a message as they can be typed here */

@@ -2,12 +2,8 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { ParameterValues } from '../../../kit/system.ts';
-import type { ExitCode } from '../../model/exit_code.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
 import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
-
-/** Receives the exit code of the command that ran. */
-export type Done = (code: ExitCode) => void;
 
 export const HOST_NODES = 'Number of nodes in each process, for systems that can host several';
 export const SEED = 'Repeat the random choices of an earlier run';

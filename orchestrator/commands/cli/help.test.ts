@@ -3,18 +3,18 @@ import type { Command } from 'commander';
 import { createBombarder } from '../kv/program.ts';
 import { createProgram } from '../program.ts';
 import { root } from '../testing/command_line.ts';
-import type { Context } from './context.ts';
+import type { Cli } from './cli.ts';
 import { createTerminal } from './terminal.ts';
 
 /** Of a terminal with so many columns; without any, as in a pipe. */
-function programs(columns?: number) {
+async function programs(columns?: number) {
   const written: string[] = [];
   const stream = {
     ...(columns === undefined ? {} : { isTTY: true, columns }),
     write: (text: string) => written.push(text),
   };
-  const context = { root, workingDirectory: root, terminal: createTerminal(stream, stream, {}) } as Context;
-  const all = [createProgram, createBombarder].map((create) => create(context, '1.2.3', () => undefined));
+  const cli = { root, workingDirectory: root, version: '1.2.3', terminal: createTerminal(stream, stream, {}) } as Cli;
+  const all = [await createProgram(cli), createBombarder(cli)];
   const help = (command: Command) => {
     written.length = 0;
     command.outputHelp();
@@ -27,7 +27,7 @@ function withCommands(command: Command): Command[] {
   return [command, ...command.commands.flatMap(withCommands)];
 }
 
-const { commands, help } = programs();
+const { commands, help } = await programs();
 
 describe.each(
   commands.map((command) => [`${command.parent?.name() ?? ''} ${command.name()}`.trim(), command] as const),
@@ -57,9 +57,9 @@ test('a command is described in one line', () => {
       );
 });
 
-test('a terminal is used up to 100 columns', () => {
-  const longest = (columns: number) => {
-    const other = programs(columns);
+test('a terminal is used up to 100 columns', async () => {
+  const longest = async (columns: number) => {
+    const other = await programs(columns);
     const run = other.commands.find((command) => command.name() === 'run')!;
     return Math.max(
       ...other
@@ -68,9 +68,9 @@ test('a terminal is used up to 100 columns', () => {
         .map((line) => line.length),
     );
   };
-  expect(longest(90)).toBeLessThanOrEqual(90);
-  expect(longest(90)).toBeGreaterThan(80);
-  expect(longest(300)).toBeLessThanOrEqual(100);
+  expect(await longest(90)).toBeLessThanOrEqual(90);
+  expect(await longest(90)).toBeGreaterThan(80);
+  expect(await longest(300)).toBeLessThanOrEqual(100);
 });
 
 test('gameday --help has groups, the variables that matter, and the way to the manual', () => {

@@ -1,6 +1,7 @@
 /** Lays out the help of `gameday` and `bombarder`, and the pointer to it after a usage error. */
 import { type Command, Help, type Option } from 'commander';
-import { type Context, type Place, withProgramNames } from './context.ts';
+import type { Cli } from './cli.ts';
+import { type Place, withProgramNames } from './context.ts';
 
 /** Longer lines are hard to read, however wide the terminal. */
 const WIDTH_MAX = 100;
@@ -8,13 +9,17 @@ const WIDTH_DEFAULT = 80;
 
 export const HELP_COMMAND = ['help [command]', 'Show the help of a command'] as const;
 
+/** Both programs show these lines. */
+export const BOMBARDER_SUMMARY = 'Start a key-value cluster and put it under load';
+export const COMPLETION_SUMMARY = 'Print a completion script for your shell';
+
 /** Configures the help. Call it before adding commands, since they inherit the settings. */
-export function withHelp(program: Command, context: Context): Command {
-  const { stdout, stderr } = context.terminal;
+export function withHelp(program: Command, cli: Cli): Command {
+  const { stdout, stderr } = cli.terminal;
   const width = () => Math.min(stdout.columns || WIDTH_DEFAULT, WIDTH_MAX);
   return program
     .configureOutput({
-      writeOut: (text) => stdout.write(text.replace(EXAMPLES, (lines) => withProgramNames(context, lines))),
+      writeOut: (text) => stdout.write(text.replace(EXAMPLES, (lines) => withProgramNames(cli, lines))),
       writeErr: (text) => stderr.write(text),
       getOutHelpWidth: width,
       getErrHelpWidth: width,

@@ -1,37 +1,27 @@
 /** `down`: stops standing clusters, and with `--all` removes what killed runs have left. */
 
-import type { Command } from 'commander';
 import { counted } from '../../../kit/counted.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { endLeftovers, type Leftover, removeJudgeCopies } from '../../programs/process/leftovers.ts';
 import { isLocked } from '../../run/directory.ts';
+import { clusterNamed } from '../cli/cluster_choice.ts';
 import { allClusters, basesSeen, clustersSeen, leftoversOf, leftoversSeen } from '../cli/clusters_seen.ts';
 import { type Context, note, print, programName } from '../cli/context.ts';
-import { type Done, withSystem } from '../cli/flags.ts';
-import { clusterNamed, manifestHere } from '../cli/system_choice.ts';
+import { manifestHere } from '../cli/system_choice.ts';
 import { removeAbandonedWorkplaces } from '../observe/workplace.ts';
 import { cleanUpKilledRuns, thawKilledRuns } from './killed_runs.ts';
 
 /** The time between SIGTERM and SIGKILL. */
 const GRACE_MS = 5000;
 
-interface DownFlags {
+export interface DownFlags {
   readonly system?: string;
   readonly all: boolean;
   readonly deleteData: boolean;
 }
 
-export function addDownCommand(program: Command, context: Context, done: Done): void {
-  withSystem(program.command('down'))
-    .description('Stop a cluster')
-    .argument('[system]', 'Name of the system')
-    .option('--all', 'Stop all clusters, and remove the processes, disks, containers and pods of killed runs', false)
-    .option('--delete-data', 'Also delete the data of the nodes', false)
-    .action(async (system: string | undefined, flags: DownFlags) => done(await downCommand(context, system, flags)));
-}
-
-async function downCommand(context: Context, word: string | undefined, flags: DownFlags): Promise<ExitCode> {
+export async function downCommand(context: Context, word: string | undefined, flags: DownFlags): Promise<ExitCode> {
   const named = word ?? flags.system ?? (flags.all ? undefined : manifestHere(context));
   if ((named === undefined) === !flags.all) {
     throw new GamedayError(

@@ -3,8 +3,10 @@
 import type { SystemManifest } from '../../../kit/system.ts';
 import type { StandingCluster } from '../../backends/processes/standing.ts';
 import { GamedayError } from '../../model/error.ts';
-import { type Context, commandFor, standingClusters } from '../cli/context.ts';
-import { type ChosenSystem, standingSystem } from '../cli/system_choice.ts';
+import { standingSystem } from '../cli/cluster_choice.ts';
+import { standingClusters } from '../cli/clusters_seen.ts';
+import { type Context, commandFor } from '../cli/context.ts';
+import type { ChosenSystem } from '../cli/system_choice.ts';
 
 export interface RunningCluster extends ChosenSystem {
   readonly manifest: SystemManifest;

@@ -1,6 +1,5 @@
 /** `status`: lists the standing clusters and their nodes. */
 
-import type { Command } from 'commander';
 import { messageOf } from '../../../kit/errors.ts';
 import type { SystemManifest } from '../../../kit/system.ts';
 import { manifestOfServers } from '../../backends/processes/node.ts';
@@ -10,24 +9,15 @@ import { sidecarName } from '../../model/sidecar_name.ts';
 import type { RegisteredProcess } from '../../programs/process/registry.ts';
 import { isReady } from '../../programs/process/server.ts';
 import { NodeClient } from '../../run/cluster/node_client.ts';
-import { type Context, commandFor, note, print, printJson, standingClusters } from '../cli/context.ts';
-import { AS_JSON, type Done, withSystem } from '../cli/flags.ts';
-import { oneSystem, type SystemFlags, systemsSeen } from '../cli/system_choice.ts';
+import { systemsSeen } from '../cli/cluster_choice.ts';
+import { standingClusters } from '../cli/clusters_seen.ts';
+import { type Context, commandFor, note, print, printJson } from '../cli/context.ts';
+import { oneSystem } from '../cli/system_choice.ts';
 import { columns } from '../cli/terminal.ts';
 import { answers } from './monitoring/start.ts';
 import { replacementHint } from './running.ts';
 
-export function addStatusCommand(program: Command, context: Context, done: Done): void {
-  withSystem(program.command('status'))
-    .description('List clusters and their nodes')
-    .argument('[system]', 'Name of the system (default: all)')
-    .option('--json', AS_JSON, false)
-    .action(async (system: string | undefined, flags: SystemFlags & { json: boolean }) =>
-      done(await statusCommand(context, system ?? flags.system, flags)),
-    );
-}
-
-async function statusCommand(
+export async function statusCommand(
   context: Context,
   system: string | undefined,
   flags: { readonly json: boolean },

@@ -1,15 +1,13 @@
-import type { Command } from 'commander';
 import type { SystemManifest } from '../../../kit/system.ts';
-import { integerFrom } from '../../backends/flag_values.ts';
 import { systemTools, toolPaths } from '../../home/manifest/systems.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { hostingMistake, processesOf } from '../../model/hosting.ts';
 import { parameterValues } from '../../model/parameters.ts';
 import { readyTimeoutMs, waitUntilReady } from '../../run/cluster/readiness.ts';
-import { type Context, commandFor, note, print, programName, standingClusters } from '../cli/context.ts';
-import { type Done, HOST_NODES, type SetFlags, setOption, withSystem } from '../cli/flags.ts';
-import { examples } from '../cli/help.ts';
+import { standingClusters } from '../cli/clusters_seen.ts';
+import { type Context, commandFor, note, print, programName } from '../cli/context.ts';
+import type { SetFlags } from '../cli/flags.ts';
 import { obtainProgramFolders, obtainTools } from '../cli/obtain_tools.ts';
 import { manifestHere, oneSystem } from '../cli/system_choice.ts';
 import { readyText } from '../run/progress.ts';
@@ -17,7 +15,7 @@ import { prepareForFaults } from './fault_preparation.ts';
 import { describeObserver, obtainObserverTools, startObservers } from './monitoring/start.ts';
 import { notRunningError, replacementHint } from './running.ts';
 
-interface UpFlags extends SetFlags {
+export interface UpFlags extends SetFlags {
   readonly nodes?: number;
   readonly hostNodes?: number;
   readonly port?: number;
@@ -29,23 +27,7 @@ interface UpFlags extends SetFlags {
   readonly system?: string;
 }
 
-export function addUpCommand(program: Command, context: Context, done: Done): void {
-  withSystem(program.command('up'))
-    .description('Start a cluster and leave it running')
-    .argument('[system]', 'Name of the system')
-    .option('--nodes <count>', 'Number of nodes (default: depends on the system)', integerFrom(1))
-    .option('--host-nodes <count>', HOST_NODES, integerFrom(1))
-    .addOption(setOption())
-    .option('--port <port>', 'First port of node 0; all other ports move with it', integerFrom(1))
-    .option('--links', 'Put a proxy between the nodes, to allow network faults', false)
-    .option('--faults', 'Enable the fault endpoints of the nodes, to allow disk, clock and message faults', false)
-    .option('--observe', 'Also start Grafana, a live page, Prometheus, Alertmanager and tracing', false)
-    .option('--replace <node>', 'In a running cluster, put an empty node in place of this damaged one', integerFrom(0))
-    .addHelpText('after', examples('gameday up kv', 'gameday up kv --port 18080', 'curl http://127.0.0.1:18080/status'))
-    .action(async (system: string | undefined, flags: UpFlags) => done(await upCommand(context, system, flags)));
-}
-
-async function upCommand(command: Context, word: string | undefined, flags: UpFlags): Promise<ExitCode> {
+export async function upCommand(command: Context, word: string | undefined, flags: UpFlags): Promise<ExitCode> {
   const { context, name: system } = await oneSystem(command, systemWord(command, word, flags.system));
   const manifest = await context.systems.manifest(system);
   if (manifest.start === undefined)

@@ -2,7 +2,6 @@
 
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Command, Option } from 'commander';
 import { counted } from '../../../kit/counted.ts';
 import { messageOf } from '../../../kit/errors.ts';
 import { yamlOf } from '../../backends/kubernetes/yaml_of.ts';
@@ -16,12 +15,10 @@ import {
   withDataSource,
 } from '../../programs/grafana/dashboard_files.ts';
 import { type Context, note, pathWord, print } from '../cli/context.ts';
-import { type Done, withSystem } from '../cli/flags.ts';
-import { examples } from '../cli/help.ts';
 import { manifestHere, oneSystem, type SystemFlags } from '../cli/system_choice.ts';
 import { configMaps } from './config_maps.ts';
 
-interface ExportFlags extends SystemFlags {
+export interface ExportFlags extends SystemFlags {
   readonly format: 'files' | 'configmaps';
   readonly output?: string;
   readonly datasource?: string;
@@ -29,38 +26,7 @@ interface ExportFlags extends SystemFlags {
   readonly label: readonly string[];
 }
 
-export function addDashboardsCommand(program: Command, context: Context, done: Done): void {
-  const several = (text: string, before: readonly string[]) => [...before, text];
-  const command = program
-    .command('dashboards')
-    .description('Export dashboards for a Grafana of your own')
-    .command('export');
-  withSystem(command)
-    .description('Write the dashboards of a system, without any data source')
-    .addOption(
-      new Option('--format <format>', "JSON files, or ConfigMaps for the sidecar of Grafana's Helm chart")
-        .choices(['files', 'configmaps'])
-        .default('files'),
-    )
-    .option('--output <path>', 'Folder for the files, or file for the ConfigMaps instead of stdout')
-    .option('--datasource <uid>', 'Prometheus data source that the dashboards open with')
-    .option(
-      '--label <key=value>',
-      'Label of the ConfigMaps instead of grafana_dashboard=1; may be repeated',
-      several,
-      [],
-    )
-    .addHelpText(
-      'after',
-      examples(
-        'gameday dashboards export --system kv --output dashboards',
-        'gameday dashboards export --format configmaps --datasource prometheus',
-      ),
-    )
-    .action(async (flags: ExportFlags) => done(await exportCommand(context, flags)));
-}
-
-async function exportCommand(context: Context, flags: ExportFlags): Promise<ExitCode> {
+export async function exportCommand(context: Context, flags: ExportFlags): Promise<ExitCode> {
   const { format, output, datasource, label } = flags;
   if (format === 'files' && output === undefined)
     throw new GamedayError('USAGE', 'name a folder for the files with --output, or use --format configmaps');

@@ -3,16 +3,13 @@
 import { type Command, Option } from 'commander';
 import { integerFrom } from '../../backends/flag_values.ts';
 import { withBackends } from '../cli/backend_choice.ts';
-import type { Context } from '../cli/context.ts';
-import type { Done } from '../cli/flags.ts';
+import type { Cli } from '../cli/cli.ts';
 import { JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';
 import { EXIT_CODES, examples } from '../cli/help.ts';
 import type { DrillFlags } from './command.ts';
-import { drillCommand } from './command.ts';
 
-export function addDrillCommand(program: Command, context: Context, done: Done): void {
-  const drill = withSystem(program.command('drill'))
-    .description('Prove that alerts fire when they must, and run their runbooks')
+export function declareDrill(command: Command, cli: Cli): void {
+  const drill = withSystem(command)
     .argument('[alert...]', 'Names of alerts')
     .option('--all', 'Drill every alert', false)
     .option('--list', 'List alerts with the fault that makes them fire, and run nothing', false)
@@ -31,5 +28,7 @@ export function addDrillCommand(program: Command, context: Context, done: Done):
       'after',
       `${EXIT_CODES}\n${examples('gameday drill KvNoLeader', 'gameday drill KvNoLeader --page', 'gameday drill --all', 'gameday drill --list')}`,
     )
-    .action(async (alerts: string[], flags: DrillFlags) => done(await drillCommand(context, alerts, flags)));
+    .action((alerts: string[], flags: DrillFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).drillCommand(context, alerts, flags)),
+    );
 }

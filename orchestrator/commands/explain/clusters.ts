@@ -2,8 +2,10 @@
 import { join } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
 import { type ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
-import { type Context, commandFor, note, standingClusters } from '../cli/context.ts';
-import { type ChosenSystem, oneSystem, systemsSeen } from '../cli/system_choice.ts';
+import { systemsSeen } from '../cli/cluster_choice.ts';
+import { standingClusters } from '../cli/clusters_seen.ts';
+import { type Context, commandFor, note } from '../cli/context.ts';
+import { type ChosenSystem, oneSystem } from '../cli/system_choice.ts';
 import { type KnownCluster, type Variables, variablesOf } from '../drill/runbook/variables.ts';
 
 export interface ClusterState {

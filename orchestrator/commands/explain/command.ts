@@ -3,7 +3,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Command } from 'commander';
 import { RUNBOOKS } from '../../home/project.ts';
 import { readRules } from '../../home/rules/catalogue.ts';
 import type { AlertingRule } from '../../home/rules/rule_set.ts';
@@ -16,8 +15,6 @@ import { runbookFor } from '../../model/runbook_text.ts';
 import { COMMAND_RULES } from '../../run/prometheus/command_rules.ts';
 import { currentState } from '../../run/prometheus/current_state.ts';
 import { type Context, commandFor, pathWord, print, printJson } from '../cli/context.ts';
-import { AS_JSON, type Done, withSystem } from '../cli/flags.ts';
-import { examples } from '../cli/help.ts';
 import { type ChosenSystem, contextOf, type SystemFlags } from '../cli/system_choice.ts';
 import { allRules } from '../drill/command.ts';
 import { DrillLedger } from '../drill/ledger.ts';
@@ -27,18 +24,7 @@ import { assignments, usedIn } from '../drill/runbook/variables.ts';
 import { resolved, runbookText, withStretch } from '../drill/table.ts';
 import { type ClusterState, clusterState, runningSystems, stateText } from './clusters.ts';
 
-export function addExplainCommand(program: Command, context: Context, done: Done): void {
-  withSystem(program.command('explain'))
-    .description("Show an alert's rule, runbook, last drill and current state")
-    .argument('<alert>', 'Name of the alert')
-    .option('--json', AS_JSON, false)
-    .addHelpText('after', examples('gameday explain KvNoLeader'))
-    .action(async (alert: string, flags: SystemFlags & { json: boolean }) =>
-      done(await explainCommand(context, alert, flags)),
-    );
-}
-
-async function explainCommand(
+export async function explainCommand(
   command: Context,
   alert: string,
   flags: SystemFlags & { readonly json: boolean },

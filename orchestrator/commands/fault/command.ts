@@ -1,6 +1,5 @@
 /** `fault list`, `inject`, `heal`: faults in a cluster that `up` started. */
 
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Prng } from '../../../kit/prng.ts';
@@ -24,8 +23,9 @@ import { createFaults } from '../../run/faults/injectors.ts';
 import { NodeFaultState } from '../../run/faults/node_faults.ts';
 import { sidesOf, targetsOf } from '../../run/faults/target.ts';
 import type { Faults, Finding, Heal } from '../../run/faults/types.ts';
-import { type Context, commandFor, note, print, printJson, programName, standingClusters } from '../cli/context.ts';
-import { standingSystem } from '../cli/system_choice.ts';
+import { standingSystem } from '../cli/cluster_choice.ts';
+import { standingClusters } from '../cli/clusters_seen.ts';
+import { type Context, commandFor, note, print, printJson, programName } from '../cli/context.ts';
 import { columns } from '../cli/terminal.ts';
 import { notRunningError } from '../cluster/running.ts';
 
@@ -79,7 +79,7 @@ export async function faultInjectCommand(
   const attached = await attach(context, flags);
   const available = availability(attached, known);
   if (available !== true) throw new GamedayError('FAULT_UNAVAILABLE', `${kind} is not available: ${available}`);
-  const plan = planOf(context, attached, kind, target, flags);
+  const plan = planOf(attached, kind, target, flags);
   if (flags.for === undefined && FAULTS[known].byHand === 'with --for')
     throw new GamedayError('USAGE', `${kind} needs a duration, such as --for 10s`);
   const heal = await inject(context, attached, plan, flags.for === undefined);
@@ -191,18 +191,11 @@ function availability({ manifest, faults }: Attached, kind: FaultPlan['kind']): 
   return FAULTS[kind].byHand === undefined ? 'only in scenarios' : faults[kind].available();
 }
 
-function planOf(
-  context: Context,
-  { manifest, standing }: Attached,
-  kind: string,
-  target: string,
-  flags: InjectFlags,
-): FaultPlan {
-  const schema = JSON.parse(readFileSync(join(context.root, 'scenarios/scenario.schema.json'), 'utf8')) as object;
+function planOf({ manifest, standing }: Attached, kind: string, target: string, flags: InjectFlags): FaultPlan {
   const { system: _, for: healAfter = '1s', ...parameters } = flags;
   const rate = kind === 'clock_skew' && flags.rate !== undefined ? { rate: Number(flags.rate) } : {};
   const fault = { name: 'by-hand', [kind]: target, heal_after: healAfter, ...parameters, ...rate };
-  const lone = parseLoneFault(schema, fault, manifest, standing.nodes.length);
+  const lone = parseLoneFault(fault, manifest, standing.nodes.length);
   if (!lone.ok) throw new GamedayError('USAGE', lone.mistakes.map(withFlags).join('\n'));
   return lone.plan;
 }

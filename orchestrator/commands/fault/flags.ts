@@ -4,26 +4,22 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { parseDuration } from '../../model/duration.ts';
 import type { ParameterName } from '../../model/fault_kinds.ts';
 import { parseDataRate, parseOffset, parsePercent } from '../../model/units.ts';
-import type { Context } from '../cli/context.ts';
-import { AS_JSON, type Done } from '../cli/flags.ts';
+import type { Cli } from '../cli/cli.ts';
+import { AS_JSON } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
-import {
-  type FaultFlags,
-  faultHealCommand,
-  faultInjectCommand,
-  faultListCommand,
-  type InjectFlags,
-} from './command.ts';
+import type { FaultFlags, InjectFlags } from './command.ts';
 
-export function addFaultCommand(program: Command, context: Context, done: Done): void {
+export function declareFault(command: Command, cli: Cli): void {
   const system = ['--system <name or path>', 'System to use (default: the one that is running)'] as const;
-  const fault = program.command('fault').description('Inject faults into a running cluster');
+  const fault = command;
   fault
     .command('list')
     .description('List faults, and which of them the running cluster supports')
     .option(...system)
     .option('--json', AS_JSON, false)
-    .action(async (flags: FaultFlags & { json: boolean }) => done(await faultListCommand(context, flags)));
+    .action((flags: FaultFlags & { json: boolean }) =>
+      cli.run(async (context) => (await import('./command.ts')).faultListCommand(context, flags)),
+    );
   const inject = fault
     .command('inject')
     .description('Inject a fault, for some time or until "gameday fault heal"')
@@ -39,14 +35,16 @@ export function addFaultCommand(program: Command, context: Context, done: Done):
         'gameday fault inject latency follower --delay 50ms --for 10s',
       ),
     )
-    .action(async (kind: string, target: string, flags: InjectFlags) =>
-      done(await faultInjectCommand(context, kind, target, flags)),
+    .action((kind: string, target: string, flags: InjectFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).faultInjectCommand(context, kind, target, flags)),
     );
   fault
     .command('heal')
     .description('Undo all faults: start and resume nodes, restore links')
     .option(...system)
-    .action(async (flags: FaultFlags) => done(await faultHealCommand(context, flags)));
+    .action((flags: FaultFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).faultHealCommand(context, flags)),
+    );
 }
 
 /** Makes a flag parser that checks a value with `parse` and keeps it as it was written. */

@@ -1,7 +1,8 @@
 /** Compares two versions of one system. */
 
 import { rmSync } from 'node:fs';
-import { processes, processSource } from '../../backends/processes/backend.ts';
+import { processes } from '../../backends/processes/backend.ts';
+import { processSource } from '../../backends/processes/source.ts';
 import { writeHomeLibrary } from '../../files/home_library.ts';
 import type { Systems } from '../../home/manifest/systems.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';

@@ -1,12 +1,12 @@
 /** The command `gate`, its flags and its help. */
 import type { Command } from 'commander';
 import { integerFrom } from '../../backends/flag_values.ts';
-import type { Context } from '../cli/context.ts';
-import { type Done, inconclusiveOption, withSystem } from '../cli/flags.ts';
+import type { Cli } from '../cli/cli.ts';
+import { inconclusiveOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 import type { GateFlags } from './command.ts';
 
-export function addGateCommand(program: Command, context: Context, done: Done): void {
+export function declareGate(command: Command, cli: Cli): void {
   const results = section('Exit codes', [
     ['0', 'Less than 15% worse with 95% confidence, or nothing to measure'],
     ['1', 'At least 10% worse, confirmed by a repeat'],
@@ -14,9 +14,7 @@ export function addGateCommand(program: Command, context: Context, done: Done): 
     ['3', 'Inconclusive: a busy machine, or missing evidence'],
     ['4', 'A version did not build, crashed, or gave wrong answers'],
   ]);
-  const gate = program
-    .command('gate')
-    .description('Fail when a change makes a system at least 10% slower')
+  const gate = command
     .requiredOption('--base <ref or run>', 'Commit to compare with, or the id or folder of an earlier gate or run')
     .option('--head <ref>', 'Commit to judge, or the files as they are', 'worktree')
     .option('--all', 'Also measure systems that no changed file reaches', false)
@@ -31,6 +29,8 @@ export function addGateCommand(program: Command, context: Context, done: Done): 
       'after',
       `${results}\n${examples('gameday gate --base main', 'gameday gate --base v1.2.0 --head HEAD --build make')}`,
     )
-    .action(async (flags: GateFlags) => done(await (await import('./command.ts')).gateCommand(context, flags)));
+    .action((flags: GateFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).gateCommand(context, flags)),
+    );
   withSystem(gate).addOption(inconclusiveOption());
 }

@@ -11,7 +11,6 @@ import { MEGABYTE, readInput } from './input.ts';
 export interface CheckPlace {
   readonly terminal: Terminal;
   readonly workingDirectory: string;
-  readonly signal?: AbortSignal;
 }
 
 /** One element of `histories` in the output of `--json`. */
@@ -35,7 +34,6 @@ export async function checkCommand(place: CheckPlace, files: readonly string[], 
   const { stdout, stderr, outColors, errColors } = place.terminal;
   const histories: FileJudgement[] = [];
   for (const file of files) {
-    place.signal?.throwIfAborted();
     const judgement = { file, ...(await judgeFile(place, file, flags)) };
     histories.push(judgement);
     if (judgement.valid === null) stderr.write(judgementText(judgement, errColors));
@@ -59,7 +57,7 @@ async function judgeFile(place: CheckPlace, file: string, flags: CheckFlags): Pr
   if (stderr.isTTY && length > BYTES_ANNOUNCED)
     stderr.write(`checking ${Math.round(length / MEGABYTE)} MB of ${file}, for at most ${timeLimit} s\n`);
   const { judgeOnThread } = await import('./thread.ts');
-  return judgeOnThread(input, settings, limits, place.signal);
+  return judgeOnThread(input, settings, limits);
 }
 
 function answerOf({ valid }: Judgement): (typeof ANSWERS)[number] {

@@ -1,13 +1,13 @@
 /** The command `history`, with its subcommands and their help. */
 import { type Command, Option } from 'commander';
-import type { Context } from '../cli/context.ts';
-import { type Done, RUN } from '../cli/flags.ts';
+import type { Cli } from '../cli/cli.ts';
+import { RUN } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 import { type CheckFlags, withCheckFlags } from './check_flags.ts';
 import type { ExportFlags } from './export.ts';
 
-export function addHistoryCommand(program: Command, context: Context, done: Done): void {
-  const history = program.command('history').description("Check Jepsen's histories, or export a run's in that form");
+export function declareHistory(command: Command, cli: Cli): void {
+  const history = command;
   withCheckFlags(history.command('check').description('Say whether histories of Jepsen are valid, and why not'))
     .addHelpText(
       'after',
@@ -22,7 +22,7 @@ export function addHistoryCommand(program: Command, context: Context, done: Done
     )
     .action(async (files: string[], flags: CheckFlags) => {
       const { checkCommand } = await import('./check.ts');
-      done(await checkCommand({ ...context, signal: context.signals.signal }, files, flags));
+      cli.done(await checkCommand(cli, files, flags));
     });
   history
     .command('export')
@@ -30,7 +30,7 @@ export function addHistoryCommand(program: Command, context: Context, done: Done
     .argument('[run]', RUN)
     .addOption(new Option('--format <name>', 'Format of the history').choices(['edn', 'json']).default('edn'))
     .addHelpText('after', examples('gameday history export > history.edn'))
-    .action(async (word: string | undefined, flags: ExportFlags) =>
-      done(await (await import('./export.ts')).exportCommand(context, word, flags)),
+    .action((word: string | undefined, flags: ExportFlags) =>
+      cli.run(async (context) => (await import('./export.ts')).exportCommand(context, word, flags)),
     );
 }

@@ -20,14 +20,12 @@ const SEARCH_SHARE = 0.85;
 /** Reading makes many short-lived objects, which a larger nursery collects less often. */
 const NURSERY_MEGABYTES_MAX = 96;
 
-/** Takes the input's bytes away from the caller. Rejects with the signal's reason. */
+/** Takes the input's bytes away from the caller. */
 export async function judgeOnThread(
   { bytes, isCutOff }: Input,
   settings: Settings,
   limits: Limits,
-  signal?: AbortSignal,
 ): Promise<Judgement> {
-  signal?.throwIfAborted();
   const { timeLimitMs, memoryLimitBytes } = limits;
   const megabytes = memoryLimitBytes / MEGABYTE;
   const residentMax = process.memoryUsage.rss() - bytes.length + memoryLimitBytes;
@@ -53,8 +51,7 @@ export async function judgeOnThread(
       );
       thread.on('exit', (code) => reject(new Error(`the checker's thread ended with code ${code} and no answer`)));
       watch = setInterval(() => {
-        if (signal?.aborted) reject(signal.reason);
-        else if (process.memoryUsage.rss() > residentMax) resolve(outOfMemory);
+        if (process.memoryUsage.rss() > residentMax) resolve(outOfMemory);
         else if (performance.now() > deadline) resolve(outOfTime);
       }, WATCH_INTERVAL_MS);
     });

@@ -1,103 +1,55 @@
-/** The flags of `init`, and the checks that all its modes share. */
+/** The flags and help of `init`. */
+import { type Command, Option } from 'commander';
+import { commaSeparated } from '../../backends/flag_values.ts';
+import type { Cli } from '../cli/cli.ts';
+import { examples } from '../cli/help.ts';
+import type { InitFlags } from './options.ts';
 
-import { existsSync, lstatSync, statSync } from 'node:fs';
-import { dirname, relative, resolve } from 'node:path';
-import { type HomeOptions, nearestName } from '../../home/init/home.ts';
-import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../../home/manifest/targets.ts';
-import { GamedayError } from '../../model/error.ts';
-import { withoutPassword } from '../../model/node_address.ts';
-
-export interface InitFlags {
-  readonly name?: string;
-  readonly from?: string;
-  readonly command?: string;
-  readonly targets?: readonly string[];
-  readonly compose?: readonly string[];
-  readonly script?: string;
-  readonly rules?: readonly string[];
-  readonly service?: string;
-}
-
-/** The folder that gets the files. */
-export interface Destination {
-  /** As on the command line. */
-  readonly word: string;
-  /** Absolute. */
-  readonly directory: string;
-}
-
-/** `--command` and `--targets`, checked. */
-export function nodesOf(
-  flags: InitFlags,
-  workingDirectory: string,
-  home: string,
-): Pick<HomeOptions, 'command' | 'targets'> {
-  return {
-    ...(flags.targets !== undefined && { targets: checkedTargets(flags.targets) }),
-    ...(flags.command !== undefined && { command: commandWords(flags.command, workingDirectory, home) }),
-  };
-}
-
-/** The directory, or its nearest ancestor that exists, must be a directory. */
-export function checkDirectory(word: string, directory: string): void {
-  let place = directory;
-  while (!entryExists(place)) place = dirname(place);
-  if (!existsSync(place) || !statSync(place).isDirectory())
-    throw new GamedayError('USAGE', `${word}: ${place} is a file: choose another directory`);
-}
-
-/** Also true for a dangling symbolic link. */
-function entryExists(place: string): boolean {
-  try {
-    return lstatSync(place, { throwIfNoEntry: false }) !== undefined;
-  } catch {
-    // ENOTDIR: something above it is a file.
-    return false;
-  }
-}
-
-export function checkedName(name: string, isFromDirectory: boolean, taken: readonly string[]): string {
-  const nearest = nearestName(name);
-  const source = isFromDirectory ? 'the directory is called' : '--name';
-  if (nearest !== name)
-    throw new GamedayError(
-      'USAGE',
-      `${source} "${name}": a system's name has lower-case letters, digits and dashes, begins with a letter and has 40 of them ` +
-        `at most: --name ${nearest}`,
+export function declareInit(command: Command, cli: Cli): void {
+  const each = (file: string, earlier: readonly string[] = []) => [...earlier, file];
+  command
+    .argument('[directory]', 'Where to create the files (default: here); a new one gets a template')
+    .option('--name <name>', 'Name of the system (default: that of the directory, or of the example)')
+    .addOption(
+      new Option('--from <example>', 'Copy an example: nats, postgres or redis').conflicts([
+        'compose',
+        'script',
+        'rules',
+        'service',
+        'command',
+        'targets',
+      ]),
+    )
+    .addOption(
+      new Option('--compose <file>', 'Compose file; repeat it for overrides (default: search for it)')
+        .argParser(each)
+        .conflicts(['command', 'targets']),
+    )
+    .option('--script <file>', 'k6 script (default: search for it)')
+    .option('--rules <file>', 'Prometheus rule file; can be repeated (default: search for them)', each)
+    .addOption(
+      new Option('--service <name>', 'Service that takes the load, e.g. api or api:8080').conflicts([
+        'command',
+        'targets',
+      ]),
+    )
+    .option('--command <command>', "Command that starts a node, e.g. 'node server.mjs'")
+    .addOption(
+      new Option('--targets <urls>', 'Base URLs of nodes that are already running (comma-separated)')
+        .argParser(commaSeparated)
+        .conflicts('command'),
+    )
+    .addHelpText(
+      'after',
+      examples(
+        'gameday init',
+        'gameday init my-redis --from redis',
+        'gameday init --compose stack.yml --script load.js --rules alerts.yml',
+        "gameday init my-system --command 'node server.mjs'",
+        'gameday init my-system --targets http://10.0.0.1:8080,http://10.0.0.2:8080',
+      ),
+    )
+    .action((word: string | undefined, flags: InitFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).initCommand(context, word ?? '.', flags)),
     );
-  if (taken.includes(name))
-    throw new GamedayError('USAGE', `${source} "${name}", which is one of Gameday's own systems: --name my-${name}`);
-  return name;
-}
-
-export function checkedTargets(targets: readonly string[]): readonly string[] {
-  const wrong = targets.filter((target) => !isBaseUrl(target));
-  if (wrong.length > 0)
-    throw new GamedayError(
-      'USAGE',
-      `--targets ${wrong.map(withoutPassword).join(',')}: expected base URLs ${BASE_URL_FORM}, separated by commas, such as http://10.0.0.1:8080,http://10.0.0.2:8080`,
-    );
-  const [twice] = duplicateTargets(targets);
-  if (twice !== undefined) throw new GamedayError('USAGE', `--targets: ${twice}`);
-  return targets;
-}
-
-/** Splits a command into words as a shell would. A word that names an existing file becomes a path from the home. */
-function commandWords(command: string, workingDirectory: string, home: string): readonly string[] {
-  const words = [...command.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(([, double, single, plain]) => ({
-    text: double ?? single ?? plain ?? '',
-    isPlain: plain !== undefined,
-  }));
-  const shellSyntax = words.find(({ text, isPlain }) => isPlain && /[|&;<>$`"']/.test(text));
-  if (shellSyntax !== undefined)
-    throw new GamedayError(
-      'USAGE',
-      `--command "${command}": nodes are started without a shell, so "${shellSyntax.text}" does not work: put the command into a script`,
-    );
-  if (words.length === 0)
-    throw new GamedayError('USAGE', "--command is empty: expected a command such as 'node server.mjs'");
-  return words.map(({ text }) => {
-    const here = resolve(workingDirectory, text);
-    return text.includes('.') && existsSync(here) && statSync(here).isFile() ? relative(home, here) : text;
-  });
 }

@@ -9,7 +9,7 @@ import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { suggestion } from '../../model/problems.ts';
 import { shellWord } from '../../model/shell_word.ts';
 import { type Context, pathWord } from '../cli/context.ts';
-import { checkedName, type Destination, type InitFlags } from './flags.ts';
+import { checkedName, type Destination, type InitFlags } from './options.ts';
 import { printNextSteps, writeFiles } from './writing.ts';
 
 export function initFromExample(

@@ -15,7 +15,7 @@ import { addressVariables } from '../../programs/k6/address_variables.ts';
 import { isBelow } from '../../run/own_files.ts';
 import { type Context, pathWord, print } from '../cli/context.ts';
 import { columns } from '../cli/terminal.ts';
-import { checkedName, type Destination, type InitFlags, nodesOf } from './flags.ts';
+import { checkedName, type Destination, type InitFlags, nodesOf } from './options.ts';
 import { printNextSteps, writeFiles } from './writing.ts';
 
 /** The repository to adopt; else `init` writes the template, with a note if it has searched. */

@@ -5,7 +5,7 @@ import { writeHomeLibrary } from '../../files/home_library.ts';
 import { homeFiles } from '../../home/init/home.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { type Context, print } from '../cli/context.ts';
-import { checkedName, type Destination, type InitFlags, nodesOf } from './flags.ts';
+import { checkedName, type Destination, type InitFlags, nodesOf } from './options.ts';
 import { printNextSteps, writeFiles } from './writing.ts';
 
 /** @param note why it is the template */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { existingFiles, type HomeFile, writeHome } from '../../home/init/home.ts';
 import { GamedayError } from '../../model/error.ts';
 import { type Context, commandOn, MANIFEST, pathWord, print } from '../cli/context.ts';
-import type { Destination } from './flags.ts';
+import type { Destination } from './options.ts';
 
 /** Files of a template that a project often has, and that Gameday does not need. The project's own stay. */
 const OPTIONAL = ['README.md', 'tsconfig.json'];

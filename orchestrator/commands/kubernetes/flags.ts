@@ -2,16 +2,13 @@
 
 import type { Command } from 'commander';
 import { integerFrom } from '../../backends/flag_values.ts';
-import { imageOption, namespaceOption } from '../../backends/kubernetes/backend.ts';
-import type { Context } from '../cli/context.ts';
-import type { Done } from '../cli/flags.ts';
+import { imageOption, namespaceOption } from '../../backends/kubernetes/flags.ts';
+import type { Cli } from '../cli/cli.ts';
 import { examples } from '../cli/help.ts';
 import type { KubernetesExportFlags } from './export.ts';
 
-export function addKubernetesCommand(program: Command, context: Context, done: Done): void {
-  program
-    .command('kubernetes')
-    .description('Export a scenario for k6-operator and Chaos Mesh')
+export function declareKubernetes(command: Command, cli: Cli): void {
+  command
     .command('export')
     .description("Print a scenario's load as a TestRun, and its faults as a Workflow")
     .argument('<scenario>', 'Name, id or file of a scenario')
@@ -24,7 +21,7 @@ export function addKubernetesCommand(program: Command, context: Context, done: D
     .option('--load-pods <count>', 'Number of k6 pods that share the load', integerFrom(1), 2)
     .option('--prometheus <url>', 'Prometheus that k6 writes to', 'http://prometheus-operated.monitoring:9090')
     .addHelpText('after', examples('gameday kubernetes export avalanche/scale/CT-004 > experiment.yaml'))
-    .action(async (word: string, flags: KubernetesExportFlags) =>
-      done(await (await import('./export.ts')).kubernetesExportCommand(context, word, flags)),
+    .action((word: string, flags: KubernetesExportFlags) =>
+      cli.run(async (context) => (await import('./export.ts')).kubernetesExportCommand(context, word, flags)),
     );
 }

@@ -1,27 +1,15 @@
 /** `cluster start`, `stop` and `status`. */
 
 import { relative } from 'node:path';
-import type { Command } from 'commander';
 import type { NodeStatus, RaftHealth } from '../../../services/kv/api.ts';
-import { integerFrom } from '../../backends/flag_values.ts';
 import { takenPorts } from '../../backends/processes/standing.ts';
-import { variablesHelp } from '../../model/environment.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { note, print, printJson } from '../cli/context.ts';
-import type { Done } from '../cli/flags.ts';
-import { examples, section } from '../cli/help.ts';
 import { columns } from '../cli/terminal.ts';
 import { readyText } from '../run/progress.ts';
 import type { BombarderContext } from './context.ts';
-import { withJson, withNodes } from './flags.ts';
-import { LocalCluster, type LocalClusterOptions, NODES } from './local_cluster.ts';
+import { LocalCluster, type LocalClusterOptions } from './local_cluster.ts';
 import { NodeClient } from './node_client.ts';
-
-/** The help on variables, of `bombarder` and of `cluster start`. */
-export const ENVIRONMENT = section('Environment variables', variablesHelp('bombarder'));
-
-/** The highest port of node 0 that leaves room for three nodes, and for their peer ports 1000 above. */
-const PORT_MAX = 65_535 - 1000 - 2;
 
 export async function clusterOptions(context: BombarderContext): Promise<LocalClusterOptions> {
   const { root, dataDirectory, directories, systems } = context;
@@ -33,27 +21,7 @@ export async function nodesOf(context: BombarderContext, urls: readonly string[]
   return urls ?? LocalCluster.at(await clusterOptions(context)).nodes.map(({ url }) => url);
 }
 
-export function addClusterCommands(cluster: Command, context: BombarderContext, done: Done): void {
-  withJson(cluster.command('start'))
-    .description('Start the nodes that are not running, in the background')
-    .option('--port <port>', 'Port of node 0; the others use the next ones (default: 8080)', integerFrom(1, PORT_MAX))
-    .option('--replace <node>', 'Put an empty node in place of this damaged one', integerFrom(0, NODES - 1))
-    .addHelpText(
-      'after',
-      `${ENVIRONMENT}\n${examples('bombarder cluster start', 'LOG_LEVEL=debug bombarder cluster start --port 18080')}`,
-    )
-    .action(async (flags: { port?: number; replace?: number; json: boolean }) =>
-      done(await startCommand(context, flags)),
-    );
-  withJson(cluster.command('stop'))
-    .description('Stop all nodes that use the data directory')
-    .action(async (flags: { json: boolean }) => done(await stopCommand(context, flags)));
-  withJson(withNodes(cluster.command('status')))
-    .description('Show health, role, term, entries and state hash of each node')
-    .action(async (flags: { nodes?: readonly string[]; json: boolean }) => done(await statusCommand(context, flags)));
-}
-
-async function startCommand(
+export async function startCommand(
   context: BombarderContext,
   flags: { readonly port?: number; readonly replace?: number; readonly json: boolean },
 ): Promise<ExitCode> {
@@ -86,7 +54,7 @@ async function startCommand(
   return code;
 }
 
-async function stopCommand(context: BombarderContext, flags: { readonly json: boolean }): Promise<ExitCode> {
+export async function stopCommand(context: BombarderContext, flags: { readonly json: boolean }): Promise<ExitCode> {
   const cluster = LocalCluster.at(await clusterOptions(context));
   const ended = await cluster.stop();
   if (flags.json) printJson(context, { ended: ended.map(({ index, pid }) => ({ node: index, pid })) });
@@ -99,7 +67,7 @@ async function stopCommand(context: BombarderContext, flags: { readonly json: bo
   return EXIT.pass;
 }
 
-async function statusCommand(
+export async function statusCommand(
   context: BombarderContext,
   flags: { readonly nodes?: readonly string[]; readonly json: boolean },
 ): Promise<ExitCode> {

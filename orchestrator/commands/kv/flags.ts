@@ -37,3 +37,5 @@ export function nodeUrls(text: string): readonly string[] {
 export function nodeAddress(text: string): string {
   return new URL(nodeUrl(/^\d+$/.test(text) ? `127.0.0.1:${text}` : text)).host;
 }
+
+export const NODES = 3;

@@ -20,6 +20,7 @@ import { endLeftovers } from '../../programs/process/leftovers.ts';
 import { ProcessRegistry, readRegistry } from '../../programs/process/registry.ts';
 import { waitUntilReady } from '../../run/cluster/readiness.ts';
 import { dataHolder } from './data_holder.ts';
+import { NODES } from './flags.ts';
 
 export interface LocalClusterOptions {
   readonly manifest: SystemManifest;
@@ -43,7 +44,6 @@ export interface StartedNodes {
   readonly failures: readonly string[];
 }
 
-export const NODES = 3;
 const READY_TIMEOUT_MS = 30_000;
 const GRACE_MS = 5000;
 const POLL_MS = 25;

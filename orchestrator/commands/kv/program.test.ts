@@ -10,6 +10,7 @@ import type { Context } from '../cli/context.ts';
 import { exitCodeOfError } from '../cli/exit_code.ts';
 import type { SignalWatch } from '../cli/signals.ts';
 import { createTerminal } from '../cli/terminal.ts';
+import { cliOf } from '../testing/command_line.ts';
 import { createBombarder } from './program.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
@@ -31,9 +32,11 @@ async function bombarder(...words: string[]) {
     signals: { signal: new AbortController().signal, watch: () => undefined } as unknown as SignalWatch,
   };
   let code = -1;
-  const program = createBombarder(context, '1.2.3', (exitCode) => {
-    code = exitCode;
-  });
+  const program = createBombarder(
+    cliOf(context, (exitCode) => {
+      code = exitCode;
+    }),
+  );
   await program.parseAsync(['node', 'bombarder', ...words]).catch((error: unknown) => {
     code = exitCodeOfError(error);
     stderr += (error as Error).message;

@@ -2,19 +2,15 @@
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Command } from 'commander';
 import type { FollowerSync, SyncStatus } from '../../../services/kv/api.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { note, pathWord, print, printJson } from '../cli/context.ts';
-import type { Done } from '../cli/flags.ts';
-import { examples } from '../cli/help.ts';
 import type { Colors } from '../cli/terminal.ts';
 import type { Verification } from '../verify/verification.ts';
 import { nodesOf } from './cluster_commands.ts';
 import type { BombarderContext } from './context.ts';
-import { nodeAddress, nodeUrl, withJson } from './flags.ts';
 import { NodeClient } from './node_client.ts';
 import { verify } from './verify.ts';
 
@@ -22,24 +18,7 @@ const FIND_WITHIN_MS = 5000;
 const RESYNC_WITHIN_MS = 30_000;
 const POLL_MS = 100;
 
-export function addSyncCommands(cluster: Command, context: BombarderContext, done: Done): void {
-  const leader = 'URL of any node; the leader is found through it (default: this cluster)';
-  withJson(cluster.command('sync-status'))
-    .description('Show how far each follower has replicated')
-    .option('--leader <url>', leader, nodeUrl)
-    .addHelpText('after', examples('bombarder cluster sync-status --leader http://127.0.0.1:8080'))
-    .action(async (flags: { leader?: string; json: boolean }) => done(await syncStatusCommand(context, flags)));
-  withJson(cluster.command('resync'))
-    .description('Send a follower a full snapshot and wait until it is in sync')
-    .option('--leader <url>', leader, nodeUrl)
-    .requiredOption('--target <address>', 'Follower, as HOST:PORT', nodeAddress)
-    .addHelpText('after', examples('bombarder cluster resync --target 127.0.0.1:8082'))
-    .action(async (flags: { leader?: string; target: string; json: boolean }) =>
-      done(await resyncCommand(context, flags)),
-    );
-}
-
-async function syncStatusCommand(
+export async function syncStatusCommand(
   context: BombarderContext,
   flags: { readonly leader?: string; readonly json: boolean },
 ): Promise<ExitCode> {
@@ -99,7 +78,7 @@ function round(milliseconds: number): number {
   return Math.round(milliseconds / 100) * 100;
 }
 
-async function resyncCommand(
+export async function resyncCommand(
   context: BombarderContext,
   flags: { readonly leader?: string; readonly target: string; readonly json: boolean },
 ): Promise<ExitCode> {

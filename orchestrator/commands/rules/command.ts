@@ -2,9 +2,6 @@
 
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Command } from 'commander';
-import { InvalidArgumentError, Option } from 'commander';
-import { duration, integerFrom } from '../../backends/flag_values.ts';
 import { ruleFiles } from '../../home/manifest/systems.ts';
 import { scenarioLoader } from '../../home/project.ts';
 import { type Export, type ExportOptions, exportRules } from '../../home/rules/export.ts';
@@ -22,13 +19,11 @@ import { objectiveMetricName } from '../../model/scenario.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { durationLiteral, parseObjective } from '../../model/units.ts';
 import { type Context, note, print } from '../cli/context.ts';
-import type { Done } from '../cli/flags.ts';
-import { examples } from '../cli/help.ts';
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
 import { nodeAlert } from './node_alert.ts';
 import { exportRemarks } from './remarks.ts';
 
-interface ExportFlags extends SystemFlags {
+export interface ExportFlags extends SystemFlags {
   readonly format: 'prometheus' | 'prometheusrule';
   readonly scenario?: string;
   /** `name=value`, as written. */
@@ -50,70 +45,7 @@ interface ExportFlags extends SystemFlags {
 const RESOURCE_NAME = /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/;
 const RESOURCE_NAME_LENGTH_MAX = 253;
 
-/** The interval in the example configuration of Prometheus. */
-const SCRAPE_INTERVAL_MS = 15_000;
-/** A sample counts for five minutes. With a longer interval, one lost scrape leaves a gap. */
-const SCRAPE_INTERVAL_MS_MAX = 120_000;
-
-export function addRulesCommand(program: Command, context: Context, done: Done): void {
-  const several = (text: string, before: readonly string[]) => [...before, text];
-  program
-    .command('rules')
-    .description('Export alert rules for a production Prometheus')
-    .command('export')
-    .description('Write the alert rules of a system for a production Prometheus')
-    .addOption(
-      new Option('--format <format>', 'Rule file of Prometheus, or PrometheusRule of its Kubernetes operator')
-        .choices(['prometheus', 'prometheusrule'])
-        .makeOptionMandatory(),
-    )
-    .option('--system <name or path>', 'System to use: its name, or the path of its manifest')
-    .option('--scenario <scenario>', 'Take the objectives of this scenario, and its system unless --system is given')
-    .option('--objective <name=value>', 'Set an objective, e.g. write_p99=50ms; may be repeated', several, [])
-    .addOption(
-      new Option('--scrape-interval <duration>', 'How often your Prometheus scrapes the nodes; rules are fitted to it')
-        .argParser(scrapeInterval)
-        .default(SCRAPE_INTERVAL_MS, durationLiteral(SCRAPE_INTERVAL_MS)),
-    )
-    .option('--job <name>', "Label `job` of the nodes in your Prometheus (default: the system's name)", jobName)
-    .option('--nodes <count>', 'Number of targets that the job must have (default: as in the last day)', integerFrom(1))
-    .option('--runbook-base <url>', 'Start of the links to runbooks: the URL of your repository', linkBase)
-    .option('--dashboard-base <url>', 'Start of the links to dashboards: the URL of your Grafana', linkBase)
-    .option('--name <name>', 'Name of the PrometheusRule (default: gameday-<system>)')
-    .option('--label <key=value>', 'Label of the PrometheusRule, e.g. release=prometheus; may be repeated', several, [])
-    .option('--output <file>', 'Write to this file instead of stdout')
-    .addHelpText(
-      'after',
-      examples(
-        'gameday rules export --format prometheus --system kv \\\n    --objective write_p99=50ms',
-        'gameday rules export --format prometheusrule --scenario kv/leader-kill \\\n    --scrape-interval 30s',
-      ),
-    )
-    .action(async (flags: ExportFlags, command: Command) => {
-      const isIntervalGiven = command.getOptionValueSource('scrapeInterval') !== 'default';
-      done(await exportCommand(context, { ...flags, isIntervalGiven }));
-    });
-}
-
-function scrapeInterval(text: string): number {
-  const ms = duration(text);
-  if (ms % 1000 !== 0 || ms > SCRAPE_INTERVAL_MS_MAX)
-    throw new InvalidArgumentError(`Expected whole seconds, from 1s to ${durationLiteral(SCRAPE_INTERVAL_MS_MAX)}.`);
-  return ms;
-}
-
-function jobName(text: string): string {
-  if (!/^[^\p{Cc}"'`\\{}]+$/u.test(text)) throw new InvalidArgumentError('Expected a name such as kv-prod.');
-  return text;
-}
-
-/** Adds the slash that a path needs before it. A base may also be a template or a path, or end inside a query. */
-function linkBase(text: string): string {
-  const isUrl = /^[a-z]+:\/\/\S+$/i.test(text);
-  return isUrl && !/[/=?#}]$/.test(text) ? `${text}/` : text;
-}
-
-async function exportCommand(command: Context, flags: ExportFlags): Promise<ExitCode> {
+export async function exportCommand(command: Context, flags: ExportFlags): Promise<ExitCode> {
   const context = await contextOf(command, flags, { scenarios: flags.scenario === undefined ? [] : [flags.scenario] });
   const scenario = flags.scenario === undefined ? undefined : await loadScenario(context, flags.scenario);
   const word = flags.system !== undefined && context.systems.names().includes(flags.system) ? flags.system : undefined;

@@ -4,28 +4,27 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { integerFrom, share } from '../../backends/flag_values.ts';
 import { variablesHelp } from '../../model/environment.ts';
 import { withBackends } from '../cli/backend_choice.ts';
-import type { Context } from '../cli/context.ts';
-import type { Done } from '../cli/flags.ts';
+import type { Cli } from '../cli/cli.ts';
 import { HOST_NODES, inconclusiveOption, JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';
 import { EXIT_CODES, examples, section } from '../cli/help.ts';
 import type { RunFlags } from './command.ts';
-import { runCommand, startCommand } from './command.ts';
 
 const CREDENTIALS = section('Environment variables', variablesHelp('run'));
 
-export function addStartCommand(program: Command, context: Context, done: Done): void {
-  withBackends(withRunFlags(program.command('start').argument('[system]', 'System to run, or "all"')), 'load')
-    .description('Run a first scenario: start a cluster, break it, get a verdict')
+export function declareStart(command: Command, cli: Cli): void {
+  withBackends(withRunFlags(command.argument('[system]', 'System to run, or "all"')), 'load')
     .addHelpText('after', `${EXIT_CODES}\n${examples('gameday start', 'gameday start counter', 'gameday start all')}`)
-    .action(async (system: string | undefined, flags: RunFlags) => done(await startCommand(context, system, flags)));
+    .action((system: string | undefined, flags: RunFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).startCommand(context, system, flags)),
+    );
 }
 
-export function addRunCommand(program: Command, context: Context, done: Done): void {
-  const run = program
-    .command('run')
-    .argument('[scenario...]', 'Name, id or file of a scenario, a folder such as kv, "all", or a k6 script');
+export function declareRun(command: Command, cli: Cli): void {
+  const run = command.argument(
+    '[scenario...]',
+    'Name, id or file of a scenario, a folder such as kv, "all", or a k6 script',
+  );
   withBackends(withRunFlags(run))
-    .description('Run scenarios, judge them and write reports')
     .addHelpText(
       'after',
       [
@@ -42,7 +41,9 @@ export function addRunCommand(program: Command, context: Context, done: Done): v
         ),
       ].join('\n'),
     )
-    .action(async (words: string[], flags: RunFlags) => done(await runCommand(context, words, flags)));
+    .action((words: string[], flags: RunFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).runCommand(context, words, flags)),
+    );
 }
 
 function withRunFlags(command: Command): Command {

@@ -1,6 +1,5 @@
 /** `resume`: continues a run whose orchestrator was killed. */
 
-import type { Command } from 'commander';
 import { backendOfRun } from '../../backends/choice.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
@@ -10,26 +9,12 @@ import { isLocked, readRecord } from '../../run/directory.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import type { Context } from '../cli/context.ts';
 import { programName } from '../cli/context.ts';
-import type { Done } from '../cli/flags.ts';
-import { inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
-import { EXIT_CODES } from '../cli/help.ts';
 import { oneSystem } from '../cli/system_choice.ts';
 import { conclude, type RunFlags, runOne, showResult } from './command.ts';
 
-type ResumeFlags = Pick<RunFlags, 'json' | 'inconclusive'>;
+export type ResumeFlags = Pick<RunFlags, 'json' | 'inconclusive'>;
 
-export function addResumeCommand(program: Command, context: Context, done: Done): void {
-  program
-    .command('resume')
-    .description('Continue a run after Gameday was killed')
-    .argument('[run]', RUN)
-    .option('--json', JSON_ONLY, false)
-    .addOption(inconclusiveOption())
-    .addHelpText('after', EXIT_CODES)
-    .action(async (run: string | undefined, flags: ResumeFlags) => done(await resumeCommand(context, run, flags)));
-}
-
-async function resumeCommand(command: Context, word: string | undefined, flags: ResumeFlags): Promise<ExitCode> {
+export async function resumeCommand(command: Context, word: string | undefined, flags: ResumeFlags): Promise<ExitCode> {
   const directory = command.directories.find(word, command.workingDirectory);
   const record = readRecord(directory);
   const program = programName(command);
@@ -37,7 +22,8 @@ async function resumeCommand(command: Context, word: string | undefined, flags: 
     throw new GamedayError('USAGE', `${record.id} is still running: \`${program} watch\` shows it`);
   const backend = backendOfRun(record);
   const killedRun =
-    backend?.findKilledRun?.({ directory, record }) ?? `runs on the backend ${backendOf(record)} cannot be resumed`;
+    (await backend?.findKilledRun?.({ directory, record })) ??
+    `runs on the backend ${backendOf(record)} cannot be resumed`;
   if (typeof killedRun === 'string') {
     const isLeft = findLeftovers(command.directories.base).leftovers.some(({ runId }) => runId === record.id);
     const first = isLeft ? `\`${program} down --all\` stops its processes, and ` : '';

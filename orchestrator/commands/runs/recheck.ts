@@ -1,4 +1,3 @@
-import { type Command, Option } from 'commander';
 import { ownCheckersOf } from '../../home/manifest/own_checkers.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
@@ -11,45 +10,27 @@ import { judgeByCurrentRules } from '../../run/prometheus/current_rules.ts';
 import { judgeStage, reportStage } from '../../run/stages.ts';
 import { type Context, note, print, printJson } from '../cli/context.ts';
 import { exitCodeOfVerdict } from '../cli/exit_code.ts';
-import { type Done, inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
-import { EXIT_CODES } from '../cli/help.ts';
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
 import { widthOf } from '../cli/terminal.ts';
 import { nextSteps, resultText, withFigures } from '../run/ending.ts';
 import { nameOf, withRun } from './stored_run.ts';
 
-interface RecheckFlags extends SystemFlags {
+export interface RecheckFlags extends SystemFlags {
   /** The alert rules to judge by: those stored with the run, or those of the working tree. */
   readonly rules: 'run' | 'current';
   readonly json: boolean;
   readonly inconclusive: 'fail' | 'warn';
 }
 
-export function addRecheckCommand(program: Command, context: Context, done: Done): void {
-  program
-    .command('recheck')
-    .description('Judge a run again from its stored data')
-    .argument('[run]', RUN)
-    .addOption(
-      new Option(
-        '--rules <which>',
-        'Alert rules to judge by: those that the run used, or the current ones, which changes nothing in the stored run',
-      )
-        .choices(['run', 'current'])
-        .default('run'),
-    )
-    .option('--system <name or path>', 'Manifest whose own checkers run again (default: system.ts in this folder)')
-    .option('--json', JSON_ONLY, false)
-    .addOption(inconclusiveOption())
-    .addHelpText('after', EXIT_CODES)
-    .action(async (run: string | undefined, flags: RecheckFlags) => done(await recheckCommand(context, run, flags)));
-}
-
 /**
  * Replaces the stored verdict and reports. With `--rules current` it only shows the result, so that the stored verdict always
  * matches the stored rules.
  */
-async function recheckCommand(context: Context, word: string | undefined, flags: RecheckFlags): Promise<ExitCode> {
+export async function recheckCommand(
+  context: Context,
+  word: string | undefined,
+  flags: RecheckFlags,
+): Promise<ExitCode> {
   return withRun(context, word, async (input) => {
     const isCurrent = flags.rules === 'current';
     const history = await recheckHistory(

@@ -1,36 +1,22 @@
 /** `report`: writes a run's reports again, for example after a dashboard has changed, or compares two runs. */
 
-import type { Command } from 'commander';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { pathFrom } from '../../model/shell_word.ts';
 import type { StageInput } from '../../run/options.ts';
 import { compareStage, reportStage } from '../../run/stages.ts';
 import { type Context, print, printJson } from '../cli/context.ts';
-import { type Done, RUN } from '../cli/flags.ts';
-import { examples } from '../cli/help.ts';
 import { widthOf } from '../cli/terminal.ts';
 import { comparisonTable } from './comparison_table.ts';
 import { printReportPath, withRun } from './stored_run.ts';
 
-interface ReportFlags {
+export interface ReportFlags {
   /** The run to compare with: an id, the start of one, or a directory. */
   readonly against?: string;
   readonly json: boolean;
 }
 
-export function addReportCommand(program: Command, context: Context, done: Done): void {
-  program
-    .command('report')
-    .description("Write a run's reports again, or compare it with another run")
-    .argument('[run]', RUN)
-    .option('--against <run>', 'Show both runs side by side: criteria, figures, and what differs')
-    .option('--json', 'With --against: print JSON', false)
-    .addHelpText('after', examples('gameday report', 'gameday report 20260304T03 --against 20260303T03'))
-    .action(async (run: string | undefined, flags: ReportFlags) => done(await reportCommand(context, run, flags)));
-}
-
-async function reportCommand(
+export async function reportCommand(
   context: Context,
   word: string | undefined,
   { against, json }: ReportFlags,

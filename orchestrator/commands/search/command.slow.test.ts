@@ -8,8 +8,9 @@ import { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 import { scenarioText } from './design.ts';
 import { Generator } from './generator.ts';
-import { Offer, SEARCHED_FAULTS } from './offer.ts';
+import { Offer } from './offer.ts';
 import { scriptLoads } from './script_loads.ts';
+import { SEARCHED_FAULTS } from './searched_faults.ts';
 import { learntOffer, METHODS } from './testing/fake_search.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'gameday-search-'));

@@ -3,19 +3,18 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
 import { commaSeparated, integerFrom } from '../../backends/flag_values.ts';
 import { suggestion } from '../../model/problems.ts';
-import type { Context } from '../cli/context.ts';
-import { type Done, JSON_ONLY, setOption, withSystem } from '../cli/flags.ts';
+import type { Cli } from '../cli/cli.ts';
+import { JSON_ONLY, setOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
-import { type SearchFlags, searchCommand } from './command.ts';
-import { SEARCHED_FAULTS } from './offer.ts';
+import type { SearchFlags } from './command.ts';
+import { SEARCHED_FAULTS } from './searched_faults.ts';
 
 /** A week. */
 const MINUTES_MAX = 10_080;
 
-export function addSearchCommand(program: Command, context: Context, done: Done): void {
+export function declareSearch(command: Command, cli: Cli): void {
   const workloads = WORKLOADS.map(({ name }) => name);
-  withSystem(program.command('search'))
-    .description('Try random loads and faults, and shrink what breaks safety')
+  withSystem(command)
     .addOption(setOption())
     .option('--nodes <count>', "Number of nodes (default: mostly the manifest's, sometimes 1, 3 or 5)", integerFrom(1))
     .option('--minutes <number>', 'Time after which no further trial begins', minutes(false), 10)
@@ -45,7 +44,9 @@ export function addSearchCommand(program: Command, context: Context, done: Done)
         ),
       ].join('\n'),
     )
-    .action(async (flags: SearchFlags) => done(await searchCommand(context, flags)));
+    .action((flags: SearchFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).searchCommand(context, flags)),
+    );
 }
 
 function minutes(mayBeZero: boolean): (text: string) => number {

@@ -6,7 +6,7 @@ import { claimsOf, searchSpaceOf } from '../../home/manifest/claims.ts';
 import { missingFor } from '../../home/scenario/fault_support.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
 import { GamedayError } from '../../model/error.ts';
-import { FAULT_KINDS, FAULTS, type FaultKind, familyOf } from '../../model/fault_kinds.ts';
+import { FAULTS, type FaultKind, familyOf } from '../../model/fault_kinds.ts';
 import { canBeIsolated } from '../../model/isolation.ts';
 import { parameterValues } from '../../model/parameters.ts';
 import type { TrialResult } from '../../model/trial.ts';
@@ -14,12 +14,11 @@ import { isJudged, whyUnjudged } from './coverage.ts';
 import type { Design, Load } from './design.ts';
 import { fits } from './draw_faults.ts';
 import type { Offering } from './exploration.ts';
+import { SEARCHED_FAULTS } from './searched_faults.ts';
 import type { Choices, FaultChoice, Space, WorkloadChoice } from './space.ts';
 
 /** A correct system may lose data under these, so they are tried only where they are named. */
 const ONLY_IF_NAMED: readonly FaultKind[] = ['corrupt_file', 'flipped_bit', 'lying_fsync', 'misbehave', 'operate'];
-/** `silence` strikes no node, and `upgrade` needs an earlier release. */
-export const SEARCHED_FAULTS = FAULT_KINDS.filter((kind) => kind !== 'silence' && kind !== 'upgrade');
 const OTHER_SIZES = [1, 3, 5];
 const CLUSTER_NODES_MIN = 3;
 /** A key of a log or a queue is a whole stream. Transactions that do not meet each other prove nothing. */

@@ -4,15 +4,13 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { parseIndices } from '../../../simulator/indices.ts';
 import { CALMS, type Calm } from '../../../simulator/reduction.ts';
 import { duration, integerFrom } from '../../backends/flag_values.ts';
-import type { Context } from '../cli/context.ts';
-import { type Done, JSON_ONLY } from '../cli/flags.ts';
+import type { Cli } from '../cli/cli.ts';
+import { JSON_ONLY } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 import type { SimulateFlags } from './command.ts';
 
-export function addSimulateCommand(program: Command, context: Context, done: Done): void {
-  program
-    .command('simulate')
-    .description('Run a system in simulated time under random faults')
+export function declareSimulate(command: Command, cli: Cli): void {
+  command
     .argument('<system>', 'Name of the system')
     .option('--seeds <count>', 'Number of seeds to run', integerFrom(1), 1000)
     .option('--from <seed>', 'First seed', integerFrom(0), 1)
@@ -46,11 +44,9 @@ export function addSimulateCommand(program: Command, context: Context, done: Don
         ),
       ].join('\n'),
     )
-    .action(async (system: string, flags: SimulateFlags) => {
-      // Loading the simulator takes a moment, since it brings the cores of all systems.
-      const { simulateCommand } = await import('./command.ts');
-      done(await simulateCommand(context, system, flags));
-    });
+    .action((system: string, flags: SimulateFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).simulateCommand(context, system, flags)),
+    );
 }
 
 function positions(text: string): number[] {

@@ -4,6 +4,8 @@ import { resolve } from 'node:path';
 import { Systems } from '../../home/manifest/systems.ts';
 import { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
 import { RunDirectories } from '../../run/directory.ts';
+import type { Cli } from '../cli/cli.ts';
+import type { Context } from '../cli/context.ts';
 import { exitCodeOfError } from '../cli/exit_code.ts';
 import type { SignalWatch } from '../cli/signals.ts';
 import { createTerminal } from '../cli/terminal.ts';
@@ -17,6 +19,11 @@ export interface Place {
   /** The data directory instead of `.gameday`. The default does not exist. */
   readonly base?: string;
   readonly signal?: AbortSignal;
+}
+
+/** Runs every command in the given context. */
+export function cliOf(context: Context, done: Cli['done']): Cli {
+  return { ...context, version: '1.2.3', environment: {}, done, run: (command) => command(context).then(done) };
 }
 
 /** @returns exit code −1 when the command ended without one */
@@ -39,7 +46,10 @@ export async function commandLine(
     directories: new RunDirectories(base),
     signals: { signal, watch: () => undefined } as unknown as SignalWatch,
   };
-  const program = createProgram(context, '1.2.3', (code) => Object.assign(out, { code }));
+  const program = await createProgram(
+    cliOf(context, (code) => Object.assign(out, { code })),
+    words,
+  );
   await program.parseAsync(['node', 'gameday', ...words]).catch((error: unknown) => {
     out.code = exitCodeOfError(error);
     out.stderr += (error as Error).message;

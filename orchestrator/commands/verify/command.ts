@@ -1,30 +1,17 @@
 /** `verify`: checks that all nodes of a standing cluster have the same state. It reads them through the manifest only. */
 
-import type { Command } from 'commander';
 import type { SystemManifest } from '../../../kit/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import { NodeClient } from '../../run/cluster/node_client.ts';
 import type { Context } from '../cli/context.ts';
-import { AS_JSON, type Done, withSystem } from '../cli/flags.ts';
-import type { SystemFlags } from '../cli/system_choice.ts';
 import { runningCluster } from '../cluster/running.ts';
 import { printVerification } from './output.ts';
 import { compareStates, type ReadState } from './verification.ts';
 
 const ANSWER_MS_MAX = 1000;
 
-export function addVerifyCommand(program: Command, context: Context, done: Done): void {
-  withSystem(program.command('verify'))
-    .description('Check that all nodes of a running cluster have the same state')
-    .argument('[system]', 'Name of the system (default: the one that is running)')
-    .option('--json', AS_JSON, false)
-    .action(async (system: string | undefined, flags: SystemFlags & { json: boolean }) =>
-      done(await verifyCommand(context, system ?? flags.system, flags)),
-    );
-}
-
-async function verifyCommand(
+export async function verifyCommand(
   context: Context,
   system: string | undefined,
   flags: { readonly json: boolean },

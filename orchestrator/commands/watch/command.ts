@@ -1,7 +1,6 @@
 /** `watch`: shows a run in progress, or a standing cluster, live. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { Command } from 'commander';
 import { messageOf } from '../../../kit/errors.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -10,15 +9,14 @@ import { type Prometheus, startPrometheus } from '../../programs/prometheus/serv
 import { runRegistry } from '../../run/conductor.ts';
 import { isLocked, type RunDirectory, readRecord } from '../../run/directory.ts';
 import { livePrometheus } from '../../run/prometheus/current_state.ts';
-import { type Context, note, print, programName, standingClusters } from '../cli/context.ts';
-import { type Done, withSystem } from '../cli/flags.ts';
+import { standingClusters } from '../cli/clusters_seen.ts';
+import { type Context, note, print, programName } from '../cli/context.ts';
 import { obtainTools } from '../cli/obtain_tools.ts';
-import { oneSystem, type SystemFlags } from '../cli/system_choice.ts';
+import { oneSystem } from '../cli/system_choice.ts';
 import { type WatchedCluster, writeStandingFiles } from '../cluster/monitoring/prometheus_files.ts';
 import { startWithRulesLast } from '../cluster/monitoring/prometheus_start.ts';
 import { answers } from '../cluster/monitoring/start.ts';
 import { type RunningCluster, runningCluster } from '../cluster/running.ts';
-import { intervalOption } from './interval_option.ts';
 import { keepWatching } from './loop.ts';
 import { takeSnapshot, type Watched } from './snapshot.ts';
 import { snapshotLine, snapshotScreen, type WatchState } from './snapshot_screen.ts';
@@ -31,18 +29,8 @@ export type SystemScreen = (cluster: RunningCluster, title: string, intervalSeco
 /** The screens by the names of their systems. */
 type SystemScreens = ReadonlyMap<string, SystemScreen>;
 
-export function addWatchCommand(program: Command, context: Context, done: Done, screens: SystemScreens): void {
-  withSystem(program.command('watch'))
-    .description('Show a run or a running cluster live, until q or Ctrl-C')
-    .argument('[system]', 'Name of the system, or id of a run (default: what is running)')
-    .addOption(intervalOption())
-    .action(async (system: string | undefined, flags: SystemFlags & { interval: number }) =>
-      done(await watchCommand(context, system ?? flags.system, flags.interval, screens)),
-    );
-}
-
 /** With a system's name, its standing cluster takes precedence over its runs. Without a name, the newest run does. */
-async function watchCommand(
+export async function watchCommand(
   context: Context,
   word: string | undefined,
   interval: number,

@@ -55,7 +55,7 @@ function whyUnfit(expr: string, targets: readonly Labels[]): string | undefined 
 }
 
 /** None for an expression that cannot be read: `gameday check` and a run say what is wrong with it. */
-function selectorsIn(expr: string): Selector[] {
+function selectorsIn(expr: string): readonly Selector[] {
   const expression = readExpression(expr);
   return expression.unreadAt === undefined ? selectorsOf(expression) : [];
 }

@@ -161,10 +161,21 @@ export function isUnfiltered(node: SyntaxNode, text: string): boolean {
   return operands(node).every((operand) => isUnfiltered(operand, text));
 }
 
+/** Keeps the result of an analysis for each expression: a recording rule is analysed for every alert that reads it. */
+function onceForEach<Result>(analyse: (expression: Expression) => Result): (expression: Expression) => Result {
+  const results = new WeakMap<Expression, Result>();
+  return (expression) => {
+    if (!results.has(expression)) results.set(expression, analyse(expression));
+    return results.get(expression)!;
+  };
+}
+
 type Place = Omit<Selector, 'text' | 'name'>;
 
 /** Every vector selector of the expression, in the order of the text. */
-export function selectorsOf(expression: Expression): Selector[] {
+export const selectorsOf = onceForEach(findSelectors);
+
+function findSelectors(expression: Expression): readonly Selector[] {
   const found: Selector[] = [];
   const { text } = expression;
   const visit = (node: SyntaxNode, place: Place): void => {
@@ -193,7 +204,9 @@ export function selectorsOf(expression: Expression): Selector[] {
  * Finds a part of the expression that changes its meaning in a range query, which the judge uses. Returns its text with
  * the reason, or null.
  */
-export function unsupportedInRangeQuery({ root, text }: Expression): string | null {
+export const unsupportedInRangeQuery = onceForEach(findUnsupported);
+
+function findUnsupported({ root, text }: Expression): string | null {
   const visit = (node: SyntaxNode, inSubquery: boolean): string | null => {
     const shown = `\`${textOf(node, text)}\``;
     if (node.name === 'StepInvariantExpr' && (inSubquery || !isNow(node)))

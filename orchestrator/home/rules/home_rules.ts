@@ -10,8 +10,8 @@ import { alertShapes, EVALUATION_INTERVAL_MS } from './catalogue.ts';
 import { readExpression } from './expression.ts';
 import { type RuleFile, readRuleFile } from './file.ts';
 import { brokenLinks, type ScenarioCheck } from './links.ts';
-import { refusedByPrometheus } from './promtool.ts';
-import { parseRules, type RuleSet, readRuleSources } from './rule_set.ts';
+import { promtool, refusedByPrometheus } from './promtool.ts';
+import { type RuleSet, readRuleSources, ruleSetOf } from './rule_set.ts';
 import { seriesRules } from './series_rules.ts';
 
 /** The parts of a manifest that determine a system's rules. */
@@ -35,6 +35,7 @@ export class HomeRules {
   readonly #home: string;
   readonly #despiteMistakes: boolean;
   readonly #systems = new Map<RuleManifest, Promise<SystemRules>>();
+  #promtool: Promise<string | undefined> | undefined;
 
   constructor(root: string, home: string, { despiteMistakes = false }: HomeRulesOptions = {}) {
     this.#root = root;
@@ -67,6 +68,12 @@ export class HomeRules {
     );
   }
 
+  /** The path of promtool; undefined if it is not installed yet. It is looked for once. */
+  promtool(): Promise<string | undefined> {
+    this.#promtool ??= promtool();
+    return this.#promtool;
+  }
+
   async #usable(manifest: RuleManifest): Promise<SystemRules> {
     const read = await this.#once(manifest);
     if (read.mistakes.length > 0 && !this.#despiteMistakes) throw problemsError('RULES_INVALID', read.mistakes);
@@ -80,15 +87,19 @@ export class HomeRules {
   }
 
   async #read(manifest: RuleManifest): Promise<SystemRules> {
+    const located = this.promtool();
     const stored = await readRuleSources(knownRuleFiles(this.#root, this.#home, manifest.files.rules));
     const sources = [
       ...stored.map((source) => ({ ...source, name: this.#shown(source.name), path: source.name })),
       ...seriesRules(manifest),
     ];
     const files = sources.map(readRuleFile);
-    const refused = (await refusedByPrometheus(files)) ?? files.flatMap(unreadExpressions);
-    const rules = parseRules(sources, EVALUATION_INTERVAL_MS, { tolerant: true });
-    return { files, rules, alerts: alertShapes(rules), mistakes: [...files.flatMap(errorsOf), ...refused] };
+    const program = await located;
+    // Without promtool, the run's Prometheus reports what this check misses.
+    const refused = program === undefined ? files.flatMap(unreadExpressions) : refusedByPrometheus(program, files);
+    const rules = ruleSetOf(files, EVALUATION_INTERVAL_MS);
+    const alerts = alertShapes(rules);
+    return { files, rules, alerts, mistakes: [...files.flatMap(errorsOf), ...(await refused)] };
   }
 
   /** The name of a file in messages: relative to the home if it is inside, as for scenario files. */

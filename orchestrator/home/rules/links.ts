@@ -23,7 +23,7 @@ export function* brokenLinks(file: RuleFile, home: string, lostScenario: Scenari
 export function scenarioFinder(home: string, catalogue: ScenarioCatalogue): ScenarioCheck {
   return (name) => {
     try {
-      catalogue.find([name], home);
+      catalogue.filesOf(name, home);
       return undefined;
     } catch (error) {
       return (error as Error).message;

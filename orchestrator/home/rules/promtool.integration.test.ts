@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { obtain } from '../../../tools/obtain.ts';
 import { formatProblem } from '../../model/problems.ts';
 import { readRuleFile } from './file.ts';
-import { refusedByPrometheus } from './promtool.ts';
+import { promtool, refusedByPrometheus } from './promtool.ts';
 
 let directory: string;
 beforeAll(async () => {
@@ -30,7 +30,7 @@ spec:
     { name: 'good.yml', text: good },
     { name: 'bad.yml', text: bad },
   ].map(readRuleFile);
-  expect((await refusedByPrometheus(files))?.map(formatProblem)).toEqual([
+  expect((await refusedByPrometheus((await promtool())!, files))?.map(formatProblem)).toEqual([
     expect.stringMatching(/^bad.yml:8:11: A: could not parse expression: .*expected type range vector/),
     'bad.yml:8:11: A: annotation "summary": undefined variable "$label" — did you mean "$labels"?',
     expect.stringMatching(/^bad.yml:9:11: c: .*unknown function with name "humm"/),
@@ -51,7 +51,10 @@ test('a file that only its reader of YAML refuses is refused, and hides no mista
     return readRuleFile({ name, text, path });
   });
   const resource = 'kind: PrometheusRule\nspec: { groups: [{ name: g, interval: 9999999y }] }';
-  const refused = await refusedByPrometheus([...files, readRuleFile({ name: 'resource.yml', text: resource })]);
+  const refused = await refusedByPrometheus((await promtool())!, [
+    ...files,
+    readRuleFile({ name: 'resource.yml', text: resource }),
+  ]);
   expect(refused?.map(formatProblem)).toEqual([
     'quoted.yml:3:1: Prometheus cannot read it: cannot unmarshal !!str `5` into int',
     expect.stringMatching(/^tab.yml:5:1: Prometheus cannot read it: found a tab/),

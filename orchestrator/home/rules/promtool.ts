@@ -19,12 +19,9 @@ export async function promtool(): Promise<string | undefined> {
   return (await locate('promtool', thisMachine())).tool?.path;
 }
 
-/** The errors that promtool reports. Undefined if it is not installed yet; the run's Prometheus then reports them. */
-export async function refusedByPrometheus(files: readonly RuleFile[]): Promise<Problem[] | undefined> {
-  const program = await promtool();
-  if (program === undefined) return undefined;
-  const unread = await refusedFiles(program, files);
-  const ofRules = await refusedRules(program, files);
+/** The errors that promtool reports. It has been started when this returns, so the caller can work meanwhile. */
+export async function refusedByPrometheus(program: string, files: readonly RuleFile[]): Promise<Problem[]> {
+  const [unread, ofRules] = await Promise.all([refusedFiles(program, files), refusedRules(program, files)]);
   if (Array.isArray(ofRules)) return [...unread, ...ofRules];
   // One bad file kept promtool from reading any rule, so check the files one by one.
   const others = files.filter(({ name }) => unread.every(({ file }) => file !== name));

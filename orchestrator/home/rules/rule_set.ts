@@ -93,10 +93,13 @@ export function parseRules(
 ): RuleSet {
   const files = sources.map(readRuleFile);
   if (!tolerant) refuseMistakes(files);
+  return ruleSetOf(files, evaluationIntervalMs);
+}
+
+/** The valid rules of files that have been read. */
+export function ruleSetOf(files: readonly RuleFile[], evaluationIntervalMs: number): RuleSet {
   const nameOf = ({ name }: Rule) => name;
-  const rules = files.flatMap((file, i) =>
-    file.groups.flatMap((group) => rulesOf(group, file, sources[i]!.name, evaluationIntervalMs)),
-  );
+  const rules = files.flatMap((file) => file.groups.flatMap((group) => rulesOf(group, file, evaluationIntervalMs)));
   return {
     alerts: groupBy(
       rules.filter((rule) => rule.kind === 'alerting'),
@@ -118,8 +121,8 @@ export function groupKey(file: string, group: string): string {
   return `${file.split(/[\\/]/).slice(-2).join('/')};${group}`;
 }
 
-function rulesOf(group: FileGroup, file: RuleFile, name: string, evaluationIntervalMs: number): Rule[] {
-  const key = groupKey(name, group.name);
+function rulesOf(group: FileGroup, file: RuleFile, evaluationIntervalMs: number): Rule[] {
+  const key = groupKey(file.name, group.name);
   const intervalMs = milliseconds(group.interval) || evaluationIntervalMs;
   const limit = Math.max(0, group.limit ?? 0);
   return group.rules.map((rule, index): Rule => {

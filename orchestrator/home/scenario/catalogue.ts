@@ -36,11 +36,16 @@ export interface CatalogueEntry {
 /** A load without a duration makes a number of operations, as fast as the system answers. */
 export type LoadLength = { readonly ms: number } | { readonly operations: number };
 
+/** What the path of a scenario's file tells. */
+type Listed = Pick<CatalogueEntry, 'name' | 'file'>;
+
 export class ScenarioCatalogue {
   readonly #home: string;
   readonly #folder: string;
   readonly #listing: string;
-  #entries: readonly CatalogueEntry[] | undefined;
+  readonly #texts = new Map<string, string>();
+  readonly #entries = new Map<string, CatalogueEntry>();
+  #files: readonly Listed[] | undefined;
 
   /**
    * @param home absolute
@@ -53,53 +58,76 @@ export class ScenarioCatalogue {
     this.#listing = listing;
   }
 
-  /** Every scenario, drills last. The files are read once: a command may look up every scenario by its name. */
+  /** Every scenario, drills last. */
   list(): readonly CatalogueEntry[] {
-    const files = ['*.{yaml,yml}', '*/*.{yaml,yml}', '*/*/*.{yaml,yml}'];
-    this.#entries ??= files.flatMap((pattern) =>
-      globSync(pattern, { cwd: join(this.#home, this.#folder) })
-        .sort()
-        .map((file) => this.#entry(join(this.#folder, file))),
-    );
-    return this.#entries;
+    return this.#listed().map(({ file }) => this.#entry(file));
   }
 
   /** The scenarios that the words stand for, in order, each once. Throws `SCENARIO_UNKNOWN`. */
   find(words: readonly string[], workingDirectory: string): CatalogueEntry[] {
-    const found = new Map<string, CatalogueEntry>();
-    for (const word of words) for (const entry of this.#findOne(word, workingDirectory)) found.set(entry.file, entry);
-    return [...found.values()];
+    const files = new Set(words.flatMap((word) => this.filesOf(word, workingDirectory)));
+    return [...files].map((file) => this.#entry(file));
   }
 
   /** The name that selects this file on the command line. Undefined if only its path does. */
   nameOf(file: string): string | undefined {
-    const { name } = this.#entry(file);
-    const meant = this.list().filter((entry) => [folderOf(entry), entry.name, entry.id].includes(name));
+    const name = this.#nameOf(file);
+    const meant = this.#listed().filter((each) => folderOf(each) === name || this.#isNamed(each, name));
     return meant.length === 1 && meant[0]!.file === file ? name : undefined;
   }
 
-  #findOne(word: string, workingDirectory: string): CatalogueEntry[] {
-    const all = this.list();
+  /** The files that a word stands for, as `CatalogueEntry.file` has them. Throws `SCENARIO_UNKNOWN`. */
+  filesOf(word: string, workingDirectory: string): string[] {
+    const filesWith = (test: (each: Listed) => boolean) =>
+      this.#listed()
+        .filter(test)
+        .map(({ file }) => file);
     // `all` leaves out drills, which test the rules and belong to `gameday drill`, the scenarios of `gameday scale`, and those that need root.
     const isApart = (folder: string) => folder === SCALE_FOLDER || ROOT_FOLDER.test(folder);
-    if (word === 'all') return all.filter((entry) => !isDrill(entry) && !isApart(folderOf(entry)));
-    const suite = all.filter((entry) => folderOf(entry) === word);
+    if (word === 'all') return filesWith((each) => !isDrill(each) && !isApart(folderOf(each)));
+    const suite = filesWith((each) => folderOf(each) === word);
     if (suite.length > 0) return suite;
-    const named = all.filter((entry) => entry.name === word || entry.id === word);
-    if (named.length > 1) {
-      const files = listText(named.map((entry) => entry.file));
-      throw new GamedayError('SCENARIO_UNKNOWN', `"${word}" is the name of ${files}: give the path of one of them`);
-    }
+    const named = filesWith((each) => this.#isNamed(each, word));
+    if (named.length > 1)
+      throw new GamedayError(
+        'SCENARIO_UNKNOWN',
+        `"${word}" is the name of ${listText(named)}: give the path of one of them`,
+      );
     if (named.length === 1) return named;
     // A path is relative to the working directory, or to the home, as in a run's output.
     const paths = [resolve(workingDirectory, word), resolve(this.#home, word)];
     const path = paths.find((candidate) => existsSync(candidate));
-    if (/\.ya?ml$/i.test(word) && path !== undefined) return [this.#entry(this.#relative(path))];
-    throw new GamedayError('SCENARIO_UNKNOWN', this.#unknown(word, all));
+    if (/\.ya?ml$/i.test(word) && path !== undefined) return [this.#relative(path)];
+    throw new GamedayError('SCENARIO_UNKNOWN', this.#unknown(word));
   }
 
-  #unknown(word: string, all: readonly CatalogueEntry[]): string {
+  #listed(): readonly Listed[] {
+    const patterns = ['*.{yaml,yml}', '*/*.{yaml,yml}', '*/*/*.{yaml,yml}'];
+    this.#files ??= globSync(patterns, { cwd: join(this.#home, this.#folder) })
+      .sort()
+      .sort((a, b) => a.split('/').length - b.split('/').length)
+      .map((path) => {
+        const file = join(this.#folder, path);
+        return { file, name: this.#nameOf(file) };
+      });
+    return this.#files;
+  }
+
+  /** Whether the word is the scenario's name or id. Parsing is slow, so the text is searched first. */
+  #isNamed({ name, file }: Listed, word: string): boolean {
+    return name === word || (mayHoldId(this.#text(file), word) && this.#entry(file).id === word);
+  }
+
+  /** Empty for an unreadable file. Each file is read once: a command may look up every scenario by its name. */
+  #text(file: string): string {
+    const text = this.#texts.get(file) ?? readOrNothing(resolve(this.#home, file));
+    this.#texts.set(file, text);
+    return text;
+  }
+
+  #unknown(word: string): string {
     if (/\.ya?ml$/i.test(word)) return `the scenario file ${word} does not exist`;
+    const all = this.list();
     const suites = all.map(folderOf);
     const names = new Set([...all.flatMap((entry) => [entry.name, entry.id]), ...suites, 'all']);
     return `unknown scenario "${word}"${suggestion(word, names) || '.'} \`${this.#listing}\` shows them all`;
@@ -110,11 +138,21 @@ export class ScenarioCatalogue {
     return inside.startsWith(`..${sep}`) || isAbsolute(inside) ? path : inside;
   }
 
-  #entry(file: string): CatalogueEntry {
-    const name = (file.startsWith(this.#folder + sep) ? file.slice(this.#folder.length + 1) : file)
+  #nameOf(file: string): string {
+    return (file.startsWith(this.#folder + sep) ? file.slice(this.#folder.length + 1) : file)
       .replace(/\.ya?ml$/i, '')
       .replaceAll('\\', '/');
-    const { id, title, system, load, ci, simulator } = readFields(isAbsolute(file) ? file : join(this.#home, file));
+  }
+
+  #entry(file: string): CatalogueEntry {
+    const entry = this.#entries.get(file) ?? this.#parsed(file);
+    this.#entries.set(file, entry);
+    return entry;
+  }
+
+  #parsed(file: string): CatalogueEntry {
+    const name = this.#nameOf(file);
+    const { id, title, system, load, ci, simulator } = fieldsOf(this.#text(file));
     const text = (value: unknown, fallback: string) => (typeof value === 'string' ? value : fallback);
     return {
       name,
@@ -145,12 +183,12 @@ function lengthOf({ duration, count, size, bursts }: LoadFields): LoadLength | u
   return typeof count === 'number' ? { operations: count } : undefined;
 }
 
-export function isDrill(entry: CatalogueEntry): boolean {
+export function isDrill(entry: Listed): boolean {
   return folderOf(entry).split('/').includes('drills');
 }
 
 /** `kv`, `kv/drills`, and `.` for a scenario in no folder. */
-export function folderOf({ name }: CatalogueEntry): string {
+export function folderOf({ name }: Listed): string {
   return posix.dirname(name);
 }
 
@@ -158,10 +196,23 @@ export function folderOf({ name }: CatalogueEntry): string {
  * Returns no fields for an unreadable file, so that other scenarios stay usable. The loader reports the error if the
  * file is selected.
  */
-function readFields(path: string): Fields {
+function fieldsOf(text: string): Fields {
   try {
-    return parseYamlText(readYamlText(path)).document?.toJS(ALL_ALIASES) ?? {};
+    return parseYamlText(text).document?.toJS(ALL_ALIASES) ?? {};
   } catch {
     return {};
   }
+}
+
+function readOrNothing(path: string): string {
+  try {
+    return readYamlText(path);
+  } catch {
+    return '';
+  }
+}
+
+/** False if no value in this YAML text can be the word. Only an escape, a line break or a doubled quote spells a word otherwise. */
+function mayHoldId(text: string, word: string): boolean {
+  return text.includes(word) || text.includes('\\') || /[\s']/.test(word);
 }

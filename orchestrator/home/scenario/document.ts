@@ -4,7 +4,8 @@
  * expected.
  */
 
-import { Ajv2020, type DefinedError, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js';
+import { createRequire } from 'node:module';
+import type { DefinedError, ErrorObject, ValidateFunction } from 'ajv/dist/2020.js';
 import { type Document, isAlias, isMap, isNode, isPair, isScalar, type LineCounter, visit } from 'yaml';
 import type { ParameterValues } from '../../../kit/system.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
@@ -152,19 +153,12 @@ export interface ParsedDocument {
   readonly at: Locator;
 }
 
-/** Validates against the schema; built once, since compiling it costs more than reading a file. */
-export class ScenarioParser {
-  readonly #validate: ValidateFunction<ScenarioSource>;
-  readonly #mender: Mender<ScenarioSource>;
+/** The schema as code, which `docs/generate.ts` writes: to compile it takes longer than all else that `check` does with a scenario. */
+const VALIDATOR = './generated/validate.cjs';
 
-  constructor(schema: object) {
-    // The schema is known to be valid. These options compile it in a quarter of the time, at every start.
-    const quick = { validateSchema: false, inlineRefs: false, code: { optimize: false } };
-    const ajv = new Ajv2020({ allErrors: true, verbose: true, useDefaults: true, ...quick });
-    ajv.addVocabulary(['errorMessage']);
-    this.#validate = ajv.compile<ScenarioSource>(schema);
-    this.#mender = new Mender(schema, this.#validate);
-  }
+export class ScenarioParser {
+  readonly #validate: ValidateFunction<ScenarioSource> = createRequire(import.meta.url)(VALIDATOR);
+  readonly #mender = new Mender(this.#validate.schema as object, this.#validate);
 
   /** @throws INPUT_TOO_LARGE */
   parse(text: string, file: string): ParsedDocument {

@@ -249,13 +249,13 @@ describe('a mistake in a fault', () => {
 
 describe('a fault by itself', () => {
   test('is checked as if it stood in a scenario', () => {
-    const good = parseLoneFault(schema, { name: 'x', latency: 'all', delay: '5ms', heal_after: '10s' }, manifest, 3);
+    const good = parseLoneFault({ name: 'x', latency: 'all', delay: '5ms', heal_after: '10s' }, manifest, 3);
     expect(good).toMatchObject({ ok: true, plan: { kind: 'latency', target: 'all', parameters: { delayMs: 5 } } });
-    expect(parseLoneFault(schema, { name: 'x', latency: 'node:7', heal_after: '1s' }, manifest, 3)).toEqual({
+    expect(parseLoneFault({ name: 'x', latency: 'node:7', heal_after: '1s' }, manifest, 3)).toEqual({
       ok: false,
       mistakes: ['node:7 does not exist: 3 nodes are node:0 to node:2', 'latency needs `delay`'],
     });
-    expect(parseLoneFault(schema, { name: 'x', kill: 'any', heal_after: 'soon' }, manifest, 3)).toMatchObject({
+    expect(parseLoneFault({ name: 'x', kill: 'any', heal_after: 'soon' }, manifest, 3)).toMatchObject({
       mistakes: [expect.stringContaining('expected a duration such as 500ms')],
     });
   });

@@ -1,6 +1,5 @@
 /** Loads a scenario file, and returns the checked scenario or reports every mistake in it. */
 
-import { readFileSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import type { SystemManifest } from '../../../kit/system.ts';
 import { hasCode, problemsError } from '../../model/error.ts';
@@ -24,8 +23,6 @@ import { readYamlText } from './yaml_text.ts';
 
 /** The dependencies of the loader. */
 export interface ScenarioSurroundings {
-  /** Gameday's root folder, which holds the schema. */
-  readonly root: string;
   /** The absolute path of the systems' home. Paths of scenario files are relative to it. */
   readonly home: string;
   systemNames(): readonly string[];
@@ -50,12 +47,10 @@ export interface LoadedScenario {
 
 export class ScenarioLoader {
   readonly #surroundings: ScenarioSurroundings;
-  readonly #parser: ScenarioParser;
+  readonly #parser = new ScenarioParser();
 
   constructor(surroundings: ScenarioSurroundings) {
     this.#surroundings = surroundings;
-    const schemaFile = join(surroundings.root, 'scenarios/scenario.schema.json');
-    this.#parser = new ScenarioParser(JSON.parse(readFileSync(schemaFile, 'utf8')) as object);
   }
 
   /** Throws `SCENARIO_INVALID` with every problem when one of them is an error. */

@@ -1,13 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { ScenarioParser } from './document.ts';
 import { loadPlan, loadTimeMaxMs } from './load_plan.ts';
 
-const schema = JSON.parse(
-  readFileSync(resolve(import.meta.dirname, '../../../scenarios/scenario.schema.json'), 'utf8'),
-);
-const parser = new ScenarioParser(schema);
+const parser = new ScenarioParser();
 
 function parse(load: string, ci = '') {
   const text = `version: 1

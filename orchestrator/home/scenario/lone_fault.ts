@@ -12,7 +12,6 @@ export type LoneFault =
 
 /** @param fault as in a scenario, without `at`: its name, its kind with the target, parameters, `heal_after` */
 export function parseLoneFault(
-  schema: object,
   fault: Readonly<Record<string, unknown>>,
   manifest: SystemManifest,
   nodes: number,
@@ -28,7 +27,7 @@ export function parseLoneFault(
     criteria: [{ alert: 'None', expect: 'silent' }],
   };
   // JSON is YAML.
-  const parsed = new ScenarioParser(schema).parse(JSON.stringify(scenario), 'fault');
+  const parsed = new ScenarioParser().parse(JSON.stringify(scenario), 'fault');
   const { problems: schemaProblems, readings, at } = parsed;
   const [source] = readings;
   if (source === undefined || schemaProblems.length > 0)

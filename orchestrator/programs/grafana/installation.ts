@@ -2,10 +2,10 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { satisfies } from 'semver';
-import { cacheDirectory } from '../../../tools/cache.mjs';
 import type { Environment } from '../../../tools/distribution.ts';
 import { packageHome } from '../../../tools/grafana.ts';
 import type { ObtainedTool } from '../../../tools/obtain.ts';
+import { cacheDirectory } from '../../../tools/places.mjs';
 import { GamedayError } from '../../model/error.ts';
 
 export interface Installation {

@@ -1,9 +1,8 @@
 /** The command `plan`, with its help. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { duration, integerFrom } from '../../../backends/flag_values.ts';
-import type { ExitCode } from '../../../model/exit_code.ts';
 import { parseRate } from '../../../model/units.ts';
-import type { Context } from '../../cli/context.ts';
+import type { Cli } from '../../cli/cli.ts';
 import { examples } from '../../cli/help.ts';
 import type { PlanFlags } from './command.ts';
 import { CLOUDS } from './prices.ts';
@@ -13,10 +12,8 @@ const NODES_MAX = 20_000;
 const RATE_MAX = 1_000_000;
 const DURATION_MS_MAX = 365 * 86_400_000;
 
-export function addPlanCommand(program: Command, context: Context, done: (code: ExitCode) => void): void {
-  program
-    .command('plan')
-    .description('Estimate machines and cost of QR-Avalanche in a cloud')
+export function declarePlan(command: Command, cli: Cli): void {
+  command
     .argument('[scenario]', 'Name, id or file of a scenario of avalanche (default: the target load of the size)')
     .option('--nodes <count>', 'Number of nodes (default: as in the scenario, or 1000)', integerFrom(1, NODES_MAX))
     .option('--host-nodes <count>', 'Number of nodes in each pod (default: as in the scenario, or 20)', integerFrom(1))
@@ -33,8 +30,8 @@ export function addPlanCommand(program: Command, context: Context, done: (code: 
         'gameday plan avalanche/scale/SK-003 --cloud aws',
       ),
     )
-    .action(async (scenario: string | undefined, flags: PlanFlags) =>
-      done(await (await import('./command.ts')).planCommand(context, scenario, flags)),
+    .action((scenario: string | undefined, flags: PlanFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).planCommand(context, scenario, flags)),
     );
 }
 

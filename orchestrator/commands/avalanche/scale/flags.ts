@@ -1,15 +1,12 @@
 /** The command `scale`, with its flags and help. */
 import type { Command } from 'commander';
 import { integerFrom } from '../../../backends/flag_values.ts';
-import type { ExitCode } from '../../../model/exit_code.ts';
-import type { Context } from '../../cli/context.ts';
+import type { Cli } from '../../cli/cli.ts';
 import { EXIT_CODES, examples } from '../../cli/help.ts';
 import type { ScaleFlags } from './command.ts';
 
-export function addScaleCommand(program: Command, context: Context, done: (code: ExitCode) => void): void {
-  program
-    .command('scale')
-    .description('Simulate QR-Avalanche with up to 10,000 nodes')
+export function declareScale(command: Command, cli: Cli): void {
+  command
     .option('--ci', 'Run a few short scenarios instead of the whole catalogue', false)
     .option('--only <names>', 'Run only these, e.g. LT-003,CT-002 (comma-separated)')
     .option(
@@ -23,5 +20,7 @@ export function addScaleCommand(program: Command, context: Context, done: (code:
       'after',
       [EXIT_CODES, examples('gameday scale --ci', 'gameday scale', 'gameday scale --only target')].join('\n'),
     )
-    .action(async (flags: ScaleFlags) => done(await (await import('./command.ts')).scaleCommand(context, flags)));
+    .action((flags: ScaleFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).scaleCommand(context, flags)),
+    );
 }

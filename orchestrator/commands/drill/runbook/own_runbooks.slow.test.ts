@@ -5,7 +5,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { Command } from 'commander';
 import { marked } from 'marked';
 import { PROJECT_ROOT as root } from '../../../home/project.ts';
-import type { Context } from '../../cli/context.ts';
+import type { Cli } from '../../cli/cli.ts';
 import { createTerminal } from '../../cli/terminal.ts';
 import { createProgram } from '../../program.ts';
 import { stepsOf } from './steps.ts';
@@ -17,8 +17,8 @@ const DRILLED = /^(curl|jq|ps|pgrep|tail|grep|df|du|for|stress_node) /;
 
 const files = globSync(['docs/runbooks/*.md', 'examples/*/runbooks/*.md'], { cwd: root });
 const nowhere = { write: () => true };
-const context = { root, workingDirectory: root, terminal: createTerminal(nowhere, nowhere, {}) };
-const program = createProgram(context as Context, '', () => undefined);
+const cli = { version: '', root, workingDirectory: root, terminal: createTerminal(nowhere, nowhere, {}) };
+const program = await createProgram(cli as Cli);
 const flagsOfNodes = globSync(['services/**/{flags,config,main}.ts', 'kit/node_settings.ts'], { cwd: root })
   .map((file) => readFileSync(join(root, file), 'utf8'))
   .join('\n');

@@ -4,13 +4,13 @@ import { type Command, Option } from 'commander';
 import { BURST, FLOOD, MIXED, STORM } from '../../../../loadtests/kv/defaults.ts';
 import { integerFrom } from '../../../backends/flag_values.ts';
 import { GamedayError } from '../../../model/error.ts';
+import type { Cli } from '../../cli/cli.ts';
 import { millisecondsFrom, secondsFrom } from '../../cli/duration_flags.ts';
-import type { Done } from '../../cli/flags.ts';
 import { examples, section } from '../../cli/help.ts';
-import type { BombarderContext } from '../context.ts';
+import { runBombarder } from '../context.ts';
 import { withJson, withNodes } from '../flags.ts';
 import type { LoadName } from './load.ts';
-import { type LoadFlags, loadCommand } from './load_command.ts';
+import type { LoadFlags } from './load_command.ts';
 
 export const EXIT_CODES = section('Exit codes', [
   '0 all operations succeeded, 1 some failed, 2 wrong usage, 3 inconclusive,',
@@ -31,8 +31,9 @@ interface CountFlags {
   readonly concurrency: number;
 }
 
-export function addLoadCommands(program: Command, context: BombarderContext, done: Done): void {
-  const run = async (name: LoadName, flags: LoadFlags) => done(await loadCommand(context, name, flags));
+export function addLoadCommands(program: Command, cli: Cli): void {
+  const run = (name: LoadName, flags: LoadFlags) =>
+    runBombarder(cli, async (context) => (await import('./load_command.ts')).loadCommand(context, name, flags));
   withLoadFlags(program.command('flood'), FLOOD)
     .description('Create entries at the leader, as fast as it answers')
     .addHelpText('after', examples('bombarder flood --count 1000 --concurrency 50'))

@@ -1,15 +1,11 @@
 /** `bombarder watch`: a live screen for the key-value store, with terms and log positions. `gameday watch kv` shows it, too. */
 
-import type { Command } from 'commander';
 import type { ExitCode } from '../../../model/exit_code.ts';
 import { type Context, commandFor, withProgramNames } from '../../cli/context.ts';
-import type { Done } from '../../cli/flags.ts';
 import type { SystemScreen } from '../../watch/command.ts';
-import { intervalOption } from '../../watch/interval_option.ts';
 import { type Frame, type Keyboard, keepWatching } from '../../watch/loop.ts';
 import { nodesOf } from '../cluster_commands.ts';
 import type { BombarderContext } from '../context.ts';
-import { nodeUrl } from '../flags.ts';
 import { EventLog } from './events.ts';
 import { ClusterPoller } from './poll.ts';
 import { type NextCommands, renderLine, renderScreen } from './screen.ts';
@@ -22,20 +18,6 @@ export interface WatchOptions {
   readonly urls: readonly string[];
   readonly intervalSeconds: number;
   readonly next: NextCommands;
-}
-
-export function addWatchCommand(program: Command, context: BombarderContext, done: Done): void {
-  program
-    .command('watch')
-    .description('Show the health of all nodes live, until q or Ctrl-C')
-    .option('--leader <url>', 'URL of any node; the others are found through it (default: this cluster)', nodeUrl)
-    .addOption(intervalOption())
-    .action(async (flags: { leader?: string; interval: number }) => {
-      const urls = await nodesOf(context, flags.leader === undefined ? undefined : [flags.leader]);
-      done(
-        await watchCommand(context, { title: 'bombarder watch', urls, intervalSeconds: flags.interval, next: NEXT }),
-      );
-    });
 }
 
 /** The screen for the cluster of `gameday up kv`. */
@@ -64,4 +46,13 @@ export function watchCommand(context: Context, options: WatchOptions, keyboard?:
     };
   };
   return keepWatching(context, intervalSeconds, poll, keyboard);
+}
+
+/** `bombarder watch`. */
+export async function watchClusterCommand(
+  context: BombarderContext,
+  flags: { readonly leader?: string; readonly interval: number },
+): Promise<ExitCode> {
+  const urls = await nodesOf(context, flags.leader === undefined ? undefined : [flags.leader]);
+  return watchCommand(context, { title: 'bombarder watch', urls, intervalSeconds: flags.interval, next: NEXT });
 }

@@ -36,7 +36,6 @@ const alert = (name: string, rangeMs: number, forMs: number, metrics: string[] =
 });
 
 export const surroundings: ScenarioSurroundings = {
-  root,
   home: root,
   systemNames: () => ['kv', 'counter'],
   manifest: async () => manifest,
@@ -49,7 +48,7 @@ export const surroundings: ScenarioSurroundings = {
   loadScripts: () => ['kv/steady.ts'],
   evaluationIntervalMs: 1000,
 };
-const parser = new ScenarioParser(schema);
+const parser = new ScenarioParser();
 const usual = new ScenarioLoader(surroundings);
 
 export const VALID = `version: 1

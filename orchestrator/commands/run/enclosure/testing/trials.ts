@@ -71,13 +71,13 @@ function held() {
   };
 }
 
-const exitCode = await runCommandLine((context, _, done) =>
+const exitCode = await runCommandLine((cli) =>
   withSystem(new Command('trials'))
     .argument('<files...>')
     .addOption(setOption())
     .option('--times <n>', 'Run each scenario so many times', Number, 1)
     .option('--keep', 'Keep the folders of the trials', false)
     .exitOverride()
-    .action(async (files: string[], flags: Flags) => done(await trials(context, files, flags))),
+    .action((files: string[], flags: Flags) => cli.run((context) => trials(context, files, flags))),
 );
 process.stdout.write('', () => process.exit(exitCode));

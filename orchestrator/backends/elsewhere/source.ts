@@ -1,0 +1,26 @@
+/** The source of a run whose nodes are already running. */
+import type { SystemManifest } from '../../../kit/system.ts';
+import { systemTools } from '../../home/manifest/systems.ts';
+import type { ClusterDriver, Source } from '../../run/backend.ts';
+import { Bridge } from '../../run/bridge/bridge.ts';
+import type { NodeClient } from '../../run/cluster/node_client.ts';
+import { liveSource } from '../../run/live_run.ts';
+import { connectElsewhere } from './cluster.ts';
+import { disconnection } from './disconnection.ts';
+
+export function hookSource(manifest: SystemManifest): Source {
+  return liveSource(hookDriver(manifest));
+}
+
+/** Drives the nodes through the hooks in the manifest's `elsewhere`. */
+export function hookDriver(manifest: SystemManifest, clients?: readonly NodeClient[]): ClusterDriver {
+  return {
+    tools: systemTools(manifest),
+    start: (options) => {
+      const { dataDirectory: sharedDirectory, tools = {}, parameters, programFolders } = options;
+      const plan = { sharedDirectory, tools, parameters, programFolders };
+      return connectElsewhere(options, (nodes) => Bridge.start(options, { ...plan, nodes }), clients);
+    },
+    faults: () => (manifest.elsewhere?.disconnect === undefined ? {} : { partition: disconnection }),
+  };
+}

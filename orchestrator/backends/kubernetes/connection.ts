@@ -1,0 +1,52 @@
+/** What the backend does with a connection to the cluster: it prepares a run, and cleans up after one. */
+import { withTimeLimit } from '../../../kit/time_limit.ts';
+import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { GamedayError } from '../../model/error.ts';
+import { kubernetesFacts } from '../../model/repetition.ts';
+import type { Host, Source, StoredRun } from '../../run/backend.ts';
+import { writeRecord } from '../../run/directory.ts';
+import { requireContext, serverVersion } from './access.ts';
+import { removeOwned } from './claim.ts';
+import { imageOf, type KubernetesFlags } from './flags.ts';
+import { Kubectl } from './kubectl.ts';
+import { buildOverlay, chooseOverlay } from './overlay.ts';
+
+/** An autoscaler needs minutes for a hundred machines. */
+const START_TIMEOUT_MS = 900_000;
+const REMOVAL_MS = 120_000;
+
+export async function prepareRun(loaded: LoadedScenario, flags: KubernetesFlags, host: Host): Promise<Source> {
+  const { signal } = host;
+  const kubectl = await connect(flags.context, flags.namespace ?? '', host);
+  const destination = {
+    binary: kubectl.binary,
+    context: flags.context!,
+    namespace: flags.namespace,
+    version: await serverVersion(kubectl, signal),
+    image: imageOf(flags, host),
+    startTimeoutMs: flags.startTimeout ?? START_TIMEOUT_MS,
+  };
+  const folder = chooseOverlay(loaded, flags.overlay, host.workingDirectory);
+  const objects = await buildOverlay(kubectl, host.root, folder, signal);
+  const { kubernetesSource } = await import('./run.ts');
+  return kubernetesSource(loaded, destination, { folder, objects });
+}
+
+export async function removeLeft({ directory, record }: StoredRun, host: Host): Promise<string | undefined> {
+  if (record.kubernetes?.cleanUp === undefined) return undefined;
+  const { cleanUp, owned, ...removed } = record.kubernetes;
+  if (owned === undefined)
+    return `not removed, since its runner may hold its results. If it is still there, \`${cleanUp}\` removes it`;
+  const kubectl = await connect(removed.context, removed.namespace, host);
+  const left = await removeOwned(kubectl, owned, cleanUp, withTimeLimit(host.signal, REMOVAL_MS));
+  if (left !== undefined) throw new GamedayError('KUBERNETES', left);
+  writeRecord(directory.path, { ...record, kubernetes: removed, backendFacts: kubernetesFacts(removed) });
+  return `removed its pods from the namespace ${removed.namespace} of ${removed.context}`;
+}
+
+async function connect(context: string | undefined, namespace: string, host: Host): Promise<Kubectl> {
+  const tools = await host.obtain(['kubectl']);
+  const kubectl = new Kubectl(tools.get('kubectl')!.path, context, namespace);
+  await requireContext(kubectl, host.signal);
+  return kubectl;
+}

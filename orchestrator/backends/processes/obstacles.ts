@@ -1,0 +1,34 @@
+/** What this machine may lack for a scenario: namespaces, and disks of their own for the nodes. */
+import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { faultOfOwnDisks } from '../../model/fault_kinds.ts';
+import { isAlwaysIsolated, isFilterFault, isolationOf } from '../../model/isolation.ts';
+import { whyNoOwnDisks } from '../../programs/disk/availability.ts';
+import { type Machine, namespaceAvailable, THIS_MACHINE } from '../../programs/namespaces/availability.ts';
+import { isInOwn } from '../../programs/namespaces/own.ts';
+
+export type Subject = Pick<LoadedScenario, 'manifest' | 'scenario'>;
+
+/** The reason why the scenario needs namespaces and cannot have them. */
+export function isolationObstacle({ manifest, scenario }: Subject, machine = THIS_MACHINE): string | undefined {
+  if (isolationOf(manifest, scenario.faults) !== 'needed') return undefined;
+  const available = networkAvailable(machine);
+  if (available === true) return undefined;
+  const obstacle = (asker: string) =>
+    `${scenario.id} cannot run here: ${asker} needs a network namespace for each node, but ${available}`;
+  if (isAlwaysIsolated(manifest)) return obstacle("`network: 'isolated'`");
+  const { name, kind } = scenario.faults.find((fault) => isFilterFault(fault.kind))!;
+  const proxies = kind === 'packet_loss' ? '' : '. With `links` in the manifest, proxies inject it on any machine';
+  return obstacle(`the fault "${name}" (${kind})`) + proxies;
+}
+
+/** A process gets a network of its own only after that was tried, and trying again would slow each trial down. */
+export function networkAvailable(machine: Machine): true | string {
+  return isInOwn('network') || namespaceAvailable('network', machine);
+}
+
+/** Says what the scenario's faults of disks need that this machine lacks. */
+export function diskObstacle({ scenario, manifest }: LoadedScenario): string | undefined {
+  const fault = faultOfOwnDisks(scenario.faults, manifest);
+  const reason = fault && whyNoOwnDisks();
+  return reason && `${scenario.id} cannot run here: the fault "${fault.name}" (${fault.kind}) ${reason}`;
+}

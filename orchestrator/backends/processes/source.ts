@@ -1,0 +1,47 @@
+/** The source of a run whose nodes are processes of this machine. */
+import type { SystemManifest } from '../../../kit/system.ts';
+import { systemTools } from '../../home/manifest/systems.ts';
+import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { ClusterDriver, RunContext, Source } from '../../run/backend.ts';
+import { needsLinks } from '../../run/faults/run_faults.ts';
+import { liveSource, runLive } from '../../run/live_run.ts';
+import { ProcessCluster } from './cluster.ts';
+import { inNamespaces, isIsolated } from './isolated.ts';
+import { assertOwnMounts, ownDiskBytes } from './own_disks.ts';
+import { manifestOf, obtainPreviousVersion } from './previous_version.ts';
+import { watchable } from './watchable.ts';
+
+export function processSource(loaded: LoadedScenario): Source {
+  const { manifest, scenario } = loaded;
+  const diskBytes = ownDiskBytes(loaded);
+  const hasOwnNetwork = isIsolated(loaded);
+  const driver: ClusterDriver = {
+    tools: [...(needsLinks(scenario) && !hasOwnNetwork ? ['toxiproxy-server' as const] : []), ...systemTools(manifest)],
+    async start(options, run) {
+      if (diskBytes !== undefined) assertOwnMounts();
+      return ProcessCluster.start({ ...options, diskBytes, earlier: await earlierManifest(run) });
+    },
+  };
+  const live = liveSource(driver);
+  const isolated: Pick<Source, 'gather' | 'drive'> = {
+    gather: (run) => inNamespaces(run, driver, (inside) => watchable(run, inside, (watched) => runLive(run, watched))),
+    drive: (run, use) => inNamespaces(run, driver, use),
+  };
+  return {
+    ...live,
+    ...(hasOwnNetwork && isolated),
+    namespaces: [
+      ...(hasOwnNetwork ? ['network' as const] : []),
+      ...(diskBytes === undefined ? [] : ['mount' as const]),
+    ],
+  };
+}
+
+/** The manifest of the release that the nodes start from, if the scenario upgrades them. */
+async function earlierManifest({ options, journal }: RunContext): Promise<SystemManifest | undefined> {
+  const { loaded, root, directories } = options;
+  if (loaded.scenario.startFrom === undefined) return undefined;
+  const previous = await obtainPreviousVersion(root, directories.base);
+  journal.update({ startedFrom: { version: previous.version, ref: previous.ref } });
+  return manifestOf(previous, loaded.scenario.system);
+}

@@ -1,0 +1,24 @@
+/** The flags and help of `check`. */
+import type { Command } from 'commander';
+import type { CheckFlags } from './check.ts';
+import { withBackends } from './cli/backend_choice.ts';
+import type { Cli } from './cli/cli.ts';
+import { AS_JSON, setOption, withSystem } from './cli/flags.ts';
+import { examples } from './cli/help.ts';
+
+export function declareCheck(command: Command, cli: Cli): void {
+  withBackends(withSystem(command).addOption(setOption()).option('--json', AS_JSON, false))
+    .argument('[scenario...]', 'As for "gameday run" (default: all)')
+    .addHelpText(
+      'after',
+      examples(
+        'gameday check',
+        'gameday check scenarios/kv/leader-kill.yaml',
+        'gameday check kv --backend kubernetes',
+        'gameday check --system ./my-system/system.ts',
+      ),
+    )
+    .action((words: string[], flags: CheckFlags) =>
+      cli.run(async (context) => (await import('./check.ts')).checkCommand(context, words, flags)),
+    );
+}

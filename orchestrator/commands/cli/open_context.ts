@@ -1,0 +1,51 @@
+/** Makes the context of a command that runs in this process, and guards the process against ending without it. */
+
+import { resolve } from 'node:path';
+import { DataDirectory } from '../../files/data_directory.ts';
+import { Systems } from '../../home/manifest/systems.ts';
+import { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
+import { EXIT } from '../../model/exit_code.ts';
+import { RunDirectories } from '../../run/directory.ts';
+import type { Cli } from './cli.ts';
+import { type Context, type Place, withProgramNames } from './context.ts';
+import { complaint } from './error_document.ts';
+import { LAUNCHER_VARIABLE, SignalWatch } from './signals.ts';
+import { manifestHere } from './system_choice.ts';
+import { showPrograms } from './verbose.ts';
+
+export async function openContext(cli: Cli, isVerbose: boolean): Promise<Context> {
+  const { root, workingDirectory, isCalledByNpm, terminal } = cli;
+  const write = (text: string) => terminal.stderr.write(`${text}\n`);
+  const signals = new SignalWatch((message) => write(`\n${withProgramNames(cli, message)}`));
+  guard(signals, (error) => write(`\n${complaint(cli, error, isVerbose)}`));
+  if (isVerbose) showPrograms((line) => write(terminal.errColors.dim(line)));
+  return {
+    root,
+    workingDirectory,
+    isCalledByNpm,
+    terminal,
+    signals,
+    ownCommand: [process.execPath, ...process.execArgv, ...process.argv.slice(1)],
+    systems: await Systems.project(root),
+    catalogue: new ScenarioCatalogue(root),
+    directories: new RunDirectories(dataDirectory(cli, cli.environment.GAMEDAY_DIRECTORY)),
+  };
+}
+
+function dataDirectory(place: Place, named: string | undefined): DataDirectory {
+  const { root, workingDirectory } = place;
+  return named ? DataDirectory.named(resolve(named), manifestHere(place)) : DataDirectory.near(workingDirectory, root);
+}
+
+/** Handles the events that would end this process at once and leave a run's children behind. */
+function guard(signals: SignalWatch, complain: (error: unknown) => void): void {
+  process.on('uncaughtException', (error) => {
+    signals.endChildren();
+    complain(error);
+    process.exit(EXIT.couldNotRun);
+  });
+  const launcher = Number(process.env[LAUNCHER_VARIABLE]);
+  delete process.env[LAUNCHER_VARIABLE];
+  // The variable may be inherited from an earlier ancestor, where it meant another process.
+  if (launcher === process.ppid) signals.followLauncher(launcher);
+}

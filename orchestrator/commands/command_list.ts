@@ -1,0 +1,155 @@
+/** The commands of `gameday`, under the headings of its help. A command's flags and code are loaded only when it is called. */
+
+import type { Command } from 'commander';
+import { IS_CLONE } from '../../kit/installation.ts';
+import type { Cli } from './cli/cli.ts';
+import { BOMBARDER_SUMMARY, COMPLETION_SUMMARY } from './cli/help.ts';
+
+export interface CommandEntry {
+  /** One line of the help. */
+  readonly summary: string;
+  /** Loads the function that gives the command its arguments, flags, help and action. */
+  readonly load: () => Promise<(command: Command, cli: Cli) => void>;
+  readonly isHidden?: boolean;
+  /** Whether the command reads the flags of all others. */
+  readonly describesOthers?: boolean;
+}
+
+export const COMMANDS: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> = {
+  'Start here:': {
+    start: {
+      summary: 'Run a first scenario: start a cluster, break it, get a verdict',
+      load: async () => (await import('./run/flags.ts')).declareStart,
+    },
+    init: {
+      summary: 'Set up your own system from what you have; overwrites nothing',
+      load: async () => (await import('./init/flags.ts')).declareInit,
+    },
+    doctor: {
+      summary: 'Check tools, ports, disk space, and which faults work here',
+      load: async () => (await import('./doctor_flags.ts')).declareDoctor,
+    },
+  },
+  'Scenarios:': {
+    run: {
+      summary: 'Run scenarios, judge them and write reports',
+      load: async () => (await import('./run/flags.ts')).declareRun,
+    },
+    resume: {
+      summary: 'Continue a run after Gameday was killed',
+      load: async () => (await import('./run/resume_flags.ts')).declareResume,
+    },
+    list: {
+      summary: 'List scenarios, or with --runs what was run',
+      load: async () => (await import('./list_flags.ts')).declareList,
+    },
+    check: {
+      summary: 'Find mistakes in scenarios and manifests without running them',
+      load: async () => (await import('./check_flags.ts')).declareCheck,
+    },
+    drill: {
+      summary: 'Prove that alerts fire when they must, and run their runbooks',
+      load: async () => (await import('./drill/flags.ts')).declareDrill,
+    },
+    explain: {
+      summary: "Show an alert's rule, runbook, last drill and current state",
+      load: async () => (await import('./explain/flags.ts')).declareExplain,
+    },
+    search: {
+      summary: 'Try random loads and faults, and shrink what breaks safety',
+      load: async () => (await import('./search/flags.ts')).declareSearch,
+    },
+    simulate: {
+      summary: 'Run a system in simulated time under random faults',
+      load: async () => (await import('./simulate/flags.ts')).declareSimulate,
+    },
+    scale: {
+      summary: 'Simulate QR-Avalanche with up to 10,000 nodes',
+      load: async () => (await import('./avalanche/scale/flags.ts')).declareScale,
+    },
+    plan: {
+      summary: 'Estimate machines and cost of QR-Avalanche in a cloud',
+      load: async () => (await import('./avalanche/plan/flags.ts')).declarePlan,
+    },
+    gate: {
+      summary: 'Fail when a change makes a system at least 10% slower',
+      load: async () => (await import('./gate/flags.ts')).declareGate,
+    },
+  },
+  'Clusters:': {
+    up: {
+      summary: 'Start a cluster and leave it running',
+      load: async () => (await import('./cluster/flags.ts')).declareUp,
+    },
+    down: {
+      summary: 'Stop a cluster',
+      load: async () => (await import('./cluster/flags.ts')).declareDown,
+    },
+    status: {
+      summary: 'List clusters and their nodes',
+      load: async () => (await import('./cluster/flags.ts')).declareStatus,
+    },
+    watch: {
+      summary: 'Show a run or a running cluster live, until q or Ctrl-C',
+      load: async () => (await import('./watch/flags.ts')).declareWatch,
+    },
+    verify: {
+      summary: 'Check that all nodes of a running cluster have the same state',
+      load: async () => (await import('./verify/flags.ts')).declareVerify,
+    },
+    script: {
+      summary: 'Run your own TypeScript test against a running cluster',
+      load: async () => (await import('./script_flags.ts')).declareScript,
+    },
+    fault: {
+      summary: 'Inject faults into a running cluster',
+      load: async () => (await import('./fault/flags.ts')).declareFault,
+    },
+  },
+  'Reports:': {
+    open: {
+      summary: "Serve a run's report, its metrics and Grafana until Ctrl-C",
+      load: async () => (await import('./runs/flags.ts')).declareOpen,
+    },
+    recheck: {
+      summary: 'Judge a run again from its stored data',
+      load: async () => (await import('./runs/flags.ts')).declareRecheck,
+    },
+    report: {
+      summary: "Write a run's reports again, or compare it with another run",
+      load: async () => (await import('./runs/flags.ts')).declareReport,
+    },
+  },
+  'More:': {
+    history: {
+      summary: "Check Jepsen's histories, or export a run's in that form",
+      load: async () => (await import('./history/flags.ts')).declareHistory,
+    },
+    rules: {
+      summary: 'Export alert rules for a production Prometheus',
+      load: async () => (await import('./rules/flags.ts')).declareRules,
+    },
+    dashboards: {
+      summary: 'Export dashboards for a Grafana of your own',
+      load: async () => (await import('./dashboards/flags.ts')).declareDashboards,
+    },
+    kubernetes: {
+      summary: 'Export a scenario for k6-operator and Chaos Mesh',
+      load: async () => (await import('./kubernetes/flags.ts')).declareKubernetes,
+    },
+    bench: {
+      summary: 'Run benchmarks',
+      load: async () => (await import('./bench_flags.ts')).declareBench,
+      isHidden: !IS_CLONE,
+    },
+    completion: {
+      summary: COMPLETION_SUMMARY,
+      load: async () => (await import('./completion.ts')).declareCompletion,
+      describesOthers: true,
+    },
+    bombarder: {
+      summary: BOMBARDER_SUMMARY,
+      load: async () => (await import('./kv/program.ts')).declareBombarder,
+    },
+  },
+};

@@ -1,0 +1,36 @@
+/** The flags and help of `dashboards`. */
+import { type Command, Option } from 'commander';
+import type { Cli } from '../cli/cli.ts';
+import { withSystem } from '../cli/flags.ts';
+import { examples } from '../cli/help.ts';
+import type { ExportFlags } from './command.ts';
+
+export function declareDashboards(command: Command, cli: Cli): void {
+  const several = (text: string, before: readonly string[]) => [...before, text];
+  const exporting = command.command('export');
+  withSystem(exporting)
+    .description('Write the dashboards of a system, without any data source')
+    .addOption(
+      new Option('--format <format>', "JSON files, or ConfigMaps for the sidecar of Grafana's Helm chart")
+        .choices(['files', 'configmaps'])
+        .default('files'),
+    )
+    .option('--output <path>', 'Folder for the files, or file for the ConfigMaps instead of stdout')
+    .option('--datasource <uid>', 'Prometheus data source that the dashboards open with')
+    .option(
+      '--label <key=value>',
+      'Label of the ConfigMaps instead of grafana_dashboard=1; may be repeated',
+      several,
+      [],
+    )
+    .addHelpText(
+      'after',
+      examples(
+        'gameday dashboards export --system kv --output dashboards',
+        'gameday dashboards export --format configmaps --datasource prometheus',
+      ),
+    )
+    .action((flags: ExportFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).exportCommand(context, flags)),
+    );
+}

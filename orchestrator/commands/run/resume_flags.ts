@@ -1,0 +1,17 @@
+/** The flags and help of `resume`. */
+import type { Command } from 'commander';
+import type { Cli } from '../cli/cli.ts';
+import { inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
+import { EXIT_CODES } from '../cli/help.ts';
+import type { ResumeFlags } from './resume.ts';
+
+export function declareResume(command: Command, cli: Cli): void {
+  command
+    .argument('[run]', RUN)
+    .option('--json', JSON_ONLY, false)
+    .addOption(inconclusiveOption())
+    .addHelpText('after', EXIT_CODES)
+    .action((run: string | undefined, flags: ResumeFlags) =>
+      cli.run(async (context) => (await import('./resume.ts')).resumeCommand(context, run, flags)),
+    );
+}

@@ -1,0 +1,49 @@
+/** The flags and help of `open`, `recheck` and `report`. */
+import type { Command } from 'commander';
+import { Option } from 'commander';
+import { integerFrom } from '../../backends/flag_values.ts';
+import type { Cli } from '../cli/cli.ts';
+import { inconclusiveOption, JSON_ONLY, RUN } from '../cli/flags.ts';
+import { EXIT_CODES, examples } from '../cli/help.ts';
+import type { RecheckFlags } from './recheck.ts';
+import type { ReportFlags } from './report.ts';
+
+export function declareOpen(command: Command, cli: Cli): void {
+  command
+    .argument('[run]', RUN)
+    .option('--port <port>', 'Port of the report (default: any free port)', integerFrom(1, 65_535))
+    .action((run: string | undefined, flags: { port?: number }) =>
+      cli.run(async (context) => (await import('./open.ts')).openCommand(context, run, flags)),
+    );
+}
+
+export function declareRecheck(command: Command, cli: Cli): void {
+  command
+    .argument('[run]', RUN)
+    .addOption(
+      new Option(
+        '--rules <which>',
+        'Alert rules to judge by: those that the run used, or the current ones, which changes nothing in the stored run',
+      )
+        .choices(['run', 'current'])
+        .default('run'),
+    )
+    .option('--system <name or path>', 'Manifest whose own checkers run again (default: system.ts in this folder)')
+    .option('--json', JSON_ONLY, false)
+    .addOption(inconclusiveOption())
+    .addHelpText('after', EXIT_CODES)
+    .action((run: string | undefined, flags: RecheckFlags) =>
+      cli.run(async (context) => (await import('./recheck.ts')).recheckCommand(context, run, flags)),
+    );
+}
+
+export function declareReport(command: Command, cli: Cli): void {
+  command
+    .argument('[run]', RUN)
+    .option('--against <run>', 'Show both runs side by side: criteria, figures, and what differs')
+    .option('--json', 'With --against: print JSON', false)
+    .addHelpText('after', examples('gameday report', 'gameday report 20260304T03 --against 20260303T03'))
+    .action((run: string | undefined, flags: ReportFlags) =>
+      cli.run(async (context) => (await import('./report.ts')).reportCommand(context, run, flags)),
+    );
+}

@@ -1,0 +1,25 @@
+/** The flags and help of `script`. */
+import type { Command } from 'commander';
+import { targetsOption } from '../backends/elsewhere/backend.ts';
+import type { Cli } from './cli/cli.ts';
+import { withSystem } from './cli/flags.ts';
+import { examples } from './cli/help.ts';
+import type { ScriptFlags } from './script.ts';
+
+export function declareScript(command: Command, cli: Cli): void {
+  withSystem(command)
+    .addOption(targetsOption())
+    .argument('<file>', 'TypeScript file')
+    .argument('[arguments...]', 'Arguments of the script; write -- before one that starts with a dash')
+    .addHelpText(
+      'after',
+      examples(
+        'gameday up graph',
+        'gameday script my-test.ts',
+        'gameday script my-test.ts --targets http://10.0.0.1:3001',
+      ),
+    )
+    .action((file: string, words: string[], flags: ScriptFlags) =>
+      cli.run(async (context) => (await import('./script.ts')).scriptCommand(context, file, words, flags)),
+    );
+}
