@@ -29,7 +29,13 @@ export const FEATURES = {
 } as const;
 export type Feature = keyof typeof FEATURES;
 
-/** A place for a run's nodes and a way to gather its series. `Flags` is the type of the backend's own flag values. */
+/** The features of a backend whose source is a `liveSource`. */
+export const LIVE_FEATURES: readonly Feature[] = ['load', 'realNodes', 'live', 'traces', 'remoteWrite', 'paging'];
+
+/**
+ * A place for a run's nodes and a way to gather its series. `Flags` is the type of the backend's own flag values.
+ * `check` and the help load every backend, so what only a run needs is imported in `prepare`.
+ */
 export interface Backend<Flags = object> {
   /** The value of `--backend`, and of `backend` in `run.json`. */
   readonly name: string;
@@ -59,7 +65,7 @@ export interface Backend<Flags = object> {
   /** Called for every scenario before the first one runs. It may check the surroundings, but must create nothing. */
   prepare(loaded: LoadedScenario, flags: Flags, host: Host): Source | Promise<Source>;
   /** Finds the remains of a killed run for `gameday resume`, or says why it cannot be resumed. */
-  findKilledRun?(run: StoredRun): KilledRun | string;
+  findKilledRun?(run: StoredRun): Promise<KilledRun | string>;
   /**
    * For `gameday down --all`: removes the leftovers of a run that is no longer in progress, other than local processes.
    * @returns a sentence on what was removed or deliberately kept; undefined if there were no leftovers

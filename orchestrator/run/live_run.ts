@@ -17,7 +17,7 @@ import { receiveSpans, type SpanReceiver } from '../programs/otlp/receiver.ts';
 import type { ProcessRegistry } from '../programs/process/registry.ts';
 import { type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
 import { trustForGo } from '../programs/trust.ts';
-import type { ClusterDriver, Feature, RunContext, Source } from './backend.ts';
+import type { ClusterDriver, RunContext, Source } from './backend.ts';
 import { noteStrain, watchBridge } from './bridge/in_run.ts';
 import { expectedCheckers } from './checkers/stage.ts';
 import { releaseOf } from './cluster/releases.ts';
@@ -44,9 +44,6 @@ import { removeResumeState, writeResumeState } from './resume/state.ts';
 const LONG_HISTORY = 100_000;
 /** How long child processes get to exit before they are killed. An interrupted run has seven seconds in total. */
 const GRACE_MS = { normal: 8000, interrupted: 1500 };
-
-/** The features of a backend whose source is a `liveSource`. */
-export const LIVE_FEATURES: readonly Feature[] = ['load', 'realNodes', 'live', 'traces', 'remoteWrite', 'paging'];
 
 export function liveSource(driver: ClusterDriver): Source {
   return {
