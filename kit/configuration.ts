@@ -211,9 +211,10 @@ function firstViolation(
   return describeViolation({ ...shown, instancePath: '' }, origins[name] ?? name);
 }
 
-/** Takes texts for numbers and booleans. */
+/** Takes texts for numbers and booleans. It checks once, so compiling costs more than running: it skips what it can. */
 function checker(): Ajv {
-  return new Ajv({ coerceTypes: true, strict: false, verbose: true });
+  const once = { meta: false, validateSchema: false, code: { optimize: false } };
+  return new Ajv({ coerceTypes: true, strict: false, verbose: true, ...once });
 }
 
 function variablesOf(schema: ConfigurationSchema, name: string): readonly string[] {

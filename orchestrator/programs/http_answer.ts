@@ -5,13 +5,18 @@ import { get as getSecurely } from 'node:https';
  * Returns the status of a GET, or the error. It uses a new connection and no proxy, to test whether the node answers a
  * new client right now.
  */
-export async function httpAnswer(url: string, timeoutMs: number, signal?: AbortSignal): Promise<number | Error> {
+export async function httpAnswer(
+  url: string,
+  timeoutMs: number,
+  signal?: AbortSignal,
+  headers: Readonly<Record<string, string>> = {},
+): Promise<number | Error> {
   const deadline = AbortSignal.timeout(timeoutMs);
   const ask = url.startsWith('https:') ? getSecurely : get;
   return new Promise((resolve) => {
     const request = ask(
       url,
-      { agent: false, signal: signal ? AbortSignal.any([signal, deadline]) : deadline },
+      { agent: false, headers, signal: signal ? AbortSignal.any([signal, deadline]) : deadline },
       (response) => {
         response.resume();
         response.once('end', () => resolve(response.statusCode!));

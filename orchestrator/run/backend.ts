@@ -16,6 +16,7 @@ import type { Faults } from './faults/types.ts';
 import type { Journal } from './journal.ts';
 import type { RunOptions, Tools } from './options.ts';
 import type { KilledRun } from './resume/killed_run.ts';
+import type { RunSeries } from './run_series.ts';
 
 /** The abilities that a backend may have, each with its row in the manual. */
 export const FEATURES = {
@@ -117,6 +118,8 @@ export interface RunContext {
   readonly journal: Journal;
   readonly registry: ProcessRegistry;
   readonly tools: Tools;
+  /** Where this process will judge the run: lets a source start the judge's Prometheus ahead of time. */
+  readonly series?: RunSeries;
 }
 
 /** The part of a live run that differs between backends. `liveSource` makes a source of it. */

@@ -24,6 +24,7 @@ import { Journal, newRecord } from './journal.ts';
 import { LiveView } from './live_view.ts';
 import type { RunOptions, StageInput, Tools } from './options.ts';
 import { keepOwnFiles } from './own_files.ts';
+import { RunSeries } from './run_series.ts';
 import { pageStretched } from './stretched_pages.ts';
 
 /** A scenario that a backend is ready to run. */
@@ -95,7 +96,8 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
   try {
     if (options.backend.features.includes('realNodes')) await reportLimits(run);
     await options.killedRun?.lastSeen();
-    run = { ...run, tools: await obtainRunTools(run, options, judgingTools(options)) };
+    const tools = await obtainRunTools(run, options, judgingTools(options));
+    run = { ...run, tools, series: seriesOf(run, tools) };
     await options.source.gather(run);
     await judgeRun(run);
     await pageStretched(options, journal, run.registry, run.tools);
@@ -103,10 +105,31 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
     // Nothing was taken over yet, so the run can still be resumed.
     if (options.killedRun !== undefined && run === withoutTools) throw error;
     const signal = interruptedBy(options.signal);
-    journal.update(signal === undefined ? { error: errorRecord(error) } : { interrupted: { signal, at: Date.now() } });
+    const ending = signal === undefined ? { error: errorRecord(error) } : { interrupted: { signal, at: Date.now() } };
+    // The report opens the series anew, since this Prometheus may be what has failed.
+    await closeSeries(run);
+    journal.update(ending);
   }
   await writeReport(run);
+  await closeSeries(run);
   journal.enter('done');
+}
+
+function seriesOf({ options, journal, registry }: RunContext, tools: Tools): RunSeries {
+  return new RunSeries({
+    binary: tools.get('prometheus')!.path,
+    runDirectory: journal.directory.path,
+    name: 'judge',
+    signal: options.signal,
+    environment: registry.environment(),
+    onProcess: (pid) => registry.add('prometheus (judge)', pid),
+  });
+}
+
+async function closeSeries({ series, options }: RunContext): Promise<void> {
+  await series?.close().catch((error: unknown) => {
+    options.emit({ type: 'warning', message: `could not close the stored series: ${errorRecord(error).message}` });
+  });
 }
 
 /** Reports what the manifest leaves unjudged. This comes first, so that users do not wait for an impossible result. */
@@ -161,7 +184,7 @@ async function writeReport(run: ConductedRun): Promise<void> {
   }
 }
 
-function stageInput({ options, journal, registry, tools }: RunContext, signal: AbortSignal): StageInput {
+function stageInput({ options, journal, registry, tools, series }: RunContext, signal: AbortSignal): StageInput {
   const onProgress = (what: string) => options.emit({ type: 'judging', what });
   return {
     root: options.root,
@@ -169,6 +192,7 @@ function stageInput({ options, journal, registry, tools }: RunContext, signal: A
     directory: journal.directory,
     registry,
     tools,
+    series,
     signal,
     onProgress,
   };

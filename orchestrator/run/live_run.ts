@@ -1,6 +1,6 @@
 /**
- * A run in real time: an experiment that Prometheus watches. Prometheus starts beside the nodes, scrapes them and the orchestrator,
- * and stops after it has seen the checkers' results. The results are in the run directory.
+ * A run in real time: an experiment that Prometheus watches. Prometheus starts beside the nodes, scrapes them and the orchestrator
+ * once they are ready, and stops after it has seen the checkers' results. The results are in the run directory.
  */
 
 import { join } from 'node:path';
@@ -39,11 +39,14 @@ import { unboundedSeries } from './prometheus/series_growth.ts';
 import { renamedMetrics } from './prometheus/taken_names.ts';
 import type { KilledRun } from './resume/killed_run.ts';
 import { removeResumeState, writeResumeState } from './resume/state.ts';
+import type { RunSeries } from './run_series.ts';
 
 /** Checking this many operations can block scrapes of the orchestrator, which would make the run inconclusive. */
 const LONG_HISTORY = 100_000;
 /** How long child processes get to exit before they are killed. An interrupted run has seven seconds in total. */
 const GRACE_MS = { normal: 8000, interrupted: 1500 };
+/** How long before the end of the settling the judge's Prometheus starts. That is after the judged window, which ends `QUERY_OFFSET_MS` before it. */
+const JUDGE_AHEAD_MS = 2000;
 
 export function liveSource(driver: ClusterDriver): Source {
   return {
@@ -80,6 +83,8 @@ class LiveRun {
   /** Set with `--remote-write`. */
   readonly #copy: RemoteCopy | undefined;
   readonly #rehearsal: Rehearsal | undefined;
+  readonly #series: RunSeries | undefined;
+  #watched: Promise<void> | undefined;
   #server: MetricsServer | undefined;
   #prometheus: Prometheus | undefined;
   #spans: SpanReceiver | undefined;
@@ -91,6 +96,8 @@ class LiveRun {
     this.#journal = journal;
     this.#tools = tools;
     this.#registry = registry;
+    // A resumed run ends every process that it has not taken over.
+    this.#series = options.killedRun ? undefined : context.series;
     this.#copy = options.remoteWrite && new RemoteCopy(options.remoteWrite, journal.directory);
     this.#rehearsal =
       options.routes &&
@@ -132,6 +139,7 @@ class LiveRun {
       fault: (outcome) => this.#metrics.fault(outcome),
       silence: () => this.#server!.silence(),
       prometheusUrl,
+      watched: () => this.#watched,
       otlpEndpoint: () => this.#spans?.url,
       keep: (state) =>
         writeResumeState(this.#journal.directory.path, {
@@ -143,7 +151,7 @@ class LiveRun {
     };
   }
 
-  /** Starts the nodes and Prometheus concurrently, then waits until Prometheus has scraped every node. */
+  /** Starts the nodes and Prometheus concurrently. The first scrapes follow while the load is prepared. */
   async start(): Promise<void> {
     const options = this.#options;
     const { path } = this.#journal.directory;
@@ -158,19 +166,26 @@ class LiveRun {
       this.#copy?.configure(document);
       this.#rehearsal?.configure(document);
     });
-    const [nodes, prometheus] = await Promise.allSettled([this.experiment.start(), this.#startPrometheus(configFile)]);
+    // Prometheus finds the targets at once if they are there when it begins to look. It would take up to 5 s for later ones.
+    const starting = this.#startNodes();
+    const [nodes, prometheus] = await Promise.allSettled([starting, this.#startPrometheus(configFile, starting)]);
     if (prometheus.status === 'fulfilled') this.#prometheus = prometheus.value;
     if (nodes.status === 'rejected') throw nodes.reason;
     if (prometheus.status === 'rejected') throw prometheus.reason;
     options.emit({ type: 'prometheus', url: prometheus.value.url });
-    const { cluster } = this.experiment;
-    await watchBridge(cluster, this.#metrics.metrics, this.#journal);
-    writeTargets(path, this.#targets());
-    await this.#untilScraped();
-    const renamed = await renamedMetrics(prometheus.value.api);
-    if (renamed !== undefined) options.emit({ type: 'warning', message: renamed });
+    this.#watched = this.#untilScraped();
+    // The load reports a rejection.
+    this.#watched.catch(() => undefined);
+    const { nodes: members } = this.experiment.cluster;
     if (manifest.release !== undefined)
-      this.#journal.update({ release: await releaseOf(cluster.nodes, manifest.release, options.signal) });
+      this.#journal.update({ release: await releaseOf(members, manifest.release, options.signal) });
+  }
+
+  /** Resolves when the nodes are ready, and are the targets of Prometheus. */
+  async #startNodes(): Promise<void> {
+    await this.experiment.start();
+    await watchBridge(this.experiment.cluster, this.#metrics.metrics, this.#journal);
+    writeTargets(this.#journal.directory.path, this.#targets());
   }
 
   /** Takes over the processes of a killed orchestrator. */
@@ -216,7 +231,10 @@ class LiveRun {
     await (isLong ? this.#server!.whileBlocked(() => experiment.check()) : experiment.check());
     await experiment.cluster.bridge?.verify();
     const times = scrapeTimes(loaded.manifest.metrics);
-    await systemClock.until(Math.max(settledAt, Date.now() + RESULTS_SEEN_MS + times.lateMs), signal);
+    const endsAt = Math.max(settledAt, Date.now() + RESULTS_SEEN_MS + times.lateMs);
+    await systemClock.until(endsAt - JUDGE_AHEAD_MS, signal);
+    this.#series?.prepare();
+    await systemClock.until(endsAt, signal);
     if (this.#prometheus?.hasEnded())
       broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
     else await this.#noteSlowPages(times);
@@ -249,7 +267,7 @@ class LiveRun {
       () => this.experiment.heal(),
       () => drainCopy(this.#copy, this.#prometheus, this.#journal, this.#options),
       () => this.#noteChanges(),
-      () => Promise.all([this.experiment, this.#prometheus, this.#rehearsal].map((part) => part?.stop(graceMs))),
+      () => Promise.all([this.#stopPrometheus(graceMs), this.experiment.stop(graceMs), this.#rehearsal?.stop(graceMs)]),
       () => this.#server?.stop(),
       () => this.#options.killedRun?.cleanUpLeftovers(this.#registry.processes, graceMs),
       () => removeResumeState(this.#journal.directory.path),
@@ -262,7 +280,12 @@ class LiveRun {
     ]);
   }
 
-  #startPrometheus(configFile: string): Promise<Prometheus> {
+  async #stopPrometheus(graceMs: number): Promise<void> {
+    await this.#prometheus?.stop(graceMs);
+    this.#series?.stored();
+  }
+
+  #startPrometheus(configFile: string, after: Promise<void>): Promise<Prometheus> {
     const { path } = this.#journal.directory;
     return startPrometheus({
       binary: this.#tools.get('prometheus')!.path,
@@ -270,6 +293,7 @@ class LiveRun {
       configFile,
       logFile: join(path, RUN_FILES.logs, 'prometheus.log'),
       mode: 'run',
+      after: () => after,
       signal: this.#options.signal,
       environment: { ...this.#registry.environment(), ...trustForGo(process.env) },
       onProcess: (pid) => this.#registry.add('prometheus', pid),
@@ -288,9 +312,12 @@ class LiveRun {
   }
 
   /** Fails the run unless every node is scraped, because the rules about an unscraped node would all be silent. */
-  #untilScraped(): Promise<void> {
-    const { loaded, signal } = this.#options;
-    return untilScraped(this.#prometheus!.api, this.#targets().length, signal, scrapeTimes(loaded.manifest.metrics));
+  async #untilScraped(): Promise<void> {
+    const { loaded, signal, emit } = this.#options;
+    const { api } = this.#prometheus!;
+    await untilScraped(api, this.#targets().length, signal, scrapeTimes(loaded.manifest.metrics));
+    const renamed = await renamedMetrics(api);
+    if (renamed !== undefined) emit({ type: 'warning', message: renamed });
   }
 
   #targets() {

@@ -9,6 +9,7 @@ import type { Endpoint } from '../programs/prometheus/endpoint.ts';
 import type { RunDirectories, RunDirectory } from './directory.ts';
 import type { RunEvent } from './events.ts';
 import type { KilledRun } from './resume/killed_run.ts';
+import type { RunSeries } from './run_series.ts';
 
 export type Tools = ReadonlyMap<ToolName, ObtainedTool>;
 
@@ -19,6 +20,8 @@ export interface StageInput {
   readonly directory: RunDirectory;
   readonly tools: Tools;
   readonly registry: ProcessRegistry;
+  /** The Prometheus that the stages of a run share. Without it, each starts its own. */
+  readonly series?: RunSeries | undefined;
   readonly signal: AbortSignal;
   readonly onProgress: (what: string) => void;
   /** How Gameday is called where the command was typed: `gameday`, or `npx gameday`. */

@@ -32,6 +32,7 @@ export async function judgeStage(input: StageInput & { readonly rulesFiles?: rea
     signal,
     onProgress,
     rulesFiles,
+    opened: input.series?.api(),
     runDirectory: directory.path,
     tools: prometheus ? new Map([['prometheus' as const, prometheus]]) : new Map(),
     environment: registry.environment(),
@@ -86,7 +87,8 @@ export function reportOptions(
 async function withSeries<T>(input: StageInput, work: (options: ReportOptions) => Promise<T>): Promise<T> {
   const on = (prometheus?: PromApi) => work({ ...reportOptions(input, prometheus), signal: input.signal });
   try {
-    return await withStoredSeries(storedOptions(input), on);
+    const shared = await input.series?.api();
+    return await (shared ? on(shared) : withStoredSeries(storedOptions(input), on));
   } catch {
     // The series are missing or damaged, Prometheus is unavailable, or time ran out. A report without charts is still
     // useful.

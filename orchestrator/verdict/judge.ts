@@ -41,6 +41,8 @@ export interface JudgeOptions {
   readonly tools: ReadonlyMap<'prometheus', { readonly path: string }>;
   /** False if no Prometheus monitored the run live, so that there is no `ALERTS` to compare with. Default true. */
   readonly live?: boolean;
+  /** A Prometheus that `openStoredSeries` has opened on the run, and nobody has written to. Without one, the judge opens its own. */
+  readonly opened?: Promise<PromApi | undefined> | undefined;
   readonly signal?: AbortSignal;
   readonly onProgress?: (line: string) => void;
   /** Called with the id of the judge's Prometheus process, so that it can be ended if this process is killed. */
@@ -118,7 +120,9 @@ async function checkRunDirectory(record: RunRecord, runDirectory: string): Promi
 async function onStoredSeries<T>(options: JudgeOptions, work: (api: PromApi) => Promise<T>): Promise<T> {
   options.onProgress?.('opening the stored series');
   try {
-    const result = await withStoredSeries({ ...options, name: 'judge', binary: pathOf(options.tools) }, work);
+    const api = await options.opened;
+    const stored = { ...options, name: 'judge', binary: pathOf(options.tools) };
+    const result = await (api ? work(api) : withStoredSeries(stored, work));
     options.signal?.throwIfAborted();
     return result;
   } catch (error) {

@@ -161,7 +161,9 @@ export class Orphan implements KilledRun {
     const exited = Promise.resolve(child?.exited).then(() => this.#loadStatus());
     const stop = async (graceMs: number) => child?.stop(graceMs) ?? exited;
     const signal = (name: NodeJS.Signals) => child?.signal(name);
-    return new K6({ status: undefined, exited, stop, signal }, apiPort, join(this.path, loadFiles(number).logPath));
+    const logFile = join(this.path, loadFiles(number).logPath);
+    const collectsFirst = this.record.scenario.load.hasOwnCore;
+    return new K6({ status: undefined, exited, stop, signal }, apiPort, logFile, { collectsFirst });
   }
 
   /** Infers k6's exit status from its files, since only a parent learns an exit code. The judge finds crossed thresholds in the summary. */

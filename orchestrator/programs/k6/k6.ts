@@ -32,6 +32,8 @@ export interface LoadOptions {
    * memory takes k6 as long as its requests do.
    */
   readonly collectsFirst?: boolean;
+  /** k6 runs its init code at once, but setup() and the load only after this. If it rejects, so does `running`. */
+  readonly after?: Promise<void> | undefined;
 }
 
 export interface LoadProgress {
@@ -57,6 +59,8 @@ const STATUS = { pausedBeforeRun: 4, setup: 6, running: 7, teardown: 8 } as cons
 /** The time allowed for the init code of the script and of all virtual users. */
 const INIT_TIMEOUT_MS = 300_000;
 const POLL_MS = 25;
+/** Without a setup(), k6 runs this soon after it was told to. */
+const RESUMED_MS = 2;
 const ANSWER_TIMEOUT_MS = 1000;
 const COLLECTION_TIMEOUT_MS = 30_000;
 
@@ -69,13 +73,16 @@ export function reportsFailedTest(status: ExitStatus, logTail: string): boolean 
 }
 
 type K6Process = Pick<Child, 'status' | 'exited' | 'signal' | 'stop'>;
+type StartOptions = Pick<LoadOptions, 'collectsFirst' | 'after'>;
 
 export class K6 {
   readonly #child: K6Process;
   readonly #api: string;
   readonly #logFile: string;
+  readonly #start: StartOptions;
 
-  constructor(child: K6Process, apiPort: number, logFile: string) {
+  constructor(child: K6Process, apiPort: number, logFile: string, start: StartOptions) {
+    this.#start = start;
     this.#child = child;
     this.#api = `http://127.0.0.1:${apiPort}`;
     this.#logFile = logFile;
@@ -98,7 +105,8 @@ export class K6 {
       ...(REMOTE_WRITE_URL in options.environment ? ['--out', 'experimental-prometheus-rw'] : []),
       '--summary-export',
       options.summaryFile,
-      ...(options.collectsFirst ? ['--paused', '--profiling-enabled'] : []),
+      ...(options.collectsFirst || options.after ? ['--paused'] : []),
+      ...(options.collectsFirst ? ['--profiling-enabled'] : []),
       // Raw format, or k6 would wrap the console output in log lines. The cost is that k6's own log has no levels.
       '--console-output',
       options.historyFile,
@@ -118,7 +126,7 @@ export class K6 {
       input: options.entry,
       logFile,
     });
-    return new K6(child, options.apiPort, logFile);
+    return new K6(child, options.apiPort, logFile, options);
   }
 
   /**
@@ -138,18 +146,16 @@ export class K6 {
       }
       const status = await this.#status();
       if (status !== undefined && status >= STATUS.running) return Date.now();
-      if (status === STATUS.pausedBeforeRun) await this.#collectAndStart();
-      if (status === STATUS.setup) {
-        deadline = performance.now() + INIT_TIMEOUT_MS;
-        onSetup?.();
-      }
+      const hasResumed = status === STATUS.pausedBeforeRun && (await this.#resume());
+      if (status === STATUS.setup) onSetup?.();
+      if (status === STATUS.setup || hasResumed) deadline = performance.now() + INIT_TIMEOUT_MS;
       if (performance.now() > deadline) {
         throw new GamedayError(
           'LOAD_FAILED',
           `k6 has not initialised the script after ${INIT_TIMEOUT_MS / 60_000} minutes: move slow work from its top level into setup(). The end of its log:\n${this.logTail()}`,
         );
       }
-      await delay(POLL_MS);
+      await delay(hasResumed ? RESUMED_MS : POLL_MS);
     }
   }
 
@@ -209,11 +215,13 @@ export class K6 {
     return answer?.data?.attributes?.status;
   }
 
-  async #collectAndStart(): Promise<void> {
+  /** @returns whether k6 has answered */
+  async #resume(): Promise<boolean> {
     // Requesting this heap profile makes Go collect garbage.
-    await this.#ask('/debug/pprof/heap?gc=1', { timeout: COLLECTION_TIMEOUT_MS });
+    if (this.#start.collectsFirst) await this.#ask('/debug/pprof/heap?gc=1', { timeout: COLLECTION_TIMEOUT_MS });
+    await this.#start.after;
     const body = JSON.stringify({ data: { type: 'status', id: 'default', attributes: { paused: false } } });
-    await this.#ask('/v1/status', { method: 'PATCH', body });
+    return (await this.#ask('/v1/status', { method: 'PATCH', body })) !== undefined;
   }
 
   /** Calls the REST API; undefined if there is no JSON response. */

@@ -6,7 +6,9 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { GamedayError } from '../../model/error.ts';
+import { httpAnswer, isSuccess } from '../http_answer.ts';
 import { PromApi } from './api.ts';
+import { Hold } from './hold.ts';
 import type { Login } from './login.ts';
 
 export interface PrometheusOptions {
@@ -27,8 +29,11 @@ export interface PrometheusOptions {
   readonly readOnly?: Login;
   /** Aborting stops the process. */
   readonly signal?: AbortSignal;
-  /** Default 30 s: replaying a long write-ahead log takes a while. */
-  readonly readyTimeoutMs?: number;
+  /**
+   * Prometheus begins its start at once, but opens its store, scrapes and evaluates only when this has resolved. If it
+   * rejects, so does the start.
+   */
+  readonly after?: (() => Promise<unknown>) | undefined;
   /** Variables added to this process's environment. */
   readonly environment?: Readonly<Record<string, string>>;
   /** Called with the process id as soon as the process exists. */
@@ -75,7 +80,12 @@ const JUDGE_FLAGS = [
 /** By default Prometheus lets every web page read its answers. */
 export const NO_OTHER_ORIGINS = '--web.cors.origin=^$';
 
-function commandLine(options: PrometheusOptions): string[] {
+/** How long a start may take. The judge's replay of the write-ahead log has no limit, since it grows with the run. */
+const START_MS = 30_000;
+const POLL_MS = 10;
+const ANSWER_MS = 2000;
+
+function commandLine(options: PrometheusOptions, hold: Hold | undefined): string[] {
   const { readOnly } = options;
   return [
     `--config.file=${options.configFile}`,
@@ -84,11 +94,12 @@ function commandLine(options: PrometheusOptions): string[] {
     '--storage.tsdb.retention.time=100y',
     `--web.listen-address=127.0.0.1:${options.port ?? 0}`,
     readOnly ? `--web.config.file=${readOnly.webConfigFile}` : '--web.enable-remote-write-receiver',
+    ...(hold ? [`--web.config.file=${hold.file}`] : []),
     NO_OTHER_ORIGINS,
     '--enable-feature=exemplar-storage',
     `--query.lookback-delta=${LOOKBACK}`,
     // Five seconds by default, which a run would wait for its first scrape.
-    '--scrape.discovery-reload-interval=500ms',
+    '--scrape.discovery-reload-interval=10ms',
     // The default is a minute. A run that uses remote write has already waited for it before stopping Prometheus.
     '--storage.remote.flush-deadline=1s',
     ...(options.mode === 'judge' ? JUDGE_FLAGS : []),
@@ -103,24 +114,37 @@ function commandLine(options: PrometheusOptions): string[] {
 export async function startPrometheus(options: PrometheusOptions): Promise<Prometheus> {
   options.signal?.throwIfAborted();
   await mkdir(dirname(options.logFile), { recursive: true });
+  // A login takes the flag that a hold needs.
+  const hold = options.after && !options.readOnly ? await Hold.create(`${options.directory}.hold`) : undefined;
+  if (hold === undefined) await options.after?.();
+  try {
+    return await launch(options, hold);
+  } catch (error) {
+    hold?.remove();
+    throw error;
+  }
+}
+
+async function launch(options: PrometheusOptions, hold: Hold | undefined): Promise<Prometheus> {
   const log = openSync(options.logFile, 'w');
-  const child = spawn(options.binary, commandLine(options), {
+  const child = spawn(options.binary, commandLine(options, hold), {
     stdio: ['ignore', log, log],
     detached: true,
     env: { ...process.env, ...options.environment },
   });
   closeSync(log);
-  if (child.pid !== undefined) options.onProcess?.(child.pid);
   const running = new PrometheusProcess(child);
   const abort = (): void => void running.stop();
   options.signal?.addEventListener('abort', abort, { once: true });
   try {
-    const url = await running.ready(options);
+    if (child.pid !== undefined) options.onProcess?.(child.pid);
+    if (hold !== undefined) await options.after?.();
+    const url = await running.ready(options, hold);
     const api = new PromApi(url, { headers: headersOf(options) });
     const stop = async (timeoutMs?: number): Promise<'clean' | 'killed'> => {
       options.signal?.removeEventListener('abort', abort);
       await api.close();
-      return running.stop(timeoutMs);
+      return running.stop(timeoutMs).finally(() => hold?.remove());
     };
     return { url, pid: child.pid ?? -1, api, stop, hasEnded: () => running.hasEnded };
   } catch (error) {
@@ -148,18 +172,20 @@ class PrometheusProcess {
   }
 
   /** Waits for the address in the log and then for readiness (the write-ahead log is replayed). */
-  async ready(options: PrometheusOptions): Promise<string> {
-    const deadline = performance.now() + (options.readyTimeoutMs ?? 30_000);
+  async ready(options: PrometheusOptions, hold: Hold | undefined): Promise<string> {
+    const deadline = performance.now() + START_MS;
     let url: string | null = null;
     for (;;) {
       if (options.signal?.aborted === true) throw new GamedayError('ABORTED', 'stopped while Prometheus was starting');
       if (this.hasEnded) throw await this.#startFailure(options);
+      if (url === null) hold?.release();
       url ??= listeningUrl(await readFile(options.logFile, 'utf8'));
-      if (url !== null && (await answers(`${url}/-/ready`, headersOf(options)))) return url;
-      if (performance.now() > deadline) {
+      if (url !== null && (await isReady(url, options))) return url;
+      const isReplaying = url !== null && options.mode === 'judge';
+      if (!isReplaying && performance.now() > deadline) {
         throw new GamedayError('PROMETHEUS_NOT_STARTED', `Prometheus was not ready in time: see ${options.logFile}`);
       }
-      await delay(15);
+      await delay(POLL_MS);
     }
   }
 
@@ -232,10 +258,6 @@ function headersOf({ readOnly }: PrometheusOptions): Record<string, string> {
   return readOnly ? { authorization: readOnly.authorization } : {};
 }
 
-async function answers(url: string, headers: Record<string, string>): Promise<boolean> {
-  try {
-    return (await fetch(url, { headers, signal: AbortSignal.timeout(2000) })).ok;
-  } catch {
-    return false;
-  }
+async function isReady(url: string, options: PrometheusOptions): Promise<boolean> {
+  return isSuccess(await httpAnswer(`${url}/-/ready`, ANSWER_MS, options.signal, headersOf(options)));
 }

@@ -1,6 +1,6 @@
 /** Checks and clones the TSDB of a run, so that judging leaves the original unchanged. */
 
-import { constants } from 'node:fs';
+import { constants, existsSync } from 'node:fs';
 import { copyFile, link, mkdir, mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { GamedayError } from '../../model/error.ts';
@@ -32,21 +32,27 @@ export async function checkStore(directory: string): Promise<void> {
   );
 }
 
+/** Makes the folder for a clone, beside the original. */
+export async function cloneFolder(directory: string): Promise<{ readonly path: string; remove(): Promise<void> }> {
+  const path = await mkdtemp(join(dirname(directory), '.judge-'));
+  return { path, remove: () => rm(path, { recursive: true, force: true }) };
+}
+
 /**
- * Clones the TSDB beside the original. Opening a TSDB writes to it (log segments, repairs, compaction) and the judge
+ * Clones the TSDB. Opening a TSDB writes to it (log segments, repairs, compaction) and the judge
  * adds series, which a second judgement must not see. The large files of a block never change, so they are hard-linked.
  */
-export async function cloneStore(directory: string): Promise<{ readonly path: string; remove(): Promise<void> }> {
-  const path = await mkdtemp(join(dirname(directory), '.judge-'));
+export async function cloneStore(directory: string, target: string): Promise<void> {
   try {
-    await cloneTree(directory, join(path, 'tsdb'), false);
+    await cloneTree(directory, target, false);
   } catch (cause) {
-    await rm(path, { recursive: true, force: true });
     throw new GamedayError('TSDB_CORRUPT', `cannot copy the stored series of ${directory}: ${String(cause)}`, {
       cause,
     });
   }
-  return { path, remove: () => rm(path, { recursive: true, force: true }) };
+  // A Prometheus that waits for the clone, as in `hold.ts`, would otherwise judge a part of it.
+  if (existsSync(join(target, 'lock')))
+    throw new GamedayError('PROMETHEUS_NOT_STARTED', `Prometheus opened ${target} before it was complete`);
 }
 
 async function cloneTree(from: string, to: string, inBlock: boolean): Promise<void> {

@@ -1,11 +1,11 @@
 /** Opens the stored series of a run for reading, without changing them. */
-import { rename, writeFile } from 'node:fs/promises';
+import { rename, rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { RUN_FILES } from '../../model/record.ts';
 import type { PromApi } from './api.ts';
 import { writeLogin } from './login.ts';
 import { judgeConfiguration, startPrometheus } from './server.ts';
-import { checkStore, checkUndamaged, cloneStore } from './store.ts';
+import { checkStore, checkUndamaged, cloneFolder, cloneStore } from './store.ts';
 
 export interface StoredOptions {
   /** Path of the Prometheus executable. */
@@ -17,6 +17,8 @@ export interface StoredOptions {
   readonly name: string;
   /** For series that people look at: the copy cannot be written to, and its port needs `authorization`. */
   readonly isReadOnly?: boolean;
+  /** The series are complete only after this. Prometheus starts meanwhile. */
+  readonly after?: Promise<void> | undefined;
   readonly signal?: AbortSignal;
   readonly environment?: Readonly<Record<string, string>>;
   readonly onProcess?: (pid: number) => void;
@@ -36,13 +38,21 @@ export interface StoredSeries {
  * TSDB_CORRUPT or an error of `startPrometheus`, and then leaves neither process nor clone behind.
  */
 export async function openStoredSeries(options: StoredOptions): Promise<StoredSeries> {
-  const { runDirectory, name, binary, signal, environment, onProcess } = options;
+  const { runDirectory, name, binary, after, signal, environment, onProcess } = options;
   const stored = join(runDirectory, RUN_FILES.tsdb);
-  await checkStore(stored);
-  const clone = await cloneStore(stored);
+  if (after === undefined) await checkStore(stored);
+  const clone = await cloneFolder(stored);
+  const directory = join(clone.path, 'tsdb');
+  const fillLater = async () => {
+    await after;
+    signal?.throwIfAborted();
+    await checkStore(stored);
+    await cloneStore(stored, directory);
+  };
   // The log has a unique name while Prometheus runs, so that concurrent judges do not read each other's address.
   const logFile = join(runDirectory, RUN_FILES.logs, `${name}${basename(clone.path)}.log`);
   try {
+    if (after === undefined) await cloneStore(stored, directory);
     const configFile = join(clone.path, 'prometheus.yml');
     await writeFile(configFile, judgeConfiguration());
     const readOnly = options.isReadOnly ? await writeLogin(join(clone.path, 'web.yml')) : undefined;
@@ -52,7 +62,8 @@ export async function openStoredSeries(options: StoredOptions): Promise<StoredSe
       logFile,
       mode: 'judge' as const,
       readOnly,
-      directory: join(clone.path, 'tsdb'),
+      directory,
+      after: after && fillLater,
       signal,
       environment,
       onProcess,
@@ -70,6 +81,8 @@ export async function openStoredSeries(options: StoredOptions): Promise<StoredSe
     }
     return { url: prometheus.url, authorization: readOnly?.authorization, api: prometheus.api, stop };
   } catch (error) {
+    // A start ahead of time is made again if the series are needed, and then writes the log that its error names.
+    if (after !== undefined) await rm(logFile, { force: true });
     await clone.remove();
     throw error;
   }

@@ -80,6 +80,7 @@ export class LoadChain {
     const { options, journal, registry } = this.#context;
     const { ofPeak } = options.loaded.scenario.load;
     if (ofPeak === undefined) return;
+    await this.#context.watched;
     this.#meter = await SpeedMeter.start(join(journal.directory.path, RUN_FILES.logs), registry);
     await measurePeak(this.#context, ofPeak, this.#meter);
   }
@@ -108,8 +109,9 @@ export class LoadChain {
     const { loaded, signal, emit } = this.#context.options;
     const durationMs = Math.min(leftMs, loaded.scenario.load.segmentMs ?? leftMs);
     this.#k6 = await this.#start(durationMs);
-    let noticeAt = Date.now() + SETUP_NOTICE_MS;
+    let noticeAt: number | undefined;
     await this.#k6.running(signal, () => {
+      noticeAt ??= Date.now() + SETUP_NOTICE_MS;
       if (Date.now() < noticeAt) return;
       noticeAt = Number.POSITIVE_INFINITY;
       emit({ type: 'setup' });
@@ -248,6 +250,7 @@ export class LoadChain {
       apiPort,
       spawn: (child) => spawnK6(child, scenario.load, registry),
       collectsFirst: scenario.load.hasOwnCore,
+      after: segment === 0 ? this.#context.watched : undefined,
       script,
       entry: entryFor(script, root, loaded.home, changes),
       environment: { ...environment, ...loaded.manifest.environment, ...prepared, ...loadEnvironment(input) },

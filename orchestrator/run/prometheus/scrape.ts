@@ -14,7 +14,7 @@ import type { TargetGroup } from './files.ts';
 const SCRAPED_TIMEOUT_MS = 12_000;
 /** After this many scrape intervals, a node that still gives an invalid response fails the run. */
 const DEFINITE_SCRAPES = 3;
-const POLL_MS = 100;
+const POLL_MS = 20;
 
 /** The error for targets that Prometheus cannot scrape. */
 function missingTelemetry(
