@@ -1,7 +1,10 @@
 import { Ajv } from 'ajv';
 import Fastify, { type FastifyInstance } from 'fastify';
+import { Admission, UNMATCHED, type Visit } from './admission.ts';
 import { ServiceError } from './errors.ts';
+import { addFastPath } from './fast_path/fast_path.ts';
 import { answerUnparsable, schemaError, sendError, toServiceError } from './http_errors.ts';
+import { addJsonRoute, type JsonRoute } from './json_route.ts';
 import { type Logger, traceFields } from './logger.ts';
 import type { Metrics } from './metrics.ts';
 import { type RequestTrace, type RequestTracing, STATUS_CLIENT_GONE } from './request_spans.ts';
@@ -45,6 +48,8 @@ export interface AppOptions {
   readonly formats?: Readonly<Record<string, (text: string) => boolean>>;
   /** From `startTelemetry`; null when off. */
   readonly tracing?: RequestTracing | null;
+  /** Routes that are also served by the [fast path](fast_path/README.md), where Fastify's hooks do not run. */
+  readonly fastRoutes?: readonly JsonRoute[];
 }
 
 const REQUEST_TIMEOUT_MS = 30_000;
@@ -55,7 +60,7 @@ const PARAMETER_CHARACTERS_MAX = 4096;
  * listens: `main.ts` does, tests use `inject()`.
  */
 export async function createApp(options: AppOptions): Promise<FastifyInstance> {
-  const { bodyBytesMax = 1_048_576, nodeId, upgradeTo } = options;
+  const { bodyBytesMax = 1_048_576, requestsMax = 2_000, tracing = null, fastRoutes = [], nodeId, upgradeTo } = options;
   const app = Fastify({
     bodyLimit: bodyBytesMax,
     // How long a part of a path may be is for each route's schema to say.
@@ -67,77 +72,45 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     frameworkErrors: (error, _request, reply) => void sendError(reply, toServiceError(error, bodyBytesMax)),
   });
   app.decorateRequest('trace', null);
-  const shutdown = admitRequests(app, options);
+  const admission = new Admission(options.metrics.http, tracing, requestsMax);
+  const headers: Record<string, string> = nodeId === undefined ? {} : { 'x-node-id': String(nodeId) };
+  const errorOf = errorsOf(options.logger, bodyBytesMax);
+  admitRequests(app, admission, headers);
   acceptEmptyBodies(app);
   validateStrictly(app, options.formats);
-  answerErrors(app, options.logger, bodyBytesMax);
-  addVitalRoutes(app, options, shutdown);
-  if (nodeId !== undefined)
-    app.addHook('onRequest', (_request, reply, done) => {
-      reply.header('X-Node-Id', nodeId);
-      done();
-    });
+  answerErrors(app, errorOf);
+  addVitalRoutes(app, options, admission);
+  for (const route of fastRoutes) addJsonRoute(app, route);
+  if (fastRoutes.length > 0) addFastPath(app, { routes: fastRoutes, headers, admission, errorOf });
   return app;
 }
 
-/** The `route` label of a request that matches no route. */
-const UNMATCHED = 'unmatched';
-
-interface ShutdownState {
-  closing: boolean;
-}
-
 /**
- * Every request is measured; all but the vital ones are refused from the start of `app.close()` on, and when too many are worked on.
- * Every answer then ends its connection, so that the drain ends too. It is one hook, because each costs every request something.
+ * From the start of `app.close()` on, every answer ends its connection, so that the drain ends too.
+ * @param headers of every response
  */
-function admitRequests(app: FastifyInstance, options: AppOptions): ShutdownState {
-  const { tracing = null, requestsMax = 2_000 } = options;
-  const metrics = options.metrics.http;
-  const state: ShutdownState = { closing: false };
-  let admitted = 0;
+function admitRequests(app: FastifyInstance, admission: Admission, headers: Readonly<Record<string, string>>): void {
+  // It is one hook, because each costs every request something.
   app.addHook('onRequest', (request, reply, done) => {
-    const startMs = performance.now();
-    // The pattern, never the path: a label's values must be bounded.
     const { config, url: route } = request.routeOptions;
-    if (tracing !== null && !config?.vital)
-      request.trace = tracing.begin(request.method, route, request.url, request.headers);
-    const refusal = config?.vital ? null : refusalOf(state, admitted, requestsMax);
-    const isAdmitted = !config?.vital && refusal === null;
-    if (isAdmitted) admitted++;
-    metrics.begun();
+    const visit = admission.begin(request, route, config?.vital === true);
+    request.trace = visit.trace;
+    reply.headers(headers);
     // `close` comes in every case, also when the client goes away; the hook `onResponse` does not.
     reply.raw.on('close', () => {
-      const status = reply.raw.writableEnded ? reply.raw.statusCode : STATUS_CLIENT_GONE;
-      if (isAdmitted) admitted--;
-      metrics.ended(
-        request.method,
-        route ?? UNMATCHED,
-        status,
-        (performance.now() - startMs) / 1000,
-        request.trace?.traceId,
-      );
-      request.trace?.end(status);
+      admission.end(visit, reply.raw.writableEnded ? reply.raw.statusCode : STATUS_CLIENT_GONE);
     });
-    if (refusal === null) done();
-    else done(refusal);
+    if (visit.refusal === null) done();
+    else done(visit.refusal);
   });
   app.addHook('preClose', (done) => {
-    state.closing = true;
+    admission.closing = true;
     done();
   });
   app.addHook('onSend', (_request, reply, _payload, done) => {
-    if (state.closing) reply.header('Connection', 'close');
+    if (admission.closing) reply.header('Connection', 'close');
     done();
   });
-  return state;
-}
-
-function refusalOf({ closing }: ShutdownState, admitted: number, requestsMax: number): ServiceError | null {
-  if (closing) return new ServiceError('SHUTTING_DOWN', 'this node is shutting down: ask another one');
-  if (admitted < requestsMax) return null;
-  const message = `this node works on ${admitted} requests already: requires at most ${requestsMax}`;
-  return new ServiceError('OVERLOADED', message);
 }
 
 /** Many clients send `Content-Type: application/json` with every request, also where there is no body; the schema says if one is needed. */
@@ -151,29 +124,32 @@ function acceptEmptyBodies(app: FastifyInstance): void {
 
 /** Bodies are taken literally: no coercion, no silent removal. Queries, paths and headers are texts, so numbers are read from them. */
 function validateStrictly(app: FastifyInstance, formats: AppOptions['formats']): void {
-  const literal = new Ajv({ verbose: true, formats });
-  const textual = new Ajv({ verbose: true, coerceTypes: true, useDefaults: true });
+  // Compiling the schema of schemas would take a tenth of a node's start. Unknown keywords are refused without it.
+  const common = { verbose: true, validateSchema: false, code: { optimize: false } };
+  const literal = new Ajv({ ...common, formats });
+  const textual = new Ajv({ ...common, coerceTypes: true, useDefaults: true });
   app.setValidatorCompiler(({ schema, httpPart }) => (httpPart === 'body' ? literal : textual).compile(schema));
   app.setSchemaErrorFormatter((errors, part) => schemaError(errors, part));
 }
 
-function answerErrors(app: FastifyInstance, logger: Logger, bodyBytesMax: number): void {
-  const routes = new RouteTable();
-  app.addHook('onRoute', ({ url, method }) => routes.add(url, [method].flat()));
-  app.setErrorHandler((thrown, request, reply) => {
+type ErrorOf = (thrown: unknown, request: Pick<Visit, 'method' | 'route' | 'trace'>) => ServiceError;
+
+/** What the client must not see of an error goes to the log. */
+function errorsOf(logger: Logger, bodyBytesMax: number): ErrorOf {
+  return (thrown, { method, route, trace }) => {
     const error = toServiceError(thrown, bodyBytesMax);
     if (error.code === 'INTERNAL')
-      logger.error(
-        {
-          err: thrown,
-          method: request.method,
-          route: request.routeOptions.url ?? UNMATCHED,
-          ...traceFields(request.trace),
-        },
-        'request failed',
-      );
-    return sendError(reply, error);
-  });
+      logger.error({ err: thrown, method, route, ...traceFields(trace) }, 'request failed');
+    return error;
+  };
+}
+
+function answerErrors(app: FastifyInstance, errorOf: ErrorOf): void {
+  const routes = new RouteTable();
+  app.addHook('onRoute', ({ url, method }) => routes.add(url, [method].flat()));
+  app.setErrorHandler((thrown, { method, routeOptions, trace }, reply) =>
+    sendError(reply, errorOf(thrown, { method, route: routeOptions.url ?? UNMATCHED, trace })),
+  );
   app.setNotFoundHandler((request, reply) => {
     const path = request.url.split('?', 1)[0]!;
     const methods = routes.methodsOf(path);
@@ -190,12 +166,12 @@ function answerErrors(app: FastifyInstance, logger: Logger, bodyBytesMax: number
 function addVitalRoutes(
   app: FastifyInstance,
   { metrics, ready, health = () => ({ status: 'ok' }) }: AppOptions,
-  shutdown: ShutdownState,
+  admission: Admission,
 ): void {
   const config = { vital: true };
   app.get('/health', { config }, health);
   app.get('/ready', { config }, (_request, reply) => {
-    const readiness = shutdown.closing ? { ready: false, reason: 'shutting down' } : ready();
+    const readiness = admission.closing ? { ready: false, reason: 'shutting down' } : ready();
     return reply.code(readiness.ready ? 200 : 503).send(readiness);
   });
   app.get('/metrics', { config }, async (_request, reply) => {

@@ -42,10 +42,17 @@ export function toServiceError(error: unknown, bodyBytesMax: number): ServiceErr
 }
 
 export function sendError(reply: FastifyReply, error: ServiceError): FastifyReply {
-  if (error.retryAfterSeconds !== undefined) reply.header('Retry-After', String(error.retryAfterSeconds));
+  const headers = errorHeaders(error, reply.request.raw.socket.bytesWritten === 0);
+  return reply.code(error.status).headers(headers).send(errorBody(error));
+}
+
+/** @param isFirstAnswer of its connection */
+export function errorHeaders(error: ServiceError, isFirstAnswer: boolean): Record<string, string> {
+  const headers: Record<string, string> = {};
+  if (error.retryAfterSeconds !== undefined) headers['retry-after'] = String(error.retryAfterSeconds);
   // It tells a client that its HTTP library has sent the request again: `definite` speaks only for this copy.
-  if (reply.request.raw.socket.bytesWritten === 0) reply.header('X-New-Connection', 'true');
-  return reply.code(error.status).send(errorBody(error));
+  if (isFirstAnswer) headers['x-new-connection'] = 'true';
+  return headers;
 }
 
 /** Node keeps the response whose turn it is here. */

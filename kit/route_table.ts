@@ -4,8 +4,7 @@ export class RouteTable {
 
   /** @param url a pattern with `:parameters`, e.g. `/api/kv/:id` */
   add(url: string, methods: readonly string[]): void {
-    const pattern = url.split('/').map((part) => (part.startsWith(':') ? '[^/]+' : part.replaceAll(/[^\w-]/g, '\\$&')));
-    this.#routes.push({ pattern: new RegExp(`^${pattern.join('/')}$`), methods });
+    this.#routes.push({ pattern: patternOf(url), methods });
   }
 
   /** @param path without the query. Sorted; empty when no route has that path. */
@@ -13,4 +12,12 @@ export class RouteTable {
     const methods = this.#routes.filter(({ pattern }) => pattern.test(path)).flatMap((route) => route.methods);
     return [...new Set(methods)].sort();
   }
+}
+
+/** Matches the paths of a route, with a named group for each parameter. */
+export function patternOf(url: string): RegExp {
+  const parts = url
+    .split('/')
+    .map((part) => (part.startsWith(':') ? `(?<${part.slice(1)}>[^/]+)` : part.replaceAll(/[^\w-]/g, '\\$&')));
+  return new RegExp(`^${parts.join('/')}$`);
 }

@@ -1,0 +1,53 @@
+/** A route that knows neither Fastify's request nor its reply, so that the fast path can serve it too. */
+import type { FastifyInstance } from 'fastify';
+import { type RequestOptions, requestOptions } from './request_options.ts';
+
+/** The parts of a request, each valid by its schema. */
+export interface JsonRequest<Params = unknown, Query = unknown, Body = unknown> {
+  readonly params: Params;
+  readonly query: Query;
+  readonly body: Body;
+  readonly options: RequestOptions;
+}
+
+export interface JsonAnswer {
+  /** Present if the route has a schema for it. */
+  readonly body?: unknown;
+  /** Names in lower case. */
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+export interface JsonRoute {
+  readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
+  /** A pattern with `:parameters`, such as `/things/:id`. */
+  readonly url: string;
+  /** The status of a success. */
+  readonly status: number;
+  readonly schema: {
+    readonly params?: object;
+    readonly querystring?: object;
+    readonly body?: object;
+    /** Absent only with the status 204. */
+    readonly answer?: object;
+  };
+  /** It names the types that the schemas guarantee. */
+  handle(request: JsonRequest): Promise<JsonAnswer>;
+}
+
+export function addJsonRoute(app: FastifyInstance, route: JsonRoute): void {
+  const { method, url, status } = route;
+  const { answer, ...schema } = route.schema;
+  app.route({
+    method,
+    url,
+    schema: answer === undefined ? schema : { ...schema, response: { [status]: answer } },
+    async handler({ params, query, body, headers, trace }, reply) {
+      const options = requestOptions(headers, performance.now(), trace);
+      const answered = await route.handle({ params, query, body, options });
+      return reply
+        .code(status)
+        .headers(answered.headers ?? {})
+        .send(answered.body);
+    },
+  });
+}
