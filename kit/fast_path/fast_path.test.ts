@@ -1,29 +1,34 @@
 import { once } from 'node:events';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { afterEach, describe, expect, test } from '@jest/globals';
 import { ServiceError } from '../errors.ts';
-import { createApp } from '../http.ts';
-import { addJsonRoute } from '../json_route.ts';
+import { type AppOptions, createApp } from '../http.ts';
+import { addJsonRoute, type JsonRequest, type JsonRoute } from '../json_route.ts';
 import { createLogger } from '../logger.ts';
 import { createMetrics } from '../metrics.ts';
 import { until } from '../until.ts';
 
-const object = (properties, required = []) => ({ type: 'object', properties, required, additionalProperties: false });
+const object = (properties: object, required: string[] = []) => ({
+  type: 'object',
+  properties,
+  required,
+  additionalProperties: false,
+});
 const named = object({ name: { type: 'string' } }, ['name']);
 
-const opened = [];
+const opened: (() => unknown)[] = [];
 afterEach(async () => {
   for (const close of opened.splice(0).reverse()) await close();
 });
 
-function routesOf(gate) {
+function routesOf(gate: { pass(): Promise<void> }): JsonRoute[] {
   return [
     {
       method: 'POST',
       url: '/things',
       status: 201,
       schema: { body: named, answer: named },
-      handle: async ({ body, options }) => ({
+      handle: async ({ body, options }: JsonRequest<unknown, unknown, object>) => ({
         body: { ...body, secret: 'stays here' },
         headers: { location: `/things/${options.idempotencyKey}` },
       }),
@@ -37,7 +42,7 @@ function routesOf(gate) {
         querystring: object({ limit: { type: 'integer', maximum: 9, default: 5 } }),
         answer: named,
       },
-      async handle({ params, query }) {
+      async handle({ params, query }: JsonRequest<{ id: string }, { limit: number }>) {
         if (params.id === 'slow') await gate.pass();
         if (params.id === 'broken') throw new Error('password=hunter2');
         if (params.id === 'refused') throw new ServiceError('NO_QUORUM', 'no leader');
@@ -48,12 +53,12 @@ function routesOf(gate) {
   ];
 }
 
-async function start({ isFast = true, ...options } = {}) {
-  const lines = [];
+async function start({ isFast = true, ...options }: Partial<AppOptions> & { isFast?: boolean } = {}) {
+  const lines: string[] = [];
   const logger = createLogger({ level: 'info', bindings: {}, stream: { write: (line) => void lines.push(line) } });
   const metrics = createMetrics({ info: { system: 'demo', node: '0', version: '1' }, runtime: false });
-  const open = Promise.withResolvers();
-  const entered = Promise.withResolvers();
+  const open = Promise.withResolvers<void>();
+  const entered = Promise.withResolvers<void>();
   const routes = routesOf({
     pass() {
       entered.resolve();
@@ -64,7 +69,7 @@ async function start({ isFast = true, ...options } = {}) {
   const ready = () => ({ ready: true });
   const app = await createApp({ logger, metrics, ready, bodyBytesMax: 100, nodeId: 7, fastRoutes, ...options });
   if (!isFast) for (const route of routes) addJsonRoute(app, route);
-  const seen = { byFastify: 0, sockets: [] };
+  const seen = { byFastify: 0, sockets: [] as Socket[] };
   app.server.on('request', () => seen.byFastify++);
   app.server.on('connection', (socket) => seen.sockets.push(socket));
   const { port } = new URL(await app.listen({ host: '127.0.0.1', port: 0 }));
@@ -73,7 +78,7 @@ async function start({ isFast = true, ...options } = {}) {
   return { app, lines, seen, metricsText, open: open.resolve, entered: entered.promise, client: () => clientOf(port) };
 }
 
-function clientOf(port) {
+function clientOf(port: string) {
   const socket = connect({ port: Number(port), host: '127.0.0.1', noDelay: true });
   opened.push(() => socket.destroy());
   let received = '';
@@ -85,12 +90,15 @@ function clientOf(port) {
     const end = received.indexOf('\r\n\r\n');
     if (end === -1) return undefined;
     const [status, ...lines] = received.slice(0, end).split('\r\n');
-    const headers = Object.fromEntries(lines.map((line) => line.split(': ')).map(([a, b]) => [a.toLowerCase(), b]));
+    const headers: Record<string, string> = Object.fromEntries(
+      lines.map((line) => line.split(': ')).map(([a, b]) => [a!.toLowerCase(), b]),
+    );
     const length = end + 4 + Number(headers['content-length'] ?? 0);
     if (received.length < length) return undefined;
     const body = Buffer.from(received.slice(end + 4, length), 'latin1').toString();
     received = received.slice(length);
-    return { status, headers: { ...headers, date: typeof headers.date }, body };
+    headers.date = typeof headers.date;
+    return { status, headers, body };
   }
   async function answer() {
     for (let taken = take(); ; taken = take()) {
@@ -98,22 +106,23 @@ function clientOf(port) {
       await once(socket, 'data');
     }
   }
-  const send = (text) => socket.write(text, 'latin1');
-  const ask = (text) => {
+  const send = (text: string) => socket.write(text, 'latin1');
+  const ask = (text: string) => {
     send(text);
     return answer();
   };
   return { socket, closed, send, answer, ask };
 }
 
-const request = (line, ...headers) => [`${line} HTTP/1.1`, 'Host: a', ...headers, '', ''].join('\r\n');
+const request = (line: string, ...headers: string[]) =>
+  [`${line} HTTP/1.1`, 'Host: a', ...headers, '', ''].join('\r\n');
 const JSON_TYPE = 'Content-Type: application/json';
-const post = (body, ...headers) =>
+const post = (body: string, ...headers: string[]) =>
   request('POST /things', JSON_TYPE, `Content-Length: ${body.length}`, ...headers) + body;
-const utf8 = (text) => Buffer.from(text).toString('latin1');
+const utf8 = (text: string) => Buffer.from(text).toString('latin1');
 const THING = '{"name":"a"}';
 
-async function onBothPaths(text) {
+async function onBothPaths(text: string) {
   const [fast, usual] = [await start(), await start({ isFast: false })];
   expect(await fast.client().ask(text)).toEqual(await usual.client().ask(text));
   return fast;
@@ -183,7 +192,7 @@ test('no byte is lost wherever a request is cut in two', async () => {
     const { ask, send } = client();
     await ask(text);
     send(text.slice(0, cut));
-    await until(() => seen.sockets.at(-1).bytesRead === text.length + cut, { what: 'the first part', everyMs: 1 });
+    await until(() => seen.sockets.at(-1)!.bytesRead === text.length + cut, { what: 'the first part', everyMs: 1 });
     expect((await ask(text.slice(cut))).body).toBe(THING);
   }
 });
@@ -192,12 +201,12 @@ test('requests that come while one is under way are answered in their order', as
   const { client, seen, entered, open } = await start();
   const { send, answer } = client();
   const texts = ['slow', 'b', 'c', 'd'].map((id) => request(`GET /things/${id}`));
-  send(texts[0]);
+  send(texts[0]!);
   await entered;
   for (let count = 2; count <= texts.length; count++) {
-    send(texts[count - 1]);
+    send(texts[count - 1]!);
     const bytes = texts.slice(0, count).join('').length;
-    await until(() => seen.sockets[0].bytesRead === bytes, { what: 'the next request', everyMs: 1 });
+    await until(() => seen.sockets[0]!.bytesRead === bytes, { what: 'the next request', everyMs: 1 });
   }
   open();
   for (const id of ['slow', 'b', 'c', 'd']) expect((await answer()).body).toBe(`{"name":"${id} 6"}`);
@@ -248,9 +257,9 @@ test('closing ends idle connections at once, and the others after their answer',
 
 test("an idle connection ends, a busy one stays, and a silent one goes to Node's server", async () => {
   const { client, entered, open, seen } = await start();
-  const timeOut = async (at) => {
+  const timeOut = async (at: number) => {
     await until(() => seen.sockets[at], { what: 'the connection' });
-    seen.sockets[at].emit('timeout');
+    seen.sockets[at]!.emit('timeout');
   };
   const silent = client();
   await timeOut(0);
@@ -261,7 +270,9 @@ test("an idle connection ends, a busy one stays, and a silent one goes to Node's
   await entered;
   await timeOut(1);
   open();
-  expect(await busy.answer()).toMatchObject({ headers: { 'keep-alive': `timeout=${seen.sockets[1].timeout / 1000}` } });
+  expect(await busy.answer()).toMatchObject({
+    headers: { 'keep-alive': `timeout=${seen.sockets[1]!.timeout! / 1000}` },
+  });
   await timeOut(1);
   await busy.closed;
 });
