@@ -8,6 +8,9 @@ export class MalformedError extends Error {
 
 const textDecoder = new TextDecoder('utf-8', { fatal: true });
 
+/** Most texts are short and ASCII: up to this length a loop costs less than a call into the runtime. Less than 128. */
+const SHORT_TEXT = 24;
+
 /** Writes the compact binary formats of the log and of the peers' messages into one growing buffer. */
 export class BinaryWriter {
   #buffer: Buffer;
@@ -74,10 +77,26 @@ export class BinaryWriter {
   }
 
   text(value: string): void {
+    if (value.length <= SHORT_TEXT && this.#shortAscii(value)) return;
     const length = Buffer.byteLength(value, 'utf8');
     this.varint(length);
     this.reserve(length);
     this.#length += this.#buffer.write(value, this.#length, length, 'utf8');
+  }
+
+  /** @returns false when there is more than ASCII in it, and nothing was written */
+  #shortAscii(value: string): boolean {
+    this.reserve(1 + value.length);
+    const buffer = this.#buffer;
+    const start = this.#length + 1;
+    for (let i = 0; i < value.length; i++) {
+      const code = value.charCodeAt(i);
+      if (code > 0x7f) return false;
+      buffer[start + i] = code;
+    }
+    buffer[start - 1] = value.length;
+    this.#length = start + value.length;
+    return true;
   }
 
   flag(value: boolean): void {
@@ -111,7 +130,7 @@ export class BinaryReader {
   #at: number;
 
   constructor(bytes: Uint8Array, at = 0) {
-    this.#buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    this.#buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     this.#at = at;
   }
 
@@ -186,6 +205,12 @@ export class BinaryReader {
   }
 
   text(): string {
+    const start = this.#at + 1;
+    const length = this.#buffer[this.#at] ?? Number.POSITIVE_INFINITY;
+    if (length <= SHORT_TEXT && length < this.left && this.#isAscii(start, start + length)) {
+      this.#at = start + length;
+      return this.#buffer.toString('latin1', start, this.#at);
+    }
     try {
       return textDecoder.decode(this.view());
     } catch {
@@ -201,6 +226,11 @@ export class BinaryReader {
 
   end(): void {
     if (this.left !== 0) throw new MalformedError(`${this.left} bytes follow the end`);
+  }
+
+  #isAscii(from: number, to: number): boolean {
+    for (let at = from; at < to; at++) if (this.#buffer[at]! > 0x7f) return false;
+    return true;
   }
 
   #need(bytes: number): void {

@@ -28,7 +28,7 @@ export function createKvMetrics(metrics: Metrics) {
   const wal = createWalMetrics(metrics);
   const store = createStoreMetrics(metrics);
   const { beforeScrape, tally, samples } = metrics;
-  /** The series that writes change. */
+  /** The series that writes and reads change. */
   const frequent = {
     committed: tally(raft.proposals, { outcome: 'committed' }),
     acknowledged: tally(store.acknowledged),
@@ -36,6 +36,9 @@ export function createKvMetrics(metrics: Metrics) {
     received: byKey((type: string) => tally(raft.messagesReceived, { type })),
     bytesSent: tally(raft.messageBytesSent),
     commitDuration: samples((seconds) => raft.commitDuration.observe(seconds)),
+    readIndexDuration: samples((seconds) => raft.readIndexDuration.observe(seconds)),
+    bytesWritten: tally(wal.bytesWritten),
+    fsyncDuration: samples((seconds) => wal.fsyncDuration.observe(seconds)),
     recordsPerFsync: samples((records) => wal.recordsPerFsync.observe(records)),
   };
   return { raft, wal, store, frequent, beforeScrape };

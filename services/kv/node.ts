@@ -1,4 +1,3 @@
-import { v7 as uuidV7 } from 'uuid';
 import { ServiceError } from '../../kit/errors.ts';
 import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
@@ -21,9 +20,10 @@ import type { KvConfig } from './config.ts';
 import type { MembershipChange, NodeId } from './core/raft/types.ts';
 import { ByteWriter } from './core/store/bytes.ts';
 import { type Command, encodeCommand } from './core/store/command.ts';
-import type { KvStore } from './core/store/store.ts';
 import type { ApplyResult } from './core/store/types.ts';
 import { type NodeClock, UNDECORATED } from './driver/decorators.ts';
+import { EntryIds } from './driver/entry_ids.ts';
+import type { Member } from './driver/member.ts';
 import { describeMembers } from './driver/members.ts';
 import { NodeDriver, type NodeDriverParts } from './driver/node_driver.ts';
 import { raftHealthOf } from './driver/views.ts';
@@ -37,12 +37,6 @@ export interface KvNodeParts extends Pick<NodeDriverParts, 'disk' | 'diskReserve
   readonly onFailure: (error: Error) => void;
 }
 
-/** The fields that differ between the commands. All other fields are common to them. */
-type Change =
-  | { readonly type: 'create'; readonly id: string; readonly key: string; readonly value: string }
-  | { readonly type: 'update'; readonly id: string; readonly key?: string; readonly value?: string }
-  | { readonly type: 'delete'; readonly id: string };
-
 /** Milliseconds that a node which has just found a leader waits for its first confirmed read before it asks again. */
 const CATCH_UP_MS = 2000;
 
@@ -55,6 +49,7 @@ export class KvNode implements KvNodeApi {
   readonly #clock: NodeClock;
   readonly #startedMs = performance.now();
   readonly #writer = new ByteWriter();
+  readonly #ids = new EntryIds();
   #caughtUp = false;
 
   private constructor(cluster: NodeDriver, config: KvConfig, metrics: KvMetrics, parts: KvNodeParts) {
@@ -82,33 +77,42 @@ export class KvNode implements KvNodeApi {
     return this.#cluster.close();
   }
 
-  async create(input: { readonly key: string; readonly value: string }, options: RequestOptions): Promise<KVEntry> {
-    const { entry } = await this.#change({ type: 'create', id: uuidV7(), ...input }, options);
-    return entry!;
+  async create(
+    { key, value }: { readonly key: string; readonly value: string },
+    options: RequestOptions,
+  ): Promise<KVEntry> {
+    const id = this.#ids.next(Date.now());
+    return this.#judge(id, await this.#change('create', id, key, value, options)).entry!;
   }
 
   async update(
     id: string,
-    input: { readonly key?: string; readonly value?: string },
+    { key, value }: { readonly key?: string; readonly value?: string },
     options: RequestOptions,
   ): Promise<KVEntry> {
-    const { entry } = await this.#change({ type: 'update', id, ...input }, options);
-    return entry!;
+    return this.#judge(id, await this.#change('update', id, key, value, options)).entry!;
   }
 
   async delete(id: string, options: RequestOptions): Promise<void> {
-    await this.#change({ type: 'delete', id }, options);
+    this.#judge(id, await this.#change('delete', id, undefined, undefined, options));
   }
 
-  async get(id: string, consistency: Consistency, options: RequestOptions): Promise<KVEntry> {
-    const entry = (await this.#readable(consistency, options)).get(id);
+  async get(id: string, consistency: Consistency, { deadlineMs }: RequestOptions): Promise<KVEntry> {
+    const member = this.#member ?? (await this.#cluster.running(deadlineMs));
+    if (consistency === 'linearizable') await member.confirmRead(deadlineMs);
+    const entry = member.kv.get(id);
     if (entry === undefined) throw notFound(id);
     return entry;
   }
 
-  async list({ key, ...query }: ListQuery, consistency: Consistency, options: RequestOptions): Promise<EntryPage> {
-    const store = await this.#readable(consistency, options);
-    return key === undefined ? store.list(query) : store.findByKey(key, query);
+  async list(
+    { key, ...query }: ListQuery,
+    consistency: Consistency,
+    { deadlineMs }: RequestOptions,
+  ): Promise<EntryPage> {
+    const member = this.#member ?? (await this.#cluster.running(deadlineMs));
+    if (consistency === 'linearizable') await member.confirmRead(deadlineMs);
+    return key === undefined ? member.kv.list(query) : member.kv.findByKey(key, query);
   }
 
   status(): NodeStatus {
@@ -189,25 +193,33 @@ export class KvNode implements KvNodeApi {
     }
   }
 
-  async #readable(consistency: Consistency, { deadlineMs }: RequestOptions): Promise<KvStore> {
-    this.#refuseWhenClosing();
-    const member = this.#cluster.member ?? (await this.#cluster.running(deadlineMs));
-    if (consistency === 'linearizable') await member.confirmRead(deadlineMs);
-    return member.kv;
+  /** Null until the node belongs to a cluster. @throws ServiceError SHUTTING_DOWN */
+  get #member(): Member | null {
+    if (this.#cluster.closing)
+      throw new ServiceError('SHUTTING_DOWN', 'this node is shutting down', { definite: true });
+    return this.#cluster.member;
   }
 
-  async #change(change: Change, options: RequestOptions): Promise<ApplyResult> {
-    this.#refuseWhenClosing();
+  #change(
+    type: Command['type'],
+    id: string,
+    key: string | undefined,
+    value: string | undefined,
+    options: RequestOptions,
+  ): Promise<ApplyResult> {
+    const member = this.#member;
     if (this.#cluster.space.full) throw storageFull();
-    const member = this.#cluster.member ?? (await this.#cluster.running(options.deadlineMs));
+    if (member === null) {
+      return this.#cluster.running(options.deadlineMs).then(() => this.#change(type, id, key, value, options));
+    }
     const { idempotencyKey } = options;
     const timestampMs = this.#clock.wallMs();
+    const sourceNode = this.#config.nodeId;
     const encode = (requestId: string) => {
-      const request = { requestId, timestampMs, sourceNode: this.#config.nodeId };
-      const command: Command = { ...request, idempotencyKey, ...change };
+      const command = { requestId, timestampMs, sourceNode, idempotencyKey, type, id, key, value } as Command;
       return encodeCommand(command, this.#writer);
     };
-    return this.#judge(change.id, await member.write(encode, options));
+    return member.write(encode, options);
   }
 
   #judge(id: string, result: ApplyResult): ApplyResult {
@@ -220,11 +232,6 @@ export class KvNode implements KvNodeApi {
       );
     }
     return result;
-  }
-
-  #refuseWhenClosing(): void {
-    if (this.#cluster.closing)
-      throw new ServiceError('SHUTTING_DOWN', 'this node is shutting down', { definite: true });
   }
 
   #healthOfNoMember(): RaftHealth {

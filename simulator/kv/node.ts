@@ -302,7 +302,8 @@ export class SimulatedNode {
       event: (event) => this.#event(event),
       // A simulated node does not sleep.
       rested: () => 0,
-      turned: () => this.#reads.turned(),
+      readsTaken: () => this.#reads.taken(),
+      turned: () => {},
       failed: (error) => {
         throw error;
       },

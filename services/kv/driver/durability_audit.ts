@@ -30,14 +30,27 @@ export class DurabilityAudit {
 
   quorumDurableIndex(): LogIndex {
     const { voters, votersOutgoing } = this.#membership();
-    const own = this.#ownDurableIndex();
-    const reached = (nodes: readonly NodeId[]) => {
-      const indexes = nodes.map((node) => (node === this.#nodeId ? own : (this.#reported.get(node) ?? 0)));
-      return indexes.sort((a, b) => b - a)[nodes.length >> 1] ?? 0;
-    };
-    const index = votersOutgoing.length === 0 ? reached(voters) : Math.min(reached(voters), reached(votersOutgoing));
+    const reached = this.#reachedBy(voters);
+    const index = votersOutgoing.length === 0 ? reached : Math.min(reached, this.#reachedBy(votersOutgoing));
     this.#quorum = Math.max(this.#quorum, index);
     return this.#quorum;
+  }
+
+  /** The greatest index that a majority of these nodes has reported. */
+  #reachedBy(nodes: readonly NodeId[]): LogIndex {
+    let reached = 0;
+    for (const node of nodes) {
+      const index = this.#indexOf(node);
+      if (index <= reached) continue;
+      let count = 0;
+      for (const other of nodes) if (this.#indexOf(other) >= index) count += 1;
+      if (2 * count > nodes.length) reached = index;
+    }
+    return reached;
+  }
+
+  #indexOf(node: NodeId): LogIndex {
+    return node === this.#nodeId ? this.#ownDurableIndex() : (this.#reported.get(node) ?? 0);
   }
 
   /** Whether the disks have reported the entry at `index` durable where it must be before it is acknowledged. */

@@ -81,6 +81,7 @@ class Cluster {
       placed: () => {},
       snapshotRead: () => {},
       event: () => {},
+      readsTaken: () => {},
       turned: () => {},
     };
     node.engine = new Engine(raft, outputs, setImmediate);

@@ -40,6 +40,8 @@ export interface EngineOutputs {
   event(event: RaftEvent): void;
   /** Ticks that passed while the driver slept, as far as they were not asked for yet: at most `ticksUntilDue` less one. */
   rested(): number;
+  /** Raft has seen the reads that were asked for so far. */
+  readsTaken(): void;
   /** A turn is over, and its changes can be read. */
   turned(): void;
   /** The core broke an invariant: the node must stop. */
@@ -56,13 +58,18 @@ export class Engine {
   readonly #defer: (turn: () => void) => void;
   readonly #gathering = new Gathering();
   readonly #outgoing = new Outgoing();
+  readonly #nextTurn = () => this.#turn();
   #inputs: Input[] = [];
   /** The newest record handed out for writing, and the newest that is durable. */
   #persistNumber = 0;
   #durableNumber = 0;
+  /** The newest record for which an answer to an append waits. */
+  #acknowledgingNumber = 0;
   /** Raft's outputs in this turn. */
   #taken: Output[] = [];
   #reads: string[] = [];
+  /** A read that Raft has not answered. Later ones wait for that answer, but never longer than a tick, and then go together. */
+  #readUnderWay: string | null = null;
   #ticked = false;
   #scheduled = false;
   #stopped = false;
@@ -90,7 +97,8 @@ export class Engine {
   input(input: Exclude<Input, { type: 'tick' | 'propose' | 'read' }>): void {
     if (isForwarded(input)) this.#gathering.forwarded(input);
     else this.#inputs.push(input);
-    this.#schedule();
+    // Nothing follows from what was applied, so Raft learns of it with the next input.
+    if (input.type !== 'applied') this.#schedule();
   }
 
   /** Ticks missed while the process was paused are dropped, since no message could arrive in that time. */
@@ -101,8 +109,8 @@ export class Engine {
 
   /** The driver may sleep until this many ticks have passed, and account for all but the last of them by `rested`. */
   ticksUntilDue(): number {
-    // At each tick, what waits for the disk is no longer waited for.
-    return this.#isWriting ? 1 : this.#raft.ticksUntilDue();
+    // At each tick, what was held back leaves.
+    return this.#isWriting || this.#outgoing.isHolding ? 1 : this.#raft.ticksUntilDue();
   }
 
   propose(proposal: Proposal): void {
@@ -122,7 +130,7 @@ export class Engine {
 
   /** Messages that waited for the disk. */
   send(messages: readonly Message[]): void {
-    for (const message of messages) this.#enqueue(message);
+    for (const message of messages) this.#enqueue(message, true);
     this.#schedule();
   }
 
@@ -133,7 +141,7 @@ export class Engine {
   #schedule(): void {
     if (this.#scheduled || this.#stopped) return;
     this.#scheduled = true;
-    this.#defer(() => this.#turn());
+    this.#defer(this.#nextTurn);
   }
 
   #turn(): void {
@@ -149,10 +157,11 @@ export class Engine {
         this.#take(this.#raft.step(input));
       }
       if (ticked) this.#gathering.ticked();
-      this.#proposeBatch();
+      if (ticked || this.#readUnderWay === null) this.#askForReads();
+      if (ticked || !this.#isAcknowledging) this.#proposeBatch();
       // Last, so that after a stall the leader's heartbeats count before the silence does.
       if (ticked) this.#take(this.#raft.step({ type: 'tick' }));
-      this.#flush(ticked || !this.#isWriting);
+      this.#flush(ticked);
       this.#handOn();
       this.#outputs.turned();
     } catch (error) {
@@ -164,9 +173,21 @@ export class Engine {
   #takeInputs(): Input[] {
     const inputs = this.#inputs;
     this.#inputs = [];
-    if (this.#reads.length > 0) inputs.push({ type: 'read', ids: this.#reads });
-    this.#reads = [];
     return inputs;
+  }
+
+  #askForReads(): void {
+    const ids = this.#reads;
+    this.#readUnderWay = ids[0] ?? null;
+    if (ids.length === 0) return;
+    this.#reads = [];
+    this.#outputs.readsTaken();
+    this.#take(this.#raft.step({ type: 'read', ids }));
+  }
+
+  /** An answer to the leader waits for the disk. Proposals leave with it: the leader would not take them earlier. */
+  get #isAcknowledging(): boolean {
+    return this.#durableNumber < this.#acknowledgingNumber;
   }
 
   /** Something waits for the disk, and a frame to the leader or to the followers will leave when it is done. */
@@ -178,22 +199,36 @@ export class Engine {
     for (const inputs of this.#gathering.take()) {
       const output = this.#raft.stepAll(inputs);
       this.#gathering.taken(output);
+      const end = output.persist?.entries.at(-1)?.index ?? 0;
+      for (const input of inputs) if (input.type === 'message') this.#outgoing.awaits(input.message.from, end);
       this.#take(output);
     }
   }
 
   #take(output: Output): void {
+    const { messages, persist, committed, reads, refused } = output;
     this.#taken.push(output);
-    for (const message of output.messages) this.#enqueue(message);
-    if (output.persist !== null) this.#persistNumber = output.persist.number;
-    const committed = output.committed.at(-1);
-    if (committed !== undefined) this.#gathering.committed(committed.index);
+    if (persist !== null) {
+      this.#persistNumber = persist.number;
+      if (persist.thenSend[0]?.type === 'appended') this.#acknowledgingNumber = persist.number;
+    }
+    for (const message of messages) this.#enqueue(message, !this.#isWriting && committed.length === 0);
+    if (committed.length > 0) this.#gathering.committed(committed[committed.length - 1]!.index);
+    if (this.#readUnderWay === null) return;
+    for (const { id } of reads) this.#answered(id);
+    for (const { id } of refused) this.#answered(id);
+  }
+
+  #answered(id: string): void {
+    if (id === this.#readUnderWay) this.#readUnderWay = null;
   }
 
   #handOn(): void {
     const taken = this.#taken;
+    if (taken.length === 0) return;
     this.#taken = [];
-    const records = taken.flatMap(({ persist }) => persist ?? []);
+    const records: Persist[] = [];
+    for (const { persist } of taken) if (persist !== null) records.push(persist);
     if (records.length > 0) this.#outputs.persist(records);
     for (const output of taken) this.#handle(output);
   }
@@ -212,17 +247,17 @@ export class Engine {
     for (const event of output.events) outputs.event(event);
   }
 
-  #enqueue(message: Message): void {
+  #enqueue(message: Message, isOnlySign: boolean): void {
     if (message.type === 'forwardProposals')
       this.#outputs.placed(
         message.proposals.map(({ id }) => id),
         message.term,
       );
-    this.#outgoing.add(message);
+    this.#outgoing.add(message, isOnlySign);
   }
 
-  #flush(hurry: boolean): void {
-    for (const [to, messages] of this.#outgoing.take(hurry)) this.#dropped(to, this.#outputs.send(to, messages));
+  #flush(all: boolean): void {
+    for (const { to, messages } of this.#outgoing.take(all)) this.#dropped(to, this.#outputs.send(to, messages));
   }
 
   /**

@@ -49,7 +49,7 @@ export class Gathering {
 
   /** The next batch, in steps; none while one is under way. */
   take(): readonly (readonly Input[])[] {
-    if (this.#batchEnd !== null) return [];
+    if (this.#batchEnd !== null || this.#proposals.length + this.#forwarded.length === 0) return [];
     const inputs: Input[] = this.#forwarded;
     for (const proposals of bySize(this.#proposals, ({ data }) => data.length))
       inputs.push({ type: 'propose', proposals });

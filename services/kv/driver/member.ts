@@ -140,7 +140,7 @@ export class Member {
         leaderKnown: () => this.#leader !== null,
         appliedIndex: () => this.appliedIndex,
       },
-      (seconds) => metrics.raft.readIndexDuration.observe(seconds),
+      (seconds) => metrics.frequent.readIndexDuration.observe(seconds),
       prefix,
       options.now,
     );
@@ -377,10 +377,12 @@ export class Member {
       snapshotRead: (to, index, offset, length) => void this.#readSnapshot(to, index, offset, length),
       event: (event) => this.#event(event),
       rested: () => this.#parts.rested(),
+      readsTaken: () => this.#reads.taken(),
       turned: () => {
-        this.#reads.turned();
-        for (const { resolve } of this.#orders.values()) resolve(null);
-        this.#orders.clear();
+        for (const [id, { resolve }] of this.#orders) {
+          this.#orders.delete(id);
+          resolve(null);
+        }
         this.#parts.onTurn();
       },
       failed: this.#parts.onFailure,

@@ -37,10 +37,10 @@ function read() {
 
 const settled = () => new Promise((resolve) => setImmediate(resolve));
 
-test('reads of one turn share a round; later ones need another', async () => {
+test('reads share a round until Raft has seen it; later ones need another', async () => {
   const a = read();
   const b = read();
-  reads.turned();
+  reads.taken();
   const c = read();
   expect(asked).toEqual(['0.1-r1', '0.1-r2']);
   reads.readConfirmed('0.1-r1', 5);
@@ -50,7 +50,7 @@ test('reads of one turn share a round; later ones need another', async () => {
 
 test('a confirmed read waits until its index is applied', async () => {
   const a = read();
-  reads.turned();
+  reads.taken();
   reads.readConfirmed('0.1-r1', 8);
   reads.applied(7);
   await settled();
@@ -62,10 +62,10 @@ test('a confirmed read waits until its index is applied', async () => {
 
 test('a refused or lost round is asked for again while the deadline lasts', async () => {
   const a = read();
-  reads.turned();
+  reads.taken();
   reads.refused('0.1-r1');
   reads.tick();
-  reads.turned();
+  reads.taken();
   now += 600;
   reads.tick();
   reads.tick();
@@ -81,7 +81,7 @@ test('a refused or lost round is asked for again while the deadline lasts', asyn
 test('without a leader it ends at the deadline', async () => {
   leader = false;
   const a = read();
-  reads.turned();
+  reads.taken();
   reads.refused('0.1-r1');
   now = 6050;
   reads.tick();

@@ -26,7 +26,7 @@ interface Round {
 /** A round without an answer for this long was lost. Reads can be repeated without harm. */
 const REPEAT_AFTER_MS = 500;
 
-/** Linearizable reads (ReadIndex). All reads of one turn of the event loop share one round. */
+/** Linearizable reads (ReadIndex). Reads share a round until Raft has seen it. */
 export class Reads {
   readonly #asker: ReadAsker;
   readonly #confirmed: (seconds: number) => void;
@@ -36,7 +36,7 @@ export class Reads {
   readonly #deadlines: Deadlines<Read>;
   /** Reads that wait for a leader to be asked. */
   #waiting = new Set<Read>();
-  /** The round that this turn's reads join; Raft has not seen it yet. */
+  /** The round that new reads join; Raft has not seen it yet. */
   #joinable: Round | null = null;
   #sequence = 0;
 
@@ -65,8 +65,8 @@ export class Reads {
     this.#ask(read);
   }
 
-  /** Raft has seen this turn's round. */
-  turned(): void {
+  /** Raft has seen the newest round. */
+  taken(): void {
     this.#joinable = null;
   }
 

@@ -10,9 +10,12 @@ export interface DiskFile {
   readonly size: number;
   /** Bytes that were in the file when the last `datasync` that has returned was started: these survive a power cut. */
   readonly syncedSize: number;
-  /** Writes all of `data` at the end. On failure an unknown part of it may be in the file; `size` is unchanged. */
-  append(data: Uint8Array): Promise<void>;
-  writeAt(position: number, data: Uint8Array): Promise<void>;
+  /**
+   * Writes all of `data` at the end. On failure an unknown part of it may be in the file; `size` is unchanged.
+   * @param zeros so many may be written behind it, for later appends to overwrite. They count in `size` only when the file is opened again
+   */
+  append(data: Uint8Array, zeros?: number): Promise<void>;
+  writeAt(position: number, data: Uint8Array, zeros?: number): Promise<void>;
   /** Fewer bytes than asked for only at the end of the file. */
   readAt(position: number, length: number): Promise<Uint8Array>;
   truncate(size: number): Promise<void>;
@@ -139,15 +142,16 @@ class FileSystemFile implements DiskFile {
     return this.#syncedSize;
   }
 
-  async append(data: Uint8Array): Promise<void> {
-    await this.writeAt(this.#size, data);
+  append(data: Uint8Array, zeros = 0): Promise<void> {
+    return this.writeAt(this.#size, data, zeros);
   }
 
-  async writeAt(position: number, data: Uint8Array): Promise<void> {
+  async writeAt(position: number, data: Uint8Array, zeros = 0): Promise<void> {
+    const bytes = zeros === 0 ? data : Buffer.concat([data], data.length + zeros);
     for (let done = 0; done < data.length; ) {
-      const left = data.length - done;
-      if (left <= SHORT_BYTES_MAX) done += writeSync(this.#handle.fd, data, done, left, position + done);
-      else done += (await this.#handle.write(data, done, left, position + done)).bytesWritten;
+      const left = bytes.length - done;
+      if (left <= SHORT_BYTES_MAX) done += writeSync(this.#handle.fd, bytes, done, left, position + done);
+      else done += (await this.#handle.write(bytes, done, left, position + done)).bytesWritten;
     }
     this.#size = Math.max(this.#size, position + data.length);
     this.#observer.wrote(this.path, data.length);

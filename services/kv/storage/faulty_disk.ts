@@ -139,7 +139,7 @@ class FaultyFile implements DiskFile {
     return Math.max(this.#claimed, this.#file.syncedSize);
   }
 
-  async append(data: Uint8Array): Promise<void> {
+  async append(data: Uint8Array, zeros = 0): Promise<void> {
     const { lie, tornWrite } = this.#parts.faults();
     if (this.#isLog && tornWrite) return this.#tear(data);
     if (this.#isLog && lie !== null && !this.#parts.faults().full) {
@@ -149,17 +149,17 @@ class FaultyFile implements DiskFile {
       if (this.#heldBytes > HELD_BYTES_MAX) await this.#writeBack();
       return;
     }
-    await this.writeAt(this.#size, data);
+    await this.writeAt(this.#size, data, zeros);
   }
 
-  async writeAt(position: number, data: Uint8Array): Promise<void> {
+  async writeAt(position: number, data: Uint8Array, zeros = 0): Promise<void> {
     await this.#writeBack();
     if (this.#parts.faults().full) {
       // Like a real disk, which writes what fits.
       await this.#file.writeAt(position, data.subarray(0, data.length >> 1));
       throw noSpace(this.path);
     }
-    await this.#file.writeAt(position, data);
+    await this.#file.writeAt(position, data, zeros);
     this.#size = Math.max(this.#size, position + data.length);
   }
 

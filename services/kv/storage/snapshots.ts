@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { assert } from '../../../kit/assert.ts';
 import type { LogIndex, SnapshotMeta } from '../core/raft/types.ts';
 import type { Disk } from './disk.ts';
@@ -57,7 +58,10 @@ export class SnapshotStore {
   async create(meta: Omit<SnapshotMeta, 'size'>, chunks: Iterable<Uint8Array>): Promise<SnapshotMeta> {
     const writer = await SnapshotWriter.create(this.#disk, `${this.#directory}/${CREATED}`);
     try {
-      for (const chunk of chunks) await writer.append(chunk);
+      for (const chunk of chunks) {
+        await writer.append(chunk);
+        await nextTurn();
+      }
       return await this.#finish(writer, { ...meta, size: writer.received });
     } catch (error) {
       await writer.abort().catch(() => {});

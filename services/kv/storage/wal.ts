@@ -1,4 +1,4 @@
-import { assert } from '../../../kit/assert.ts';
+import { assert, fail } from '../../../kit/assert.ts';
 import { BinaryWriter } from '../../../kit/binary.ts';
 import type { HardState, LogIndex } from '../core/raft/types.ts';
 import { type Disk, type DiskFile, replaceFile } from './disk.ts';
@@ -12,6 +12,9 @@ export interface WalOptions {
   /** A segment that has reached this size is followed by a new one. */
   readonly segmentBytes: number;
 }
+
+/** A segment grows by this much at a time, with zeros. An fdatasync of bytes that the file has already need not write its size and blocks. */
+const GROWTH_BYTES = 64 * 1024;
 
 interface Segment {
   readonly sequence: number;
@@ -46,6 +49,8 @@ export class WriteAheadLog {
   #lastIndex: LogIndex;
   #durableIndex: LogIndex;
   #marks: Mark[] = [];
+  /** Whether zeros follow the last record, up to a multiple of `GROWTH_BYTES`. */
+  #isGrown = false;
   #writing = false;
 
   private constructor(disk: Disk, directory: string, options: WalOptions, at: Opened) {
@@ -125,7 +130,7 @@ export class WriteAheadLog {
       if (this.#file === null || this.#file.size >= this.#options.segmentBytes) await this.#rotate();
       this.#writer.clear();
       writeRecord(this.#writer, this.#recordNext, writes);
-      assert(this.#writer.length <= RECORD_BYTES_MAX, `append: ${this.#writer.length} bytes in one record`);
+      if (this.#writer.length > RECORD_BYTES_MAX) fail(`append: ${this.#writer.length} bytes in one record`);
       await this.#write(this.#file!, this.#writer.view());
       this.#mark(this.#file!, writes);
       await this.#file!.datasync();
@@ -154,12 +159,21 @@ export class WriteAheadLog {
   async #write(file: DiskFile, data: Uint8Array): Promise<void> {
     const end = file.size;
     try {
-      await file.append(data);
+      await file.append(data, this.#zerosAfter(end, end + data.length));
     } catch (error) {
       // Remove the partial write before anything else is appended after it.
+      this.#isGrown = false;
       await file.truncate(end);
       throw isDiskFull(error) ? new DiskFullError(file.path, error) : error;
     }
+  }
+
+  /** How many zeros follow a record. They end at the size of a full segment, so only the last segment has any. */
+  #zerosAfter(start: number, end: number): number {
+    const grown = Math.ceil(end / GROWTH_BYTES) * GROWTH_BYTES;
+    const hasRoom = this.#isGrown && grown - GROWTH_BYTES < start;
+    this.#isGrown = true;
+    return hasRoom ? 0 : Math.max(0, Math.min(grown, this.#options.segmentBytes) - end);
   }
 
   /** Remembers up to where the file must be durable for these entries, and that a replaced suffix is not durable any more. */
@@ -187,6 +201,7 @@ export class WriteAheadLog {
     const file = await this.#create(path, Buffer.concat([header, record.view()]));
     await this.#file?.close();
     this.#file = file;
+    this.#isGrown = false;
     this.#recordNext += 1;
     this.#segments.push({ sequence, path, maxIndex: 0 });
   }

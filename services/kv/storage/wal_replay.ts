@@ -19,7 +19,7 @@ export interface ReplayedSegment {
   maxIndex: LogIndex;
   /** The offset at which the valid records end. */
   size: number;
-  /** Number of bytes after `size` that were never durable: an unfinished last write. */
+  /** Number of bytes after `size` that were never durable: an unfinished last write, without the zeros behind it. */
   tornBytes: number;
 }
 
@@ -133,7 +133,7 @@ function replaySegment(
           `${record.damage}, and a valid record follows at byte ${next}`,
         );
       }
-      segment.tornBytes = data.length - segment.size;
+      segment.tornBytes = data.subarray(segment.size).findLastIndex((byte) => byte !== 0) + 1;
       return recordNext;
     }
     for (const write of record.writes) applyWrite(log, segment, write);

@@ -1,5 +1,5 @@
 import { type BinaryReader, type BinaryWriter, MalformedError } from '../../../kit/binary.ts';
-import type { Entry, EntryKind, Message, Proposal, RefusalReason } from '../core/raft/types.ts';
+import type { Entry, EntryKind, Message, NodeId, Proposal, RefusalReason, Term } from '../core/raft/types.ts';
 import { readSnapshotMeta, writeSnapshotMeta } from '../membership.ts';
 
 /**
@@ -9,12 +9,12 @@ import { readSnapshotMeta, writeSnapshotMeta } from '../membership.ts';
  */
 type MessageType = Message['type'];
 type Of<T extends MessageType> = Extract<Message, { type: T }>;
-type Addressed = Pick<Message, 'from' | 'to' | 'term'>;
 
 interface Format<T extends MessageType> {
   readonly tag: number;
   write(writer: BinaryWriter, message: Of<T>): void;
-  read(reader: BinaryReader): Omit<Of<T>, keyof Addressed | 'type'>;
+  /** Makes the whole message in one go, so that all of one type have one shape. */
+  read(reader: BinaryReader, type: T, from: NodeId, to: NodeId, term: Term): Of<T>;
 }
 
 const KINDS: readonly EntryKind[] = ['noop', 'command', 'membership'];
@@ -29,7 +29,16 @@ const FORMATS: { readonly [T in MessageType]: Format<T> } = {
       w.varint(m.lastLogTerm);
       w.flag(m.transfer);
     },
-    read: (r) => ({ pre: r.flag(), lastLogIndex: r.varint(), lastLogTerm: r.varint(), transfer: r.flag() }),
+    read: (r, type, from, to, term) => ({
+      type,
+      from,
+      to,
+      term,
+      pre: r.flag(),
+      lastLogIndex: r.varint(),
+      lastLogTerm: r.varint(),
+      transfer: r.flag(),
+    }),
   },
   vote: {
     tag: 2,
@@ -37,7 +46,7 @@ const FORMATS: { readonly [T in MessageType]: Format<T> } = {
       w.flag(m.pre);
       w.flag(m.granted);
     },
-    read: (r) => ({ pre: r.flag(), granted: r.flag() }),
+    read: (r, type, from, to, term) => ({ type, from, to, term, pre: r.flag(), granted: r.flag() }),
   },
   append: {
     tag: 3,
@@ -47,11 +56,12 @@ const FORMATS: { readonly [T in MessageType]: Format<T> } = {
       w.varint(m.leaderCommit);
       writeEntries(w, m.entries);
     },
-    read(r) {
+    read(r, type, from, to, term) {
       const prevLogIndex = r.varint();
       const prevLogTerm = r.varint();
       const leaderCommit = r.varint();
-      return { prevLogIndex, prevLogTerm, leaderCommit, entries: readEntries(r, prevLogIndex + 1) };
+      const entries = readEntries(r, prevLogIndex + 1);
+      return { type, from, to, term, prevLogIndex, prevLogTerm, entries, leaderCommit };
     },
   },
   appended: {
@@ -62,7 +72,16 @@ const FORMATS: { readonly [T in MessageType]: Format<T> } = {
       w.varint(m.hintTerm);
       w.varint(m.rejectedIndex);
     },
-    read: (r) => ({ success: r.flag(), matchIndex: r.varint(), hintTerm: r.varint(), rejectedIndex: r.varint() }),
+    read: (r, type, from, to, term) => ({
+      type,
+      from,
+      to,
+      term,
+      success: r.flag(),
+      matchIndex: r.varint(),
+      hintTerm: r.varint(),
+      rejectedIndex: r.varint(),
+    }),
   },
   heartbeat: {
     tag: 5,
@@ -70,9 +89,13 @@ const FORMATS: { readonly [T in MessageType]: Format<T> } = {
       w.varint(m.leaderCommit);
       w.varint(m.readRound);
     },
-    read: (r) => ({ leaderCommit: r.varint(), readRound: r.varint() }),
+    read: (r, type, from, to, term) => ({ type, from, to, term, leaderCommit: r.varint(), readRound: r.varint() }),
   },
-  heartbeatAck: { tag: 6, write: (w, m) => w.varint(m.readRound), read: (r) => ({ readRound: r.varint() }) },
+  heartbeatAck: {
+    tag: 6,
+    write: (w, m) => w.varint(m.readRound),
+    read: (r, type, from, to, term) => ({ type, from, to, term, readRound: r.varint() }),
+  },
   installSnapshot: {
     tag: 7,
     write(w, m) {
@@ -81,7 +104,16 @@ const FORMATS: { readonly [T in MessageType]: Format<T> } = {
       w.flag(m.done);
       w.bytes(m.data);
     },
-    read: (r) => ({ snapshot: readSnapshotMeta(r), offset: r.varint(), done: r.flag(), data: r.view() }),
+    read: (r, type, from, to, term) => ({
+      type,
+      from,
+      to,
+      term,
+      snapshot: readSnapshotMeta(r),
+      offset: r.varint(),
+      done: r.flag(),
+      data: r.view(),
+    }),
   },
   snapshotAck: {
     tag: 8,
@@ -90,9 +122,17 @@ const FORMATS: { readonly [T in MessageType]: Format<T> } = {
       w.varint(m.offset);
       w.flag(m.installed);
     },
-    read: (r) => ({ index: r.varint(), offset: r.varint(), installed: r.flag() }),
+    read: (r, type, from, to, term) => ({
+      type,
+      from,
+      to,
+      term,
+      index: r.varint(),
+      offset: r.varint(),
+      installed: r.flag(),
+    }),
   },
-  timeoutNow: { tag: 9, write() {}, read: () => ({}) },
+  timeoutNow: { tag: 9, write() {}, read: (_, type, from, to, term) => ({ type, from, to, term }) },
   forwardProposals: {
     tag: 10,
     write(w, m) {
@@ -100,26 +140,38 @@ const FORMATS: { readonly [T in MessageType]: Format<T> } = {
       w.varint(m.sequence);
       writeProposals(w, m.proposals);
     },
-    read: (r) => ({ incarnation: r.varint(), sequence: r.varint(), proposals: readProposals(r) }),
+    read: (r, type, from, to, term) => ({
+      type,
+      from,
+      to,
+      term,
+      incarnation: r.varint(),
+      sequence: r.varint(),
+      proposals: readProposals(r),
+    }),
   },
   proposalsRefused: {
     tag: 11,
     write: writeRefusal,
-    read: (r) => ({ reason: readReason(r), ids: readIds(r) }),
+    read: (r, type, from, to, term) => ({ type, from, to, term, reason: readReason(r), ids: readIds(r) }),
   },
-  forwardReads: { tag: 12, write: (w, m) => writeIds(w, m.ids), read: (r) => ({ ids: readIds(r) }) },
+  forwardReads: {
+    tag: 12,
+    write: (w, m) => writeIds(w, m.ids),
+    read: (r, type, from, to, term) => ({ type, from, to, term, ids: readIds(r) }),
+  },
   readsConfirmed: {
     tag: 13,
     write(w, m) {
       w.varint(m.index);
       writeIds(w, m.ids);
     },
-    read: (r) => ({ index: r.varint(), ids: readIds(r) }),
+    read: (r, type, from, to, term) => ({ type, from, to, term, index: r.varint(), ids: readIds(r) }),
   },
   readsRefused: {
     tag: 14,
     write: writeRefusal,
-    read: (r) => ({ reason: readReason(r), ids: readIds(r) }),
+    read: (r, type, from, to, term) => ({ type, from, to, term, reason: readReason(r), ids: readIds(r) }),
   },
 };
 
@@ -146,7 +198,7 @@ export function readMessage(reader: BinaryReader): Message {
   const from = reader.varint();
   const to = reader.varint();
   const term = reader.varint();
-  return { type, from, to, term, ...FORMATS[type].read(reader) } as Message;
+  return (FORMATS[type] as Format<MessageType>).read(reader, type, from, to, term);
 }
 
 function writeEntries(writer: BinaryWriter, entries: readonly Entry[]): void {
@@ -179,7 +231,9 @@ function writeProposals(writer: BinaryWriter, proposals: readonly Proposal[]): v
 }
 
 function readProposals(reader: BinaryReader): Proposal[] {
-  return Array.from({ length: reader.count(2) }, () => ({ id: reader.text(), data: reader.view() }));
+  const proposals: Proposal[] = [];
+  for (let left = reader.count(2); left > 0; left--) proposals.push({ id: reader.text(), data: reader.view() });
+  return proposals;
 }
 
 function writeIds(writer: BinaryWriter, ids: readonly string[]): void {
@@ -188,7 +242,9 @@ function writeIds(writer: BinaryWriter, ids: readonly string[]): void {
 }
 
 function readIds(reader: BinaryReader): string[] {
-  return Array.from({ length: reader.count(1) }, () => reader.text());
+  const ids: string[] = [];
+  for (let left = reader.count(1); left > 0; left--) ids.push(reader.text());
+  return ids;
 }
 
 function writeRefusal(writer: BinaryWriter, message: { reason: RefusalReason; ids: readonly string[] }): void {

@@ -64,7 +64,8 @@ export function readFrame(body: Uint8Array): Frame {
   const flags = reader.u8();
   if ((flags & ~(FLAG_STORAGE_FULL | FLAG_CHECKPOINT)) !== 0) throw new MalformedError(`unknown flags ${flags}`);
   const checkpoint = (flags & FLAG_CHECKPOINT) === 0 ? null : readCheckpoint(reader);
-  const messages = Array.from({ length: reader.count(4) }, () => readMessage(reader));
+  const messages: Message[] = [];
+  for (let left = reader.count(4); left > 0; left--) messages.push(readMessage(reader));
   reader.end();
   const storageFull = (flags & FLAG_STORAGE_FULL) !== 0;
   return { from, sender: { durableIndex, quorumDurableIndex, storageFull, checkpoint }, messages };

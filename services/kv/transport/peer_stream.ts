@@ -50,6 +50,17 @@ const BUFFER_BYTES_MAX = 16 * 1024 * 1024;
 const STALL_MS_MAX = 5000;
 const CLOSE_MS_MAX = 500;
 
+/** The bytes as a chunk of a body (RFC 9112, §7.1): their number in hexadecimal, CRLF, the bytes, CRLF. */
+function httpChunk(bytes: Uint8Array): Buffer {
+  const head = `${bytes.length.toString(16)}\r\n`;
+  const chunk = Buffer.allocUnsafe(head.length + bytes.length + 2);
+  for (let at = 0; at < head.length; at++) chunk[at] = head.charCodeAt(at);
+  chunk.set(bytes, head.length);
+  chunk[chunk.length - 2] = 0x0d;
+  chunk[chunk.length - 1] = 0x0a;
+  return chunk;
+}
+
 /**
  * One direction of the conversation with a peer: a POST request whose body never ends. It dials again by itself, waiting 50 ms to 1 s
  * between attempts. While there is no connection, what is sent is dropped.
@@ -79,7 +90,8 @@ export class PeerStream {
   send(frame: Uint8Array): boolean {
     const request = this.#request;
     if (request === null || !this.#open || this.#stalled(request)) return false;
-    request.write(Buffer.from(frame));
+    // `request.write` would hand the socket four pieces, and only when the caller's turn is over.
+    request.socket!.write(httpChunk(frame));
     return true;
   }
 
@@ -105,10 +117,9 @@ export class PeerStream {
 
   #stalled(request: ClientRequest): boolean {
     const waiting = request.writableLength;
-    const now = this.#options.now();
     if (waiting === 0) this.#stalledSince = null;
-    else if (this.#stalledSince === null) this.#stalledSince = now;
-    else if (now - this.#stalledSince > STALL_MS_MAX)
+    else if (this.#stalledSince === null) this.#stalledSince = this.#options.now();
+    else if (this.#options.now() - this.#stalledSince > STALL_MS_MAX)
       request.destroy(new Error(`it accepted no data for ${STALL_MS_MAX} ms`));
     return waiting > BUFFER_BYTES_MAX;
   }

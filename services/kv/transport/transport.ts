@@ -100,10 +100,10 @@ export class TlsTransport implements Transport {
   send(to: NodeId, messages: readonly Message[]): readonly Message[] {
     const peer = this.#peers.get(to);
     if (peer === undefined) return messages;
-    const chunks = messages.filter((it) => it.type === 'installSnapshot');
-    if (chunks.length === 0) return this.#write(peer.append, to, messages) ? [] : messages;
+    if (!messages.some(isChunk)) return this.#write(peer.append, to, messages) ? [] : messages;
+    const chunks = messages.filter(isChunk);
     peer.snapshot ??= this.#stream(peer.place, '/_raft/snapshot');
-    const others = messages.filter((it) => it.type !== 'installSnapshot');
+    const others = messages.filter((it) => !isChunk(it));
     const othersSent = others.length === 0 || this.#write(peer.append, to, others);
     // Until its own stream stands, chunks take the common one.
     const chunksSent = this.#write(peer.snapshot.open ? peer.snapshot : peer.append, to, chunks);
@@ -132,11 +132,11 @@ export class TlsTransport implements Transport {
   /** In frames of bounded size. Once the first has gone, what the connection does not take counts as lost, not as never sent. */
   #write(stream: PeerStream, to: NodeId, messages: readonly Message[]): boolean {
     if (!stream.open) return false;
-    const frames = messages.length === 0 ? [messages] : groupsBySize(messages);
-    for (const [position, frame] of frames.entries()) {
+    const frames = messages.length <= 1 ? [messages] : groupsBySize(messages);
+    for (const frame of frames) {
       this.#writer.clear();
       writeFrame(this.#writer, { from: this.#options.nodeId, sender: this.#events.senderState(to), messages: frame });
-      if (!stream.send(this.#writer.view())) return position > 0;
+      if (!stream.send(this.#writer.view())) return frame !== frames[0];
       this.#events.sent(to, frame, this.#writer.length);
     }
     return true;
@@ -152,6 +152,10 @@ export class TlsTransport implements Transport {
       { certificates, path, headers: { ...PROTOCOL_HEADERS, [INSTANCE_HEADER]: instanceId }, onState, now },
     );
   }
+}
+
+function isChunk({ type }: Message): boolean {
+  return type === 'installSnapshot';
 }
 
 /** A group is closed when it has reached this; one message is far smaller than the greatest frame. */

@@ -1,4 +1,4 @@
-import { assert } from '../../../../kit/assert.ts';
+import { fail } from '../../../../kit/assert.ts';
 import type { LogIndex, SnapshotMeta } from './types.ts';
 
 interface Waiting {
@@ -47,8 +47,8 @@ export class Durability {
 
   /** Everything up to `number` is durable. Returns the newest snapshot this put in place. */
   persisted(number: number): SnapshotMeta | null {
-    assert(number >= this.#durable, `persisted ${number} after ${this.#durable}`);
-    assert(number <= this.#issued, `persisted ${number}, but only ${this.#issued} were asked for`);
+    if (number < this.#durable) fail(`persisted ${number} after ${this.#durable}`);
+    if (number > this.#issued) fail(`persisted ${number}, but only ${this.#issued} were asked for`);
     this.#durable = number;
     let installed: SnapshotMeta | null = null;
     while (this.#waiting.length > 0 && this.#waiting[0]!.number <= number) {

@@ -1,4 +1,4 @@
-import { assert } from '../../../../kit/assert.ts';
+import { assert, fail } from '../../../../kit/assert.ts';
 import type { Entry, LogIndex, Term } from './types.ts';
 
 /** A maximal stretch of entries with one term; ends where the next run begins. */
@@ -57,16 +57,14 @@ export class Log {
 
   entry(index: LogIndex): Entry {
     const entry = this.#entries[this.#head + index - this.#baseIndex - 1];
-    assert(entry !== undefined && entry.index === index, `entry ${index} is not in the log`);
+    if (entry === undefined || entry.index !== index) fail(`entry ${index} is not in the log`);
     return entry;
   }
 
   /** Entries from `from` up to and including `to`. */
   slice(from: LogIndex, to: LogIndex): Entry[] {
-    assert(
-      from > this.#baseIndex && to <= this.lastIndex,
-      `slice ${from}…${to} of ${this.firstIndex}…${this.lastIndex}`,
-    );
+    if (from <= this.#baseIndex || to > this.lastIndex)
+      fail(`slice ${from}…${to} of ${this.firstIndex}…${this.lastIndex}`);
     const start = this.#head + from - this.#baseIndex - 1;
     return this.#entries.slice(start, start + to - from + 1) as Entry[];
   }
@@ -84,9 +82,9 @@ export class Log {
   }
 
   append(entry: Entry): void {
-    assert(entry.index === this.lastIndex + 1, `append of entry ${entry.index} after ${this.lastIndex}`);
+    if (entry.index !== this.lastIndex + 1) fail(`append of entry ${entry.index} after ${this.lastIndex}`);
     const lastTerm = this.lastTerm;
-    assert(entry.term >= lastTerm, `term ${entry.term} of entry ${entry.index} after term ${lastTerm}`);
+    if (entry.term < lastTerm) fail(`term ${entry.term} of entry ${entry.index} after term ${lastTerm}`);
     if (entry.term > lastTerm) this.#runs.push({ term: entry.term, first: entry.index });
     this.#entries.push(entry);
     if (entry.index < this.#freshFrom) this.#freshFrom = entry.index;

@@ -34,11 +34,12 @@ export function quorumIndex(membership: Membership, matchOf: (node: NodeId) => L
 }
 
 function majorityIndex(voters: readonly NodeId[], matchOf: (node: NodeId) => LogIndex): LogIndex {
-  if (voters.length === 0) return 0;
-  const indices: LogIndex[] = [];
-  for (const voter of voters) indices.push(matchOf(voter));
-  indices.sort((a, b) => b - a);
-  return indices[voters.length >> 1]!;
+  let reached = 0;
+  for (const voter of voters) {
+    const index = matchOf(voter);
+    if (index > reached && isMajority(voters, (other) => matchOf(other) >= index)) reached = index;
+  }
+  return reached;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { assert } from '../../../../kit/assert.ts';
+import { assert, fail } from '../../../../kit/assert.ts';
 import type { Prng } from '../../../../kit/prng.ts';
 import { Election } from './election.ts';
 import { Follower } from './follower.ts';
@@ -45,12 +45,17 @@ export class Raft implements Roles {
   }
 
   step(input: Input): Output {
-    return this.stepAll([input]);
+    this.#take(input);
+    return this.#finish();
   }
 
   /** All of `inputs`, in order, with one output: proposals that come together are one write here and one append to each follower. */
   stepAll(inputs: readonly Input[]): Output {
     for (const input of inputs) this.#take(input);
+    return this.#finish();
+  }
+
+  #finish(): Output {
     this.#leadership?.sendProposed();
     return this.#replica.finish();
   }
@@ -97,7 +102,7 @@ export class Raft implements Roles {
 
   #receive(message: Message): void {
     const replica = this.#replica;
-    assert(message.to === replica.id, `node ${replica.id} received a message for node ${message.to}`);
+    if (message.to !== replica.id) fail(`node ${replica.id} received a message for node ${message.to}`);
     switch (message.type) {
       case 'proposalsRefused':
       case 'readsRefused':
@@ -188,12 +193,9 @@ export class Raft implements Roles {
 
   #hearLeader(leader: NodeId): void {
     const replica = this.#replica;
-    assert(this.#leadership === null, `nodes ${leader} and ${replica.id} both lead term ${replica.term}`);
-    assert(
-      replica.leader === null || replica.leader === leader,
-      `nodes ${leader} and ${replica.leader} both lead term ${replica.term}`,
-    );
+    if (this.#leadership !== null) fail(`nodes ${leader} and ${replica.id} both lead term ${replica.term}`);
     if (replica.leader === null) this.becomeFollower(replica.term, leader);
+    else if (replica.leader !== leader) fail(`nodes ${leader} and ${replica.leader} both lead term ${replica.term}`);
     replica.electionElapsed = 0;
     replica.ticksSinceLeader = 0;
   }
@@ -260,7 +262,7 @@ export class Raft implements Roles {
   #readsForwarded(message: MessageOf<'forwardReads'>): void {
     const { id, term } = this.#replica;
     const { from, ids } = message;
-    if (this.#leadership !== null) this.#leadership.reads.add(from, ids);
+    if (this.#leadership !== null) this.#leadership.reads.forwarded(message);
     else this.#replica.send({ type: 'readsRefused', from: id, to: from, term, ids, reason: 'notLeader' });
   }
 

@@ -83,11 +83,32 @@ describe('a linearizable read', () => {
     expect(confirmed).toEqual(['r1@1', 'r2@3']);
   });
 
-  test('of a follower goes through the leader', () => {
+  test('of a follower needs no round where follower and leader are a majority', () => {
     const { cluster, confirmed, read } = elected();
     read(3, 'r1');
+    cluster.deliver(cluster.network.pop()!);
+    expect(cluster.network.map(({ type }) => type)).toEqual(['readsConfirmed']);
     cluster.settle();
     expect(confirmed).toEqual(['r1@1']);
+  });
+
+  test('of a follower needs a round among five', () => {
+    const { cluster, confirmed, read } = elected([1, 2, 3, 4, 5]);
+    read(3, 'r1');
+    cluster.deliver(cluster.network.pop()!);
+    expect(cluster.network.map(({ type }) => type)).toEqual(['heartbeat', 'heartbeat']);
+    cluster.settle();
+    expect(confirmed).toEqual(['r1@1']);
+  });
+
+  test.each([
+    ['no voter', { from: 4 }],
+    ['in another term', { term: 0 }],
+  ])('of a node that is %s needs a round', (_, other) => {
+    const { cluster } = elected();
+    const { term } = cluster.node(1).status();
+    cluster.deliver({ type: 'forwardReads', from: 3, to: 1, term, ids: ['r1'], ...other });
+    expect(cluster.network.map(({ type }) => type)).toEqual(['heartbeat']);
   });
 
   test('needs nobody in a cluster of one', () => {
@@ -125,8 +146,9 @@ describe('a linearizable read', () => {
       cluster.flush(3);
     }
     read(2, 'r1');
+    cluster.deliver({ type: 'forwardReads', from: 3, to: 2, term: cluster.node(2).status().term, ids: ['r2'] });
     expect(cluster.network.some((message) => message.type === 'heartbeat' && message.readRound > 0)).toBe(false);
     cluster.settle();
-    expect(confirmed).toEqual(['r1@2']);
+    expect(confirmed).toEqual(['r1@2', 'r2@2']);
   });
 });

@@ -1,4 +1,5 @@
 import type { Replica } from './replica.ts';
+import type { MessageOf } from './rules.ts';
 import type { LogIndex, NodeId, RefusalReason } from './types.ts';
 
 interface Request {
@@ -47,6 +48,17 @@ export class ReadRounds {
     if (this.#open.length === 0) this.#begin();
   }
 
+  /**
+   * Reads that a follower has passed on. A message of this term shows what the answer to a heartbeat would: its sender had voted in no later
+   * term when the reads had arrived. Nor has this node. Where the two are a majority, no round is needed.
+   */
+  forwarded({ from, term, ids }: MessageOf<'forwardReads'>): void {
+    const { id, rules, memberships, commitIndex } = this.#replica;
+    const confirms = (node: NodeId) => node === id || (node === from && term === this.#replica.term);
+    if (this.#ready && rules.confirmsRead(memberships.current, confirms)) this.#answer({ from, ids }, commitIndex);
+    else this.add(from, ids);
+  }
+
   /** An entry of this leader's own term is committed, so its commit index covers all that earlier leaders committed. */
   ready(): void {
     if (this.#ready) return;
@@ -63,9 +75,10 @@ export class ReadRounds {
   confirm(): void {
     const { rules, memberships } = this.#replica;
     while (this.#open.length > 0) {
-      const { number } = this.#open[0]!;
+      const { number, index, requests } = this.#open[0]!;
       if (!rules.confirmsRead(memberships.current, (node) => this.#acknowledged(node, number))) return;
-      this.#answer(this.#open.shift()!);
+      this.#open.shift();
+      for (const request of requests) this.#answer(request, index);
       if (this.#open.length === 0) this.#begin();
     }
   }
@@ -93,20 +106,10 @@ export class ReadRounds {
     return round;
   }
 
-  #answer(round: Round): void {
+  #answer({ from, ids }: Request, index: LogIndex): void {
     const replica = this.#replica;
-    for (const { from, ids } of round.requests) {
-      if (from === replica.id) for (const id of ids) replica.outbox.reads.push({ id, index: round.index });
-      else
-        replica.send({
-          type: 'readsConfirmed',
-          from: replica.id,
-          to: from,
-          term: replica.term,
-          ids,
-          index: round.index,
-        });
-    }
+    if (from === replica.id) for (const id of ids) replica.outbox.reads.push({ id, index });
+    else replica.send({ type: 'readsConfirmed', from: replica.id, to: from, term: replica.term, ids, index });
   }
 
   #refuse({ from, ids }: Request, reason: RefusalReason): void {

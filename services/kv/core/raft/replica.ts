@@ -1,4 +1,4 @@
-import { assert } from '../../../../kit/assert.ts';
+import { assert, fail } from '../../../../kit/assert.ts';
 import type { Prng } from '../../../../kit/prng.ts';
 import { Durability } from './durability.ts';
 import { Log } from './log.ts';
@@ -156,11 +156,12 @@ export class Replica {
   }
 
   commitTo(index: LogIndex): void {
-    assert(index >= this.commitIndex, `commit index would go back from ${this.commitIndex} to ${index}`);
-    assert(
-      index <= this.log.lastIndex,
-      `commit ${index} is beyond the last entry ${this.log.lastIndex}: this node lost entries it had acknowledged`,
-    );
+    if (index < this.commitIndex) fail(`commit index would go back from ${this.commitIndex} to ${index}`);
+    if (index > this.log.lastIndex) {
+      fail(
+        `commit ${index} is beyond the last entry ${this.log.lastIndex}: this node lost entries it had acknowledged`,
+      );
+    }
     const settles = this.memberships.index > this.commitIndex && this.memberships.index <= index;
     this.commitIndex = index;
     if (settles) this.#settleRole();
@@ -191,7 +192,7 @@ export class Replica {
   }
 
   applied(index: LogIndex): void {
-    assert(index <= this.emittedIndex, `applied ${index}, but only ${this.emittedIndex} was committed here`);
+    if (index > this.emittedIndex) fail(`applied ${index}, but only ${this.emittedIndex} was committed here`);
     this.appliedIndex = Math.max(this.appliedIndex, index);
   }
 

@@ -1,4 +1,4 @@
-import { assert } from '../../../../kit/assert.ts';
+import { assert, fail } from '../../../../kit/assert.ts';
 import { members } from './membership.ts';
 import { FollowerProgress } from './progress.ts';
 import type { Replica } from './replica.ts';
@@ -125,10 +125,9 @@ export class Replication {
       if (follower.refused(answer.rejectedIndex, hint)) this.send(follower);
       return false;
     }
-    assert(
-      answer.matchIndex <= log.lastIndex,
-      `node ${answer.from} acknowledges ${answer.matchIndex}, the log ends at ${log.lastIndex}`,
-    );
+    if (answer.matchIndex > log.lastIndex) {
+      fail(`node ${answer.from} acknowledges ${answer.matchIndex}, the log ends at ${log.lastIndex}`);
+    }
     const ahead = follower.matched(answer.matchIndex);
     const caughtUp = follower.transfer !== null && follower.match >= follower.transfer.snapshot.index;
     if (follower.state === 'probe' || caughtUp) follower.replicate();

@@ -28,3 +28,21 @@ test.each([
   expect([reader.text(), reader.text(), reader.text()]).toEqual(['before', text, 'behind']);
   reader.end();
 });
+
+test('a text keeps a byte order mark at its beginning', () => {
+  const writer = new ByteWriter();
+  writer.text('\uFEFFtext');
+  expect(new ByteReader(writer.view()).text()).toBe('\uFEFFtext');
+});
+
+test('small copies share their memory, and keep their bytes', () => {
+  const writer = new ByteWriter();
+  const texts = Array.from({ length: 200 }, (_, at) => String(at).repeat(100));
+  const copies = texts.map((text) => {
+    writer.clear();
+    writer.text(text);
+    return writer.copy();
+  });
+  expect(copies.map((copy) => new ByteReader(copy).text())).toEqual(texts);
+  expect(new Set(copies.map(({ buffer }) => buffer)).size).toBeLessThan(20);
+});

@@ -1,10 +1,14 @@
-import { assert } from '../../../../kit/assert.ts';
+import { assert, fail } from '../../../../kit/assert.ts';
 
 const encoder = new TextEncoder();
-const decoder = new TextDecoder('utf-8', { fatal: true });
+/** With `ignoreBOM` a text keeps a U+FEFF at its beginning. */
+const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** Most texts are short and ASCII: up to this length a loop costs half of a call into the encoder. Less than 128. */
 const SHORT_TEXT = 40;
+
+/** The largest memory that small copies share. Memory of its own for each would cost more than the copying. */
+const SHARED_BYTES = 8 * 1024;
 
 /** A UUID in its canonical form: lower case, 36 characters. */
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/;
@@ -17,6 +21,9 @@ export function isUuid(text: string): boolean {
 export class ByteWriter {
   #bytes = new Uint8Array(256);
   #length = 0;
+  #shared: ArrayBuffer | null = null;
+  #sharedBytes = 0;
+  #sharedUsed = 0;
 
   get length(): number {
     return this.#length;
@@ -54,9 +61,11 @@ export class ByteWriter {
     if (value.length <= SHORT_TEXT && this.#shortAscii(value)) return;
     const start = this.#length;
     const { written } = encoder.encodeInto(value, this.#bytes.subarray(start + 1));
-    this.integer(written);
     // A length that takes more than the one byte left for it pushes the text on.
-    if (this.#length > start + 1) encoder.encodeInto(value, this.#bytes.subarray(this.#length));
+    let lengthBytes = 1;
+    for (let rest = written; rest >= 0x80; rest >>>= 7) lengthBytes += 1;
+    if (lengthBytes > 1) this.#bytes.copyWithin(start + lengthBytes, start + 1, start + 1 + written);
+    this.integer(written);
     this.#length += written;
   }
 
@@ -76,7 +85,7 @@ export class ByteWriter {
 
   /** 16 bytes. */
   uuid(value: string): void {
-    assert(isUuid(value), `"${value}" is no UUID in lower case`);
+    if (!isUuid(value)) fail(`"${value}" is no UUID in lower case`);
     this.#reserve(16);
     for (let at = 0; at < 36; at += 2) {
       if (at === 8 || at === 13 || at === 18 || at === 23) at += 1;
@@ -100,9 +109,19 @@ export class ByteWriter {
     return this.#bytes.subarray(0, this.#length);
   }
 
-  /** A copy of the bytes written so far. */
+  /** A copy of the bytes written so far. Small copies share their memory, which is given back when all of them are gone. */
   copy(): Uint8Array {
-    return this.#bytes.slice(0, this.#length);
+    const length = this.#length;
+    if (length > SHARED_BYTES / 8) return this.#bytes.slice(0, length);
+    if (this.#shared === null || this.#sharedUsed + length > this.#sharedBytes) {
+      this.#sharedBytes = Math.min(SHARED_BYTES, length + 2 * this.#sharedBytes);
+      this.#shared = new ArrayBuffer(this.#sharedBytes);
+      this.#sharedUsed = 0;
+    }
+    const copy = new Uint8Array(this.#shared, this.#sharedUsed, length);
+    copy.set(this.view());
+    this.#sharedUsed += length;
+    return copy;
   }
 
   #putU32(at: number, value: number): void {
@@ -125,7 +144,7 @@ function digit(text: string, at: number): number {
   return code < 58 ? code - 48 : code - 87;
 }
 
-const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+const HEX = '0123456789abcdef';
 
 /** Reads what `ByteWriter` wrote. Bytes that end too early are a broken invariant: everything read here was checksummed. */
 export class ByteReader {
@@ -161,13 +180,14 @@ export class ByteReader {
   }
 
   uuid(): string {
-    const bytes = this.#take(16);
-    let text = '';
-    for (let i = 0; i < 16; i++) {
-      if (i === 4 || i === 6 || i === 8 || i === 10) text += '-';
-      text += HEX[bytes[i]!]!;
+    const codes = new Array<number>(36);
+    for (let at = 0; at < 36; at += 2) {
+      if (at === 8 || at === 13 || at === 18 || at === 23) codes[at++] = 0x2d;
+      const byte = this.u8();
+      codes[at] = HEX.charCodeAt(byte >> 4);
+      codes[at + 1] = HEX.charCodeAt(byte & 15);
     }
-    return text;
+    return String.fromCharCode(...codes);
   }
 
   /** The offset of the next read. */

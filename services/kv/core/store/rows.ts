@@ -2,6 +2,7 @@ import { assert } from '../../../../kit/assert.ts';
 import type { Hash64 } from '../../../../kit/hash.ts';
 import { ByteReader, type ByteWriter } from './bytes.ts';
 import type { CommandView } from './command_view.ts';
+import { isoTime } from './iso_time.ts';
 import type { KVEntry, Outcome } from './types.ts';
 
 /**
@@ -16,7 +17,7 @@ export function readEntry(row: Uint8Array): KVEntry {
     value: reader.text(),
     seq: reader.integer(),
     source_node: reader.integer(),
-    created_at: new Date(reader.integer()).toISOString(),
+    created_at: isoTime(reader.integer()),
   };
 }
 
