@@ -1,4 +1,5 @@
 /** Builds the peers that are written in Go. */
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { findOnPath } from '../tools/locate.ts';
 import { cacheDirectory } from '../tools/places.mjs';
@@ -13,11 +14,13 @@ export async function buildGoModule(name: string): Promise<string | null> {
   const surroundings = thisMachine();
   const go = await findOnPath('go', surroundings);
   if (!go) return null;
+  const project = join(import.meta.dirname, name);
+  const files = readdirSync(project).filter((file) => file.endsWith('.go'));
   return buildOnce({
-    project: join(import.meta.dirname, name),
+    project,
     directory: join(cacheDirectory(surroundings.environment), name.replaceAll('_', '-')),
     binary: name,
-    sources: ['go.mod', 'go.sum', 'main.go'],
+    sources: ['go.mod', 'go.sum', ...files.sort()],
     command: go,
     arguments: (target) => ['build', '-mod=readonly', '-trimpath', '-buildvcs=false', '-o', target, '.'],
     result: (target) => target,

@@ -52,6 +52,17 @@ test('one short pair: plausible figures of both sides, every node asked equally 
   expect(running()).toEqual([]);
 });
 
+test('beside gRPC: both sides are loaded by the Go client, and only what is asked for', async () => {
+  const settings = { only: ['reads_per_second_beside_grpc'], pairs: 1, seconds: 1 };
+  const { metrics, notes } = await kv.run(context(new AbortController().signal, settings));
+  const { name, value, peer, peer_value } = metrics[0]!;
+  expect([name, peer]).toEqual(['reads_per_second_beside_grpc', 'etcd by gRPC']);
+  expect(Math.min(value, peer_value!)).toBeGreaterThan(20);
+  expect(metrics.filter((metric) => !metric.name.endsWith('reads_beside_grpc'))).toHaveLength(1);
+  expect(notes).toContainEqual(expect.stringMatching(/^target (met|MISSED): reads_per_second_beside_grpc, /));
+  expect(running()).toEqual([]);
+});
+
 test('an end in the middle of a load ends k6 and the nodes', async () => {
   const aborter = new AbortController();
   // The one part that begins with its measurement, which would last longer than this test may.

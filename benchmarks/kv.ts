@@ -2,6 +2,7 @@
 import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
 import type { Findings } from './bench.ts';
 import { AT_PEAK_METRICS, measureAtPeak } from './kv/at_peak.ts';
+import { BESIDE_GRPC_METRICS, measureBesideGrpc } from './kv/beside_grpc.ts';
 import { CLOSED_LOOP_METRICS, measureClosedLoop } from './kv/closed_loop.ts';
 import { DISK_METRICS, measureDisk } from './kv/disk.ts';
 import { IDLE_METRICS, measureIdle } from './kv/idle.ts';
@@ -16,7 +17,7 @@ export const kv: Bench = {
   name: 'kv',
   summary: 'compare with etcd: writes, reads, latency, CPU, memory, recovery of a follower',
   selectable: [
-    ...[...CLOSED_LOOP_METRICS, ...AT_PEAK_METRICS, ...DISK_METRICS],
+    ...[...BESIDE_GRPC_METRICS, ...CLOSED_LOOP_METRICS, ...AT_PEAK_METRICS, ...DISK_METRICS],
     ...[...IDLE_METRICS, ...RECOVERY_METRICS, ...LIMIT_METRICS],
   ],
   async run(context) {
@@ -35,6 +36,7 @@ async function measure(context: BenchContext): Promise<Findings[]> {
   if (context.settings.profile !== undefined) return [await profileNodes(plan, context.settings.profile)];
   const findings: Findings[] = [{ metrics: [], notes: [plan.conditions] }];
   const wantsAny = (names: readonly string[]) => names.some(plan.wants);
+  if (wantsAny(BESIDE_GRPC_METRICS)) findings.push(await measureBesideGrpc(plan));
   const closedLoop = await measureClosedLoop(plan, wantsAny(AT_PEAK_METRICS));
   findings.push(closedLoop);
   if (wantsAny(AT_PEAK_METRICS)) findings.push(await measureAtPeak(plan, closedLoop.etcdPeak!));

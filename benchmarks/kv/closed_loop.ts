@@ -1,15 +1,14 @@
-/** Clients with one request under way each: what the sides can do at most, beside each other, and how fast they answer one alone. */
-import type { Metric } from '../../orchestrator/model/benchmark.ts';
+/** k6's users, with one request under way each: what the sides can do at most, beside each other, and how fast they answer one alone. */
 import type { Findings } from '../bench.ts';
-import { buildGrpcClient, measureGrpc } from './grpc.ts';
 import { type Load, type Measured, measureLoad } from './load.ts';
+import { disturbance, notesOf } from './notes.ts';
 import { inPairs, medianOf } from './pairs.ts';
 import type { Plan } from './plan.ts';
 import type { Side } from './sides.ts';
 import { CLIENTS, compared, ENTRIES, WORKLOADS, type WorkloadName } from './workloads.ts';
 
-export const CLOSED_LOOP_METRICS: readonly string[] = Object.values(WORKLOADS).flatMap(({ figures, besideGrpc }) =>
-  [...figures, ...besideGrpc].map(({ metric }) => metric),
+export const CLOSED_LOOP_METRICS: readonly string[] = Object.values(WORKLOADS).flatMap(({ figures }) =>
+  figures.map(({ metric }) => metric),
 );
 
 /**
@@ -17,8 +16,6 @@ export const CLOSED_LOOP_METRICS: readonly string[] = Object.values(WORKLOADS).f
  * V8 is still compiling after ten seconds of load.
  */
 const WARM_UP = { start: 5, another: 2 };
-/** The most CPU, in cores, that other processes may use without a note. An otherwise idle machine stays below it. */
-const OTHERS_CORES_MAX = 0.2;
 
 export interface ClosedLoop extends Findings {
   /** Median writes per second of etcd; undefined when writes were not measured. */
@@ -27,47 +24,36 @@ export interface ClosedLoop extends Findings {
 
 type ByWorkload = Readonly<Partial<Record<WorkloadName, Measured>>>;
 
-/** The measurements taken on one cluster. */
-interface Visit {
-  readonly http: ByWorkload;
-  /** Measured only for etcd, and only if Go is installed. */
-  readonly grpc: ByWorkload;
-}
-
 /** @param needsPeak whether etcd's peak is needed, whatever was asked for */
 export async function measureClosedLoop(plan: Plan, needsPeak: boolean): Promise<ClosedLoop> {
   const all = Object.keys(WORKLOADS) as WorkloadName[];
-  const wanted = (figures: readonly { readonly metric: string }[]) => figures.some(({ metric }) => plan.wants(metric));
-  const byGrpc = all.filter((name) => wanted(WORKLOADS[name].besideGrpc));
-  const byHttp = all.filter(
-    (name) => wanted(WORKLOADS[name].figures) || byGrpc.includes(name) || (name === 'writes' && needsPeak),
+  const names = all.filter(
+    (name) => WORKLOADS[name].figures.some(({ metric }) => plan.wants(metric)) || (name === 'writes' && needsPeak),
   );
-  if (byHttp.length === 0) return { metrics: [], notes: [], etcdPeak: undefined };
-  const grpcClient = byGrpc.length === 0 ? null : await buildGrpcClient();
+  if (names.length === 0) return { metrics: [], notes: [], etcdPeak: undefined };
   const visits = await inPairs(plan.pairs, async (name, pair) => {
     await using side = await plan.start(name);
     const keysFile = await side.prefill(ENTRIES, plan.context.signal);
-    const http = await measureHttp(side, byHttp, keysFile, plan);
-    const grpc =
-      name === 'etcd' && grpcClient !== null ? await measureByGrpc(grpcClient, side, byGrpc, keysFile, plan) : {};
-    plan.context.onProgress(`pair ${pair + 1} of ${plan.pairs}, ${name}: ${inWords(http)}`);
-    return { http, grpc };
+    const measured = await measureSide(side, names, keysFile, plan);
+    plan.context.onProgress(`pair ${pair + 1} of ${plan.pairs}, ${name}: ${inWords(measured)}`);
+    return measured;
   });
-  const findings = byHttp.map((name) => findingsOf(name, visits.kv, visits.etcd));
-  const noGo = byGrpc.length > 0 && grpcClient === null;
+  const seriesOf = (name: WorkloadName) => ({
+    kv: visits.kv.map((visit) => visit[name]!),
+    etcd: visits.etcd.map((visit) => visit[name]!),
+  });
   return {
-    metrics: findings.flatMap(({ metrics }) => metrics),
+    metrics: names.flatMap((name) => compared(WORKLOADS[name].figures, seriesOf(name).kv, 'etcd', seriesOf(name).etcd)),
     notes: [
-      ...disturbance([...visits.kv, ...visits.etcd].flatMap(({ http }) => Object.values(http))),
-      ...findings.flatMap(({ notes }) => notes),
-      ...(noGo ? ['etcd was not measured by gRPC: its client is built with Go, and Go is not on the PATH'] : []),
+      ...disturbance([...visits.kv, ...visits.etcd].flatMap((visit) => Object.values(visit))),
+      ...names.flatMap((name) => notesOf(name, seriesOf(name))),
     ],
-    etcdPeak: byHttp.includes('writes') ? medianOf(visits.etcd, ({ http }) => http.writes!.perSecond) : undefined,
+    etcdPeak: names.includes('writes') ? medianOf(seriesOf('writes').etcd, ({ perSecond }) => perSecond) : undefined,
   };
 }
 
 /** Every kind of operation is warmed up before it is measured for the first time; what the warm-up measures is dropped. */
-async function measureHttp(
+async function measureSide(
   side: Side,
   names: readonly WorkloadName[],
   keysFile: string,
@@ -93,59 +79,6 @@ export async function warmUp(
 ): Promise<void> {
   const load = { operation, clients: CLIENTS, seconds: WARM_UP[after] * seconds, keysFile };
   await measureLoad(side, load, programs);
-}
-
-async function measureByGrpc(
-  client: string,
-  side: Side,
-  names: readonly WorkloadName[],
-  keysFile: string,
-  { seconds, programs }: Plan,
-): Promise<ByWorkload> {
-  const measured: Partial<Record<WorkloadName, Measured>> = {};
-  for (const name of names) {
-    const { operation, clients } = WORKLOADS[name];
-    measured[name] = await measureGrpc(client, side, { operation, clients, seconds, keysFile }, programs);
-  }
-  return measured;
-}
-
-function findingsOf(name: WorkloadName, kv: readonly Visit[], etcd: readonly Visit[]): Findings {
-  const { figures, besideGrpc } = WORKLOADS[name];
-  const series = {
-    kv: kv.map(({ http }) => http[name]!),
-    etcd: etcd.map(({ http }) => http[name]!),
-    'etcd by gRPC': etcd.flatMap(({ grpc }) => grpc[name] ?? []),
-  };
-  const byGrpc = series['etcd by gRPC'];
-  const metrics: Metric[] = [
-    ...compared(figures, series.kv, 'etcd', series.etcd),
-    ...(byGrpc.length === 0 ? [] : compared(besideGrpc, series.kv, 'etcd by gRPC', byGrpc)),
-  ];
-  return { metrics, notes: notesOf(name, series) };
-}
-
-/** Every pair's own figure, so that the spread is seen, and which nodes were asked how often. */
-function notesOf(name: WorkloadName, series: Readonly<Record<string, readonly Measured[]>>): string[] {
-  const sides = Object.entries(series).filter(([, each]) => each.length > 0);
-  const byPair = (say: (measured: Measured) => string) =>
-    sides.map(([side, each]) => `${side} ${each.map(say).join(', ')}`).join('; ');
-  const failures = sides.some(([, each]) => each.some((measured) => measured.failures > 0));
-  return [
-    `${name}, operations/s by pair: ${byPair(({ perSecond }) => Math.round(perSecond).toLocaleString('en'))}`,
-    `${name}, cores taken by others by pair: ${byPair(({ usage, seconds }) => (usage.others / seconds).toFixed(2))}`,
-    `${name}, requests to node 0/1/2 by pair: ${byPair(({ byNode }) => byNode.join('/'))}`,
-    ...(failures
-      ? [`${name}, operations that failed by pair: ${byPair((measured) => String(measured.failures))}`]
-      : []),
-  ];
-}
-
-/** A warning when somebody else used the machine: then the figures are of that, too. */
-export function disturbance(measured: readonly Measured[]): string[] {
-  const cores = medianOf(measured, ({ usage, seconds }) => usage.others / seconds);
-  if (!(cores > OTHERS_CORES_MAX)) return [];
-  return [`the machine was not quiet: others took ${cores.toFixed(2)} cores; measure again when they do not`];
 }
 
 function inWords(measured: ByWorkload): string {

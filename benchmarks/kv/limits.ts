@@ -8,12 +8,14 @@ import { connect } from 'node:tls';
 import * as x509 from '@peculiar/x509';
 import type { Findings } from '../bench.ts';
 import { alone, median } from '../bench.ts';
+import { buildGoClient, measureGoLoad, NO_GO } from './go_load.ts';
 import { measureLoad } from './load.ts';
 import type { Plan } from './plan.ts';
 import { CLIENTS } from './workloads.ts';
 
 export const LIMIT_METRICS: readonly string[] = [
   ...['limit_http_requests_per_second', 'limit_http_round_trip_seconds', 'limit_tls_round_trip_seconds'],
+  'limit_http_requests_per_second_by_go',
 ];
 
 const ROUND_TRIPS = 5_000;
@@ -27,16 +29,20 @@ export async function measureLimits(plan: Plan): Promise<Findings> {
   const load = { operation: 'write', seconds: plan.seconds, keysFile } as const;
   const many = await measureLoad(side, { ...load, clients: CLIENTS }, plan.programs);
   const one = await measureLoad(side, { ...load, clients: 1 }, plan.programs);
+  const client = await buildGoClient();
+  const byGo = client === null ? null : await measureGoLoad(client, side, { ...load, clients: CLIENTS }, plan.programs);
   const tls = await tlsRoundTrip(side.cluster.nodes[0]!.place.ports.tls!, plan.context.signal);
   return {
     metrics: [
       alone('limit_http_requests_per_second', many.perSecond, 'requests/s'),
+      ...(byGo === null ? [] : [alone('limit_http_requests_per_second_by_go', byGo.perSecond, 'requests/s')]),
       alone('limit_http_round_trip_seconds', one.p50Seconds, 'seconds'),
       alone('limit_tls_round_trip_seconds', tls, 'seconds'),
     ],
     notes: [
       'limit_http_*: the same load on three bare node:http servers, which answer at once; ' +
         `CPU for 1,000 requests: servers ${per1000(many.usage.nodes, many.operations)} s, k6 ${per1000(many.usage.client, many.operations)} s`,
+      ...(byGo === null ? [`limit_http_requests_per_second_by_go was not measured: ${NO_GO}`] : []),
       `limit_tls_round_trip_seconds: ${MESSAGE_BYTES} bytes to a bare TLS server in another process and back, median of ${ROUND_TRIPS}`,
     ],
   };

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { parseGrpcResult } from './grpc.ts';
+import { parseGoResult } from './go_load.ts';
 import { parseSummary } from './load.ts';
 
 const duration = { avg: 9, min: 1, med: 8.5, max: 60, 'p(95)': 20, 'p(99)': 27.5 };
@@ -47,13 +47,18 @@ test('a k6 that asked nothing has measured nothing', () => {
   expect(() => parseSummary(summary({}), 3, 4)).toThrow('no request');
 });
 
-test("the gRPC client's result is the last line of its log", () => {
+test("the Go client's result is the last line of its log", () => {
   const result = { operations: 900, failures: 0, seconds: 3, p50Seconds: 0.1, p95Seconds: 0.2, p99Seconds: 0.3 };
-  expect(parseGrpcResult(`{"level":"warn"}\n${JSON.stringify({ ...result, byNode: [300, 300, 300] })}\n`)).toEqual({
+  expect(
+    parseGoResult(
+      `{"level":"warn"}\n${JSON.stringify({ ...result, byNode: [300, 300, 300], warmUpOperations: 100 })}\n`,
+    ),
+  ).toEqual({
     operations: 900,
     failures: 0,
     dropped: 0,
     perSecond: 300,
+    share: 0.9,
     byNode: [300, 300, 300],
     p50Seconds: 0.1,
     p95Seconds: 0.2,

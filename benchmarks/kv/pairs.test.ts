@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { isMet, verdictsOf } from '../targets.ts';
-import { disturbance } from './closed_loop.ts';
 import type { Measured } from './load.ts';
+import { disturbance } from './notes.ts';
 import { inPairs, medianOf } from './pairs.ts';
 import { parseCounter } from './sides.ts';
 import { TARGETS } from './targets.ts';

@@ -45,7 +45,7 @@ export async function planOf(context: BenchContext): Promise<Plan> {
     programs: new Programs({ k6: k6.path, root, registry, signal }),
     conditions:
       `etcd ${etcd.version} with default settings, k6 ${k6.version}; three nodes of each side, asked in turn, on this machine, nothing ` +
-      'between clients and nodes or between nodes; both fsync before they acknowledge; fresh data directories for every measurement',
+      'between clients and nodes or between nodes; both fsync before they acknowledge; fresh data directories for every comparison',
     wants: (metric) => settings.only?.includes(metric) ?? true,
     start: (nodes) => Side.start(nodes, `${nodes}-${++started}`, sides),
   };

@@ -18,9 +18,9 @@ export interface Figure {
 export interface Workload {
   readonly operation: Load['operation'];
   readonly clients: number;
-  /** Beside etcd, both asked by the same script. */
+  /** Beside etcd's JSON gateway, both asked by the same k6 script. */
   readonly figures: readonly Figure[];
-  /** Beside etcd asked by its own client library. */
+  /** Beside etcd's own client library, both asked by the same Go program. */
   readonly besideGrpc: readonly Figure[];
 }
 
@@ -29,6 +29,7 @@ export type WorkloadName = 'writes' | 'reads' | 'mixed' | 'alone';
 const seconds = (metric: string, of: Figure['of']): Figure => ({ metric, unit: 'seconds', of });
 const perSecond = (metric: string, unit: string): Figure => ({ metric, unit, of: (measured) => measured.perSecond });
 const nodesCpu = (metric: string) => seconds(metric, ({ usage, operations }) => (usage.nodes / operations) * 1000);
+const clientCpu = (metric: string) => seconds(metric, ({ usage, operations }) => (usage.client / operations) * 1000);
 
 export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
   writes: {
@@ -40,7 +41,7 @@ export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
       seconds('write_p95_seconds_50_clients', ({ p95Seconds }) => p95Seconds),
       seconds('write_p99_seconds_50_clients', ({ p99Seconds }) => p99Seconds),
       nodesCpu('cpu_seconds_per_1000_writes'),
-      seconds('client_cpu_seconds_per_1000_writes', ({ usage, operations }) => (usage.client / operations) * 1000),
+      clientCpu('client_cpu_seconds_per_1000_writes'),
       {
         metric: 'fsyncs_per_1000_writes',
         unit: 'fsyncs',
@@ -49,7 +50,9 @@ export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
     ],
     besideGrpc: [
       perSecond('writes_per_second_beside_grpc', 'writes/s'),
+      seconds('write_p99_seconds_beside_grpc', ({ p99Seconds }) => p99Seconds),
       nodesCpu('cpu_seconds_per_1000_writes_beside_grpc'),
+      clientCpu('client_cpu_seconds_per_1000_writes_beside_grpc'),
     ],
   },
   reads: {
@@ -59,7 +62,11 @@ export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
       perSecond('reads_per_second', 'reads/s'),
       seconds('read_p99_seconds_50_clients', ({ p99Seconds }) => p99Seconds),
     ],
-    besideGrpc: [perSecond('reads_per_second_beside_grpc', 'reads/s')],
+    besideGrpc: [
+      perSecond('reads_per_second_beside_grpc', 'reads/s'),
+      nodesCpu('cpu_seconds_per_1000_reads_beside_grpc'),
+      clientCpu('client_cpu_seconds_per_1000_reads_beside_grpc'),
+    ],
   },
   mixed: {
     operation: 'mixed',
@@ -71,7 +78,7 @@ export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
     operation: 'write',
     clients: 1,
     figures: [seconds('write_latency_p50_seconds', ({ p50Seconds }) => p50Seconds)],
-    besideGrpc: [],
+    besideGrpc: [seconds('write_latency_p50_seconds_beside_grpc', ({ p50Seconds }) => p50Seconds)],
   },
 };
 

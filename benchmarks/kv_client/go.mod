@@ -1,5 +1,5 @@
 // Pins etcd's client library, which is licensed under Apache 2.0; it is built and run, never shipped.
-module gameday/benchmarks/etcd_grpc
+module gameday/benchmarks/kv_client
 
 go 1.26.0
 

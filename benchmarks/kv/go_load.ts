@@ -1,0 +1,67 @@
+/** One measurement under the load of `benchmarks/kv_client`: Go's HTTP client for the store, and etcd's own library for etcd. */
+import { randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildGoModule } from '../go_module.ts';
+import type { Load, LoadResult, Measured } from './load.ts';
+import { watchUsage } from './process_usage.ts';
+import { logTail, type Programs } from './programs.ts';
+import type { Side } from './sides.ts';
+
+/** Go compiles before it runs: nothing has to be warmed up but the connections. */
+const WARM_UP_SECONDS = 0.5;
+
+export const NO_GO = 'the light client is built with Go, and Go is not on the PATH';
+
+/** Null where there is no Go. */
+export function buildGoClient(): Promise<string | null> {
+  return buildGoModule('kv_client');
+}
+
+export async function measureGoLoad(binary: string, side: Side, load: Load, programs: Programs): Promise<Measured> {
+  const run = randomBytes(4).toString('hex');
+  const logFile = join(side.directory, `client-${run}.log`);
+  const fsyncsBefore = await side.fsyncs(programs.signal);
+  const usageSince = watchUsage(side.pids);
+  const begin = performance.now();
+  const flags = {
+    api: side.api.name,
+    endpoints: side.urls.map((url) => new URL(url).host).join(','),
+    operation: load.operation,
+    keys: load.keysFile,
+    run,
+    clients: load.clients,
+    duration: `${load.seconds}s`,
+    'warm-up': `${WARM_UP_SECONDS}s`,
+  };
+  const words = Object.entries(flags).flatMap(([name, value]) => [`-${name}`, String(value)]);
+  await programs.run({ name: 'client', command: binary, arguments: words, environment: {}, logFile });
+  const usage = usageSince();
+  const seconds = (performance.now() - begin) / 1000;
+  const fsyncs = (await side.fsyncs(programs.signal)) - fsyncsBefore;
+  const { share, ...result } = parseGoResult(readFileSync(logFile, 'utf8'));
+  if (result.failures > 0) throw new Error(`${side.name}: ${result.failures} operations failed:\n${logTail(logFile)}`);
+  // CPU usage and fsyncs include the warm-up, so scale them by the share of operations that were measured.
+  return {
+    ...result,
+    seconds,
+    fsyncs: fsyncs * share,
+    usage: { ...usage, nodes: usage.nodes * share, client: usage.client * share },
+  };
+}
+
+interface Printed extends Omit<LoadResult, 'dropped' | 'perSecond'> {
+  readonly seconds: number;
+  readonly warmUpOperations: number;
+}
+
+/**
+ * @param log whose last line is the client's result
+ * @returns also the share of all operations that were measured
+ */
+export function parseGoResult(log: string): LoadResult & { readonly share: number } {
+  const { seconds, warmUpOperations, ...result } = JSON.parse(log.trimEnd().split('\n').at(-1)!) as Printed;
+  const { operations } = result;
+  const share = operations / (operations + warmUpOperations);
+  return { ...result, dropped: 0, perSecond: operations / seconds, share };
+}
