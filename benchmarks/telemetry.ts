@@ -1,8 +1,8 @@
-/** `gameday bench telemetry`: what metrics and traces cost the key-value store when it is as busy as it can be. */
-import { once } from 'node:events';
+/**
+ * `gameday bench telemetry`: what metrics and traces cost the key-value store when it is as busy as it can be. Short turns cancel the
+ * machine's noise. Two clusters of the same program differ too, for as long as they live: so each pair has new ones, and counts once.
+ */
 import { rmSync } from 'node:fs';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { SystemManifest } from '../kit/system.ts';
 import type { Bench, BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
@@ -12,15 +12,20 @@ import { alone, beside, median } from './bench.ts';
 import { startCluster } from './start_cluster.ts';
 import { type Target, verdictsOf } from './targets.ts';
 import { excess } from './telemetry/interval.ts';
-import { CLIENTS, type Figures, TURN_MS, Turns } from './telemetry/turns.ts';
+import { type Receiver, startReceiver } from './telemetry/receiver.ts';
+import { CLIENTS, type Figures, TURN_WRITES, Turns } from './telemetry/turns.ts';
 
-const MODES = ['off', 'metrics', 'traces'] as const;
-type Mode = (typeof MODES)[number];
-type Pair = Readonly<Record<Mode, Figures>>;
+const WATCHED = ['metrics', 'traces'] as const;
+type Mode = 'off' | (typeof WATCHED)[number];
+type Pair = ReadonlyMap<Mode, Figures>;
 
 const TRACE_RATIO = 0.01;
-/** V8 compiles during the first seconds. */
-const WARM_UP_SECONDS = 6;
+/** The request, `append`, and three steps at each of three nodes. A write that is forwarded has one more. */
+const SPANS_PER_TRACE_MIN = 11;
+/** The nodes' default. */
+const EXPORT_MS = 1000;
+/** V8 compiles much during the first writes. */
+const WARM_UP_TURNS = 30;
 
 const TARGETS = ['metrics_throughput', 'metrics_p95', 'traces_throughput', 'traces_p95'].map(
   (name): Target => ({ metric: `${name}_cost_upper`, of: 'value', is: 'below', bound: 3 }),
@@ -31,64 +36,65 @@ export const telemetry: Bench = {
   summary: 'throughput and latency of the key-value store without telemetry, with metrics, and with metrics and traces',
   selectable: TARGETS.map(({ metric }) => metric),
   async run(context) {
-    const { pairs: wanted = 10, seconds = 8, only } = context.settings;
+    const { pairs: wanted = 10, seconds = 4, only } = context.settings;
     // An interval needs two.
     const count = Math.max(2, wanted);
-    let exports = 0;
-    const collector = createServer((request, response) => {
-      exports += 1;
-      request.resume().once('end', () => response.end('{}'));
-    });
-    // A paused node would find its connection closed.
-    collector.keepAliveTimeout = 0;
-    await once(collector.listen(0, '127.0.0.1').unref(), 'listening');
-    const endpoint = `http://127.0.0.1:${(collector.address() as AddressInfo).port}`;
+    const watched = WATCHED.filter((mode) => only?.some((name) => name.startsWith(mode)) ?? true);
+    const modes: Mode[] = ['off', ...watched];
+    const receiver = await startReceiver();
     const pairs: Pair[] = [];
-    while (pairs.length < count) {
-      const pair = await measurePair(context, endpoint, pairs.length, seconds);
-      context.onProgress(
-        `pair ${pairs.push(pair)} of ${count}: ${MODES.map((mode) => `${mode} ${Math.round(pair[mode].perSecond)}/s`).join(', ')}`,
-      );
+    try {
+      while (pairs.length < count) {
+        const pair = await measurePair(context, receiver, rotated(modes, pairs.length), seconds);
+        const rates = modes.map((mode) => `${mode} ${Math.round(pair.get(mode)!.perSecond)}/s`);
+        context.onProgress(`pair ${pairs.push(pair)} of ${count}: ${rates.join(', ')}`);
+      }
+    } finally {
+      receiver.close();
     }
-    collector.close();
-    if (exports === 0) throw new Error('the nodes sent no spans');
-    const metrics = [...compared('metrics', pairs), ...compared('traces', pairs)].filter(
-      ({ name }) => only?.includes(name) ?? true,
-    );
-    const method = `${count} pairs of new clusters, ${CLIENTS} writing clients, ${seconds} s for each mode in turns of ${TURN_MS} ms; each bound holds with 95 %`;
-    return { bench: 'telemetry', metrics, notes: [method, ...verdictsOf(metrics, TARGETS)] };
+    const metrics = watched.flatMap((mode) => compared(mode, pairs));
+    const method = `${count} pairs of new clusters, ${CLIENTS} writing clients, ${seconds} s for each mode in turns of ${TURN_WRITES} writes; each bound holds with 95 %`;
+    const shown = metrics.filter(({ name }) => only?.includes(name) ?? true);
+    return { bench: 'telemetry', metrics: shown, notes: [method, ...verdictsOf(shown, TARGETS)] };
   },
 };
 
 async function measurePair(
   context: BenchContext,
-  otlpEndpoint: string,
-  number: number,
+  receiver: Receiver,
+  modes: readonly Mode[],
   seconds: number,
 ): Promise<Pair> {
   const { directory, runId, signal } = context;
   const registry = new ProcessRegistry({ file: join(directory, 'processes.json'), runId, runDirectory: directory });
   const kv: SystemManifest = (await systems.kv!()).default;
+  // A node's timers go on while it is paused. It is to export once in each second of its own turns.
+  const exportDelay = { OTEL_BSP_SCHEDULE_DELAY: String(EXPORT_MS * modes.length) };
   const settings = {
-    off: { manifest: withoutMetrics(kv) },
+    off: { manifest: startedWith(kv, ['--import', join(import.meta.dirname, 'telemetry/no_metrics.ts')], {}) },
     metrics: { manifest: kv },
-    traces: { manifest: kv, otlpEndpoint, traceRatio: TRACE_RATIO },
+    traces: { manifest: startedWith(kv, [], exportDelay), otlpEndpoint: receiver.endpoint, traceRatio: TRACE_RATIO },
   };
   const sides = new Map<Mode, Turns>();
-  const run = async (length: number) => {
-    for (let turn = 0; turn < (length * 1000) / TURN_MS; turn += 1) {
+  const start = async (mode: Mode) => {
+    const cluster = await startCluster(context, join(directory, mode), { registry, count: 3, ...settings[mode] });
+    sides.set(mode, new Turns(cluster, mode !== 'off'));
+  };
+  const run = async (goesOn: (turn: number) => boolean): Promise<Pair> => {
+    for (let turn = 0; goesOn(turn); turn += 1) {
       signal.throwIfAborted();
-      for (const side of sides.values()) await side.take();
+      for (const mode of modes) await sides.get(mode)!.take();
     }
-    return Object.fromEntries([...sides].map(([mode, side]) => [mode, side.figures()])) as Pair;
+    return new Map([...sides].map(([mode, side]) => [mode, side.figures()]));
   };
   try {
-    for (const mode of number % 2 === 0 ? MODES : MODES.toReversed()) {
-      const cluster = await startCluster(context, join(directory, mode), { registry, count: 3, ...settings[mode] });
-      sides.set(mode, new Turns(cluster, mode !== 'off'));
-    }
-    await run(WARM_UP_SECONDS);
-    return await run(seconds);
+    for (const started of await Promise.allSettled(modes.map(start)))
+      if (started.status === 'rejected') throw started.reason;
+    await run((turn) => turn < WARM_UP_TURNS);
+    const endMs = performance.now() + 1000 * seconds * modes.length;
+    const pair = await run(() => performance.now() < endMs);
+    requireSpans(receiver.takeCount(), sides.get('traces')?.writes ?? 0);
+    return pair;
   } finally {
     for (const [mode, side] of sides) {
       await side.stop();
@@ -97,27 +103,43 @@ async function measurePair(
   }
 }
 
-function withoutMetrics(manifest: SystemManifest): SystemManifest {
+function rotated<Item>(items: readonly Item[], places: number): Item[] {
+  return items.map((_, place) => items[(place + places) % items.length]!);
+}
+
+/** Nodes that drop spans would seem cheap. The sample is drawn by chance, and the spans of the last second are still at the nodes. */
+function requireSpans(spans: number, writes: number): void {
+  const expected = Math.round(writes * TRACE_RATIO * SPANS_PER_TRACE_MIN);
+  if (spans < expected * (2 / 3))
+    throw new Error(`the nodes sent ${spans} spans: ${writes} writes make about ${expected}`);
+}
+
+function startedWith(
+  manifest: SystemManifest,
+  flags: readonly string[],
+  variables: Record<string, string>,
+): SystemManifest {
   const start: SystemManifest['start'] = (node, plan) => {
     const command = manifest.start!(node, plan);
     return {
       ...command,
-      arguments: ['--import', join(import.meta.dirname, 'telemetry/no_metrics.ts'), ...command.arguments],
+      arguments: [...flags, ...command.arguments],
+      environment: { ...command.environment, ...variables },
     };
   };
   return { ...manifest, start };
 }
 
 function compared(mode: Mode, pairs: readonly Pair[]): Metric[] {
-  const middle = (of: Mode, figure: keyof Figures) => median(pairs.map((pair) => pair[of][figure]));
-  const cost = (name: string, ratio: (pair: Pair) => number) =>
-    Object.entries(excess(pairs.map(ratio))).map(([bound, value]) =>
+  const middle = (of: Mode, figure: keyof Figures) => median(pairs.map((pair) => pair.get(of)![figure]));
+  const cost = (name: string, ratio: (watched: Figures, off: Figures) => number) =>
+    Object.entries(excess(pairs.map((pair) => ratio(pair.get(mode)!, pair.get('off')!)))).map(([bound, value]) =>
       alone(`${mode}_${name}_cost_${bound}`, 100 * value, '%'),
     );
   return [
     beside(`${mode}_writes_per_second`, middle(mode, 'perSecond'), 'writes/s', 'off', middle('off', 'perSecond')),
     beside(`${mode}_p95_seconds`, middle(mode, 'p95Seconds'), 'seconds', 'off', middle('off', 'p95Seconds')),
-    ...cost('throughput', (pair) => pair.off.perSecond / pair[mode].perSecond),
-    ...cost('p95', (pair) => pair[mode].p95Seconds / pair.off.p95Seconds),
+    ...cost('throughput', (watched, off) => off.perSecond / watched.perSecond),
+    ...cost('p95', (watched, off) => watched.p95Seconds / off.p95Seconds),
   ];
 }

@@ -37,7 +37,7 @@ export interface Metrics {
   histogram<Label extends string = never>(description: HistogramDescription<Label>): Histogram<Label>;
   /** A faster way to record one series; see `tallies.ts`. */
   tally<Label extends string>(counter: Counter<Label>, labels?: Partial<Record<Label, string | number>>): Tally;
-  samples(record: (value: number) => void): Samples;
+  samples<Label extends string>(histogram: Histogram<Label>, labels?: Partial<Record<Label, string | number>>): Samples;
   readonly http: HttpMetrics;
   /** Runs before each scrape; sets gauges of what is known, not counted. */
   beforeScrape(show: () => void): void;
@@ -113,7 +113,7 @@ export function createMetrics(options: MetricsOptions): Metrics {
     gauge,
     histogram,
     tally: (metric, labels = {}) => flushed(new Tally((amount) => metric.inc(labels, amount))),
-    samples: (record) => flushed(new Samples(record)),
+    samples: (metric, labels = {}) => flushed(samplesOf(metric, labels)),
   };
   return {
     ...makers,
@@ -127,6 +127,41 @@ export function createMetrics(options: MetricsOptions): Metrics {
       return { contentType: registry.contentType, body: await registry.metrics() };
     },
   };
+}
+
+/** How prom-client keeps a histogram. It has no method that adds many observations at once; its version is pinned. */
+interface HistogramFields {
+  readonly upperBounds: readonly number[];
+  readonly hashMap: Readonly<Record<string, HistogramSeries>>;
+}
+
+/** Buckets are named by their upper bounds, and the last by -1. */
+interface HistogramSeries {
+  readonly labels: object;
+  readonly bucketValues: Record<number, number>;
+  readonly bucketExemplars?: Record<number, { labelSet: object; value: number; timestamp: number }>;
+  sum: number;
+  count: number;
+}
+
+function samplesOf(histogram: Histogram<string>, labels: Partial<Record<string, string | number>>): Samples {
+  histogram.zero(labels);
+  const { upperBounds, hashMap } = histogram as unknown as HistogramFields;
+  const series = Object.values(hashMap).find((each) => each.labels === labels)!;
+  return new Samples(upperBounds, ({ counts, examples, sum }) => {
+    series.sum += sum;
+    for (let bucket = 0; bucket < counts.length; bucket++) {
+      const count = counts[bucket]!;
+      if (count === 0) continue;
+      const bound = upperBounds[bucket] ?? -1;
+      const example = examples[bucket];
+      series.count += count;
+      if (bucket < upperBounds.length) series.bucketValues[bound]! += count;
+      if (!example || series.bucketExemplars === undefined) continue;
+      const { traceId, value, timeMs } = example;
+      series.bucketExemplars[bound] = { labelSet: { trace_id: traceId }, value, timestamp: timeMs / 1000 };
+    }
+  });
 }
 
 /** In OpenMetrics a counter's samples have the ending `_total`, and its family has not: prom-client adds it to whatever name there is. */
@@ -179,10 +214,15 @@ function createDescriptorMetrics(gauge: Metrics['gauge'], registry: Registry): v
 function createEventLoopMetrics(gauge: Metrics['gauge']): void {
   const delays = monitorEventLoopDelay({ samplePerIteration: true });
   delays.enable();
+  // The mean takes a walk through the histogram, so two gauges share it.
+  let mean = 0;
   const shown = {
     min: () => delays.min,
     max: () => delays.max,
-    mean: () => delays.mean,
+    mean: () => {
+      mean = delays.mean;
+      return mean;
+    },
     stddev: () => delays.stddev,
     p50: () => delays.percentile(50),
     p90: () => delays.percentile(90),
@@ -199,7 +239,7 @@ function createEventLoopMetrics(gauge: Metrics['gauge']): void {
     name: 'nodejs_eventloop_lag_seconds',
     help: 'Mean delay of the event loop since the last scrape.',
     collect: (shows) => {
-      shows.set(delays.count === 0 ? 0 : delays.mean / 1e9);
+      shows.set(delays.count === 0 ? 0 : mean / 1e9);
       // Collected last, so that all of them are of one stretch of time.
       delays.reset();
     },
@@ -224,14 +264,8 @@ function createHttpMetrics({ counter, gauge, histogram, tally, samples }: Makers
   const seriesOf = byKey((method: string) =>
     byKey((route: string) => {
       const labels = { method, route };
-      // prom-client takes other arguments with exemplars.
-      const observe = (value: number, id?: string) =>
-        exemplars
-          ? duration.observe({ labels, value, exemplarLabels: id && { trace_id: id } } as never)
-          : duration.observe(labels, value);
       return {
-        observe,
-        untraced: samples(observe),
+        durations: samples(duration, labels),
         answered: byKey((status: number) => tally(requests, { ...labels, status })),
       };
     }),
@@ -244,8 +278,7 @@ function createHttpMetrics({ counter, gauge, histogram, tally, samples }: Makers
       const series = seriesOf(method)(route);
       inFlight -= 1;
       series.answered(status).add();
-      if (traceId === undefined) series.untraced.observe(seconds);
-      else series.observe(seconds, traceId);
+      series.durations.observe(seconds, traceId);
     },
   };
 }

@@ -3,7 +3,16 @@
  * context is current: whoever works on a request is handed its trace.
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import { propagation, ROOT_CONTEXT, SpanKind, SpanStatusCode, trace } from '@opentelemetry/api';
+import {
+  type Attributes,
+  isSpanContextValid,
+  propagation,
+  ROOT_CONTEXT,
+  type SpanContext,
+  SpanKind,
+  trace,
+} from '@opentelemetry/api';
+import type { SpanSink } from './span_sink.ts';
 import type { Trace } from './spans.ts';
 
 /** The status that proxies log when a client disconnects before the response. */
@@ -29,28 +38,73 @@ export interface RequestTracing {
 const OTHER_HEADERS = ['tracestate', 'baggage'];
 
 /** @param ratio share of the requests without a caller's trace that start a trace */
-export function traceRequests(ratio: number): RequestTracing {
-  const tracer = trace.getTracer('gameday');
+export function traceRequests(sink: SpanSink, ratio: number): RequestTracing {
   const headerNames = propagation.fields();
   const traceHeaders = headerNames.filter((name) => !OTHER_HEADERS.includes(name));
+  const parentIn = (headers: IncomingHttpHeaders): SpanContext | undefined => {
+    for (const name of traceHeaders) if (headers[name] !== undefined) return extractParent(headers);
+    return undefined;
+  };
   const begin: RequestTracing['begin'] = (method, route, url, headers) => {
-    const hasParent = traceHeaders.some((name) => headers[name] !== undefined);
-    if (!hasParent && Math.random() >= ratio) return null;
-    // Without the query, which may hold what users store.
-    const attributes = { 'http.request.method': method, 'http.route': route, 'url.path': url.split('?', 1)[0] };
-    const parent = propagation.extract(ROOT_CONTEXT, headers);
-    const name = route === undefined ? method : `${method} ${route}`;
-    const span = tracer.startSpan(name, { kind: SpanKind.SERVER, attributes }, parent);
-    if (!span.isRecording()) return null;
-    const { traceId, spanId, traceState } = span.spanContext();
-    const end = (status: number) => {
-      const isAnswered = status !== STATUS_CLIENT_GONE;
-      if (isAnswered) span.setAttribute('http.response.status_code', status);
-      const message = isAnswered ? `status ${status}` : 'the client gave up';
-      if (!isAnswered || status >= 500) span.setStatus({ code: SpanStatusCode.ERROR, message });
-      span.end();
-    };
-    return { traceId, spanId, traceparent: `00-${traceId}-${spanId}-01`, tracestate: traceState?.serialize(), end };
+    const parent = parentIn(headers);
+    if (parent === undefined && Math.random() >= ratio) return null;
+    return RequestSpan.begin(sink, parent, { method, route, url });
   };
   return { headerNames, begin };
+}
+
+function extractParent(headers: IncomingHttpHeaders): SpanContext | undefined {
+  const parent = trace.getSpanContext(propagation.extract(ROOT_CONTEXT, headers));
+  return parent !== undefined && isSpanContextValid(parent) ? parent : undefined;
+}
+
+interface RequestLine {
+  readonly method: string;
+  readonly route: string | undefined;
+  readonly url: string;
+}
+
+class RequestSpan implements RequestTrace {
+  readonly traceId: string;
+  readonly spanId: string;
+  readonly traceparent: string;
+  readonly tracestate: string | undefined;
+  readonly #sink: SpanSink;
+  readonly #parentId: string | undefined;
+  readonly #line: RequestLine;
+  readonly #startMs = performance.now();
+
+  static begin(sink: SpanSink, parent: SpanContext | undefined, line: RequestLine): RequestSpan | null {
+    const traceId = parent?.traceId ?? sink.newId(32);
+    return sink.samples(traceId, parent) ? new RequestSpan(sink, traceId, parent, line) : null;
+  }
+
+  private constructor(sink: SpanSink, traceId: string, parent: SpanContext | undefined, line: RequestLine) {
+    this.traceId = traceId;
+    this.spanId = sink.newId(16);
+    this.traceparent = `00-${traceId}-${this.spanId}-01`;
+    this.tracestate = parent?.traceState?.serialize();
+    this.#sink = sink;
+    this.#parentId = parent?.spanId;
+    this.#line = line;
+  }
+
+  end(status: number): void {
+    const { traceId, spanId, tracestate } = this;
+    const { method, route, url } = this.#line;
+    const attributes: Attributes = { 'http.request.method': method };
+    if (route !== undefined) attributes['http.route'] = route;
+    // Without the query, which may hold what users store.
+    const queryAt = url.indexOf('?');
+    attributes['url.path'] = queryAt < 0 ? url : url.slice(0, queryAt);
+    if (status !== STATUS_CLIENT_GONE) attributes['http.response.status_code'] = status;
+    const name = route === undefined ? method : `${method} ${route}`;
+    const details = { kind: SpanKind.SERVER, attributes, tracestate, error: errorOf(status) };
+    this.#sink.record(name, { traceId, spanId, parentId: this.#parentId }, this.#startMs, details);
+  }
+}
+
+function errorOf(status: number): string | undefined {
+  if (status === STATUS_CLIENT_GONE) return 'the client gave up';
+  return status >= 500 ? `status ${status}` : undefined;
 }

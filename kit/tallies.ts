@@ -22,27 +22,52 @@ export class Tally {
   }
 }
 
-const SAMPLES_MAX = 256;
+/** An observation that stands for its bucket. */
+export interface Example {
+  readonly traceId: string;
+  readonly value: number;
+  /** Milliseconds since 1970. */
+  readonly timeMs: number;
+}
+
+/** Observations by bucket. The last bucket has those beyond all bounds. */
+export interface Buckets {
+  readonly counts: Float64Array;
+  readonly examples: (Example | null)[];
+  sum: number;
+}
 
 /** One series of a histogram. */
 export class Samples {
-  readonly #record: (value: number) => void;
-  readonly #values = new Float64Array(SAMPLES_MAX);
-  #count = 0;
+  readonly #record: (buckets: Buckets) => void;
+  readonly #bounds: Float64Array;
+  readonly #buckets: Buckets;
 
-  constructor(record: (value: number) => void) {
+  /** @param bounds upper bounds, ascending */
+  constructor(bounds: readonly number[], record: (buckets: Buckets) => void) {
+    const length = bounds.length + 1;
     this.#record = record;
+    this.#bounds = Float64Array.from(bounds);
+    this.#buckets = { counts: new Float64Array(length), examples: Array.from({ length }, () => null), sum: 0 };
   }
 
-  observe(value: number): void {
-    this.#values[this.#count++] = value;
-    if (this.#count === SAMPLES_MAX) this.flush();
+  /** @param traceId becomes the exemplar of the value's bucket */
+  observe(value: number, traceId?: string): void {
+    const bounds = this.#bounds;
+    const buckets = this.#buckets;
+    let bucket = 0;
+    while (bucket < bounds.length && value > bounds[bucket]!) bucket++;
+    buckets.counts[bucket]!++;
+    buckets.sum += value;
+    if (traceId !== undefined) buckets.examples[bucket] = { traceId, value, timeMs: Date.now() };
   }
 
   flush(): void {
-    const values = this.#values.subarray(0, this.#count);
-    this.#count = 0;
-    for (const value of values) this.#record(value);
+    const buckets = this.#buckets;
+    this.#record(buckets);
+    buckets.counts.fill(0);
+    buckets.examples.fill(null);
+    buckets.sum = 0;
   }
 }
 

@@ -4,10 +4,12 @@ import { createServer, request, type Server } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { context, createTraceState, ROOT_CONTEXT, SpanKind, SpanStatusCode, trace } from '@opentelemetry/api';
 import type { FastifyInstance } from 'fastify';
 import { createApp } from './http.ts';
 import { createLogger } from './logger.ts';
 import { createMetrics } from './metrics.ts';
+import { recordSpan } from './spans.ts';
 import { startTelemetry, type Telemetry } from './telemetry.ts';
 
 interface Span {
@@ -16,6 +18,8 @@ interface Span {
   readonly traceId: string;
   readonly spanId: string;
   readonly parentSpanId?: string;
+  readonly startTimeUnixNano: string;
+  readonly endTimeUnixNano: string;
   readonly attributes: readonly { readonly key: string; readonly value: Record<string, unknown> }[];
 }
 
@@ -58,6 +62,26 @@ async function postSlowly(url: string, headers: Record<string, string>, body: st
 const SPAN_KIND_SERVER = 2;
 const PARENT = '0af7651916cd43dd8448eb211c80319c';
 
+/** The same span twice: as a node records it, and by the SDK's tracer. Two that must not be recorded come first. */
+function recordTwins(): void {
+  const [spanId, tracestate, attributes] = ['b7ad6b7169203331', 'team=storage', { text: 'a', number: 2 }];
+  const kind = SpanKind.CONSUMER;
+  recordSpan('twin', `00-${PARENT}-${spanId}-00`, performance.now());
+  recordSpan('twin', `00-${'0'.repeat(32)}-${spanId}-01`, performance.now());
+  recordSpan('twin', `00-${PARENT}-${spanId}-01`, performance.now() - 250, {
+    kind,
+    attributes,
+    tracestate,
+    error: 'bad',
+  });
+  const parent = { traceId: PARENT, spanId, traceFlags: 1, traceState: createTraceState(tracestate), isRemote: true };
+  trace
+    .getTracer('gameday')
+    .startSpan('twin', { kind, attributes }, trace.setSpanContext(ROOT_CONTEXT, parent))
+    .setStatus({ code: SpanStatusCode.ERROR, message: 'bad' })
+    .end();
+}
+
 describe('with an endpoint', () => {
   let server: Server;
   let telemetry: Telemetry;
@@ -96,6 +120,7 @@ describe('with an endpoint', () => {
     await postSlowly(`${url}/things/7?q=s3cret`, headers, '{"value":"s3cret"}');
     await fetch(`${url}/nowhere`);
     await fetch(`${url}/broken`);
+    recordTwins();
     await telemetry.stop();
   });
   afterAll(async () => {
@@ -120,6 +145,22 @@ describe('with an endpoint', () => {
     });
   });
 
+  test("a span arrives as one of the SDK's own would", () => {
+    const twins = spansOf(bodies).filter(({ name }) => name === 'twin');
+    expect(twins).toHaveLength(2);
+    const [ours, theirs] = twins as [Span, Span];
+    const { spanId, startTimeUnixNano, endTimeUnixNano } = ours;
+    expect(ours).toEqual({ ...theirs, spanId, startTimeUnixNano, endTimeUnixNano });
+    expect(spanId).toMatch(/^[0-9a-f]{16}$/);
+    expect(Number(endTimeUnixNano) - Number(startTimeUnixNano)).toBeGreaterThan(249e6);
+    expect(Math.abs(Number(endTimeUnixNano) - Number(theirs.endTimeUnixNano))).toBeLessThan(60e9);
+  });
+
+  test('no context is current, so that no promise pays for one', () => {
+    const other = ROOT_CONTEXT.setValue(Symbol('key'), 1);
+    expect(context.with(other, () => context.active())).toBe(ROOT_CONTEXT);
+  });
+
   test('the trace is the exemplar of the duration of its request', async () => {
     expect((await app.inject('/metrics')).body).toMatch(
       new RegExp(`_bucket\\{.*/things/:id.* # \\{trace_id="${PARENT}"`),
@@ -133,7 +174,7 @@ describe('with an endpoint', () => {
   });
 
   test('the line about a failed request carries the ids of its span', () => {
-    const span = spansOf(bodies).at(-1);
+    const span = spansOf(bodies).find(({ name }) => name === 'GET /broken');
     expect(lines).toContainEqual(
       expect.objectContaining({ msg: 'request failed', trace_id: span!.traceId, span_id: span!.spanId }),
     );
@@ -148,11 +189,10 @@ describe('without an endpoint', () => {
       registerHooks({ load(url, context, next) { loaded.push(url); return next(url, context); } });
       const { startTelemetry } = await import('./kit/telemetry.ts');
       await import('./kit/http.ts');
-      const { trace } = await import('@opentelemetry/api');
       const service = { name: 'demo', instance: '0', version: '1' };
       const logger = { warn: (_, message) => console.error(message) };
       const { tracing, stop } = await startTelemetry({ endpoint: process.argv[1] || null, ratio: 1, service, logger });
-      trace.getTracer('test').startSpan('lost').end();
+      tracing?.begin('GET', '/lost', '/lost', {}).end(200);
       await stop();
       console.log(JSON.stringify({ tracing: tracing !== null, sdk: loaded.some((url) => /@opentelemetry.sdk/.test(url)) }));
       process.exit(0);`;

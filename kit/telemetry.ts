@@ -1,5 +1,8 @@
+import { trace } from '@opentelemetry/api';
 import type { Logger } from './logger.ts';
 import { type RequestTracing, traceRequests } from './request_spans.ts';
+import { SpanSink } from './span_sink.ts';
+import { recordSpansIn } from './spans.ts';
 
 export interface TelemetryOptions {
   /** Base URL of an OTLP/HTTP receiver, e.g. `http://127.0.0.1:4318`; null leaves it to the `OTEL_*` variables. */
@@ -56,6 +59,7 @@ async function startSdk({ endpoint, ratio, service, logger }: TelemetryOptions):
   for (const [name, value] of Object.entries(DEFAULTS)) process.env[name] = variable(name) ?? value;
   checkEndpoint();
   const sdkSamples = SDK_SAMPLERS.includes(variable('OTEL_TRACES_SAMPLER') ?? '');
+  // The SDK would complain of a sampler that it does not know.
   if (!sdkSamples) process.env.OTEL_TRACES_SAMPLER = 'parentbased_always_on';
 
   const { NodeSDK, resources } = await import('@opentelemetry/sdk-node');
@@ -68,10 +72,14 @@ async function startSdk({ endpoint, ratio, service, logger }: TelemetryOptions):
     // Prometheus scrapes the metrics, and the logs go to the standard output.
     metricReaders: [],
     logRecordProcessors: [],
+    // A trace is handed on explicitly. A current context costs every promise and callback something. The SDK's type lacks null.
+    contextManager: null as never,
   });
   sdk.start();
+  const sink = new SpanSink(trace.getTracer('gameday'), sdkSamples);
+  recordSpansIn(sink);
   const lost = (error: unknown) => logger.warn({ err: error }, 'the last spans could not be sent');
-  return { tracing: traceRequests(sdkSamples ? 1 : ratio), stop: () => sdk.shutdown().catch(lost) };
+  return { tracing: traceRequests(sink, sdkSamples ? 1 : ratio), stop: () => sdk.shutdown().catch(lost) };
 }
 
 /** Throws if the endpoint is no URL although the protocol needs one. The SDK would silently send to `localhost:4318`. */

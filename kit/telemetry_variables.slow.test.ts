@@ -80,6 +80,17 @@ test('a trace of another propagator is continued, also by batched work', async (
   ]);
 });
 
+test('attributes are limited, and a caller decides unless the sampler does', async () => {
+  const limits = { OTEL_SPAN_ATTRIBUTE_COUNT_LIMIT: '1', OTEL_ATTRIBUTE_VALUE_LENGTH_LIMIT: '2' };
+  const unsampled = { traceparent: `00-${TRACE_ID}-b7ad6b7169203331-00` };
+  expect(await exported(limits, unsampled)).toEqual([]);
+  const [request] = await exported({ ...limits, OTEL_TRACES_SAMPLER: 'always_on' }, unsampled);
+  expect(JSON.parse(request!.body).resourceSpans[0].scopeSpans[0].spans[1]).toMatchObject({
+    attributes: [{ key: 'http.request.method', value: { stringValue: 'GE' } }],
+    droppedAttributesCount: 3,
+  });
+});
+
 test("a run gets its nodes' spans although the shell has variables for another collector", async () => {
   const shell = { OTEL_EXPORTER_OTLP_PROTOCOL: 'grpc', OTEL_TRACES_SAMPLER: 'always_off', OTEL_PROPAGATORS: 'b3' };
   const { environment } = nodeCommand('main.ts', {}, { otlpEndpoint: endpoint, traceRatio: 0 } as ClusterPlan);

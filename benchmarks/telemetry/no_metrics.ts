@@ -1,4 +1,5 @@
-/** Loaded into a node with `--import`: its metrics record nothing. The nodes have no such setting. */
+/** Loaded into a node with `--import`: its metrics record nothing, and nothing watches its event loop or its garbage collector. The nodes have no such setting. */
+import { monitorEventLoopDelay, PerformanceObserver } from 'node:perf_hooks';
 import { createMetrics } from '../../kit/metrics.ts';
 
 const metrics = createMetrics({ info: { system: '', node: '', version: '' }, runtime: false });
@@ -15,7 +16,6 @@ silence(metrics.counter({ name: 'a', help: 'a' }), 'incWithoutExemplar');
 silence(metrics.gauge({ name: 'b', help: 'b' }), 'set', 'inc', 'dec');
 silence(metrics.histogram({ name: 'c', help: 'c', buckets: [1] }), 'observeWithoutExemplar');
 silence(metrics.tally(metrics.counter({ name: 'd', help: 'd' })), 'add');
-silence(
-  metrics.samples(() => {}),
-  'observe',
-);
+silence(metrics.samples(metrics.histogram({ name: 'e', help: 'e', buckets: [1] })), 'observe');
+silence(monitorEventLoopDelay(), 'enable');
+silence(new PerformanceObserver(() => {}), 'observe');

@@ -1,10 +1,11 @@
 /** A cluster that runs only during its turns, so that several can be compared within the same seconds without disturbing each other. */
-import { Pool } from 'undici';
 import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
 import { apis } from '../kv/api.ts';
+import { Connection } from './connection.ts';
 
 export const CLIENTS = 48;
-export const TURN_MS = 500;
+/** A turn is a number of writes, not a time: so all clusters hold the same data, and make their snapshots in the same turns. */
+export const TURN_WRITES = 1000;
 const SCRAPE_MS = 1000;
 
 export interface Figures {
@@ -14,33 +15,38 @@ export interface Figures {
 
 export class Turns {
   readonly #cluster: ProcessCluster;
-  readonly #pools: readonly Pool[];
-  readonly #isScraped: boolean;
+  readonly #clients: readonly Connection[];
+  readonly #scrapers: readonly Connection[];
   #latencies: number[] = [];
   #elapsedMs = 0;
-  #turns = 0;
+  #unscrapedMs = SCRAPE_MS;
   #writes = 0;
 
   constructor(cluster: ProcessCluster, isScraped: boolean) {
+    const urls = cluster.nodes.map(({ url }) => url);
     this.#cluster = cluster;
-    this.#isScraped = isScraped;
-    this.#pools = cluster.nodes.map(({ url }) => new Pool(url));
+    this.#clients = Array.from({ length: CLIENTS }, (_, client) => new Connection(urls[client % urls.length]!));
+    this.#scrapers = isScraped ? urls.map((url) => new Connection(url)) : [];
   }
 
-  /** Writes as fast as the nodes answer, then pauses them. */
+  /** All writes so far. */
+  get writes(): number {
+    return this.#writes;
+  }
+
+  /** Writes as fast as the nodes answer, then pauses them. They are scraped after each second of their own turns. */
   async take(): Promise<void> {
-    for (const node of this.#cluster.nodes) node.resume();
-    const start = performance.now();
-    const isDue = this.#isScraped && this.#turns++ % (SCRAPE_MS / TURN_MS) === 0;
-    const clients = Array.from({ length: CLIENTS }, (_, client) =>
-      this.#write(this.#pools[client % this.#pools.length]!, start + TURN_MS),
-    );
-    const scrapes = (isDue ? this.#pools : []).map(async (pool) =>
-      (await pool.request({ method: 'GET', path: '/metrics' })).body.arrayBuffer(),
-    );
-    await Promise.all([...clients, ...scrapes]);
-    this.#elapsedMs += performance.now() - start;
-    await Promise.all(this.#cluster.nodes.map((node) => node.pause()));
+    this.#signal('SIGCONT');
+    const startMs = performance.now();
+    const isDue = this.#unscrapedMs >= SCRAPE_MS;
+    if (isDue) this.#unscrapedMs -= SCRAPE_MS;
+    const until = this.#writes + TURN_WRITES;
+    const clients = this.#clients.map((client) => this.#write(client, until));
+    await Promise.all([...clients, ...(isDue ? this.#scrapers.map(scrape) : [])]);
+    const tookMs = performance.now() - startMs;
+    this.#signal('SIGSTOP');
+    this.#elapsedMs += tookMs;
+    this.#unscrapedMs += tookMs;
   }
 
   /** Returns the throughput and p95 latency of the turns since the last call. */
@@ -53,18 +59,39 @@ export class Turns {
   }
 
   async stop(): Promise<void> {
-    await Promise.all([...this.#pools.map((pool) => pool.destroy()), this.#cluster.stop(0)]);
+    for (const connection of [...this.#clients, ...this.#scrapers]) connection.close();
+    await this.#cluster.stop(0);
   }
 
-  async #write(pool: Pool, until: number): Promise<void> {
-    for (let sent = performance.now(); sent < until; sent = performance.now()) {
-      const { statusCode, body } = await pool.request({
-        ...apis.kv.create(`key-${this.#writes++}`),
-        headers: { 'content-type': 'application/json' },
-      });
-      const text = await body.text();
-      if (statusCode >= 300) throw new Error(`a write was answered with ${statusCode}: ${text}`);
-      this.#latencies.push(performance.now() - sent);
+  /** A node is one process. The cluster's own `pause` searches for others, which takes as long as a turn. */
+  #signal(signal: NodeJS.Signals): void {
+    for (const { name, pid, state } of this.#cluster.nodes) {
+      if (state !== 'running') throw new Error(`${name} is ${state}`);
+      process.kill(pid, signal);
     }
   }
+
+  #write(client: Connection, until: number): Promise<void> {
+    return new Promise((resolve, reject) => {
+      let sentMs = 0;
+      const next = () => {
+        if (this.#writes >= until) return resolve();
+        const { method, path, body } = apis.kv.create(`key-${this.#writes++}`);
+        sentMs = performance.now();
+        client.ask(method, path, body, answered);
+      };
+      const answered = (error?: Error) => {
+        if (error !== undefined) return reject(error);
+        this.#latencies.push(performance.now() - sentMs);
+        next();
+      };
+      next();
+    });
+  }
+}
+
+function scrape(connection: Connection): Promise<void> {
+  return new Promise((resolve, reject) =>
+    connection.ask('GET', '/metrics', '', (error) => (error === undefined ? resolve() : reject(error))),
+  );
 }

@@ -35,11 +35,11 @@ export function createKvMetrics(metrics: Metrics) {
     sent: byKey((type: string) => tally(raft.messagesSent, { type })),
     received: byKey((type: string) => tally(raft.messagesReceived, { type })),
     bytesSent: tally(raft.messageBytesSent),
-    commitDuration: samples((seconds) => raft.commitDuration.observe(seconds)),
-    readIndexDuration: samples((seconds) => raft.readIndexDuration.observe(seconds)),
+    commitDuration: samples(raft.commitDuration),
+    readIndexDuration: samples(raft.readIndexDuration),
     bytesWritten: tally(wal.bytesWritten),
-    fsyncDuration: samples((seconds) => wal.fsyncDuration.observe(seconds)),
-    recordsPerFsync: samples((records) => wal.recordsPerFsync.observe(records)),
+    fsyncDuration: samples(wal.fsyncDuration),
+    recordsPerFsync: samples(wal.recordsPerFsync),
   };
   return { raft, wal, store, frequent, beforeScrape };
 }

@@ -59,7 +59,9 @@ const REQUEST_ID_AT = 3;
 export function longRequestId(data: Uint8Array, bytes: number): string | undefined {
   const length = data[REQUEST_ID_AT] ?? 0;
   const isLong = length > bytes && length < 128 && REQUEST_ID_AT + length < data.length;
-  return isLong ? String.fromCharCode(...data.subarray(REQUEST_ID_AT + 1, REQUEST_ID_AT + 1 + length)) : undefined;
+  if (!isLong) return undefined;
+  // Spreading the bytes would take each through an iterator.
+  return Reflect.apply(String.fromCharCode, null, data.subarray(REQUEST_ID_AT + 1, REQUEST_ID_AT + 1 + length));
 }
 
 export function decodeCommand(data: Uint8Array): Command {
