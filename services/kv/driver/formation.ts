@@ -39,7 +39,8 @@ export class FormationError extends Error {
   readonly code = 'FORMATION';
 }
 
-const RETRY_MS = 200;
+/** Founders are usually started together, so the pause between two tries begins short, and grows by a tenth each time. */
+const RETRY_MS = { min: 20, max: 200 };
 const CALL_MS = 2000;
 
 export interface FormationOptions {
@@ -62,7 +63,7 @@ export async function formCluster(members: readonly InitialMember[], options: Fo
   const agreed: Record<NodeId, string> = { [options.nodeId]: formatMember(options.self) };
   const missing = new Map(members.filter(({ id }) => id !== options.nodeId).map((member) => [member.id, member]));
   const expected = members.map(({ id }) => id);
-  while (missing.size > 0) {
+  for (let pauseMs = RETRY_MS.min; missing.size > 0; pauseMs = Math.min(pauseMs * 1.1, RETRY_MS.max)) {
     for (const member of [...missing.values()]) {
       const hello = await sayHello(member, options);
       if (hello === null) continue;
@@ -74,7 +75,7 @@ export async function formCluster(members: readonly InitialMember[], options: Fo
     if (missing.size === 0) break;
     const names = [...missing.values()].map((member) => `node ${member.id} (${clientAddress(member)})`).join(', ');
     options.onWaiting(`waiting for ${names} to found the cluster together`);
-    await delay(RETRY_MS, undefined, { signal: options.signal });
+    await delay(pauseMs, undefined, { signal: options.signal });
   }
   return { members: agreed, joined: false };
 }

@@ -195,6 +195,11 @@ export class Member {
     return this.#reads.confirm(deadlineMs);
   }
 
+  /** Stands for election without waiting for the timeout. */
+  campaign(): void {
+    this.#engine.input({ type: 'campaign' });
+  }
+
   /** Begins to hand leadership over, if that can be. */
   handOver(to: NodeId): void {
     this.#engine.input({ type: 'transferLeadership', to });

@@ -7,7 +7,8 @@ import { ServiceError } from '../../../kit/errors.ts';
 import type { Logger } from '../../../kit/logger.ts';
 import type { MemberAddress } from '../addresses.ts';
 import type { KvConfig } from '../config.ts';
-import type { Membership } from '../core/raft/types.ts';
+import { isQuorum } from '../core/raft/membership.ts';
+import type { Membership, NodeId } from '../core/raft/types.ts';
 import type { KvMetrics } from '../metrics.ts';
 import { type Disk, FileSystemDisk } from '../storage/disk.ts';
 import type { Identity } from '../storage/identity.ts';
@@ -18,6 +19,7 @@ import { Conditions } from './conditions.ts';
 import { type Decorators, UNDECORATED } from './decorators.ts';
 import { Departures } from './departures.ts';
 import { DISK_RESERVE_BYTES, DiskSpace } from './disk_space.ts';
+import { FirstElection } from './first_election.ts';
 import type { FirstMembers } from './formation.ts';
 import { showGauges, showSpace } from './gauges.ts';
 import { LeaderCalls } from './leader_calls.ts';
@@ -89,6 +91,7 @@ export class NodeDriver {
   #identity: Identity;
   #member: Member | null = null;
   #duties: LeaderDuties | null = null;
+  #firstElection: FirstElection | null = null;
   #ticker: NodeJS.Timeout;
   readonly #rest: Rest;
   #ticksDue = 0;
@@ -243,6 +246,7 @@ export class NodeDriver {
       tickMs: this.#config.tickMs,
       until: (condition, deadlineMs, atDeadline) => this.conditions.until(condition, deadlineMs, atDeadline),
     });
+    if (!joined) this.#firstElection = new FirstElection(members, nodeId, this.#config.electionTicks);
     this.#member = member;
     this.#membershipChanged(member.membership);
   }
@@ -314,6 +318,7 @@ export class NodeDriver {
     const member = this.#member;
     member?.lookAtDeadlines();
     if (this.#raftTickIsDue()) member?.tick();
+    if (member !== null && this.#firstElection?.isDue(() => member.status().term)) member.campaign();
     // A process that stood still cannot say how things were meanwhile.
     if ((member?.leader ?? null) === null)
       this.#parts.metrics.raft.leaderless.inc(Math.min(elapsedMs, SECOND_MS) / 1000);
@@ -383,8 +388,10 @@ export class NodeDriver {
   async #farewell(member: Member): Promise<void> {
     const status = member.status();
     if (status.role !== 'leader') return;
-    const to = bestSuccessor(status, (node) => !member.reportsFullStorage(node));
-    if (to === null) return;
+    // A peer that has just stopped still counts as active. Without a majority no successor is elected.
+    const isThere = (node: NodeId) => node === this.#config.nodeId || this.transport.connected(node);
+    const to = bestSuccessor(status, (node) => isThere(node) && !member.reportsFullStorage(node));
+    if (to === null || !isQuorum(status.membership, isThere)) return;
     member.handOver(to);
     const handedOver = () => member.leader !== this.#config.nodeId && member.leader !== null;
     const late = () => new ServiceError('TIMEOUT', 'the leadership transfer failed');

@@ -19,6 +19,14 @@ function ask(cluster: TestCluster, request: Partial<Extract<Message, { type: 're
   return { output, answer: [...output.messages, ...(output.persist?.thenSend ?? [])][0] };
 }
 
+test('`campaign` asks for PreVotes at once, unless the node knows a leader', () => {
+  const cluster = new TestCluster([1, 2, 3]);
+  const asked = (node: number) => cluster.step(node, { type: 'campaign' }).messages;
+  expect(asked(1)).toMatchObject([2, 3].map((to) => ({ type: 'requestVote', to, pre: true, term: 1 })));
+  cluster.settle();
+  expect([1, 2].flatMap(asked)).toEqual([]);
+});
+
 describe('a vote', () => {
   test('is given once a term, and again to the same candidate', () => {
     const cluster = new TestCluster([1, 2, 3]);

@@ -32,6 +32,12 @@ export class Election {
     }
   }
 
+  /** Stands before the timeout has passed, unless there is a leader or its own election is under way. */
+  campaign(): void {
+    const { leader, role, config } = this.#replica;
+    if (leader === null && role !== 'candidate') this.start({ pre: config.preVote, transfer: false });
+  }
+
   start(kind: { readonly pre: boolean; readonly transfer: boolean }): void {
     const replica = this.#replica;
     if (!replica.mayStand) return;

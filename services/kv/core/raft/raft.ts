@@ -83,6 +83,9 @@ export class Raft implements Roles {
       case 'tick':
         (this.#leadership ?? this.#election).tick();
         break;
+      case 'campaign':
+        this.#election.campaign();
+        break;
       case 'snapshotStored':
         this.#snapshotStored(input.snapshot);
         break;

@@ -199,6 +199,8 @@ export type MembershipChange =
 export type Input =
   /** A fixed stretch of time has passed. After a stall (a paused process) step one tick, not all that were missed, and messages first. */
   | { readonly type: 'tick' }
+  /** A node that knows no leader stands for election, as if its timeout had passed. */
+  | { readonly type: 'campaign' }
   | { readonly type: 'message'; readonly message: Message }
   /** Proposals made at this node; a follower forwards them to the leader it knows, else refuses. */
   | { readonly type: 'propose'; readonly proposals: readonly Proposal[] }
