@@ -8,6 +8,7 @@ export const benches: BenchRegistry = {
   counter: async () => (await import('./counter.ts')).counter,
   gate: async () => (await import('./gate.ts')).gate,
   graph: async () => (await import('./graph.ts')).graph,
+  growth: async () => (await import('./growth.ts')).growth,
   kv: async () => (await import('./kv.ts')).kv,
   'kv-memory': async () => (await import('./kv_memory.ts')).kvMemory,
   network: async () => (await import('./network.ts')).network,

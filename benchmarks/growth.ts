@@ -1,0 +1,56 @@
+/** `gameday bench growth`: what `run`, the judge and `report` cost at ten times the usual size. About five minutes. */
+import { join } from 'node:path';
+import type { Bench, Metric } from '../orchestrator/model/benchmark.ts';
+import { beside } from './bench.ts';
+import type { Cost } from './growth/cost.ts';
+import { type Measurement, measure, STEPS } from './growth/measure.ts';
+import { DIRECTIONS, type Direction, FACTOR, grown, LENGTHENING, type Size, USUAL } from './growth/sizes.ts';
+import { targetsOf } from './growth/targets.ts';
+import { usageIsKnown } from './kv/process_usage.ts';
+import { isMet, verdictsOf } from './targets.ts';
+
+const PEER = 'the usual size';
+
+export const growth: Bench = {
+  name: 'growth',
+  summary: 'time and memory of run, judge and report with ten times the nodes, series, rules or length',
+  selectable: DIRECTIONS,
+  async run(context) {
+    if (!usageIsKnown) return { bench: 'growth', metrics: [], notes: ["it needs Linux's /proc"] };
+    const { only, seconds = USUAL.length } = context.settings;
+    const usualSize = { ...USUAL, length: seconds };
+    const notes = [describe(usualSize)];
+    const measured = async (name: string, size: Size) => {
+      context.onProgress(name);
+      const measurement = await measure(size, join(context.directory, name), context);
+      notes.push(`${name}: ${measurement.outcome}`);
+      return measurement;
+    };
+    const usual = await measured('usual', usualSize);
+    const metrics: Metric[] = [];
+    for (const direction of DIRECTIONS.filter((each) => only?.includes(each) ?? true))
+      metrics.push(...metricsOf(direction, await measured(direction, grown(usualSize, direction)), usual));
+    return { bench: 'growth', metrics, notes: [...notes, ...verdicts(metrics)] };
+  },
+};
+
+function describe({ nodes, series, rules, length }: Size): string {
+  const load = `${length} s of load, which judge and report get repeated to ${length * LENGTHENING} s`;
+  return `${PEER}: ${nodes} nodes with ${series} series each, ${rules} alerts besides the shared ones, ${load}`;
+}
+
+function metricsOf(direction: Direction, large: Measurement, usual: Measurement): Metric[] {
+  const costs = STEPS.flatMap((step) =>
+    (Object.keys(usual[step]) as (keyof Cost)[]).map((figure) => {
+      const unit = figure.endsWith('bytes') ? 'bytes' : 'seconds';
+      return beside(`${direction}_${step}_${figure}`, large[step][figure], unit, PEER, usual[step][figure]);
+    }),
+  );
+  return [...costs, beside(`${direction}_page_bytes`, large.pageBytes, 'bytes', PEER, usual.pageBytes)];
+}
+
+/** Every figure has the same target, so only the misses are named. */
+function verdicts(metrics: readonly Metric[]): string[] {
+  const missed = targetsOf(metrics).filter((target, place) => !isMet(target, metrics[place]!.ratio!));
+  return missed.length === 0 ? [`target met: every ratio is below ${FACTOR}`] : verdictsOf(metrics, missed);
+}
