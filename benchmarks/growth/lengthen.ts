@@ -14,7 +14,7 @@ import { PERIOD_MS } from './nodes.ts';
 const EVALUATION_MS = 1000;
 const SERIES_AT_ONCE = 100;
 
-/** The period before `at` is repeated so many times. */
+/** The period before `at` is repeated so many times. What comes before it moves into the past, since Prometheus takes no future samples. */
 export interface Repetition {
   readonly at: number;
   readonly times: number;
@@ -28,7 +28,10 @@ export async function lengthen(
   const record = readRecord(directory);
   const { from } = record.load!;
   const { durationMs } = record.scenario.load;
-  const repetition = { at: from + durationMs - EVALUATION_MS, times: Math.ceil(((factor - 1) * durationMs) / PERIOD_MS) };
+  const repetition = {
+    at: from + durationMs - EVALUATION_MS,
+    times: Math.ceil(((factor - 1) * durationMs) / PERIOD_MS),
+  };
   const stored = { binary: programs.tools.get('prometheus')!.path, runDirectory: directory.path, name: 'lengthen' };
   const end = record.phases.at(-1)!.to!;
   const all = await withStoredSeries({ ...stored, signal: programs.signal }, (api) =>
@@ -41,7 +44,7 @@ export async function lengthen(
       await write(some.map((series) => ({ labels: series.labels, samples: repeated(series, repetition) })));
     }
   });
-  writeRecord(directory.path, delayed(record, repetition));
+  writeRecord(directory.path, begunEarlier(record, repetition));
 }
 
 /** Counters begin again in each repetition, as after a restart. */
@@ -54,8 +57,8 @@ export function repeated({ labels, points, histograms }: MatrixSeries, { at, tim
     some.map((sample) => ({ ...sample, timeMs: sample.timeMs + periods * PERIOD_MS }));
   const before = samples.filter(({ timeMs }) => timeMs < at);
   const period = before.filter(({ timeMs }) => timeMs >= at - PERIOD_MS);
-  const repetitions = Array.from({ length: times }, (_, number) => moved(period, number + 1));
-  const all = before.concat(...repetitions, moved(samples.slice(before.length), times));
+  const repetitions = Array.from({ length: times }, (_, number) => moved(period, number + 1 - times));
+  const all = moved(before, -times).concat(...repetitions, samples.slice(before.length));
   return labels.__name__ === 'ALERTS' ? withEnds(all) : all;
 }
 
@@ -67,12 +70,13 @@ function withEnds(samples: readonly WrittenSample[]): WrittenSample[] {
   });
 }
 
-function delayed(record: RunRecord, { at, times }: Repetition): RunRecord {
-  const moved = (time: number) => (time < at ? time : time + times * PERIOD_MS);
+function begunEarlier(record: RunRecord, { at, times }: Repetition): RunRecord {
+  const moved = (time: number) => (time < at ? time - times * PERIOD_MS : time);
   const load = record.load!;
   return {
     ...record,
+    startedAt: moved(record.startedAt),
     phases: record.phases.map((phase) => ({ ...phase, from: moved(phase.from), to: moved(phase.to!) })),
-    load: { ...load, to: moved(load.to!), segmentEnds: load.segmentEnds?.map(moved) },
+    load: { ...load, from: moved(load.from) },
   };
 }

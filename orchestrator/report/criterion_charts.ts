@@ -11,11 +11,12 @@ import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { SCRAPE_MS } from '../model/scrape_times.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { type MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
+import { keyOf, piecesOf } from '../programs/prometheus/pieces.ts';
 import { readConfiguration } from '../verdict/configuration.ts';
 import { judgedExpression, materialise } from '../verdict/materialise.ts';
 import { shownWindowOf } from './input.ts';
 import type { QueryWindow } from './interpolate.ts';
-import { gridOf, onGrid, promGrid, type RangeQueries, windowOf } from './panels.ts';
+import { gridOf, promGrid, type RangeQueries, windowOf } from './panels.ts';
 
 /** The most conditions of one rule that are drawn, and the most lines in one chart. */
 const LINES_MAX = 8;
@@ -135,9 +136,12 @@ class RuleQueries {
     // Until a checker has its result, its rule has a placeholder, which is no measurement.
     const isChecker = value.includes('gameday_checker_pending') && found.some(({ labels }) => !('checker' in labels));
     const lines = isChecker ? found.filter(({ labels }) => !('checker' in labels)) : found;
-    const severity = ({ values }: LabelledSeries) =>
-      Math.max(...values.flatMap((each) => (each === null ? [] : [badness(each)])));
-    const worst = lines.toSorted((a, b) => severity(b) - severity(a)).slice(0, LINES_MAX);
+    const severity = ({ values }: LabelledSeries) => Math.max(...values.filter((each) => each !== null).map(badness));
+    const worst = lines
+      .map((line) => ({ line, severity: severity(line) }))
+      .sort((a, b) => b.severity - a.severity)
+      .slice(0, LINES_MAX)
+      .map(({ line }) => line);
     // Of many limits, such as one for each node, only those of the drawn lines are of use.
     const fitting = limits.length <= 1 ? limits : limits.filter((limit) => worst.some((line) => agree(line, limit)));
     const omitted = lines.length - worst.length;
@@ -159,14 +163,16 @@ class RuleQueries {
       computed !== undefined
         ? judgedExpression(expression, computed)
         : forRangeQuery(expression, { rename: () => null, subqueryStepMs: this.#rules?.evaluationIntervalMs ?? 1000 });
-    const matrices = await this.#api.queryRange(query, { ...promGrid(window), stepMs: window.intervalMs });
     const points = gridOf(window).length;
-    return matrices
-      .map((matrix) => ({
-        labels: matrix.labels,
-        values: onGrid(worstOfSteps(matrix, window, badness), window, points),
-      }))
-      .filter(({ values }) => values.some((value) => value !== null));
+    const lines = new Map<string, Pick<LabelledSeries, 'labels'> & { readonly values: (number | null)[] }>();
+    for (const piece of piecesOf({ ...promGrid(window), stepMs: window.intervalMs })) {
+      for (const matrix of await this.#api.queryRange(query, piece)) {
+        const key = keyOf(matrix.labels);
+        if (!lines.has(key)) lines.set(key, { labels: matrix.labels, values: new Array(points).fill(null) });
+        keepWorst(lines.get(key)!.values, matrix, window, badness);
+      }
+    }
+    return [...lines.values()].filter(({ values }) => values.some((value) => value !== null));
   }
 }
 
@@ -181,15 +187,18 @@ function badnessOf({ comparison }: Condition): Badness {
 }
 
 /** Keeps the worst value of each step, so that the chart of a long run has every peak. */
-function worstOfSteps(matrix: MatrixSeries, { from, stepMs }: QueryWindow, badness: Badness): MatrixSeries {
-  const worst = new Map<number, number>();
+function keepWorst(
+  worst: (number | null)[],
+  matrix: MatrixSeries,
+  { from, stepMs }: QueryWindow,
+  badness: Badness,
+): void {
   for (const [time, value] of matrix.points) {
-    if (Number.isNaN(value)) continue;
-    const step = from + Math.round((time - from) / stepMs) * stepMs;
-    const known = worst.get(step);
-    if (known === undefined || badness(value) > badness(known)) worst.set(step, value);
+    const step = Math.round((time - from) / stepMs);
+    const known = worst[step];
+    if (known === undefined || Number.isNaN(value)) continue;
+    if (known === null || badness(value) > badness(known)) worst[step] = value;
   }
-  return { ...matrix, points: [...worst] };
 }
 
 /** Whether two series have the same value for each label that both have. */

@@ -184,7 +184,8 @@ export function firingSpansOf({ record, panels }: ReportInput): readonly (Span &
     stretch === 1 ? [] : union(firing).map(({ from, to }) => ({ alert, from, to })),
   );
   const judged = [...proven, ...stretched];
-  const others = (panels?.firing ?? []).filter(({ alert }) => !judged.some((span) => span.alert === alert));
+  const names = new Set(judged.map(({ alert }) => alert));
+  const others = (panels?.firing ?? []).filter(({ alert }) => !names.has(alert));
   return [...judged, ...others];
 }
 

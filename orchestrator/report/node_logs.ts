@@ -19,8 +19,10 @@ const LINE_LENGTH_MAX = 400;
  */
 function nodesOf(criterion: CriterionResult, { nodes, faults, checkers }: RunRecord): readonly number[] {
   const { firing, provenBy, faultsActive, expr } = criterion;
-  const labelled = firing.flatMap(({ labels }) =>
-    nodes.filter(({ index, url }) => labels.node === `${index}` || url.endsWith(`//${labels.instance}`)),
+  // A node may have fired thousands of times.
+  const places = new Map(firing.map(({ labels: { node, instance } }) => [`${node} ${instance}`, { node, instance }]));
+  const labelled = [...places.values()].flatMap(({ node, instance }) =>
+    nodes.filter(({ index, url }) => node === `${index}` || url.endsWith(`//${instance}`)),
   );
   if (labelled.length > 0) return labelled.map(({ index }) => index);
   if (provenBy !== undefined) return provenBy.nodes;

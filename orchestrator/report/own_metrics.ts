@@ -2,14 +2,16 @@
  * Panels for whatever a system exports, without a dashboard: what a metric is follows from its name, by the conventions of Prometheus
  * (https://prometheus.io/docs/practices/naming/).
  */
+import { mapConcurrently } from '../../kit/map_concurrently.ts';
 import { jobMatcher } from '../model/jobs.ts';
 import type { MatrixSeries } from '../programs/prometheus/api.ts';
 import { promDuration, type QueryWindow } from './interpolate.ts';
 import type { RangeQueries } from './panels.ts';
 import {
   type DashboardData,
+  drawable,
   gridOf,
-  mapConcurrently,
+  NAME_ORDER,
   onGrid,
   type PanelData,
   promGrid,
@@ -60,16 +62,26 @@ export async function collectOwnMetrics(
   };
   const found = await api.queryRange(`count by (__name__) ({${matcher}})`, coarseGrid);
   const plans = planOf(found.map(({ labels }) => labels.__name__ ?? ''));
-  const panels = await mapConcurrently(plans, QUERIES_AT_ONCE, (plan) => panelOf(plan, api, window, matcher));
-  const moving = panels.filter(({ series }) => series.some(({ values }) => changes(values)));
-  if (panels.length === 0) return null;
-  const still = panels.filter((panel) => !moving.includes(panel)).map(({ title }) => title);
+  if (plans.length === 0) return null;
+  const counts = new Map(
+    found.map(({ labels, points }) => [labels.__name__, Math.max(...points.map(([, count]) => count))]),
+  );
+  let movingCount = 0;
+  const panels = await mapConcurrently(plans, QUERIES_AT_ONCE, async (plan) => {
+    if (movingCount >= PANELS_MAX) return [];
+    const panel = await panelOf(plan, counts.get(plan.name) ?? 0, api, window, matcher);
+    if (!panel.series.some(({ values }) => changes(values))) return [];
+    movingCount += 1;
+    return [panel];
+  });
+  const drawn = panels.flat().slice(0, PANELS_MAX);
+  const titles = new Set(drawn.map(({ title }) => title));
   return {
     uid: 'own-metrics',
     title: `Metrics of ${job}`,
     description: 'Everything that the nodes export about themselves and that changed during the run.',
-    rows: [{ title: 'The system itself', panels: moving.slice(0, PANELS_MAX) }],
-    omitted: [...moving.slice(PANELS_MAX).map(({ title }) => title), ...still],
+    rows: [{ title: 'The system itself', panels: drawn }],
+    omitted: plans.map(({ name }) => name).filter((name) => !titles.has(name)),
   };
 }
 
@@ -78,8 +90,10 @@ function changes(values: readonly (number | null)[]): boolean {
   return known.some((value) => value !== known[0]);
 }
 
+/** @param seriesCount how many series the metric has at least */
 async function panelOf(
   { name, kind }: Plan,
+  seriesCount: number,
   api: RangeQueries,
   window: QueryWindow,
   matcher: string,
@@ -88,15 +102,14 @@ async function panelOf(
   const selector = `${name}{${matcher}}`;
   const rate = `rate(${selector}[${range}])`;
   const each = kind === 'value' ? selector : rate;
-  const expr =
-    kind === 'p99'
-      ? `histogram_quantile(0.99, sum by (node, instance, le) (rate(${name}_bucket{${matcher}}[${range}])))`
-      : each;
-  let query = expr;
-  let matrices = await api.queryRange(expr, promGrid(window));
-  if (matrices.length > LINES_MAX) {
-    query = `sum by (node, instance) (${each})`;
-    if (kind !== 'p99') matrices = await api.queryRange(query, promGrid(window));
+  const byNode = `sum by (node, instance) (${each})`;
+  const quantile = `histogram_quantile(0.99, sum by (node, instance, le) (rate(${name}_bucket{${matcher}}[${range}])))`;
+  let query = kind === 'p99' ? quantile : seriesCount > LINES_MAX ? byNode : each;
+  let matrices = await api.queryRange(query, promGrid(window));
+  // Series that come and go are more than were counted at any one time.
+  if (query === each && matrices.length > LINES_MAX) {
+    query = byNode;
+    matrices = await api.queryRange(query, promGrid(window));
   }
   const points = gridOf(window).length;
   const [, unit = 'short', rateUnit = 'ops'] = UNITS.find(([suffix]) => suffix.test(name)) ?? [];
@@ -113,7 +126,7 @@ async function panelOf(
     steps: false,
     reduce: 'lastNotNull',
     thresholds: [],
-    series: named(matrices).map(([text, matrix]) => ({ name: text, values: onGrid(matrix, window, points) })),
+    series: drawable(named(matrices).map(([text, matrix]) => ({ name: text, values: onGrid(matrix, window, points) }))),
     queries: [query],
     errors: [],
   };
@@ -132,5 +145,5 @@ function named(matrices: readonly MatrixSeries[]): (readonly [string, MatrixSeri
       .join(', ');
   return matrices
     .map((matrix) => [nameOf(matrix) || 'value', matrix] as const)
-    .sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }));
+    .sort(([one], [other]) => NAME_ORDER.compare(one, other));
 }

@@ -1,5 +1,6 @@
 /** Turns the dashboards' queries into plain series for one run's window, by range queries on the run's stored data. */
 
+import { mapConcurrently } from '../../kit/map_concurrently.ts';
 import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import type { DashboardModel, PanelModel, Target } from './dashboards.ts';
@@ -11,6 +12,9 @@ const POINTS_MAX = 600;
 const LINES_MAX = 100;
 /** The number of concurrent queries. Prometheus answers a few at a time faster than all at once. */
 export const QUERIES_AT_ONCE = 4;
+
+/** Puts `node 2` before `node 10`. */
+export const NAME_ORDER = new Intl.Collator('en', { numeric: true });
 
 /** The part of Prometheus' API that the report uses. It rejects with Prometheus' error. */
 export type RangeQueries = Pick<PromApi, 'queryRange'>;
@@ -134,15 +138,20 @@ async function seriesOf(
   const named = matrices.filter(({ labels }) => legendLabels(target.legend).some((label) => label in labels));
   const series = (named.length > 0 ? named : matrices)
     .map((matrix) => ({ name: legendOf(target.legend, matrix.labels), values: onGrid(matrix, window, points) }))
-    .sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
+    .sort((one, other) => NAME_ORDER.compare(one.name, other.name));
+  return drawable(series);
+}
+
+/** The series themselves or, if they are too many to draw, the highest and the lowest value at each time. */
+export function drawable(series: Series[]): Series[] {
   if (series.length <= LINES_MAX) return series;
-  return Object.entries({ highest: Math.max, lowest: Math.min }).map(([name, choose]) => ({
-    name: `${name} of ${series.length}`,
-    values: Array.from({ length: points }, (_, point) => {
-      const values = series.flatMap((each) => each.values[point] ?? []);
-      return values.length === 0 ? null : values.reduce((a, b) => choose(a, b));
-    }),
-  }));
+  return Object.entries({ highest: Math.max, lowest: Math.min }).map(([name, choose]) => {
+    const values = [...series[0]!.values];
+    for (const each of series)
+      for (const [point, value] of each.values.entries())
+        if (value !== null) values[point] = choose(values[point] ?? value, value);
+    return { name: `${name} of ${series.length}`, values };
+  });
 }
 
 async function collectPanel(
@@ -167,21 +176,6 @@ async function collectPanel(
   );
   const series = found.flat();
   return { ...rest, series: panel.kind === 'heatmap' ? bucketsOf(series) : series, queries, errors };
-}
-
-export async function mapConcurrently<In, Out>(
-  inputs: readonly In[],
-  atOnce: number,
-  work: (input: In) => Promise<Out>,
-): Promise<Out[]> {
-  const outputs = new Array<Out>(inputs.length);
-  const queue = inputs.entries();
-  await Promise.all(
-    Array.from({ length: atOnce }, async () => {
-      for (const [index, input] of queue) outputs[index] = await work(input);
-    }),
-  );
-  return outputs;
 }
 
 /** Intervals in which `ALERTS` says that an alert fired; two samples further apart than two steps are two intervals. */

@@ -18,13 +18,22 @@ const EMBEDDED_BYTES_MAX = 100_000;
 
 type ReportedSystem = Pick<RunRecord, 'system' | 'home'>;
 
-/** Every `<Alert>.md` of a folder, by the name of the alert; empty when there is no such folder. */
-export async function loadRunbooks(directory: string, system: ReportedSystem): Promise<Map<string, string>> {
+/**
+ * Every `<Alert>.md` of a folder, by the name of the alert; empty when there is no such folder.
+ * @param wanted the alerts whose runbooks are read, if not all
+ */
+export async function loadRunbooks(
+  directory: string,
+  system: ReportedSystem,
+  wanted?: ReadonlySet<string>,
+): Promise<Map<string, string>> {
   const files = await readdir(directory).catch(() => []);
   const runbooks = files
     .filter((file) => file.endsWith('.md'))
     .sort()
-    .map(async (file) => [path.basename(file, '.md'), await loadRunbook(path.join(directory, file), system)] as const);
+    .map((file) => path.basename(file, '.md'))
+    .filter((alert) => wanted?.has(alert) ?? true)
+    .map(async (alert) => [alert, await loadRunbook(path.join(directory, `${alert}.md`), system)] as const);
   return new Map(await Promise.all(runbooks));
 }
 

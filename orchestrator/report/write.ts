@@ -116,6 +116,13 @@ async function referenceOf(file: string | undefined, problems: string[]): Promis
   }
 }
 
+/** Only those of the criteria are shown. */
+async function runbooksOf({ runbooks: folders, record }: ReportOptions): Promise<Map<string, string>> {
+  const alerts = new Set(record.verdict?.criteria.map(({ alert }) => alert));
+  const found = await Promise.all(folders.map((folder) => loadRunbooks(folder, record, alerts)));
+  return new Map(found.flatMap((runbooks) => [...runbooks]));
+}
+
 /** Collects the input of a report. Never rejects: whatever cannot be read is left out, and named in `problems`. */
 export async function collectInput(options: ReportOptions, problems: string[] = []): Promise<ReportInput> {
   const { record, runDirectory, program } = options;
@@ -147,11 +154,7 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
     performance,
     load: mergeLoadSummaries(summaries.filter((summary) => summary !== null)),
     reference: await referenceOf(options.reference, problems),
-    runbooks: new Map(
-      (await Promise.all(options.runbooks.map((folder) => loadRunbooks(folder, record)))).flatMap((books) => [
-        ...books,
-      ]),
-    ),
+    runbooks: await runbooksOf(options),
   };
 }
 

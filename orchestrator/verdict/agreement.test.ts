@@ -12,7 +12,7 @@ const moments = (pattern: string) => [...pattern].flatMap((c, i) => (c === '.' ?
 function compare(judged: string, alerts: string, changes: Partial<Comparison> = {}): ReturnType<typeof disagreement> {
   const toMs = (judged.length - 1) * STEP_MS;
   return disagreement({
-    judged: [{ labels: { i: 'a' }, points: moments(judged).map((time) => [time, 1]) }],
+    judged: [{ labels: { i: 'a' }, values: new Map(moments(judged).map((time) => [time, 1])) }],
     recorded: spansOfSamples(moments(alerts), STEP_MS).map((span) => ({ ...span, labels: { i: 'a' }, peak: null })),
     rule: { forMs: 0, keepFiringForMs: 0, labels: {}, lowIsBad: false },
     grid: { fromMs: 0, toMs, stepMs: STEP_MS },

@@ -1,7 +1,9 @@
 /** Compares the `ALERTS` series of the run's Prometheus with the judge's own values, evaluation by evaluation. */
 
 import type { Grid, Interval, Span } from '../model/verdict.ts';
-import { type AlertTimes, alertLabels, alertValues, lifeOf, type Series } from './alert_state.ts';
+import { keyOf } from '../programs/prometheus/pieces.ts';
+import { type AlertTimes, type AlertValues, alertLabels, lifeOf } from './alert_state.ts';
+import { intersect, spansOfSamples, subtract, union } from './spans.ts';
 
 export interface Disagreement {
   /** The side that saw the alert firing while the other did not. */
@@ -12,7 +14,7 @@ export interface Disagreement {
 
 export interface Comparison {
   /** The values that the judge computed. */
-  readonly judged: readonly Series[];
+  readonly judged: readonly AlertValues[];
   /** The intervals in which the stored `ALERTS` series is firing. */
   readonly recorded: readonly Interval[];
   readonly rule: AlertTimes;
@@ -37,7 +39,8 @@ export interface Comparison {
  * possibly active, and when it was certainly active. `ALERTS` must lie between them.
  */
 export function disagreement(comparison: Comparison): Disagreement | null {
-  const { recorded, grid, window } = comparison;
+  const { judged, recorded, grid, window } = comparison;
+  if (judged.length === 0 && recorded.length === 0) return null;
   const certain = byMoment(firing(comparison, 'certain'), comparison);
   const possible = byMoment(firing(comparison, 'possible'), comparison);
   const stored = byMoment(recorded, comparison);
@@ -56,24 +59,37 @@ function isSkipped({ evaluated }: Comparison, at: number): boolean {
 /** The firing intervals of the lower or upper bound. They are bounds because more activity never means less firing. */
 function firing(comparison: Comparison, when: 'certain' | 'possible'): Interval[] {
   const { judged, rule, grid, slack } = comparison;
-  return alertValues(judged, rule).flatMap(({ labels, values }) => {
-    const active = new Map<number, number>();
-    for (let now = grid.fromMs; now <= grid.toMs; now += grid.stepMs) {
-      const around = Array.from({ length: 2 * slack + 1 }, (_, i) => values.has(now + (i - slack) * grid.stepMs));
-      // A skipped evaluation could have gone either way.
-      const skipped = isSkipped(comparison, now);
-      const isActive = when === 'possible' ? skipped || around.some(Boolean) : !skipped && around.every(Boolean);
-      if (isActive) active.set(now, 1);
-    }
+  const { fromMs, toMs, stepMs } = grid;
+  const whole = { from: fromMs, to: toMs + 1 };
+  const skipped = spansOfSamples(
+    timesIn([whole], stepMs).filter((at) => isSkipped(comparison, at)),
+    stepMs,
+  );
+  return judged.flatMap(({ labels, values }) => {
+    const seen = spansOfSamples([...values.keys()], stepMs);
+    const widened = (ms: number) => seen.map(({ from, to }) => ({ from: from - ms, to: to + ms }));
+    // A skipped evaluation could have gone either way.
+    const spans =
+      when === 'possible'
+        ? union([...widened(slack * stepMs), ...skipped])
+        : subtract(widened(-slack * stepMs), skipped);
+    const active = new Map(timesIn(intersect(spans, [whole]), stepMs).map((at) => [at, 1]));
     return lifeOf({ labels, values: active }, rule, grid).firing;
   });
+}
+
+/** The evaluations within spans that begin at one. */
+function timesIn(spans: readonly Span[], stepMs: number): number[] {
+  const times: number[] = [];
+  for (const { from, to } of spans) for (let at = from; at < to; at += stepMs) times.push(at);
+  return times;
 }
 
 /** The alerts that fire at each evaluation. Labels that the rule sets are dropped, since only `ALERTS` has them. */
 function byMoment(intervals: readonly Interval[], { rule, grid }: Comparison): Map<number, Set<string>> {
   const alerts = new Map<number, Set<string>>();
   for (const { from, to, labels } of intervals) {
-    const key = JSON.stringify(Object.entries(alertLabels(labels, Object.keys(rule.labels))).sort());
+    const key = keyOf(alertLabels(labels, Object.keys(rule.labels)));
     for (let at = from; at < to; at += grid.stepMs) alerts.set(at, (alerts.get(at) ?? new Set()).add(key));
   }
   return alerts;

@@ -5,6 +5,7 @@
 
 import { GamedayError } from '../model/error.ts';
 import type { Grid, Interval } from '../model/verdict.ts';
+import { keyOf } from '../programs/prometheus/pieces.ts';
 
 /** One series of a range query. Times are epoch milliseconds; times without a value are left out. */
 export interface Series {
@@ -30,13 +31,16 @@ export interface AlertLife {
 
 /** Runs the state machine for every label set of the result. Intervals are ordered by their start. */
 export function alertLife(series: readonly Series[], rule: AlertTimes, grid: Grid): AlertLife {
-  const lives = alertValues(series, rule).map((alert) => lifeOf(alert, rule, grid));
-  const inOrder = (a: Interval, b: Interval): number =>
-    a.from - b.from || JSON.stringify(a.labels).localeCompare(JSON.stringify(b.labels));
-  return {
-    pending: lives.flatMap((life) => life.pending).sort(inOrder),
-    firing: lives.flatMap((life) => life.firing).sort(inOrder),
-  };
+  return lifeOfAll(alertValues(series, rule), rule, grid);
+}
+
+/** Like `alertLife`, for a result that is grouped already. */
+export function lifeOfAll(alerts: readonly AlertValues[], rule: AlertTimes, grid: Grid): AlertLife {
+  const lives = alerts
+    .map((alert) => ({ name: JSON.stringify(alert.labels), life: lifeOf(alert, rule, grid) }))
+    .sort((one, other) => one.name.localeCompare(other.name));
+  const inOrder = (state: keyof AlertLife) => lives.flatMap(({ life }) => life[state]).sort((a, b) => a.from - b.from);
+  return { pending: inOrder('pending'), firing: inOrder('firing') };
 }
 
 /** One alert: its identity, and the value of the expression at each evaluation that has one. */
@@ -110,10 +114,6 @@ export class Measurements {
   }
 }
 
-function keyOf(labels: Readonly<Record<string, string>>): string {
-  return JSON.stringify(Object.entries(labels).sort());
-}
-
 /** Labels that the rule sets, and that are the same for all of its alerts. */
 export function fixedLabels({ labels }: Pick<AlertTimes, 'labels'>): [name: string, value: string][] {
   return Object.entries(labels).filter(([, value]) => !value.includes('{{'));
@@ -149,10 +149,18 @@ class LabelSetLife {
     this.#grid = grid;
   }
 
+  /** Leaves out the evaluations in which the alert stays inactive: in a long run most label sets exist only briefly. */
   run(values: ReadonlyMap<number, number>): this {
     const { fromMs, toMs, stepMs } = this.#grid;
     let now = fromMs;
-    for (; now <= toMs; now += stepMs) this.#evaluate(now, values.get(now));
+    for (const time of Float64Array.from(values.keys()).sort()) {
+      if (time < now || time > toMs || (time - fromMs) % stepMs !== 0) continue;
+      now = time;
+      do {
+        this.#evaluate(now, values.get(now));
+        now += stepMs;
+      } while (now <= toMs && this.#state !== 'inactive');
+    }
     this.#become('inactive', now);
     return this;
   }

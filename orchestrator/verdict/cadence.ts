@@ -21,5 +21,5 @@ export function cadenceMs(times: readonly number[]): number | null {
 export function slowestCadenceMs(series: readonly (readonly number[])[]): number | null {
   const sure = series.filter((times) => times.length >= RELIABLE_SAMPLES_MIN);
   const known = (sure.length > 0 ? sure : series).flatMap((times) => cadenceMs(times) ?? []);
-  return known.length === 0 ? null : Math.max(...known);
+  return known.length === 0 ? null : known.reduce((slowest, one) => Math.max(slowest, one));
 }

@@ -52,6 +52,9 @@ function withFinding(record: RunRecord, criterion: CriterionResult, finding: Fin
   const { provenBy: dated, ...undated } = criterion;
   const provenBy = finding.dated?.occurrences;
   if (provenBy === undefined) return { ...undated, reason, ...(dated && { faultsActive: [] }) };
-  const active = provenBy.moments.flatMap(({ from, to }) => activeFaults({ from, to: to + 1 }, faults));
-  return { ...criterion, reason, provenBy, faultsActive: [...new Set(active)] };
+  const faultsActive = activeFaults(
+    provenBy.moments.map(({ from, to }) => ({ from, to: to + 1 })),
+    faults,
+  );
+  return { ...criterion, reason, provenBy, faultsActive };
 }

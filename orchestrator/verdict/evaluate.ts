@@ -8,6 +8,7 @@ import { type Criterion, isExcused } from '../model/scenario.ts';
 import { noticeMs } from '../model/scrape_times.ts';
 import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
 import { describeFirings, type Firing } from './firing_text.ts';
+import { Firings } from './firings.ts';
 import type { FaultWindow, NoRuleData, RuleData, RuleFacts, RunFacts } from './inputs.ts';
 import { commonStall, gapCause, machineReason } from './machine.ts';
 import { permanenceNote, seenBy } from './permanent_faults.ts';
@@ -77,7 +78,7 @@ export function judgeAlert(criterion: Criterion, rules: readonly QueriedRule[]):
     pending: seen(({ life }) => life.pending),
     firing,
     alertsSeries: seen(({ recorded }) => recorded),
-    faultsActive: [...new Set(firing.flatMap((interval) => activeFaults(interval, faults)))],
+    faultsActive: activeFaults(firing, faults),
     expr: rule?.expr ?? '',
     for: rule?.forMs ?? 0,
     annotations: rule?.annotations ?? {},
@@ -119,6 +120,7 @@ class Judgement {
   readonly #rule: RuleFacts;
   readonly data: RuleData;
   readonly #run: RunFacts;
+  readonly #firings: Firings;
   /** How long a firing may outlast its cause: range, `for`, `keep_firing_for` and two evaluations. */
   readonly #shadowMs: number;
 
@@ -127,6 +129,7 @@ class Judgement {
     this.#rule = rule;
     this.data = data;
     this.#run = run;
+    this.#firings = new Firings(data.life.firing, rule.intervalMs);
     this.#shadowMs = this.#reactionMs + rule.keepFiringForMs;
   }
 
@@ -161,7 +164,7 @@ class Judgement {
   #silent(): Conclusion {
     const scope = this.#unpaused(this.#scope());
     // An alert with the annotation `stays` reports permanent damage, so it counts during pauses too.
-    const fired = this.#firings(this.#rule.annotations.stays === undefined ? scope : this.#scope());
+    const fired = this.#firings.in(this.#rule.annotations.stays === undefined ? scope : this.#scope());
     const own = fired.find((each) => this.#machineReason(each) === null);
     if (fired.length > 0) return this.#blamed(own ?? fired[0]!, fired);
     const tested = this.data.tested?.(scope) ?? scope;
@@ -223,7 +226,7 @@ class Judgement {
   #firedElsewhere(targets: readonly Span[]): Conclusion | null {
     if (this.#criterion.during === undefined) return null;
     const shown = targets.map((fault) => this.#allowedSpan(fault));
-    const elsewhere = this.#firings(this.#unpaused(subtract([this.#run.window], shown)));
+    const elsewhere = this.#firings.in(this.#unpaused(subtract([this.#run.window], shown)));
     const expectation = `must fire only during the fault "${this.#criterion.during}", but `;
     return elsewhere[0] === undefined ? null : this.#blamed(elsewhere[0], elsewhere, expectation);
   }
@@ -244,7 +247,7 @@ class Judgement {
   /** Explains why the alert did not fire in the target window in time; null if it did. */
   #unfired(target: Span): Conclusion | null {
     const allowed = this.#allowedSpan(target);
-    const fired = this.#firings(this.#unpaused([allowed]))[0] ?? null;
+    const fired = this.#firings.in(this.#unpaused([allowed]))[0] ?? null;
     const deadline = this.#criterion.withinMs;
     if (fired !== null && (deadline === undefined || fired.from <= target.from + deadline)) return null;
     if (fired !== null && deadline !== undefined) {
@@ -322,25 +325,13 @@ class Judgement {
     return outside === 'faults' ? ' outside the faults' : ` outside the fault "${outside}"`;
   }
 
-  /** Firings with an evaluation inside the pieces, cut to those evaluations. */
-  #firings(pieces: readonly Span[]): Firing[] {
-    const step = this.#rule.intervalMs;
-    return this.data.life.firing.flatMap((interval) =>
-      pieces.flatMap((piece) => {
-        const from = interval.from + Math.max(0, Math.ceil((piece.from - interval.from) / step)) * step;
-        const to = Math.min(interval.to, piece.to);
-        return from < to ? [{ ...interval, from, to, since: interval.from }] : [];
-      }),
-    );
-  }
-
   #describe(fired: Firing, all: readonly Firing[]) {
     const measured = all.map((firing) => this.data.measured?.withWorst(firing) ?? firing);
     return describeFirings(fired, measured, this.#rule, this.#run);
   }
 
   #firedAsExpected([target]: readonly Span[]): Conclusion {
-    const all = target === undefined ? [] : this.#firings([this.#allowedSpan(target)]);
+    const all = target === undefined ? [] : this.#firings.in([this.#allowedSpan(target)]);
     if (all[0] === undefined || target === undefined) return { result: 'pass', reason: 'fired as expected' };
     const { reason, subjects } = this.#describe(all[0], all);
     const after = `fired ${formatDuration(all[0].from - target.from)} after the injection, for`;

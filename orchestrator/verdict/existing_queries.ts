@@ -3,6 +3,7 @@
  * may have missed scrapes and may use other labels. Each of these could be mistaken for silence or for a firing.
  */
 
+import { groupBy } from '../../kit/group_by.ts';
 import { type Selector, selectorsOf } from '../home/rules/expression.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../home/rules/rule_set.ts';
 import { shortRange } from '../home/rules/short_range.ts';
@@ -123,8 +124,9 @@ interface Source {
 function sourcesOf(selector: string, series: readonly MatrixSeries[], scrapes: readonly MatrixSeries[]): Source[] {
   const scraped = new Set<MatrixSeries>();
   const without: MatrixSeries[] = [];
+  const byInstance = groupBy(scrapes, ({ labels }) => labels.instance);
   for (const one of series) {
-    const own = scrapes.filter((scrape) => isScrapeOf(scrape.labels, one.labels));
+    const own = (byInstance.get(one.labels.instance) ?? []).filter((scrape) => isScrapeOf(scrape.labels, one.labels));
     for (const scrape of own) scraped.add(scrape);
     if (own.length === 0) without.push(one);
   }

@@ -59,7 +59,7 @@ function preludesOf(moments: readonly Moment[], faults: readonly FaultWindow[]):
     const { to } = some.at(-1)!;
     if (fault === undefined || from >= fault.from || fault.from - to > SHORTLY_MS) return [];
     const last = Math.min(to, fault.from - 1);
-    if (activeFaults({ from: last, to: last + 1 }, faults).length > 0) return [];
+    if (activeFaults([{ from: last, to: last + 1 }], faults).length > 0) return [];
     return [{ fault, ms: Math.max(1, fault.from - from), count: sum(some) }];
   });
 }

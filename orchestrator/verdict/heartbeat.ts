@@ -7,6 +7,7 @@ import { type FileRule, readRuleFile, rulesYaml } from '../home/rules/file.ts';
 import { groupKey } from '../home/rules/rule_set.ts';
 import type { Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
+import { samplesInPieces } from '../programs/prometheus/pieces.ts';
 import { union } from './spans.ts';
 
 const HEARTBEAT = 'gameday:rule_group_evaluation:timestamp';
@@ -33,8 +34,18 @@ export function withHeartbeats(text: string, file: string, adapt = (rule: FileRu
 export type Heartbeats = ReadonlyMap<string, readonly number[]>;
 
 export async function readHeartbeats(api: PromApi, fromMs: number, toMs: number): Promise<Heartbeats> {
-  const series = await api.samples(HEARTBEAT, toMs, toMs - fromMs);
-  return new Map(series.map(({ labels, points }) => [labels.rule_group ?? '', points.map(([time]) => time)]));
+  const heartbeats = new Map<string, number[]>();
+  for await (const series of samplesInPieces(api, HEARTBEAT, { from: fromMs, to: toMs })) {
+    for (const {
+      labels: { rule_group: group = '' },
+      points,
+    } of series) {
+      const times = heartbeats.get(group) ?? [];
+      for (const [time] of points) times.push(time);
+      heartbeats.set(group, times);
+    }
+  }
+  return heartbeats;
 }
 
 /**

@@ -94,7 +94,7 @@ export interface NoRuleData {
 
 export type Point = readonly [timeMs: number, value: number];
 
-/** The machine's load during a run. */
+/** The machine's load during a run. The points of each series are in time order. */
 export interface MachineSeries {
   /** Share of a second in which a process of the run waited for a processor. */
   readonly waiting: readonly Point[];

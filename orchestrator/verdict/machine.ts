@@ -8,7 +8,7 @@ import { formatDuration } from '../model/duration.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import type { FaultWindow, MachineSeries, Point, RuleFacts } from './inputs.ts';
-import { intersect } from './spans.ts';
+import { firstWhere } from './overlaps.ts';
 
 /** If processes wait for a processor for this share of the time, the slowest 1 % of the responses had to wait. */
 const WAITING_MAX = 0.1;
@@ -39,7 +39,9 @@ const STALL_MS_MIN = 500;
  */
 export async function machineSeries(api: PromApi, window: Span, isElsewhere: boolean): Promise<MachineSeries> {
   const read = async (selector: string) =>
-    (await api.samples(selector, window.to, window.to - window.from)).flatMap(({ points }) => points);
+    (await api.samples(selector, window.to, window.to - window.from))
+      .flatMap(({ points }) => points)
+      .sort(([a], [b]) => a - b);
   const [waiting, others, hypervisor, fsync, timerDelay] = await Promise.all([
     read('gameday_machine_waiting_ratio'),
     read('gameday_machine_processors_ratio{by="others"}'),
@@ -70,9 +72,8 @@ export function machineReason(
 
 /** Describes a lack of CPU that explains missed deadlines. Null if there was none, or a fault may be the cause. */
 export function starvation(machine: MachineSeries, span: Span, faults: readonly FaultWindow[]): string | null {
-  return intersect([span], faults).length === 0
-    ? busy(machine, span, { waiting: STARVED_MIN, others: STARVED_MIN })
-    : null;
+  const hasFault = faults.some(({ from, to }) => Math.max(from, span.from) < Math.min(to, span.to));
+  return hasFault ? null : busy(machine, span, { waiting: STARVED_MIN, others: STARVED_MIN });
 }
 
 /**
@@ -94,7 +95,7 @@ export function commonStall(machine: MachineSeries, gap: Span): string | null {
 
 /** The longest delay around the gap, if it is long enough to explain it. */
 function stall(delays: readonly Point[], gap: Span): string | null {
-  const longestMs = 1000 * Math.max(0, ...valuesIn(delays, around(gap)));
+  const longestMs = 1000 * valuesIn(delays, around(gap)).reduce((most, delay) => Math.max(most, delay), 0);
   return longestMs >= Math.max(STALL_MS_MIN, (gap.to - gap.from) * SHARE_MAX) ? formatDuration(longestMs) : null;
 }
 
@@ -140,5 +141,7 @@ function usual(points: readonly Point[], span: Span): number {
 }
 
 function valuesIn(points: readonly Point[], { from, to }: Span): number[] {
-  return points.filter(([at]) => at >= from && at <= to).map(([, value]) => value);
+  const first = firstWhere(points, ([at]) => at >= from);
+  const end = firstWhere(points, ([at]) => at > to);
+  return points.slice(first, end).map(([, value]) => value);
 }

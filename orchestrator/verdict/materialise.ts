@@ -9,6 +9,7 @@ import { GamedayError } from '../model/error.ts';
 import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
+import { keyOf, piecesOf } from '../programs/prometheus/pieces.ts';
 import { encodeWriteRequest, type WrittenSample, type WrittenSeries } from '../programs/prometheus/remote_write.ts';
 
 const PREFIX = 'judged:';
@@ -32,9 +33,20 @@ const SAMPLES_PER_REQUEST = 20_000;
 
 /** Evaluates and stores one recording rule at the times of the grid. The rules that it reads must be stored first. */
 export async function materialise(rule: RecordingRule, rules: RuleSet, grid: Grid, api: PromApi): Promise<void> {
-  const results = await api.queryRange(judgedExpression(rule.expression, rules), grid);
-  refuseOverLimit(rule, results);
-  await store(recorded(rule, results, grid, prefixOf(rules)), api);
+  const expr = judgedExpression(rule.expression, rules);
+  const sources = new Map<string, string>();
+  for (const piece of piecesOf(grid)) {
+    // The evaluation before the piece tells which results end at its first one.
+    const asked = { ...piece, fromMs: Math.max(grid.fromMs, piece.fromMs - grid.stepMs) };
+    const results = await api.queryRange(expr, asked);
+    refuseOverLimit(rule, results);
+    const series = recorded(rule, results, asked, prefixOf(rules), sources);
+    const isNew = ({ timeMs }: WrittenSample) => timeMs >= piece.fromMs;
+    await store(
+      series.map(({ labels, samples }) => ({ labels, samples: samples.filter(isNew) })),
+      api,
+    );
+  }
 }
 
 /** Throws if a rule has more results than its group's `limit`. Prometheus drops them all, so the alert is silent. */
@@ -57,26 +69,30 @@ export async function store(series: readonly WrittenSeries[], api: PromApi): Pro
   for (const batch of batches(series)) await api.write(encodeWriteRequest(batch));
 }
 
-/** Turns a rule's results into series. Throws if two results would become the same series, as Prometheus does. */
+/**
+ * Turns a rule's results into series. Throws if two results would become the same series, as Prometheus does.
+ * @param sources is given the result that each series comes from, and has those of earlier calls
+ */
 export function recorded(
   rule: RecordingRule,
   results: readonly MatrixSeries[],
   grid: Grid,
   prefix = PREFIX,
+  sources = new Map<string, string>(),
 ): WrittenSeries[] {
-  const series = new Map<string, WrittenSeries>();
-  for (const result of results) {
+  return results.map((result) => {
     const labels = withLabels(result.labels, { ...rule.labels, __name__: prefix + rule.name });
-    const key = JSON.stringify(Object.entries(labels).sort());
-    if (series.has(key)) {
+    const key = keyOf(labels);
+    const source = keyOf(result.labels);
+    if ((sources.get(key) ?? source) !== source) {
       throw new GamedayError(
         'RESULT_UNSUPPORTED',
         `${rule.place}: two results of ${rule.name} would be the same series ${key}: keep the label that distinguishes them`,
       );
     }
-    series.set(key, { labels, samples: withStaleMarkers(result, grid) });
-  }
-  return [...series.values()];
+    sources.set(key, source);
+    return { labels, samples: withStaleMarkers(result, grid) };
+  });
 }
 
 /** A label that a rule sets to the empty string is removed. */

@@ -38,10 +38,11 @@ export function losingFault(
 /** The data and the facts by which a criterion judges a rule. An alert about a lost node ends when the node is lost. */
 export function seenBy(criterion: Criterion, rule: RuleFacts, data: RuleData, run: RunFacts): [RuleData, RunFacts] {
   const stays = rule.annotations.stays !== undefined;
+  const permanent = run.faults.filter(({ lost }) => lost !== undefined);
   const untilLost = (intervals: readonly Interval[]) =>
     intervals
       .map((interval) => {
-        const lostAt = losingFault(criterion, stays, run.faults, interval.labels)?.from ?? interval.to;
+        const lostAt = losingFault(criterion, stays, permanent, interval.labels)?.from ?? interval.to;
         return { ...interval, to: Math.min(interval.to, lostAt) };
       })
       .filter(({ from, to }, place) => from < to || to === intervals[place]!.to);

@@ -24,13 +24,14 @@ import {
   alertLife,
   alertValues,
   fixedLabels,
+  lifeOfAll,
   Measurements,
 } from './alert_state.ts';
 import { uncapped } from './capped.ts';
 import { type Heartbeats, missedEvaluations } from './heartbeat.ts';
 import type { RuleData, RuleFacts } from './inputs.ts';
 import { judgedExpression, materialise, refuseOverLimit } from './materialise.ts';
-import { intersect, spansOfSamples, subtract } from './spans.ts';
+import { spansOfSamples, subtract } from './spans.ts';
 
 /** The rules and evaluation times of the Prometheus that monitored the run live. */
 export interface LiveRun {
@@ -48,6 +49,9 @@ export interface RuleQuerierOptions {
   readonly window: Span;
   readonly loading: Span;
 }
+
+/** Matches the names of labels that every Prometheus takes in a selector. */
+const PLAIN_LABEL = /^[a-z]\w*$/i;
 
 export class RuleQuerier {
   readonly #options: RuleQuerierOptions;
@@ -101,18 +105,19 @@ export class RuleQuerier {
     // Query the rule before its inputs, so that an invalid rule shows its own error.
     const values = await this.#options.api.queryRange(judgedExpression(rule.expression, rules), grid);
     refuseOverLimit(rule, values);
-    const [missing, evidenceSpans, numbers, firingUncapped, recorded] = await Promise.all([
+    const [missing, evidenceSpans, areNumbers, firingUncapped, recorded] = await Promise.all([
       this.#missing(selectors, grid),
       Promise.all(evidence.map(async (expr) => this.#spans(`count(${this.#judged(expr)})`, grid))),
-      Promise.all(compared.map((expr) => this.#numbers(this.#judged(expr), grid))),
+      Promise.all(compared.map((expr) => this.#isNumber(this.#judged(expr), grid))),
       this.#firingUncapped(rule, facts, grid),
       live === null ? [] : this.#recorded(live),
     ]);
-    const computed = alertLife(values, facts, grid);
+    const alerts = alertValues(values, facts);
+    const computed = lifeOfAll(alerts, facts, grid);
     const life = isRenewedByValue(rule) ? await this.#recordedLife(live, recorded, computed) : computed;
     // The values of a rule with `$value` in a label belong to other alerts than its intervals do.
     const isMeasured = life.firing.length > 0 && !isRenewedByValue(rule);
-    const measured = isMeasured ? await this.#measurements(rule, facts, values, grid) : undefined;
+    const measured = isMeasured ? await this.#measurements(rule, facts, alerts, grid) : undefined;
     return {
       facts,
       data: {
@@ -123,9 +128,9 @@ export class RuleQuerier {
         disagreement:
           live === null || isRenewedByValue(rule)
             ? null
-            : this.#disagreement(live, { judged: values, recorded, rule: facts, grid }),
+            : this.#disagreement(live, { judged: alerts, recorded, rule: facts, grid }),
         missing,
-        evidence: [...evidenceSpans, ...numbers.filter((spans) => spans.length === 0)],
+        evidence: [...evidenceSpans, ...areNumbers.filter((isNumber) => !isNumber).map(() => [])],
         capped: subtract(firingUncapped, computed.firing),
         missedEvaluations: live === null ? [] : this.#missed(live),
       },
@@ -133,7 +138,7 @@ export class RuleQuerier {
   }
 
   /** A limit is only quoted and decides nothing, so one that cannot be queried is left out. */
-  async #measurements(rule: AlertingRule, facts: RuleFacts, values: MatrixSeries[], grid: Grid): Promise<Measurements> {
+  async #measurements(rule: AlertingRule, facts: RuleFacts, alerts: AlertValues[], grid: Grid): Promise<Measurements> {
     const expr = limitExpression(rule.expression);
     let limits: AlertValues[] = [];
     try {
@@ -141,7 +146,7 @@ export class RuleQuerier {
     } catch (error) {
       if (!(error instanceof GamedayError)) throw error;
     }
-    return new Measurements(alertValues(values, facts), limits, facts.lowIsBad, grid.stepMs);
+    return new Measurements(alerts, limits, facts.lowIsBad, grid.stepMs);
   }
 
   /** The states of a rule with `$value` in a label, read from `ALERTS`, since only Prometheus expands templates. */
@@ -175,9 +180,26 @@ export class RuleQuerier {
     return this.#asked.get(key)!;
   }
 
-  /** The parts of the window in which the expression had a value other than NaN, which does not equal itself. */
-  async #numbers(expr: string, grid: Grid): Promise<Span[]> {
-    return intersect(await this.#spans(`count((${expr}) == (${expr}))`, grid), [this.#options.window]);
+  /**
+   * Whether the spans in which the expression had a value pass a test that one of them is enough for. One evaluation in
+   * the middle of the load usually shows that, so the whole run is asked for only if it does not.
+   */
+  async #hasValue(expr: string, grid: Grid, test: (span: Span) => boolean): Promise<boolean> {
+    const { from, to } = this.#options.loading;
+    const steps = Math.floor((Math.min((from + to) / 2, grid.toMs) - grid.fromMs) / grid.stepMs);
+    const middle = grid.fromMs + steps * grid.stepMs;
+    if (steps >= 0 && (await this.#spans(expr, { ...grid, fromMs: middle, toMs: middle })).some(test)) return true;
+    return (await this.#spans(expr, grid)).some(test);
+  }
+
+  /** Whether the expression had a value other than NaN, which does not equal itself, in the window. */
+  #isNumber(expr: string, grid: Grid): Promise<boolean> {
+    const { window } = this.#options;
+    return this.#hasValue(
+      `count((${expr}) == (${expr}))`,
+      grid,
+      ({ from, to }) => to > window.from && from < window.to,
+    );
   }
 
   /** The time ranges in which the rule would have fired if its histograms had larger buckets. */
@@ -199,13 +221,10 @@ export class RuleQuerier {
   async #missing(selectors: readonly Selector[], grid: Grid): Promise<string[]> {
     const { window } = this.#options;
     const found = await Promise.all(
-      selectors.map(async (selector) => {
+      selectors.map((selector) => {
         const ranged = this.#judged(selector.text) + selector.range + selector.offset;
-        const spans = await this.#spans(
-          selector.range === '' ? `count(${ranged})` : `count(last_over_time(${ranged}))`,
-          grid,
-        );
-        return spans.some((span) => span.to > window.from && span.from <= window.to);
+        const expr = selector.range === '' ? `count(${ranged})` : `count(last_over_time(${ranged}))`;
+        return this.#hasValue(expr, grid, ({ from, to }) => to > window.from && from <= window.to);
       }),
     );
     return selectors
@@ -218,11 +237,11 @@ export class RuleQuerier {
   async #recorded(rule: AlertingRule, state: 'pending' | 'firing' = 'firing'): Promise<Interval[]> {
     const { api, data, live } = this.#options;
     const named = live?.rules.alerts.get(rule.name) ?? [];
-    const series = await api.samples(
-      `ALERTS{alertname=${JSON.stringify(rule.name)}, alertstate="${state}"}`,
-      data.to,
-      data.to - data.from,
-    );
+    // Many rules may share a name, such as one for each service.
+    const own = fixedLabels(rule).filter(([name]) => PLAIN_LABEL.test(name));
+    const matchers = [['alertname', rule.name], ['alertstate', state], ...own];
+    const selector = `ALERTS{${matchers.map(([name, value]) => `${name}=${JSON.stringify(value)}`).join(', ')}}`;
+    const series = await api.samples(selector, data.to, data.to - data.from);
     return series
       .filter(({ labels }) => rulesProducing(labels, named).includes(rule))
       .flatMap(({ labels, points }) => {

@@ -1,5 +1,8 @@
 /** Queries alerting rules of one rule set against one Prometheus, after computing the recording rules that they read. */
 
+import { groupBy } from '../../kit/group_by.ts';
+import { mapConcurrently } from '../../kit/map_concurrently.ts';
+import { selectorsOf } from '../home/rules/expression.ts';
 import {
   type AlertingRule,
   checkJudgeable,
@@ -16,6 +19,9 @@ import type { ExistingSystem } from './existing_queries.ts';
 import type { NoRuleData, RunFacts } from './inputs.ts';
 import { materialise } from './materialise.ts';
 import { type LiveRun, RuleQuerier, ruleFacts } from './rule_queries.ts';
+
+/** The answers for so many rules are in memory at once. */
+export const RULES_AT_ONCE = 4;
 
 export interface RuleReaderOptions {
   readonly api: PromApi;
@@ -51,10 +57,14 @@ export class RuleReader {
         for (const recording of read.value) if (!this.#computed.has(recording)) wanted.add(recording);
     }
     if (wanted.size > 0) onProgress?.(`computing ${wanted.size} recording rules`);
-    for (const rule of wanted) {
-      const grid = this.#querier.grid(rule.group.key, rule.group.intervalMs);
-      const done = await tolerated(() => materialise(rule, rules, grid, api));
-      this.#computed.set(rule, 'because' in done ? done.because : undefined);
+    for (const stage of stagesOf([...wanted])) {
+      await mapConcurrently(stage, RULES_AT_ONCE, async (named) => {
+        for (const rule of named) {
+          const grid = this.#querier.grid(rule.group.key, rule.group.intervalMs);
+          const done = await tolerated(() => materialise(rule, rules, grid, api));
+          this.#computed.set(rule, 'because' in done ? done.because : undefined);
+        }
+      });
     }
   }
 
@@ -80,6 +90,21 @@ export class RuleReader {
     const scrapeGaps = await system.scrapeGaps(rule);
     return { rule: facts, data: { ...data, ...unmatched }, run: { ...run, scrapeGaps } };
   }
+}
+
+/**
+ * Sorts recording rules into stages, each of which reads only those before it. The rules of one name stay together and in
+ * order, since they may write the same series.
+ * @param recordings in dependency order
+ */
+function stagesOf(recordings: readonly RecordingRule[]): RecordingRule[][][] {
+  const depths = new Map<string | null, number>();
+  for (const { name, expression } of recordings) {
+    const read = selectorsOf(expression).map((selector) => depths.get(selector.name) ?? -1);
+    depths.set(name, Math.max(depths.get(name) ?? 0, 1 + Math.max(-1, ...read)));
+  }
+  const byDepth = groupBy([...groupBy(recordings, ({ name }) => name).values()], ([rule]) => depths.get(rule!.name)!);
+  return [...byDepth].sort(([one], [other]) => one - other).map(([, stage]) => stage);
 }
 
 /** The rule errors that do not show the rule to be invalid, so that it may have fired. */

@@ -1,9 +1,12 @@
 /** Finds gaps in the scrapes of a run from `up`, which has a sample for every scrape, even a failed one. */
 
+import { groupBy } from '../../kit/group_by.ts';
 import { instanceOf } from '../model/node_address.ts';
 import type { NodeRecord } from '../model/record.ts';
 import type { Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
+import { samplesInPieces } from '../programs/prometheus/pieces.ts';
+import type { Point } from './inputs.ts';
 import { union } from './spans.ts';
 
 /** The most scrape intervals between two samples. Ranges span at least four, so they bridge a lost scrape. */
@@ -17,38 +20,65 @@ const OWN_JOB = 'gameday';
  * report. The orchestrator must also have answered, since rules read the objectives and faults from its series.
  */
 export async function scrapeGaps(
-  api: PromApi,
-  nodes: readonly NodeRecord[],
+  api: Pick<PromApi, 'samples'>,
+  nodes: readonly Pick<NodeRecord, 'index' | 'url'>[],
   window: Span,
   intervalMs: { readonly nodes: number; readonly orchestrator: number },
 ): Promise<(Span & { readonly target: string })[]> {
-  const reachMs = window.to - window.from + INTERVALS_MAX * Math.max(intervalMs.nodes, intervalMs.orchestrator);
-  const up = await api.samples('up', window.to, reachMs);
+  const from = window.from - INTERVALS_MAX * Math.max(intervalMs.nodes, intervalMs.orchestrator);
   const targets = nodes.map(({ index, url }) => ({
     target: instanceOf(url),
-    everyMs: intervalMs.nodes,
-    times: up
-      .filter(({ labels }) => labels.instance === instanceOf(url) || labels.node === String(index))
-      .flatMap(({ points }) => points.map(([time]) => time)),
+    node: String(index),
+    finder: new GapFinder(window, INTERVALS_MAX * intervalMs.nodes),
   }));
-  const own = up
-    .filter(({ labels }) => labels.job === OWN_JOB)
-    .flatMap(({ points }) => points.filter(([, value]) => value === 1).map(([time]) => time));
-  const orchestrator = { target: 'the orchestrator', everyMs: intervalMs.orchestrator, times: own };
-  return [...targets, orchestrator].flatMap(({ target, everyMs, times }) =>
-    gaps(
-      times.sort((a, b) => a - b),
-      window,
-      INTERVALS_MAX * everyMs,
-    ).map((span) => ({ ...span, target })),
-  );
+  const own = { target: 'the orchestrator', finder: new GapFinder(window, INTERVALS_MAX * intervalMs.orchestrator) };
+  for await (const up of samplesInPieces(api, 'up', { from, to: window.to })) {
+    const byInstance = groupBy(up, ({ labels }) => labels.instance);
+    const byNode = groupBy(up, ({ labels }) => labels.node);
+    for (const { target, node, finder } of targets) {
+      const series = new Set([...(byInstance.get(target) ?? []), ...(byNode.get(node) ?? [])]);
+      finder.see(timesOf([...series].flatMap(({ points }) => points)));
+    }
+    const scrapes = up.filter(({ labels }) => labels.job === OWN_JOB).flatMap(({ points }) => points);
+    own.finder.see(timesOf(scrapes.filter(([, value]) => value === 1)));
+  }
+  return [...targets, own].flatMap(({ target, finder }) => finder.gaps().map((span) => ({ ...span, target })));
+}
+
+function timesOf(points: readonly Point[]): number[] {
+  return points.map(([time]) => time).sort((a, b) => a - b);
 }
 
 /** The ranges in which consecutive times, or the window's edges, lie further apart than `apartMs`. */
 export function gaps(times: readonly number[], window: Span, apartMs: number): Span[] {
-  const inside = times.filter((time) => time >= window.from - apartMs && time <= window.to);
-  const edges = [inside[0] !== undefined && inside[0] < window.from ? inside[0] : window.from, ...inside, window.to];
-  return union(
-    edges.slice(1).flatMap((time, i) => (time - edges[i]! > apartMs ? [{ from: edges[i]!, to: time }] : [])),
-  );
+  return new GapFinder(window, apartMs).see(times).gaps();
+}
+
+/** Finds the `gaps` of times that come a piece at a time. */
+class GapFinder {
+  readonly #window: Span;
+  readonly #apartMs: number;
+  readonly #found: Span[] = [];
+  #last: number | undefined;
+
+  constructor(window: Span, apartMs: number) {
+    this.#window = window;
+    this.#apartMs = apartMs;
+  }
+
+  /** @param times ascending, and later than those seen before */
+  see(times: readonly number[]): this {
+    const { from, to } = this.#window;
+    for (const time of times) {
+      if (time < from - this.#apartMs || time > to) continue;
+      const last = this.#last ?? Math.min(time, from);
+      if (time - last > this.#apartMs) this.#found.push({ from: last, to: time });
+      this.#last = time;
+    }
+    return this;
+  }
+
+  gaps(): Span[] {
+    return union(this.see([this.#window.to]).#found);
+  }
 }

@@ -4,6 +4,7 @@ import { listText } from '../../kit/list_text.ts';
 import { formatDuration } from '../model/duration.ts';
 import type { Span } from '../model/verdict.ts';
 import type { FaultWindow, RunFacts } from './inputs.ts';
+import { Overlaps } from './overlaps.ts';
 import { intersect, lengthOf } from './spans.ts';
 
 /** Formats a time relative to the start of the load: `+31 s`. */
@@ -12,8 +13,10 @@ export function at(time: number, loading: Span): string {
   return `${ms < 0 ? '−' : '+'}${formatDuration(Math.abs(ms))}`;
 }
 
-export function activeFaults(interval: Span, faults: readonly FaultWindow[]): string[] {
-  return faults.filter((fault) => fault.from < interval.to && interval.from < endOf(fault)).map(({ name }) => name);
+/** The names of the faults that were active in any of the spans, each once. */
+export function activeFaults(spans: readonly Span[], faults: readonly FaultWindow[]): string[] {
+  const active = new Overlaps(faults.map((fault) => ({ from: fault.from, to: endOf(fault) })));
+  return [...new Set(spans.flatMap((span) => active.placesIn(span).map((place) => faults[place]!.name)))];
 }
 
 /** A fault that is never healed stays active after its window. */
@@ -28,23 +31,22 @@ function endOf({ to, healedAt = to, lost }: FaultWindow): number {
 export function underFault(span: Span, faults: readonly FaultWindow[]): string {
   if (faults.length === 0) return '';
   const broken = faults.map((fault) => ({ ...fault, to: Math.min(fault.healedAt ?? fault.to, endOf(fault)) }));
-  const active = namesOf(activeFaults(span, broken));
+  const active = namesOf(activeFaults([span], broken));
   if (active !== null) {
     const shared = intersect([span], broken).reduce((sum, piece) => sum + lengthOf(piece), 0);
     const part = shared < lengthOf(span) ? `, ${formatDuration(shared)} of it` : '';
     return `${part} while ${active} active`;
   }
-  const recovering = activeFaults(span, faults);
-  if (recovering.length > 0) return ` while the system recovered from ${listText([...new Set(recovering)])}`;
+  const recovering = activeFaults([span], faults);
+  if (recovering.length > 0) return ` while the system recovered from ${listText(recovering)}`;
   const last = broken.filter((fault) => fault.to <= span.from).sort((a, b) => b.to - a.to)[0];
   return last === undefined
     ? ' with no fault active'
     : `, ${formatDuration(span.from - last.to)} after ${last.name} was over`;
 }
 
-/** `leader-dies was`, `a and b were`; null for none. A fault may have been injected several times. */
-function namesOf(all: readonly string[]): string | null {
-  const names = [...new Set(all)];
+/** `leader-dies was`, `a and b were`; null for none. */
+function namesOf(names: readonly string[]): string | null {
   return names.length === 0 ? null : `${listText(names)} ${names.length === 1 ? 'was' : 'were'}`;
 }
 

@@ -1,5 +1,6 @@
 /** Set operations on time ranges. A set is a sorted list of disjoint spans [from, to). */
 import type { Span } from '../model/verdict.ts';
+import { Overlaps } from './overlaps.ts';
 
 export function lengthOf(span: Span): number {
   return Math.max(0, span.to - span.from);
@@ -17,22 +18,22 @@ export function union(spans: readonly Span[]): Span[] {
 }
 
 export function intersect(left: readonly Span[], right: readonly Span[]): Span[] {
-  return union(left.flatMap((a) => right.map((b) => ({ from: Math.max(a.from, b.from), to: Math.min(a.to, b.to) }))));
+  const others = union(right);
+  const overlaps = new Overlaps(others);
+  return union(left).flatMap(({ from, to }) =>
+    overlaps
+      .placesIn({ from, to })
+      .map((place) => ({ from: Math.max(from, others[place]!.from), to: Math.min(to, others[place]!.to) })),
+  );
 }
 
 export function subtract(whole: readonly Span[], holes: readonly Span[]): Span[] {
-  let rest = union(whole);
-  for (const hole of holes) {
-    rest = rest.flatMap((span) => {
-      if (hole.to <= span.from || span.to <= hole.from) return [span];
-      const pieces = [
-        { from: span.from, to: hole.from },
-        { from: hole.to, to: span.to },
-      ];
-      return pieces.filter((piece) => piece.to > piece.from);
-    });
-  }
-  return rest;
+  const ordered = union(holes);
+  const between = [...ordered, null].map((hole, place) => ({
+    from: ordered[place - 1]?.to ?? Number.NEGATIVE_INFINITY,
+    to: hole?.from ?? Number.POSITIVE_INFINITY,
+  }));
+  return intersect(whole, between);
 }
 
 export function longest(spans: readonly Span[]): Span {

@@ -20,6 +20,7 @@ import { RUN_FILES } from '../model/record.ts';
 import type { CriterionResult, Interval, Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
+import { keyOf } from '../programs/prometheus/pieces.ts';
 import type { WrittenSample, WrittenSeries } from '../programs/prometheus/remote_write.ts';
 import { judgeConfiguration, startPrometheus } from '../programs/prometheus/server.ts';
 import type { StoredOptions } from '../programs/prometheus/stored.ts';
@@ -112,7 +113,7 @@ export async function withStretchedSeries<T>(
   for (const selector of new Set(selectors)) {
     // Several selectors may find the same series, and Prometheus would reject a second copy.
     for (const series of await from.samples(selector, data.to, data.to - data.from))
-      found.set(JSON.stringify(Object.entries(series.labels).sort()), series);
+      found.set(keyOf(series.labels), series);
   }
   const directory = await mkdtemp(join(options.runDirectory, '.stretch-'));
   try {

@@ -3,9 +3,10 @@
  */
 
 import { Agent, request } from 'undici';
-import { GamedayError } from '../../model/error.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
 import type { Grid } from '../../model/verdict.ts';
 import { tlsMistake } from '../trust.ts';
+import { joined, piecesOf } from './pieces.ts';
 
 /**
  * A bucket of a native histogram: which ends are included (0 `(]`, 1 `[)`, 2 `()`, 3 `[]`), its edges and its count.
@@ -57,8 +58,8 @@ interface RawSeries {
   readonly histogram?: [number, NativeHistogram];
 }
 
-/** Most steps in one range query; Prometheus refuses more than 11,000. */
-const STEPS_MAX = 10_000;
+/** Prometheus' error for a query that would hold more than `--query.max-samples`, 50 million by default. */
+const TOO_MANY_SAMPLES = /would load too many samples/;
 
 /** A target of `/api/v1/targets`. */
 export interface ScrapeTarget {
@@ -135,23 +136,29 @@ export class PromApi {
 
   /** Range query at the times of the grid. A grid that is too long for one request is queried in pieces. */
   async queryRange(expr: string, grid: Grid): Promise<MatrixSeries[]> {
-    const merged = new Map<string, MatrixSeries>();
-    for (let fromMs = grid.fromMs; fromMs <= grid.toMs; fromMs += STEPS_MAX * grid.stepMs) {
-      const toMs = Math.min(grid.toMs, fromMs + (STEPS_MAX - 1) * grid.stepMs);
-      const body = {
-        query: expr,
-        start: String(fromMs / 1000),
-        end: String(toMs / 1000),
-        step: String(grid.stepMs / 1000),
-      };
-      for (const raw of (await this.#post<{ result: RawSeries[] }>('query_range', body)).result) {
-        const next = matrixSeries(raw);
-        const key = JSON.stringify(Object.entries(next.labels).sort());
-        const before = merged.get(key);
-        merged.set(key, before === undefined ? next : joined(before, next));
-      }
+    return this.#inPieces(expr, piecesOf(grid));
+  }
+
+  async #inPieces(expr: string, pieces: readonly Grid[]): Promise<MatrixSeries[]> {
+    const results: MatrixSeries[][] = [];
+    for (const piece of pieces) results.push(await this.#range(expr, piece));
+    return joined(results);
+  }
+
+  /** One request, or several if the expression reads so many series that Prometheus refuses all steps at once. */
+  async #range(expr: string, grid: Grid): Promise<MatrixSeries[]> {
+    const { fromMs, toMs, stepMs } = grid;
+    const times = { start: String(fromMs / 1000), end: String(toMs / 1000), step: String(stepMs / 1000) };
+    try {
+      return (await this.#post<{ result: RawSeries[] }>('query_range', { query: expr, ...times })).result.map(
+        matrixSeries,
+      );
+    } catch (error) {
+      const halves = piecesOf(grid, Math.ceil(((toMs - fromMs) / stepMs + 1) / 2));
+      const isTooLarge = hasCode(error, 'QUERY_FAILED') && TOO_MANY_SAMPLES.test(error.message);
+      if (!isTooLarge || halves.length < 2 || readsWholeRange(expr)) throw error;
+      return this.#inPieces(expr, halves);
     }
-    return [...merged.values()];
   }
 
   /** Label sets of the series that match any of the selectors in the window. */
@@ -321,12 +328,9 @@ function matrixSeries(raw: RawSeries): MatrixSeries {
   };
 }
 
-function joined(before: MatrixSeries, next: MatrixSeries): MatrixSeries {
-  return {
-    labels: before.labels,
-    points: [...before.points, ...next.points],
-    histograms: [...before.histograms, ...next.histograms],
-  };
+/** With `@ start()` or `@ end()`, each point of a range query depends on the whole range. */
+export function readsWholeRange(expr: string): boolean {
+  return /@\s*(start|end)\b/.test(expr);
 }
 
 /** Prometheus writes the infinities as `+Inf` and `-Inf`. */

@@ -61,39 +61,40 @@ const STALE: Bits = { low: 2, high: 0x7ff00000, unsigned: true };
 /** value.NormalNaN: 0x7ff8000000000001. */
 const NOT_A_NUMBER: Bits = { low: 1, high: 0x7ff80000, unsigned: true };
 
-function bitsOf(value: number): Bits {
+/** @param view eight bytes to work in */
+function bitsOf(value: number, view: DataView): Bits {
   if (Number.isNaN(value)) return NOT_A_NUMBER;
-  const view = new DataView(new ArrayBuffer(8));
   view.setFloat64(0, value);
   return { high: view.getUint32(0), low: view.getUint32(4), unsigned: true };
 }
 
 /** The body of one request. */
 export function encodeWriteRequest(series: readonly WrittenSeries[]): Uint8Array {
+  const view = new DataView(new ArrayBuffer(8));
   const timeseries = series.map(({ labels, samples }) => ({
     // The receiver requires labels in the order of their names, compared as bytes.
     labels: Object.entries(labels)
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([name, value]) => ({ name, value })),
-    samples: samples.flatMap(floatSample),
-    histograms: samples.flatMap(histogramSample),
+    samples: samples.map((sample) => floatSample(sample, view)).filter((sample) => sample !== null),
+    histograms: samples.map((sample) => histogramSample(sample, view)).filter((sample) => sample !== null),
   }));
   return compress(WriteRequest.encode({ timeseries }).finish());
 }
 
-function floatSample(sample: WrittenSample): { value: Bits; timestamp: number }[] {
-  if ('value' in sample) return [{ value: bitsOf(sample.value), timestamp: sample.timeMs }];
-  if ('stale' in sample && sample.stale === 'float') return [{ value: STALE, timestamp: sample.timeMs }];
-  return [];
+function floatSample(sample: WrittenSample, view: DataView): { value: Bits; timestamp: number } | null {
+  if ('value' in sample) return { value: bitsOf(sample.value, view), timestamp: sample.timeMs };
+  if ('stale' in sample && sample.stale === 'float') return { value: STALE, timestamp: sample.timeMs };
+  return null;
 }
 
-function histogramSample(sample: WrittenSample): object[] {
+function histogramSample(sample: WrittenSample, view: DataView): object | null {
   if ('histogram' in sample) {
     const { count, zeroCount, sum, ...rest } = sample.histogram;
-    return [{ ...rest, countFloat: count, zeroCountFloat: zeroCount, sum: bitsOf(sum), timestamp: sample.timeMs }];
+    return { ...rest, countFloat: count, zeroCountFloat: zeroCount, sum: bitsOf(sum, view), timestamp: sample.timeMs };
   }
   // A histogram carries the stale marker in its sum.
   if ('stale' in sample && sample.stale === 'histogram')
-    return [{ countFloat: 0, zeroCountFloat: 0, sum: STALE, schema: 0, timestamp: sample.timeMs }];
-  return [];
+    return { countFloat: 0, zeroCountFloat: 0, sum: STALE, schema: 0, timestamp: sample.timeMs };
+  return null;
 }

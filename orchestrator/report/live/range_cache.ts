@@ -1,6 +1,7 @@
 /** Remembers the results of range queries, so that a chart of hours asks Prometheus only for its newest points. */
 import type { Grid } from '../../model/verdict.ts';
-import type { MatrixSeries } from '../../programs/prometheus/api.ts';
+import { type MatrixSeries, readsWholeRange } from '../../programs/prometheus/api.ts';
+import { joined } from '../../programs/prometheus/pieces.ts';
 import type { RangeQueries } from '../panels.ts';
 
 interface Known {
@@ -29,15 +30,14 @@ export class RangeCache implements RangeQueries {
 
   async queryRange(expr: string, grid: Grid): Promise<MatrixSeries[]> {
     const { fromMs, toMs, stepMs } = grid;
-    // With `@ start()` or `@ end()`, each point depends on the whole range.
-    if (fromMs % stepMs !== 0 || /@\s*(start|end)\b/.test(expr)) return this.#api.queryRange(expr, grid);
+    if (fromMs % stepMs !== 0 || readsWholeRange(expr)) return this.#api.queryRange(expr, grid);
     const now = this.#now();
     for (const [key, { usedAt }] of this.#known) if (now - usedAt > KEPT_MS) this.#known.delete(key);
     const key = `${stepMs} ${expr}`;
     const known = this.#known.get(key);
     const askedFrom = known === undefined || fromMs < known.fromMs ? fromMs : Math.max(fromMs, known.openMs);
     const newer = askedFrom > toMs ? [] : await this.#api.queryRange(expr, { ...grid, fromMs: askedFrom });
-    const series = joined(cut(known?.series ?? [], fromMs, Math.min(toMs, askedFrom - 1)), newer);
+    const series = joined([cut(known?.series ?? [], fromMs, Math.min(toMs, askedFrom - 1)), newer]);
     const settledTo = Math.min(toMs, now - this.#settledMs);
     this.#known.set(key, { fromMs, series, usedAt: now, openMs: (Math.floor(settledTo / stepMs) + 1) * stepMs });
     return series;
@@ -53,13 +53,4 @@ function cut(series: readonly MatrixSeries[], fromMs: number, toMs: number): Mat
       histograms: [],
     }))
     .filter(({ points }) => points.length > 0);
-}
-
-function joined(older: readonly MatrixSeries[], newer: readonly MatrixSeries[]): MatrixSeries[] {
-  const all = new Map<string, MatrixSeries>();
-  for (const series of [...older, ...newer]) {
-    const key = JSON.stringify(series.labels);
-    all.set(key, { ...series, points: [...(all.get(key)?.points ?? []), ...series.points] });
-  }
-  return [...all.values()];
 }

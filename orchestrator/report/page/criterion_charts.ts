@@ -3,6 +3,7 @@ import type { Condition, Operator } from '../../home/rules/conditions.ts';
 import { labelsText, ruleUnit } from '../../home/rules/text.ts';
 import { type Unit, unitOf } from '../../home/rules/unit.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
+import { union } from '../../verdict/spans.ts';
 import type { ConditionChart, LabelledSeries } from '../criterion_charts.ts';
 import { formatValue } from '../format.ts';
 import { html, type Markup } from '../markup.ts';
@@ -103,7 +104,7 @@ function dataOf(criterion: CriterionResult, chart: ConditionChart): ChartData {
     .map((line) => ({ name: nameOf(line) || 'value', values: line.values }))
     .sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
   const spans =
-    criterion.provenBy === undefined ? criterion.firing : (criterion.provenBy.moments ?? [criterion.provenBy]);
+    criterion.provenBy === undefined ? union(criterion.firing) : (criterion.provenBy.moments ?? [criterion.provenBy]);
   return {
     kind: 'timeseries',
     unit,

@@ -82,13 +82,13 @@ function alertLanes(record: RunRecord, recorded: readonly FiringInterval[]): Lan
   const criteriaOf = groupBy(sortedCriteria(record), ({ alert }) => alert);
   // Use the scenario's criteria, which exist even if the run was never judged.
   const asked = new Set([...record.scenario.criteria.map(({ alert }) => alert), ...criteriaOf.keys()]);
-  const alerts = [...new Set([...criteriaOf.keys(), ...recorded.map((span) => span.alert)])];
+  const recordedOf = groupBy(recorded, ({ alert }) => alert);
+  const alerts = [...new Set([...criteriaOf.keys(), ...recordedOf.keys()])];
   return alerts
     .map((alert) => {
       const criteria = criteriaOf.get(alert) ?? [];
-      const outside = recorded.filter(
-        (span) =>
-          span.alert === alert && criteria.every(({ window }) => span.to < window.from || span.from > window.to),
+      const outside = (recordedOf.get(alert) ?? []).filter((span) =>
+        criteria.every(({ window }) => span.to < window.from || span.from > window.to),
       );
       // The gravest criterion is drawn last, over the others.
       const bars = [

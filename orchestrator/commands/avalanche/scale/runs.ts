@@ -3,11 +3,11 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { mapConcurrently } from '../../../../kit/map_concurrently.ts';
 import { programCommand } from '../../../../kit/node_command.ts';
 import { RUN_FILES, type RunRecord } from '../../../model/record.ts';
 import type { SimulationFigures } from '../../../model/simulation.ts';
 import type { Result } from '../../../model/verdict.ts';
-import { mapConcurrently } from '../../../report/panels.ts';
 import type { Planned } from './catalogue.ts';
 
 export interface ScaleRun extends Planned {

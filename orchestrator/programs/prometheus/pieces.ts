@@ -1,0 +1,46 @@
+/** Cuts a long time into pieces, so that the memory for one query does not grow with the length of a run. */
+import { groupBy } from '../../../kit/group_by.ts';
+import type { Grid, Span } from '../../model/verdict.ts';
+import type { MatrixSeries, PromApi } from './api.ts';
+
+/**
+ * Prometheus holds every step of every series that a query reads, and refuses more than 11,000 steps. A chart has fewer
+ * points than this, so a panel with `@ end()` is one query.
+ */
+const STEPS_MAX = 1000;
+const SAMPLES_MS_MAX = 20 * 60_000;
+
+/** The grid in consecutive parts. */
+export function piecesOf({ fromMs, toMs, stepMs }: Grid, steps = STEPS_MAX): Grid[] {
+  const pieces: Grid[] = [];
+  for (let first = fromMs; first <= toMs; first += steps * stepMs)
+    pieces.push({ fromMs: first, toMs: Math.min(toMs, first + (steps - 1) * stepMs), stepMs });
+  return pieces;
+}
+
+/** The stored samples of a selector in (from, to], oldest first. A series comes once for each piece in which it has some. */
+export async function* samplesInPieces(
+  api: Pick<PromApi, 'samples'>,
+  selector: string,
+  { from, to }: Span,
+): AsyncGenerator<MatrixSeries[]> {
+  for (let first = from; first < to; first += SAMPLES_MS_MAX) {
+    const last = Math.min(to, first + SAMPLES_MS_MAX);
+    yield await api.samples(selector, last, last - first);
+  }
+}
+
+/** Puts the results of consecutive pieces together. */
+export function joined(pieces: readonly MatrixSeries[][]): MatrixSeries[] {
+  if (pieces.length === 1) return pieces[0]!;
+  return [...groupBy(pieces.flat(), ({ labels }) => keyOf(labels)).values()].map((parts) => ({
+    labels: parts[0]!.labels,
+    points: parts.flatMap(({ points }) => points),
+    histograms: parts.flatMap(({ histograms }) => histograms),
+  }));
+}
+
+/** The same text for the same labels, whatever their order. */
+export function keyOf(labels: Readonly<Record<string, string>>): string {
+  return JSON.stringify(Object.entries(labels).sort());
+}
