@@ -5,6 +5,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { mapConcurrently } from '../../kit/map_concurrently.ts';
 import { needs, parseRules, type RuleSet, readRuleSources } from '../home/rules/rule_set.ts';
 import { GamedayError } from '../model/error.ts';
 import { objectivesAt } from '../model/fault_objectives.ts';
@@ -25,7 +26,7 @@ import { readHeartbeats } from './heartbeat.ts';
 import type { MachineSeries, RunFacts } from './inputs.ts';
 import { readK6Output } from './k6_output.ts';
 import { machineSeries } from './machine.ts';
-import { RuleReader, type RuleReaderOptions, tolerated } from './rule_reader.ts';
+import { RULES_AT_ONCE, RuleReader, type RuleReaderOptions, tolerated } from './rule_reader.ts';
 import { scrapeGaps } from './scrapes.ts';
 import { withSlowPages } from './slow_pages.ts';
 import { Stretch, stretchableSelectors, withStretchedSeries } from './stretch.ts';
@@ -271,9 +272,9 @@ async function judgeOn(options: RuleReaderOptions, criteria: readonly Criterion[
   const asWritten = async (criterion: Criterion) => {
     const named = rulesOf(criterion);
     if (named.length === 0) return unjudgeable(criterion, `no rule file defines the alert ${criterion.alert}`, run);
-    return judgeAlert(criterion, await Promise.all(named.map((rule) => reader.queried(rule))));
+    return judgeAlert(criterion, await mapConcurrently(named, RULES_AT_ONCE, (rule) => reader.queried(rule)));
   };
-  return Promise.all(criteria.map((criterion) => results.get(criterion) ?? asWritten(criterion)));
+  return mapConcurrently(criteria, RULES_AT_ONCE, async (criterion) => results.get(criterion) ?? asWritten(criterion));
 }
 
 function unjudged(record: RunRecord): Verdict {
