@@ -2,7 +2,7 @@
  * A stream on which everything is text, except this process's own colours and cursor movements. These carry a random
  * mark, which no file, node or other program knows. The stream removes the mark.
  */
-import { randomUUID } from 'node:crypto';
+import { closeSync, openSync, readSync } from 'node:fs';
 import pc from 'picocolors';
 import { printable, withoutWorkflowCommands } from './printable.ts';
 
@@ -18,7 +18,20 @@ export interface OutputStream {
 export type Colors = ReturnType<typeof pc.createColors>;
 
 /** Stands before a control character that is meant as one. Like that character, it does not continue a word. */
-const MARK = `\0${randomUUID()}`;
+const MARK = `\0${randomText()}`;
+
+/** Asks the system directly, since loading `node:crypto` would take a fifth of the time that `gameday --help` has. */
+function randomText(): string {
+  const bytes = Buffer.alloc(16);
+  try {
+    const device = openSync('/dev/urandom', 'r');
+    readSync(device, bytes);
+    closeSync(device);
+  } catch {
+    crypto.getRandomValues(bytes);
+  }
+  return bytes.toString('hex');
+}
 
 /** Marks an escape sequence, so that a `TextStream` lets it through. Use it for constants only. */
 export function control(sequence: string): string {

@@ -3,8 +3,6 @@ import { accessSync, constants, existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { delimiter, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import rsort from 'semver/functions/rsort.js';
-import satisfies from 'semver/functions/satisfies.js';
 import { type Distribution, distributionOf, isConda, type ToolName, variableOf } from './catalogue.ts';
 import { cacheDirectory } from './places.mjs';
 import { cachedPath, type Surroundings } from './surroundings.ts';
@@ -80,13 +78,13 @@ export async function locate(name: ToolName, surroundings: Surroundings): Promis
     const path = await unwrapped(name, resolve(named), surroundings);
     const found = await probe(distribution, name, path);
     if ('reason' in found) return { attempts: [{ way: variable, reason: found.reason }], final: true };
-    const inRange = satisfies(found.version, distribution.accepts);
+    const inRange = await isAccepted(found.version, distribution);
     return { tool: { name, version: found.version, path, source: 'environment', inRange }, attempts: [], final: true };
   }
   const attempts: Attempt[] = [{ way: variable, reason: 'not set' }];
 
   const { node } = surroundings;
-  if (name === 'node' && satisfies(node.version, distribution.accepts)) {
+  if (name === 'node' && (await isAccepted(node.version, distribution))) {
     return { tool: { name, ...node, source: 'running', inRange: true }, attempts, final: false };
   }
   // A package that Node loads is not on the PATH.
@@ -110,6 +108,7 @@ export async function locateInCache(
     accept(name, distribution, cachedPath(distribution, name, surroundings, version), 'cache');
   const pinned = await inFolder(distribution.version);
   if ('path' in pinned || !isConda(distribution)) return pinned;
+  const { rsort, satisfies } = await import('semver');
   const folders = await readdir(join(cacheDirectory(surroundings.environment), distribution.name)).catch(() => []);
   for (const version of rsort(folders.filter((folder) => satisfies(folder, distribution.accepts)))) {
     const other = await inFolder(version);
@@ -144,8 +143,13 @@ async function accept(
   const found = await probe(distribution, name, path);
   if ('reason' in found) return { way, reason: found.reason };
   const { version } = found;
-  if (satisfies(version, distribution.accepts)) return { name, version, path, source, inRange: true };
+  if (await isAccepted(version, distribution)) return { name, version, path, source, inRange: true };
   return { way, reason: `${path} is version ${version}, not in the range ${distribution.accepts}`, isPresent: true };
+}
+
+/** The pinned version always is, and needs no library to say so. */
+async function isAccepted(version: string, distribution: Distribution): Promise<boolean> {
+  return version === distribution.version || (await import('semver')).satisfies(version, distribution.accepts);
 }
 
 export async function findOnPath(name: string, surroundings: Surroundings): Promise<string | undefined> {

@@ -28,6 +28,7 @@ export interface BenchFlags {
   readonly seconds?: number;
   readonly seeds?: number;
   readonly profile?: string;
+  readonly against?: string;
 }
 
 export async function benchCommand(context: Context, name: string | undefined, flags: BenchFlags): Promise<ExitCode> {
@@ -64,18 +65,21 @@ export async function benchCommand(context: Context, name: string | undefined, f
 
 /** @throws {USAGE} for a flag that this benchmark does not take, and for a metric that it does not measure */
 function settingsOf(
-  { name, selectable }: Bench,
-  { json: _, only, profile, ...counts }: BenchFlags,
+  { name, selectable, takesCheckout }: Bench,
+  { json: _, only, profile, against, ...counts }: BenchFlags,
   workingDirectory: string,
 ): BenchSettings {
   const settings = {
     ...counts,
     ...(only === undefined ? {} : { only: only.split(',').map((word) => word.trim()) }),
     ...(profile === undefined ? {} : { profile: resolve(workingDirectory, profile) }),
+    ...(against === undefined ? {} : { against: resolve(workingDirectory, against) }),
   };
   const [flag] = Object.keys(settings);
   if (flag !== undefined && selectable === undefined)
     throw new GamedayError('USAGE', `the benchmark ${name} has no option --${flag}`);
+  if (against !== undefined && !takesCheckout)
+    throw new GamedayError('USAGE', `the benchmark ${name} has no option --against`);
   const unknown = settings.only?.find((metric) => !selectable!.includes(metric));
   if (unknown === undefined) return settings;
   throw new GamedayError(

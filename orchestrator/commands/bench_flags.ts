@@ -14,6 +14,7 @@ export function declareBench(command: Command, cli: Cli): void {
     .option('--seconds <number>', 'Length of each measurement', integerFrom(1))
     .option('--seeds <number>', 'Number of simulated seeds', integerFrom(1))
     .option('--profile <directory>', 'Write CPU profiles of the nodes to this directory instead of measuring')
+    .option('--against <directory>', 'For "commands": another checkout of Gameday to compare with')
     .option('--json', JSON_ONLY, false)
     .addHelpText('after', examples('gameday bench kv --json', 'gameday bench kv --only writes_per_second --pairs 3'))
     .action((name: string | undefined, flags: BenchFlags) =>

@@ -39,14 +39,10 @@ export async function checkCommand(called: Context, named: readonly string[], gi
   const promtool = rules.promtool();
   const loader = scenarioLoader(context.root, context.systems, rules);
   const manifests = await manifestsOf(context, words.length === 0 ? context.systems.names() : systemsOf(entries));
-  const lostScenario = scenarioFinder(context.systems.home, catalogue);
-  const ruleProblems = (await Promise.all(manifests.map((manifest) => rules.problems(manifest, lostScenario)))).flat();
-  const manifestProblems =
-    words.length === 0 ? manifests.flatMap((manifest) => missingDefaultScenario(context, manifest, lostScenario)) : [];
-  const found = new Map([...manifestProblems, ...ruleProblems].map((problem) => [formatProblem(problem), problem]));
   const limits = await limitsOf(manifests, rules);
   if ((await promtool) === undefined)
     limits.push('no promtool yet: functions and templates in rules are checked once a run has obtained Prometheus');
+  const scenarioProblems: Problem[] = [];
   const version1Files = new Set<string>();
   for (const { file } of entries) {
     for (const ci of [false, true]) {
@@ -60,9 +56,17 @@ export async function checkCommand(called: Context, named: readonly string[], gi
           throw error;
         },
       );
-      for (const problem of problems) found.set(formatProblem(problem), problem);
+      scenarioProblems.push(...problems);
     }
   }
+  // The problems of the rules are asked for last, since promtool has been working on them meanwhile.
+  const lostScenario = scenarioFinder(context.systems.home, catalogue);
+  const ruleProblems = (await Promise.all(manifests.map((manifest) => rules.problems(manifest, lostScenario)))).flat();
+  const manifestProblems =
+    words.length === 0 ? manifests.flatMap((manifest) => missingDefaultScenario(context, manifest, lostScenario)) : [];
+  const found = new Map(
+    [...manifestProblems, ...ruleProblems, ...scenarioProblems].map((problem) => [formatProblem(problem), problem]),
+  );
   const problems = [...found.values()];
   const errors = problems.filter((problem) => problem.severity === 'error').length;
   if (flags.json) printJson(context, { checked: entries.map((entry) => entry.file), problems, limits });

@@ -32,6 +32,8 @@ export interface BenchSettings {
   readonly seeds?: number;
   /** A directory for CPU profiles: they are made instead of measuring. */
   readonly profile?: string;
+  /** Another checkout of Gameday, which is measured by turns with this one. Absolute. */
+  readonly against?: string;
 }
 
 export interface BenchContext {
@@ -51,6 +53,8 @@ export interface Bench {
   readonly summary: string;
   /** The metrics that `only` can name; a benchmark without them takes no settings. */
   readonly selectable?: readonly string[];
+  /** Whether it takes `against`. */
+  readonly takesCheckout?: boolean;
   run(context: BenchContext): Promise<BenchResult>;
 }
 

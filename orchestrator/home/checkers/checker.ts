@@ -1,4 +1,4 @@
-/** The interface of a checker. A new one is a file in `kinds/`, a line in `list.ts` and an alert rule. */
+/** The interface of a checker. A new one is a file in `kinds/`, an entry in `scopes.ts`, a line in `list.ts` and an alert rule. */
 import type { Model, SystemCheckers } from '../../../kit/checkers.ts';
 import type { Claims } from '../../../kit/claims.ts';
 import type { NodeState, Occurrences, Operation, Violation } from '../../model/checkers.ts';
@@ -8,6 +8,7 @@ import type { TitledAnomaly } from '../../model/transactions.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { History } from './history/history.ts';
 import type { Settled } from './replicas/watch.ts';
+import type { Scope } from './scopes.ts';
 
 export type { EntryModel, Model } from '../../../kit/checkers.ts';
 export type { NodeEntries } from '../../model/convergence.ts';
@@ -18,21 +19,11 @@ export const EQUAL_WITHIN_MS = 30_000;
 /** @typeParam R the result, which `run.json` holds as `checkers.<name>` */
 export type Checker<R = unknown> = HistoryChecker<R> | NodesChecker<R>;
 
-interface CheckerBase<R> {
-  /** The key in `run.json`, and the value of the label `checker`. */
-  readonly name: string;
+interface CheckerBase<R> extends Scope {
   /** The name in the report. */
   readonly title: string;
-  /** The alert that fires when it finds something wrong. */
-  readonly alert: string;
   /** The terminal's status line while the checker runs. */
   readonly progress: string;
-  /** The models that it applies to. Default: all. */
-  readonly models?: readonly Model[];
-  /** An optional function of the manifest's `checkers` that it needs, and the question that stays open without it. */
-  readonly requires?: { readonly hook: Exclude<keyof SystemCheckers, 'model'>; readonly question: string };
-  /** A field without which a manifest does not have this checker, and does not miss it. */
-  readonly field?: 'ownCheckers';
   /** The gauges that it exports once it has a result, by name. */
   readonly metrics: Readonly<Record<string, { readonly help: string; value(result: R): number }>>;
   summary(result: R): Summary;

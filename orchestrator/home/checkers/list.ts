@@ -1,8 +1,7 @@
 /** The list of checkers. A run, `recheck`, the metrics, the terminal, the reports and a manifest's limits all read it. */
 
-import type { SystemCheckers } from '../../../kit/system.ts';
 import type { CheckersRecord } from '../../model/checkers.ts';
-import type { Checker, Model } from './checker.ts';
+import type { Checker } from './checker.ts';
 import { convergence } from './kinds/convergence.ts';
 import { durability } from './kinds/durability.ts';
 import { linearizability } from './kinds/linearizability.ts';
@@ -35,15 +34,6 @@ export const CHECKERS_IN_RUN_ORDER: readonly Checker[] = [
   ...CHECKERS.filter(runsBeforeFinalReads),
   ...CHECKERS.filter((checker) => !runsBeforeFinalReads(checker)),
 ];
-
-export function appliesTo({ models }: Checker, model: Model): boolean {
-  return models?.includes(model) ?? true;
-}
-
-/** The function that the checker needs and the manifest lacks, if there is one. */
-export function missingHook({ requires }: Checker, hooks: SystemCheckers): string | undefined {
-  return requires !== undefined && hooks[requires.hook] === undefined ? requires.hook : undefined;
-}
 
 /** The checker's result in a record: null if it has none, undefined if the record does not know the checker. */
 export function recordedResult(record: CheckersRecord | undefined, { name }: Checker): unknown {

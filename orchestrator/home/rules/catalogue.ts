@@ -9,7 +9,7 @@ import {
   type AlertingRule,
   checkJudgeable,
   judgedSpan,
-  needs,
+  neededSelectors,
   parseRules,
   type RuleSet,
   readRuleSources,
@@ -51,7 +51,7 @@ function shapeOf(rule: AlertingRule, rules: RuleSet): Omit<AlertShape, 'name' | 
   // A rule that cannot be judged is an error only in a scenario that names it.
   const unjudged = whyUnjudged(rule, rules);
   if (unjudged !== null) return { metrics: [], forMs: rule.forMs, rangeMs: 0, unjudged };
-  const metrics = needs(rule, rules).selectors.flatMap((selector) => selector.name ?? []);
+  const metrics = neededSelectors(rule, rules).flatMap((selector) => selector.name ?? []);
   return { metrics, forMs: rule.forMs, rangeMs: judgedSpan(rule, rules) };
 }
 

@@ -149,8 +149,16 @@ export function rulesYaml(content: object): string {
       if (NEEDS_ESCAPES.test(text) || isEscapedInOutput(text)) scalar.type = 'QUOTE_DOUBLE';
     },
   });
-  const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return document.toString({ lineWidth: 0 }).replace(ODD_CHARACTERS, escaped);
+}
+
+/** Writes rules for a program alone. JSON is YAML, and much quicker to write. */
+export function rulesJson(content: object): string {
+  return JSON.stringify(content).replace(ODD_CHARACTERS, escaped).replaceAll('\ufeff', escaped);
+}
+
+function escaped(character: string): string {
+  return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
 /** Characters that other YAML parsers treat as line breaks or reject. */

@@ -22,7 +22,7 @@ interface SystemRules {
   readonly rules: RuleSet;
   readonly alerts: readonly AlertShape[];
   /** The errors for which Prometheus would refuse the rules. `rules` has the valid ones. */
-  readonly mistakes: readonly Problem[];
+  readonly mistakes: Promise<readonly Problem[]>;
 }
 
 export interface HomeRulesOptions {
@@ -59,7 +59,7 @@ export class HomeRules {
     // Skip the shared rule files, whose links refer to Gameday's own scenarios.
     const own = files.filter(({ name }) => !isAbsolute(name));
     const found = [
-      ...mistakes,
+      ...(await mistakes),
       ...files.flatMap(({ problems }) => problems.filter(({ severity }) => severity === 'warning')),
       ...own.flatMap((file) => [...brokenLinks(file, this.#home, lostScenario)]),
     ];
@@ -76,7 +76,8 @@ export class HomeRules {
 
   async #usable(manifest: RuleManifest): Promise<SystemRules> {
     const read = await this.#once(manifest);
-    if (read.mistakes.length > 0 && !this.#despiteMistakes) throw problemsError('RULES_INVALID', read.mistakes);
+    const mistakes = this.#despiteMistakes ? [] : await read.mistakes;
+    if (mistakes.length > 0) throw problemsError('RULES_INVALID', mistakes);
     return read;
   }
 
@@ -98,8 +99,8 @@ export class HomeRules {
     // Without promtool, the run's Prometheus reports what this check misses.
     const refused = program === undefined ? files.flatMap(unreadExpressions) : refusedByPrometheus(program, files);
     const rules = ruleSetOf(files, EVALUATION_INTERVAL_MS);
-    const alerts = alertShapes(rules);
-    return { files, rules, alerts, mistakes: [...files.flatMap(errorsOf), ...(await refused)] };
+    const mistakes = Promise.resolve(refused).then((found) => [...files.flatMap(errorsOf), ...found]);
+    return { files, rules, alerts: alertShapes(rules), mistakes };
   }
 
   /** The name of a file in messages: relative to the home if it is inside, as for scenario files. */

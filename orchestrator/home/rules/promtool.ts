@@ -6,7 +6,8 @@ import { execFile } from 'node:child_process';
 import { locate } from '../../../tools/locate.ts';
 import { thisMachine } from '../../../tools/surroundings.ts';
 import { type Problem, suggestion } from '../../model/problems.ts';
-import { type FileGroup, type RuleFile, rulesYaml } from './file.ts';
+import type { FileGroup, RuleFile } from './file.ts';
+import { rulesJson } from './file.ts';
 
 /** Matches `group "3", rule 2, "KvNoLeader": could not parse …`. Groups are sent with their index as their name. */
 const REFUSAL = /group "(\d+)", rule (\d+), ".*?": (.*)$/gm;
@@ -64,7 +65,7 @@ function refusal(file: string, output: string): Problem {
 /** The errors in expressions, labels and templates, or promtool's message if it could not read the rules at all. */
 async function refusedRules(program: string, files: readonly RuleFile[]): Promise<Problem[] | string> {
   const groups = files.flatMap((file) => file.groups.map((group) => ({ file, group })));
-  const input = rulesYaml({ groups: groups.map(({ group }, index) => numbered(group, index)) });
+  const input = rulesJson({ groups: groups.map(({ group }, index) => numbered(group, index)) });
   const output = await checkRules(program, [], input);
   const refused = [...output.matchAll(REFUSAL)].map(([, index, number, message]): Problem => {
     const { file, group } = groups[Number(index)]!;

@@ -242,6 +242,15 @@ export interface Needs {
 
 /** The data without which the rule's silence proves nothing. docs/adr/0003 explains how it is derived. */
 export function needs(rule: Rule, rules: RuleSet): Needs {
+  return {
+    selectors: neededSelectors(rule, rules),
+    evidence: evidenceOf(rule.expression),
+    measured: measuredOf(rule.expression),
+  };
+}
+
+/** `selectors` of `needs`. */
+export function neededSelectors(rule: Rule, rules: RuleSet): Selector[] {
   const found = new Map<string, Selector>();
   const visited = new Set<Rule>();
   const visit = (current: Rule): void => {
@@ -255,11 +264,7 @@ export function needs(rule: Rule, rules: RuleSet): Needs {
   };
   dependencies(rule, rules);
   visit(rule);
-  return {
-    selectors: [...found.values()],
-    evidence: evidenceOf(rule.expression),
-    measured: measuredOf(rule.expression),
-  };
+  return [...found.values()];
 }
 
 /**

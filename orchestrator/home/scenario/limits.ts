@@ -5,8 +5,7 @@
 import type { SystemManifest } from '../../../kit/system.ts';
 import { LEADER_METRIC } from '../../model/bridge.ts';
 import { baseUrl, urlOf } from '../../model/node_address.ts';
-import type { Checker } from '../checkers/checker.ts';
-import { appliesTo, CHECKERS, missingHook } from '../checkers/list.ts';
+import { ALL_SCOPES, appliesTo, missingHook, type Scope } from '../checkers/scopes.ts';
 
 /** An alerting rule and the metrics without which it cannot be decided. */
 export interface JudgedRule {
@@ -48,8 +47,8 @@ function whyNeverExported(metric: string, manifest: SystemManifest): string | un
   return `it is for systems of the model "${checker.models?.join('" or "')}", but ${name} has the model "${checkers.model}"`;
 }
 
-function checkerExporting(metric: string): Checker | undefined {
-  return CHECKERS.find(({ metrics }) => Object.hasOwn(metrics, metric));
+function checkerExporting(metric: string): Scope | undefined {
+  return ALL_SCOPES.find(({ metricNames }) => metricNames.includes(metric));
 }
 
 function isCheckerMetric(metric: string): boolean {
@@ -86,7 +85,7 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
       checkers === undefined,
       `no \`checkers\`: linearizability, lost writes and diverged states are not checked${alertsNeeding(isCheckerMetric)}`,
     ],
-    ...CHECKERS.map((checker): [boolean, string] => [
+    ...ALL_SCOPES.map((checker): [boolean, string] => [
       // The replicas of a system with `connect` are compared through the connection.
       hasOnlyHttp &&
         checkers !== undefined &&

@@ -21,7 +21,8 @@ import {
 import { workloadWritesMin } from '../../home/checkers/history/answered.ts';
 import type { History } from '../../home/checkers/history/history.ts';
 import { HistoryReader } from '../../home/checkers/history/read_history.ts';
-import { appliesTo, CHECKERS, missingHook, runsBeforeFinalReads } from '../../home/checkers/list.ts';
+import { CHECKERS, runsBeforeFinalReads } from '../../home/checkers/list.ts';
+import { appliesTo, missingHook } from '../../home/checkers/scopes.ts';
 import type { CheckerName, CheckersRecord } from '../../model/checkers.ts';
 import type { OwnCheckersSource } from '../../model/own_checkers.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';

@@ -9,10 +9,11 @@ import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
 import { hostingMistake } from '../../../model/hosting.ts';
 import type { Scenario } from '../../../model/scenario.ts';
 import { type Context, pathWord, print, printJson } from '../../cli/context.ts';
+import type { CloudName } from './clouds.ts';
 import { HOST_NODES } from './figures.ts';
 import { PHASES, phaseOf } from './phases.ts';
 import { planOf } from './plan.ts';
-import { type Cloud, type CloudName, PRICE_FILE, readPrices } from './prices.ts';
+import { type Cloud, PRICE_FILE, readPrices } from './prices.ts';
 import { podOf, type Run } from './sizing.ts';
 import { planText } from './text.ts';
 

@@ -4,8 +4,8 @@ import { duration, integerFrom } from '../../../backends/flag_values.ts';
 import { parseRate } from '../../../model/units.ts';
 import type { Cli } from '../../cli/cli.ts';
 import { examples } from '../../cli/help.ts';
+import { CLOUDS } from './clouds.ts';
 import type { PlanFlags } from './command.ts';
-import { CLOUDS } from './prices.ts';
 
 /** Twice the largest size that has figures. */
 const NODES_MAX = 20_000;

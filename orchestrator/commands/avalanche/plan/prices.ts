@@ -5,9 +5,8 @@ import * as z from 'zod';
 import { object, schemaMistakes, text, whole } from '../../../home/manifest/schema_messages.ts';
 import { ALL_ALIASES, parseYamlText, readYamlText } from '../../../home/scenario/yaml_text.ts';
 import { GamedayError } from '../../../model/error.ts';
-
-export const CLOUDS = ['aws', 'gcp', 'azure'] as const;
-export type CloudName = (typeof CLOUDS)[number];
+import type { CloudName } from './clouds.ts';
+import { CLOUDS } from './clouds.ts';
 
 /** The prices that come with Gameday. */
 export const PRICE_FILE = join(import.meta.dirname, 'prices.yaml');

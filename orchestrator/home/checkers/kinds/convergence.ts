@@ -1,5 +1,4 @@
 /** Checks that the replicas come to hold the same once the load is over and the faults are healed. */
-import { ENTRY_MODELS } from '../../../../kit/checkers.ts';
 import { counted } from '../../../../kit/counted.ts';
 import type { NodeState } from '../../../model/checkers.ts';
 import type { ConvergenceResult } from '../../../model/convergence.ts';
@@ -7,6 +6,7 @@ import { compareStates } from '../algorithms/states.ts';
 import type { Checker, NodesInput, NoResult } from '../checker.ts';
 import { describeStuck, nodesText } from '../replicas/describe.ts';
 import type { Settled } from '../replicas/watch.ts';
+import { SCOPES } from '../scopes.ts';
 import { NOTHING_SUCCEEDED, ONE_NODE, states } from './states.ts';
 
 type Outcome = { readonly result: ConvergenceResult } | NoResult;
@@ -18,12 +18,9 @@ const NO_VIEW: NoResult = {
 };
 
 export const convergence: Checker<ConvergenceResult> = {
-  name: 'convergence',
+  ...SCOPES.convergence,
   title: 'Convergence',
-  alert: 'NotConverged',
   progress: 'waiting until the replicas hold the same',
-  // The copies of logs have a checker of their own.
-  models: [...ENTRY_MODELS, 'list-append', 'queue'],
   input: 'nodes',
   isAfterFinalReads: true,
   check,

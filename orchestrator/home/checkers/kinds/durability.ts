@@ -1,5 +1,5 @@
 /** Checks that no acknowledged write is missing from the entries that the nodes hold after the load. */
-import { ENTRY_MODELS, type EntryModel } from '../../../../kit/checkers.ts';
+import type { EntryModel } from '../../../../kit/checkers.ts';
 import { counted, grouped } from '../../../../kit/counted.ts';
 import type { DurabilityResult } from '../../../model/checkers.ts';
 import { checkDurability } from '../algorithms/durability.ts';
@@ -10,6 +10,7 @@ import { type Checker, type NodeEntries, summaryOf } from '../checker.ts';
 import { withoutWrites } from '../history/answered.ts';
 import { type History, operationAt } from '../history/history.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
+import { SCOPES } from '../scopes.ts';
 
 /** The file in the run directory that has every lost write of a set. */
 const LOST_WRITES_FILE = 'lost-writes.ndjson';
@@ -25,11 +26,9 @@ export const DURABILITY_BY_MODEL: Readonly<Record<EntryModel, CheckStates>> = {
 };
 
 export const durability: Checker<DurabilityResult> = {
-  name: 'durability',
+  ...SCOPES.durability,
   title: 'Durability',
-  alert: 'AcknowledgedWriteLost',
   progress: 'checking that no acknowledged write is lost',
-  models: ENTRY_MODELS,
   input: 'final reads',
   check: ({ model, history, finalStates }) => DURABILITY_BY_MODEL[model as EntryModel](history, finalStates),
   whyVacuous: ({ history, writesMin }) => withoutWrites(history, writesMin),

@@ -6,13 +6,12 @@ import { checkLinearizability } from '../algorithms/linearizability.ts';
 import { type Checker, summaryOf } from '../checker.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
+import { SCOPES } from '../scopes.ts';
 
 export const linearizability: Checker<LinearizabilityResult> = {
-  name: 'linearizability',
+  ...SCOPES.linearizability,
   title: 'Linearizability',
-  alert: 'NotLinearizable',
   progress: 'checking linearizability',
-  models: ['register'],
   input: 'history',
   check: ({ history, signal }) => checkLinearizability(history, { signal }),
   // Without any reads every order is possible. The final reads are enough.

@@ -8,6 +8,8 @@ import { withoutWrites } from '../history/answered.ts';
 import { READ, UNKNOWN } from '../history/history.ts';
 import { inspectRecorded } from '../messages/recorded.ts';
 import { excusedText, mistakeText } from '../messages/words.ts';
+import type { Scope } from '../scopes.ts';
+import { SCOPES } from '../scopes.ts';
 
 const LOST_MESSAGES_FILE = 'lost-messages.ndjson';
 /** Takes with an unknown outcome hide a loss. A pass needs them to explain at most this share of the messages. */
@@ -15,8 +17,7 @@ const EXCUSED_SHARE_MAX = 0.05;
 
 type MessageChecker = HistoryChecker<MessagesRecord>;
 
-interface Aspect
-  extends Pick<MessageChecker, 'name' | 'title' | 'alert' | 'progress' | 'models' | 'metrics' | 'cases'> {
+interface Aspect extends Scope, Pick<MessageChecker, 'title' | 'progress' | 'metrics' | 'cases'> {
   readonly mistakes: readonly MessageMistake[];
   /** What it counts: `lost messages`. */
   readonly noun: string;
@@ -95,11 +96,9 @@ function whyNothingCompared({ history, claims }: HistoryInput): NoResult | undef
 
 export const MESSAGE_CHECKERS: readonly MessageChecker[] = [
   checkerOf({
-    name: 'message_delivery',
+    ...SCOPES.message_delivery,
     title: 'Delivery of messages',
-    alert: 'MessageLost',
     progress: 'checking that no acknowledged message is lost',
-    models: ['log', 'queue'],
     mistakes: ['lost'],
     noun: 'lost messages',
     verb: 'acknowledged',
@@ -112,11 +111,9 @@ export const MESSAGE_CHECKERS: readonly MessageChecker[] = [
     cases: (input) => ({ file: LOST_MESSAGES_FILE, operations: inspectRecorded(input).appendsOf('lost') }),
   }),
   checkerOf({
-    name: 'message_integrity',
+    ...SCOPES.message_integrity,
     title: 'Integrity of messages',
-    alert: 'MessageUnexpected',
     progress: 'checking that no message is duplicated or made up',
-    models: ['log', 'queue'],
     mistakes: ['duplicated', 'neverSent'],
     noun: 'unexpected messages',
     verb: 'sent',
@@ -133,11 +130,9 @@ export const MESSAGE_CHECKERS: readonly MessageChecker[] = [
         : `every message that came was sent; ${grouped(repeated)} came again, which at-least-once allows`,
   }),
   checkerOf({
-    name: 'message_order',
+    ...SCOPES.message_order,
     title: 'Order of messages',
-    alert: 'MessageReordered',
     progress: 'checking the order of the messages',
-    models: ['log', 'queue'],
     mistakes: ['reordered'],
     noun: 'messages out of order',
     verb: 'sent',
@@ -149,11 +144,9 @@ export const MESSAGE_CHECKERS: readonly MessageChecker[] = [
       claims.ordered === false ? { problem: 'the manifest claims no order', isNotAsked: true } : undefined,
   }),
   checkerOf({
-    name: 'log_agreement',
+    ...SCOPES.log_agreement,
     title: 'Agreement of logs',
-    alert: 'LogsDisagree',
     progress: "comparing the nodes' logs",
-    models: ['log'],
     mistakes: ['disagreeing'],
     noun: 'logs that differ',
     verb: 'sent',

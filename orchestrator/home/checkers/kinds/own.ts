@@ -6,13 +6,12 @@ import { FINAL_READER } from '../../../model/record.ts';
 import type { HistoryChecker } from '../checker.ts';
 import { type History, UNKNOWN } from '../history/history.ts';
 import { runOwnCheckers } from '../own/threads.ts';
+import { SCOPES } from '../scopes.ts';
 
 export const own: HistoryChecker<OwnCheckersResult> = {
-  name: 'own',
+  ...SCOPES.own,
   title: "The manifest's checkers",
-  alert: 'OwnCheckerFailed',
   progress: "running the manifest's checkers",
-  field: 'ownCheckers',
   input: 'final reads',
   check: (input) => runOwnCheckers(input.own!, input),
   whyVacuous: ({ history }) =>

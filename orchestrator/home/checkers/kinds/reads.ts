@@ -8,15 +8,14 @@ import { checkSums } from '../algorithms/sums.ts';
 import { type Checker, type Model, summaryOf } from '../checker.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
+import { SCOPES } from '../scopes.ts';
 
 const CHECK_BY_MODEL: Partial<Record<Model, typeof checkSums>> = { counter: checkSums, set: checkSetValues };
 
 export const reads: Checker<ReadsResult> = {
-  name: 'reads',
+  ...SCOPES.reads,
   title: 'Possible reads',
-  alert: 'ImpossibleRead',
   progress: 'checking that every read was possible',
-  models: ['counter', 'replicated', 'set'],
   input: 'history',
   check: ({ model, history }) => (CHECK_BY_MODEL[model] ?? checkReplicated)(history),
   // The final reads are all that a set has.

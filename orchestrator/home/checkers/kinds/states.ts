@@ -2,6 +2,7 @@
 import type { StateComparison } from '../../../model/checkers.ts';
 import { compareStates } from '../algorithms/states.ts';
 import type { Checker, NodesInput, NoResult } from '../checker.ts';
+import { SCOPES } from '../scopes.ts';
 
 export const ONE_NODE: NoResult = { problem: 'one node alone has nothing to differ from', isNotAsked: true };
 export const NOTHING_SUCCEEDED: NoResult = {
@@ -11,12 +12,9 @@ export const NOTHING_SUCCEEDED: NoResult = {
 const RESULTS = { equal: 'pass', different: 'fail', 'not comparable': 'inconclusive' } as const;
 
 export const states: Checker<StateComparison> = {
-  name: 'states',
+  ...SCOPES.states,
   title: 'Equal states',
-  alert: 'StatesDiverged',
   progress: 'comparing the states of the nodes',
-  models: ['register', 'replicated', 'counter', 'ledger'],
-  requires: { hook: 'state', question: 'whether the nodes have the same state' },
   input: 'nodes',
   check: compareAtOneIndex,
   metrics: {

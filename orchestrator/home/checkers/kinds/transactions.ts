@@ -5,6 +5,7 @@ import { FINAL_READER } from '../../../model/record.ts';
 import type { Anomaly, TransactionsResult } from '../../../model/transactions.ts';
 import { type Checker, type HistoryInput, type NoResult, summaryOf } from '../checker.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
+import { SCOPES } from '../scopes.ts';
 import { checkListAppend } from '../transactions/check.ts';
 import { countContended } from '../transactions/contention.ts';
 import { ANOMALIES } from '../transactions/levels.ts';
@@ -14,11 +15,9 @@ import { transactionsOf } from '../transactions/recorded.ts';
 const CONTENDED_MIN = 20;
 
 export const transactions: Checker<TransactionsResult> = {
-  name: 'transactions',
+  ...SCOPES.transactions,
   title: 'Isolation',
-  alert: 'IsolationViolated',
   progress: 'checking the isolation of transactions',
-  models: ['list-append'],
   // An anomaly among the clients' transactions counts also if the final reads have failed.
   input: 'history',
   check({ history, claims: { isolation } }) {

@@ -1,0 +1,61 @@
+/** `gameday bench commands`: what a user waits for, by turns with the checkout that `--against` names. */
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import type { Bench, BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
+import { GamedayError } from '../orchestrator/model/error.ts';
+import { variableOf } from '../tools/catalogue.ts';
+import { obtain } from '../tools/obtain.ts';
+import { alone, beside, median } from './bench.ts';
+import { TARGETS } from './commands/targets.ts';
+import { type Setting, secondsOfNode, TASKS, type Task } from './commands/tasks.ts';
+import { verdictsOf } from './targets.ts';
+
+const NODE_STARTS = 5;
+
+export const commands: Bench = {
+  name: 'commands',
+  summary: 'the time of --help and of check, and what a run spends on starting, stopping and judging',
+  selectable: TASKS.map(({ metric }) => metric),
+  takesCheckout: true,
+  async run(context) {
+    const { directory, signal, settings } = context;
+    const { against, only } = settings;
+    if (against !== undefined && !existsSync(join(against, 'bin/gameday.mjs')))
+      throw new GamedayError('USAGE', `--against ${against} is no checkout of Gameday: it has no bin/gameday.mjs`);
+    const setting = { directory, signal, environment: await sharedEnvironment(signal) };
+    const metrics: Metric[] = [];
+    for (const task of TASKS)
+      if (only?.includes(task.metric) ?? true) metrics.push(await measure(task, context, setting));
+    const starts: number[] = [];
+    while (starts.length < NODE_STARTS) starts.push(await secondsOfNode(['-e', '0'], directory, setting));
+    metrics.push(alone('node_start_seconds', median(starts), 's'));
+    const notes = ['each figure is a median; node_start_seconds, of an empty program, is part of every other'];
+    if (process.env.NODE_EXTRA_CA_CERTS)
+      notes.push('NODE_EXTRA_CA_CERTS is set, with which Node 20 starts much slower');
+    return { bench: 'commands', metrics, notes: [...notes, ...verdictsOf(metrics, TARGETS)] };
+  },
+};
+
+/** Both checkouts get the tools of this one, so that they run the same programs and the other one obtains none. */
+async function sharedEnvironment(signal: AbortSignal): Promise<NodeJS.ProcessEnv> {
+  const tools = await obtain(['k6', 'prometheus', 'promtool'], { signal });
+  const paths = Object.fromEntries([...tools].map(([name, { path }]) => [variableOf(name), path]));
+  return { ...process.env, ...paths, GAMEDAY_GRAFANA: 'off', GOPROXY: 'off' };
+}
+
+async function measure(task: Task, { root, settings, onProgress }: BenchContext, setting: Setting): Promise<Metric> {
+  const { against, pairs = task.pairs } = settings;
+  const sides = (against === undefined ? [root] : [root, against]).map((checkout) => ({
+    checkout,
+    seconds: [] as number[],
+  }));
+  onProgress(task.metric);
+  if (task.warmsUp) for (const { checkout } of sides) await task.seconds(checkout, setting);
+  for (let pair = 0; pair < pairs; pair++)
+    for (const { checkout, seconds } of pair % 2 === 0 ? sides : sides.toReversed())
+      seconds.push(await task.seconds(checkout, setting));
+  const [own, other] = sides.map(({ seconds }) => median(seconds));
+  return against === undefined
+    ? alone(task.metric, own!, 's')
+    : beside(task.metric, own!, 's', basename(against), other!);
+}
