@@ -91,7 +91,7 @@ function clientOf(port: string) {
     if (end === -1) return undefined;
     const [status, ...lines] = received.slice(0, end).split('\r\n');
     const headers: Record<string, string> = Object.fromEntries(
-      lines.map((line) => line.split(': ')).map(([a, b]) => [a!.toLowerCase(), b]),
+      lines.map((line) => line.split(': ')).map(([a, b]) => [a!.toLowerCase(), b!]),
     );
     const length = end + 4 + Number(headers['content-length'] ?? 0);
     if (received.length < length) return undefined;
@@ -223,7 +223,7 @@ test('only the first answer of a connection says that it is new, on either path'
 test('a bug is logged and counted, and its text stays in the node', async () => {
   const { client, lines, metricsText } = await start();
   expect((await client().ask(request('GET /things/broken'))).body).not.toContain('hunter2');
-  expect(JSON.parse(lines[0])).toMatchObject({ msg: 'request failed', route: '/things/:id' });
+  expect(JSON.parse(lines[0]!)).toMatchObject({ msg: 'request failed', route: '/things/:id' });
   expect(await metricsText()).toContain('http_requests_total{method="GET",route="/things/:id",status="500"} 1');
 });
 
