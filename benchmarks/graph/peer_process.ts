@@ -1,12 +1,19 @@
 /**
- * One process of a peer: `peer_process.ts gun|yjs node|server PORT SERVER-PORT DIRECTORY`. A node answers as ours does, as far as the benchmark asks: `POST /nodes`
- * writes an element that bears the time, `GET /stats` counts them, `GET /history` says when those of others came.
+ * One process of a peer: `peer_process.ts gun|yjs|yjs-stored node|server PORT SERVER-PORT DIRECTORY`. A node answers as ours does, as far as the benchmark
+ * asks: `POST /nodes` writes an element, and `GET /stats` counts them.
  */
+import { channel } from 'node:diagnostics_channel';
+import { mkdirSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { join } from 'node:path';
 import { WebSocket } from 'ws';
+import type { Doc } from 'yjs';
+import { CHANGES_CHANNEL, type ShownChange } from '../../services/graph/changes_channel.ts';
+import { UpdateLog } from './update_log.ts';
 
+/** An element: its type, its properties, and the node that wrote it. */
 interface Written {
-  readonly writtenAt: number;
+  readonly type: string;
   readonly by: string;
 }
 
@@ -52,23 +59,21 @@ async function yjsNode(onElement: OnElement): Promise<Store> {
 
 async function serveNode(): Promise<void> {
   const seen = new Set<string>();
-  const history: object[] = [];
-  const store = await (peer === 'gun' ? gunNode : yjsNode)((id, { writtenAt, by }) => {
+  const changes = channel(CHANGES_CHANNEL);
+  const store = await (peer === 'gun' ? gunNode : yjsNode)((id, { by }) => {
     if (seen.has(id)) return;
     seen.add(id);
-    if (by !== port)
-      history.push({ heardAt: new Date().toISOString(), writtenAt: new Date(writtenAt).toISOString(), by });
+    changes.publish({ id, isOwn: by === port } satisfies ShownChange);
   });
   const answer = async (request: IncomingMessage): Promise<object> => {
     if (request.method === 'POST') {
       let body = '';
       for await (const piece of request) body += piece;
-      store.write((JSON.parse(body) as { id: string }).id, { writtenAt: Date.now(), by: port });
+      const { id, type, properties } = JSON.parse(body) as { id: string; type: string; properties: object };
+      store.write(id, { ...properties, type, by: port });
       return { success: true };
     }
-    return request.url!.startsWith('/history')
-      ? { history: history.slice(-10_000) }
-      : { nodeId: port, stats: { nodes: seen.size } };
+    return { stats: { nodes: seen.size } };
   };
   const respond = async (request: IncomingMessage, response: ServerResponse) => {
     response.setHeader('content-type', 'application/json');
@@ -92,11 +97,26 @@ async function serveGun(): Promise<void> {
 
 async function serveYjs(): Promise<void> {
   // @ts-expect-error: the package has no types for its server.
-  const { setupWSConnection } = await import('y-websocket/bin/utils');
+  const { setupWSConnection, setPersistence } = await import('y-websocket/bin/utils');
   const { WebSocketServer } = await import('ws');
   const web = createServer((_request, response) => response.end('ok')).listen(Number(port), HOST);
-  new WebSocketServer({ server: web }).on('connection', setupWSConnection);
+  const sockets = new WebSocketServer({ server: web });
+  if (peer === 'yjs-stored') {
+    mkdirSync(directory, { recursive: true });
+    const log = new UpdateLog(join(directory, 'updates'));
+    setPersistence({
+      bindState: (_name: string, doc: Doc) => doc.on('update', (update) => log.append(update)),
+      writeState: async () => {},
+    });
+    sockets.on('connection', (socket) => {
+      const send = socket.send.bind(socket) as (...message: unknown[]) => void;
+      socket.send = (...message: unknown[]) => log.hold(() => send(...message));
+    });
+  }
+  sockets.on('connection', setupWSConnection);
 }
 
+// The stopwatch writes its times at the exit.
+process.on('SIGTERM', () => process.exit());
 if (role === 'node') await serveNode();
 else await (peer === 'gun' ? serveGun : serveYjs)();

@@ -2,8 +2,7 @@
 import { join } from 'node:path';
 import type { NodePlace, SystemManifest } from '../../kit/system.ts';
 
-export const PEERS = ['gun', 'yjs'] as const;
-export type Peer = (typeof PEERS)[number];
+export type Peer = 'gun' | 'yjs' | 'yjs-stored';
 
 /** As a system of its own, so that it is started and ended like ours. */
 export function peerManifest(peer: Peer): SystemManifest {

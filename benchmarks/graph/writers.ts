@@ -2,9 +2,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Agent, request } from 'undici';
 import { until } from '../../kit/until.ts';
+import { machineSeconds } from './arrivals.ts';
 
 const CONNECTIONS = 32;
-const HISTORY = 10_000;
 
 export class Writers implements AsyncDisposable {
   readonly #urls: readonly string[];
@@ -26,17 +26,25 @@ export class Writers implements AsyncDisposable {
     await this.#ask('POST', `${url}/nodes`, body);
   }
 
-  /** As many as this a second, whatever the answers take. Resolves when all were answered. */
-  async atRate(perSecond: number, seconds: number, signal: AbortSignal, at?: number): Promise<void> {
+  /**
+   * As many as this a second, whatever the answers take. Resolves when all were answered.
+   * @returns when each was sent (`machineSeconds`), by its number
+   */
+  async atRate(perSecond: number, seconds: number, signal: AbortSignal, at?: number): Promise<Map<number, number>> {
+    const times = new Map<number, number>();
     const begin = performance.now();
     const open: Promise<void>[] = [];
     for (let sent = 0; sent < perSecond * seconds; ) {
       signal.throwIfAborted();
       const due = Math.min(perSecond * seconds, Math.floor(((performance.now() - begin) / 1000) * perSecond) + 1);
-      for (; sent < due; sent += 1) open.push(this.create(at));
+      for (; sent < due; sent += 1) {
+        times.set(this.#count, machineSeconds());
+        open.push(this.create(at));
+      }
       await delay(1);
     }
     await Promise.all(open);
+    return times;
   }
 
   /** So many by as many clients, of which each waits for its answer. */
@@ -52,25 +60,11 @@ export class Writers implements AsyncDisposable {
     await this.#ask('PATCH', `${this.#urls[at]}/nodes/${id}`, { properties: { value } });
   }
 
-  /** Until every node has so many elements. @throws after a minute */
-  async untilEverywhere(count: number): Promise<void> {
+  /** Until every node has all elements that were created. @throws after a minute */
+  async untilEverywhere(): Promise<void> {
+    const count = this.#count;
     const all = async () => (await this.#counts()).every((nodes) => nodes >= count);
     await until(all, { withinMs: 60_000, everyMs: 10, what: `${count} elements at all nodes` });
-  }
-
-  /** The times that recent elements took to reach each node from the other nodes, in seconds, ascending. */
-  async latencies(): Promise<readonly number[]> {
-    type History = {
-      readonly history: readonly { readonly heardAt: string; readonly writtenAt: string; readonly by: string }[];
-    };
-    const seconds = this.#urls.map(async (url) => {
-      const { nodeId } = (await this.#ask('GET', `${url}/stats`)) as { readonly nodeId: string };
-      const { history } = (await this.#ask('GET', `${url}/history?limit=${HISTORY}`)) as History;
-      return history
-        .filter(({ by }) => by !== nodeId)
-        .map(({ heardAt, writtenAt }) => (Date.parse(heardAt) - Date.parse(writtenAt)) / 1000);
-    });
-    return (await Promise.all(seconds)).flat().sort((a, b) => a - b);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { channel } from 'node:diagnostics_channel';
 import { DirectoryLock } from '../../kit/directory_lock.ts';
 import { ServiceError } from '../../kit/errors.ts';
 import type { Readiness } from '../../kit/http.ts';
@@ -15,6 +16,7 @@ import type {
   GraphStatus,
   SyncStatus,
 } from './api.ts';
+import { CHANGES_CHANNEL, type ShownChange } from './changes_channel.ts';
 import type { GraphConfig } from './config.ts';
 import { type ChangeRequest, propose } from './core/author.ts';
 import type { ElementState } from './core/element.ts';
@@ -78,11 +80,14 @@ export class GraphNode implements GraphNodeApi {
     const metrics = createGraphMetrics(parts.metrics);
     const history = new History(config.historyMax);
     const started = Date.now();
+    const changes = channel(CHANGES_CHANNEL);
     const onEffect = (entry: Entry, outcome: Change['outcome']) => {
       const heard = Date.now();
       const { operation } = entry;
       history.add({ heard, outcome, operation, characters: entry.text.length });
-      if (operation.by === config.nodeId) return;
+      const isOwn = operation.by === config.nodeId;
+      if (changes.hasSubscribers) changes.publish({ id: operation.id, isOwn } satisfies ShownChange);
+      if (isOwn) return;
       metrics.heard.inc({ outcome });
       // A superseded operation is no news: this node may have dropped it earlier, and a node that was offline sends it again.
       if (outcome === 'superseded' || operation.written < started) return;

@@ -33,8 +33,13 @@ export class Ledger {
     return this.#toAdd.size;
   }
 
+  /** Operations that the next change adds or removes. */
+  get backlog(): number {
+    return this.#toAdd.size + this.#toRemove.length;
+  }
+
   get isSaved(): boolean {
-    return this.#toAdd.size === 0 && this.#toRemove.length === 0;
+    return this.backlog === 0;
   }
 
   /** Applies the operations that were on the disk at startup, without reporting them as new. */

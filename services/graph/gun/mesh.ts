@@ -1,35 +1,31 @@
-import { randomUUID } from 'node:crypto';
 import Gun from 'gun/gun.js';
-import { WebSocket } from 'ws';
+import type { WebSocket } from 'ws';
 import { graphOf, readFrames } from './frames.ts';
+import { Peer } from './peer.ts';
+import { SeenIds } from './seen_ids.ts';
 
 /** The part of GUN that is used here; its own types leave it out. */
 interface GunRoot {
-  readonly opt: { readonly mesh: GunMesh };
+  dup: SeenIds;
   /** GUN's in-memory records, by soul. */
   readonly graph: Record<string, unknown>;
-  on(event: 'out', message: object): void;
+  on(event: 'out', messageOrListener: object): void;
   on(event: 'put', listen: (this: { readonly to: { next(put: GunPut): void } }, put: GunPut) => void): void;
 }
 interface GunMesh {
-  hi(peer: GunPeer): void;
-  bye(peer: GunPeer): void;
-  hear(frame: object, peer: GunPeer): void;
-}
-interface GunPeer {
-  readonly id: string;
-  readonly wire: WebSocket;
-  /** Sends, in the place of GUN. */
-  readonly say: (raw: string) => void;
+  hi(peer: Peer): void;
+  bye(peer: Peer): void;
+  hear(frame: object, peer: Peer): void;
+  say(message: object): void;
 }
 interface GunPut {
   readonly put: { readonly '#': string; readonly ':': unknown };
 }
 
-const createGun = Gun as unknown as (options: object) => { readonly _: GunRoot };
-
-/** Bytes that may wait for a slow peer. Beyond this it is disconnected, and asks for what it has missed when it is back. */
-const WAITING_BYTES_MAX = 16 * 1024 * 1024;
+const gun = Gun as unknown as {
+  (options: object): { readonly _: GunRoot };
+  Mesh(root: GunRoot): GunMesh;
+};
 
 export interface MeshOptions {
   /** Called with every text that arrives. */
@@ -43,14 +39,18 @@ export interface MeshOptions {
  */
 export class Mesh {
   readonly #root: GunRoot;
+  readonly #mesh: GunMesh;
   readonly #options: MeshOptions;
   #isSending = false;
 
   constructor(options: MeshOptions) {
     this.#options = options;
-    // Connections are made elsewhere, but without the class GUN makes no mesh.
-    const root = createGun({ WebSocket, localStorage: false, peers: {} })._;
+    // Without WebSocket GUN makes no connections, and no mesh: that is made here, after its `dup` is replaced. For `pack`, see `Peer`.
+    const root = gun({ WebSocket: false, localStorage: false, peers: {}, pack: Number.POSITIVE_INFINITY })._;
+    root.dup = new SeenIds(() => performance.now());
     this.#root = root;
+    this.#mesh = gun.Mesh(root);
+    root.on('out', this.#mesh.say);
     const heard = (text: unknown) => {
       if (!this.#isSending && typeof text === 'string') options.onText(text);
     };
@@ -70,16 +70,8 @@ export class Mesh {
 
   /** Makes an open connection one of the mesh, until it is closed. @param onMessages told how many came at once */
   join(socket: WebSocket, onMessages: (count: number) => void = () => {}): void {
-    const { mesh } = this.#root.opt;
-    const peer: GunPeer = {
-      // GUN lists in a message the peers that have it, by this id, and leaves them out. So each needs its own.
-      id: randomUUID(),
-      wire: socket,
-      say: (raw) => {
-        if (socket.bufferedAmount > WAITING_BYTES_MAX) socket.terminate();
-        else if (socket.readyState === WebSocket.OPEN) socket.send(raw);
-      },
-    };
+    const mesh = this.#mesh;
+    const peer = new Peer(socket);
     socket.on('message', (data) => {
       const { admitted, refused } = readFrames(String(data));
       if (refused > 0) this.#options.onRefused(refused);

@@ -110,7 +110,7 @@ export class OperationStore {
     if (this.#waiting.length === 0) return;
     this.#writing = this.#waiting;
     this.#waiting = [];
-    this.#thread.postMessage(this.#writing.map(({ change }) => change));
+    this.#thread.postMessage(this.#writing.map(({ change }) => bare(change)));
   }
 
   #answered(answer: StoreAnswer): void {
@@ -132,6 +132,11 @@ export class OperationStore {
     [this.#writing, this.#waiting] = [[], []];
     for (const { failed } of all) failed(error);
   }
+}
+
+/** Without the parsed operations of its entries, which would be copied to the thread, too. */
+function bare({ add, remove, memory }: StoreChange): StoreChange {
+  return { add: add?.map(({ hash, text }) => ({ hash, text })), remove, memory };
 }
 
 /** Each operation is known by the hash of its text, so that a wrong bit shows. */

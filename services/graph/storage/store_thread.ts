@@ -38,17 +38,22 @@ function serve(path: string): void {
   const database = openDatabase(path);
   const add = database.prepare('INSERT OR IGNORE INTO operations VALUES (?, ?)');
   const remove = database.prepare('DELETE FROM operations WHERE hash = ?');
-  const remember = database.prepare('INSERT OR REPLACE INTO memory VALUES (?, ?)');
+  // A value that is there already costs no page.
+  const remember = database.prepare(
+    'INSERT INTO memory VALUES (?, ?) ON CONFLICT DO UPDATE SET value = excluded.value WHERE value <> excluded.value',
+  );
+  const begin = database.prepare('BEGIN IMMEDIATE');
+  const commit = database.prepare('COMMIT');
 
   const write = (changes: readonly StoreChange[]): void => {
-    database.exec('BEGIN IMMEDIATE');
+    begin.run();
     for (const change of changes) {
       // Removals first: an operation that is in both was removed and came again.
       for (const hash of change.remove ?? []) remove.run(hash);
       for (const { hash, text } of change.add ?? []) add.run(hash, text);
       for (const [name, value] of Object.entries(change.memory ?? {})) remember.run(name, value);
     }
-    database.exec('COMMIT');
+    commit.run();
   };
 
   const attempt = (changes: readonly StoreChange[]): StoreAnswer => {

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Logger } from '../../../kit/logger.ts';
-import { Ledger, type OnEffect } from '../core/ledger.ts';
+import { type DiskChange, Ledger, type OnEffect } from '../core/ledger.ts';
 import type { Memory } from '../core/memory.ts';
 import type { Entry, HashText } from '../core/operation.ts';
 import type { Replica } from '../core/replica.ts';
@@ -17,8 +17,10 @@ export interface StoredReplicaOptions {
 
 /** When the disk does not take what others have sent, it waits this long for another attempt. */
 const AGAIN_MS = 1000;
-/** Operations of other nodes are collected for this long before they are written. */
+/** Operations of other nodes are collected for this long before they get a sync of their own. */
 const GATHER_MS = 100;
+/** Up to this number of them are written with a client's change, which they delay by less than a sync of their own would. */
+const SHARING_MAX = 64;
 
 /** The ledger, and what this node remembers of removals, on a real disk. */
 export class StoredReplica {
@@ -30,6 +32,10 @@ export class StoredReplica {
   #flushing: Promise<void> | null = null;
   /** The change that was begun last. */
   #last: Promise<void> = Promise.resolve();
+  /** Changes of the ledger that are being written, or wait for their turn. */
+  #begun = 0;
+  /** When the ledger last handed over what the disk lacks. */
+  #handedMs = 0;
   #isClosing = false;
 
   private constructor(options: StoredReplicaOptions, store: OperationStore, completeUntil: number) {
@@ -66,8 +72,8 @@ export class StoredReplica {
   /** Resolves when the operations are durable and applied. Rejects with StoreRefusedError when they were not stored; they are not applied then. */
   async commit(entries: readonly Entry[]): Promise<void> {
     try {
-      // The operations may depend on removals having been forgotten, so both are stored together.
-      await this.#store.write({ add: entries, memory: { prunedUntil: this.replica.prunedUntil } });
+      const isShared = this.#begun === 0 && this.#ledger.backlog <= SHARING_MAX;
+      await (isShared ? this.#writeNext(entries) : this.#write(entries, null));
     } catch (error) {
       if (!(error instanceof StoreRefusedError)) this.#options.onFailure(error as Error);
       throw error;
@@ -113,7 +119,7 @@ export class StoredReplica {
   async #writeAll(): Promise<void> {
     while (!this.#ledger.isSaved) {
       // Their authors have stored them already. So they can wait and share a sync, while clients' writes go first.
-      if (!this.#isClosing) await delay(GATHER_MS);
+      await this.#gather();
       try {
         await this.#writeNext();
       } catch (error) {
@@ -128,20 +134,38 @@ export class StoredReplica {
     }
   }
 
-  /** Writes what the disk lacks, after the previous change was stored or given back. */
-  #writeNext(): Promise<void> {
+  /** Until the ledger has handed nothing over for `GATHER_MS`: no operation waits longer. */
+  async #gather(): Promise<void> {
+    let sinceMs = performance.now();
+    while (!this.#isClosing) {
+      await delay(Math.max(1, Math.round(sinceMs + GATHER_MS - performance.now())));
+      if (this.#handedMs <= sinceMs) return;
+      sinceMs = this.#handedMs;
+    }
+  }
+
+  /** Writes what the disk lacks, after the previous change was stored or given back. @param own operations of clients, for the same transaction */
+  #writeNext(own: readonly Entry[] = []): Promise<void> {
+    this.#begun += 1;
     const next = this.#last.then(async () => {
       const change = this.#ledger.nextChange();
-      if (change === null) return;
-      const { prunedUntil, ...others } = change;
+      this.#handedMs = performance.now();
       try {
-        await this.#store.write({ ...others, memory: { prunedUntil } });
+        if (change !== null || own.length > 0) await this.#write(own, change);
       } catch (error) {
-        if (error instanceof StoreRefusedError) this.#ledger.giveBack(change);
+        if (change !== null && error instanceof StoreRefusedError) this.#ledger.giveBack(change);
         throw error;
+      } finally {
+        this.#begun -= 1;
       }
     });
     this.#last = next.catch(() => this.#flush());
     return next;
+  }
+
+  #write(own: readonly Entry[], change: DiskChange | null): Promise<void> {
+    // The operations may depend on removals having been forgotten, so both are stored together.
+    const memory = { prunedUntil: this.replica.prunedUntil };
+    return this.#store.write({ add: [...(change?.add ?? []), ...own], remove: change?.remove, memory });
   }
 }

@@ -1,0 +1,22 @@
+/**
+ * Loaded into each node of a measurement with `--import stopwatch.ts?DIRECTORY`: notes when the node first shows each element, and writes that into
+ * the directory when the node ends.
+ */
+import { subscribe } from 'node:diagnostics_channel';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isMainThread } from 'node:worker_threads';
+import { CHANGES_CHANNEL, type ShownChange } from '../../services/graph/changes_channel.ts';
+import { machineSeconds, numberOf } from './arrivals.ts';
+
+const directory = decodeURIComponent(new URL(import.meta.url).search.slice(1));
+
+if (isMainThread) {
+  /** Number and time of each element, in turn. */
+  const arrivals: number[] = [];
+  subscribe(CHANGES_CHANNEL, (message) => {
+    const { id, isOwn } = message as ShownChange;
+    if (!isOwn) arrivals.push(numberOf(id), machineSeconds());
+  });
+  process.on('exit', () => writeFileSync(join(directory, `${process.pid}.json`), JSON.stringify(arrivals)));
+}
