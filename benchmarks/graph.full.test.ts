@@ -12,7 +12,7 @@ beforeEach(() => {
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 test('one short pair: plausible figures of the graph and of a peer, nothing left running', async () => {
-  const only = ['sync_p99_seconds', 'burst_seconds'];
+  const only = ['sync_p99_seconds', 'sync_p99_seconds_beside_stored', 'burst_seconds'];
   const { metrics, notes } = await graph.run({
     root: resolve(import.meta.dirname, '..'),
     directory,
@@ -22,9 +22,9 @@ test('one short pair: plausible figures of the graph and of a peer, nothing left
     settings: { only, pairs: 1, seconds: 2 },
   });
   const of = (name: string, peer: string) => metrics.find((metric) => metric.name === name && metric.peer === peer)!;
-  // Everything arrived, or the measurement would have failed. Nothing here is faster than a millisecond, or takes a minute.
+  // Everything arrived, or the measurement would have failed. Nothing here takes a minute.
   for (const name of only) {
-    const { value, peer_value } = of(name, 'Yjs');
+    const { value, peer_value } = of(name, name.endsWith('_stored') ? 'Yjs that stores' : 'Yjs');
     for (const seconds of [value, peer_value!]) {
       expect(seconds).toBeGreaterThan(0);
       expect(seconds).toBeLessThan(60);

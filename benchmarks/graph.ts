@@ -5,6 +5,7 @@ import type { Bench } from '../orchestrator/model/benchmark.ts';
 import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
 import { systems } from '../services/index.ts';
 import type { Findings } from './bench.ts';
+import { BURST_METRICS, measureBurst } from './graph/burst.ts';
 import { MEMORY_METRICS, measureMemory } from './graph/memory.ts';
 import { measurePartition, PARTITION_METRICS } from './graph/partition.ts';
 import type { GraphPlan } from './graph/plan.ts';
@@ -17,6 +18,7 @@ const SECONDS = 8;
 
 const PARTS: readonly (readonly [readonly string[], (plan: GraphPlan) => Promise<Findings>])[] = [
   [SYNC_METRICS, measureSync],
+  [BURST_METRICS, measureBurst],
   [PARTITION_METRICS, measurePartition],
   [MEMORY_METRICS, measureMemory],
 ];
@@ -38,7 +40,7 @@ export const graph: Bench = {
     const findings: Findings[] = [];
     for (const [names, measure] of PARTS) if (names.some(wants)) findings.push(await measure(plan));
     const metrics = findings.flatMap((each) => each.metrics).filter(({ name }) => wants(name));
-    const conditions = `everything on this machine, the clients, too; figures are medians of ${plan.pairs}`;
+    const conditions = 'everything on this machine, the clients, too';
     return {
       bench: 'graph',
       metrics,

@@ -1,6 +1,7 @@
 /** Others that synchronise, with the same interface and the same processes as the graph: three nodes and one server, of plain GUN or of Yjs. */
 import { join } from 'node:path';
 import type { NodePlace, SystemManifest } from '../../kit/system.ts';
+import { SHORT_PAUSES } from '../../services/graph/system.ts';
 
 export type Peer = 'gun' | 'yjs' | 'yjs-stored';
 
@@ -10,6 +11,8 @@ export function peerManifest(peer: Peer): SystemManifest {
     command: process.execPath,
     arguments: [
       '--no-warnings',
+      // Yjs has the shorter tail with these, too.
+      ...(peer === 'gun' ? [] : SHORT_PAUSES),
       join(import.meta.dirname, 'peer_process.ts'),
       peer,
       role,

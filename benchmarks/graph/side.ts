@@ -7,6 +7,7 @@ import { startCluster } from '../start_cluster.ts';
 import type { GraphPlan } from './plan.ts';
 import { Writers } from './writers.ts';
 
+export const NODES = 3;
 const STOP_MS = 10_000;
 let started = 0;
 
@@ -25,7 +26,7 @@ export class Side implements AsyncDisposable {
     more: Pick<ClusterOptions, 'openLinks'> = {},
   ): Promise<Side> {
     const directory = join(context.directory, `side-${++started}`);
-    const cluster = await startCluster(context, directory, { registry, manifest, count: 3, ...more });
+    const cluster = await startCluster(context, directory, { registry, manifest, count: NODES, ...more });
     return new Side(
       cluster,
       new Writers(

@@ -1,5 +1,5 @@
 /**
- * Loaded into each node of a measurement with `--import stopwatch.ts?DIRECTORY`: notes when the node first shows each element, and writes that into
+ * Loaded into each node of a measurement with `--import stopwatch.ts?DIRECTORY`: notes when it first shows each element of another node, and writes that into
  * the directory when the node ends.
  */
 import { subscribe } from 'node:diagnostics_channel';

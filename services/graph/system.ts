@@ -8,6 +8,12 @@ import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../
 import { checkers } from './checked.ts';
 import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
 
+/**
+ * Flags of Node. Nearly all that a node keeps of a change stays, and V8 copies it twice before it counts as old. With little room for young objects that
+ * takes under a millisecond at a time, too little to be worth waking other threads for.
+ */
+export const SHORT_PAUSES = ['--max-semi-space-size=1', '--no-parallel-scavenge'] as const;
+
 /** The comma-separated URLs at which a node reaches the relays, through a link's proxy if there is one. */
 function relaysFor(node: NodePlace, { backing = [], nodes, links }: ClusterPlan): string {
   const urls = backing.map(({ index, host, ports }) => {
@@ -35,16 +41,21 @@ function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
     peers: relaysFor(node, plan),
     'data-dir': node.dataDirectory,
   };
-  return withToken(nodeCommand(join(import.meta.dirname, 'main.ts'), flags, plan), plan);
+  return completed(nodeCommand(join(import.meta.dirname, 'main.ts'), flags, plan), plan);
 }
 
 function startRelay(relay: NodePlace, plan: ClusterPlan): NodeCommand {
   const flags = { port: relay.ports.gun!, host: relay.host };
-  return withToken(programCommand(join(import.meta.dirname, 'relay/main.ts'), flags, plan), plan);
+  return completed(programCommand(join(import.meta.dirname, 'relay/main.ts'), flags, plan), plan);
 }
 
-function withToken(command: NodeCommand, plan: ClusterPlan): NodeCommand {
-  return { ...command, environment: { ...command.environment, GUN_TOKEN: relayToken(plan) } };
+/** With what nodes and relays have in common. */
+function completed(command: NodeCommand, plan: ClusterPlan): NodeCommand {
+  return {
+    ...command,
+    arguments: [...SHORT_PAUSES, ...command.arguments],
+    environment: { ...command.environment, GUN_TOKEN: relayToken(plan) },
+  };
 }
 
 export default {

@@ -14,13 +14,17 @@ export interface ElementState {
 
 /** The operations on an element from one removal to the next. */
 interface Life {
+  /** See `Operation.life`. */
+  readonly name: string;
   /** The last removal. Once a life has ended, only this entry is kept. */
   removal: Entry | null;
   /** The last creation. Several nodes may have created it without knowing of each other. */
   creation: Entry | null;
   /** The changes, in operation order. */
-  changes: Entry[];
+  changes: readonly Entry[];
 }
+
+const NONE: readonly never[] = [];
 
 /**
  * A node or edge, computed from the set of operations on it, in any order. Each operation belongs to the life that its author saw (`Operation.life`). A
@@ -29,21 +33,24 @@ interface Life {
  * nodes that have received the same operations keep the same.
  */
 export class Element {
-  readonly #lives = new Map<string, Life>();
+  /** Most elements have one. Lists are replaced and never grow, so that they take no spare room. */
+  #lives: readonly Life[] = NONE;
   #state: ElementState | null | undefined;
 
   /** @returns operations that are no longer needed: the entry itself if it changes nothing */
   apply(entry: Entry): readonly Entry[] {
     const { life: name, action } = entry.operation;
-    let life = this.#lives.get(name);
+    let life = this.#lives.find((each) => each.name === name);
     if (life === undefined) {
-      life = { removal: null, creation: null, changes: [] };
-      this.#lives.set(name, life);
+      life = { name, removal: null, creation: null, changes: NONE };
+      this.#lives = this.#lives.concat(life);
     }
     const { removal, creation, changes } = life;
     if (action === 'remove') {
       if (removal !== null && compare(entry, removal) < 0) return [entry];
-      this.#lives.set(name, { removal: entry, creation: null, changes: [] });
+      life.removal = entry;
+      life.creation = null;
+      life.changes = NONE;
       this.#state = undefined;
       return [removal, creation, ...changes].filter((it) => it !== null);
     }
@@ -63,17 +70,17 @@ export class Element {
 
   /** The `put` that made what is there; null when nothing is. */
   get creation(): Entry | null {
-    return this.#alive()[0]?.[1].creation ?? null;
+    return this.#alive()[0]?.creation ?? null;
   }
 
   /** Names of the lives that are not over: more than one, when several made it again without knowing of each other. The last one comes first. */
   get lives(): readonly string[] {
-    return this.#alive().map(([name]) => name);
+    return this.#alive().map(({ name }) => name);
   }
 
   /** The life that begins when it is made now: after the last removal that is known. */
   get nextLife(): string {
-    const removals = [...this.#lives.values()].flatMap(({ removal }) => removal ?? []);
+    const removals = this.#lives.flatMap(({ removal }) => removal ?? []);
     return removals.sort(compare).at(-1)?.hash ?? '';
   }
 
@@ -84,47 +91,44 @@ export class Element {
 
   /** The operations that still matter. */
   get entries(): readonly Entry[] {
-    return [...this.#lives.values()]
+    return this.#lives
       .flatMap(({ removal, creation, changes }) => [removal, creation, ...changes])
       .filter((entry) => entry !== null);
   }
 
   get hasRemovals(): boolean {
-    return [...this.#lives.values()].some(({ removal }) => removal !== null);
+    return this.#lives.some(({ removal }) => removal !== null);
   }
 
   get isEmpty(): boolean {
-    return this.#lives.size === 0;
+    return this.#lives.length === 0;
   }
 
   /** Forgets removals up to a time. @returns them */
   forget(time: number): readonly Entry[] {
-    const forgotten: Entry[] = [];
-    for (const [name, { removal }] of this.#lives) {
-      if (removal === null || removal.operation.time > time) continue;
-      forgotten.push(removal);
-      this.#lives.delete(name);
-    }
+    const isOld = ({ removal }: Life) => removal !== null && removal.operation.time <= time;
+    const forgotten = this.#lives.filter(isOld).map(({ removal }) => removal!);
+    if (forgotten.length > 0) this.#lives = this.#lives.filter((life) => !isOld(life));
     return forgotten;
   }
 
   /** Lives that were begun and are not over, the last one first. */
-  #alive(): (readonly [string, Life])[] {
-    const alive = [...this.#lives].filter(([, { creation }]) => creation !== null);
-    return alive.length < 2 ? alive : alive.sort(([, a], [, b]) => compare(b.creation!, a.creation!));
+  #alive(): readonly Life[] {
+    const alive = this.#lives.filter(({ creation }) => creation !== null);
+    return alive.length < 2 ? alive : alive.sort((a, b) => compare(b.creation!, a.creation!));
   }
 
   /** In their order. */
   #changes(): readonly Entry[] {
     const alive = this.#alive();
-    return alive.length === 1 ? alive[0]![1].changes : alive.flatMap(([, { changes }]) => changes).sort(compare);
+    return alive.length === 1 ? alive[0]!.changes : alive.flatMap(({ changes }) => changes).sort(compare);
   }
 }
 
 /** @returns changes that later ones have replaced in every property */
 function addChange(life: Life, entry: Entry): readonly Entry[] {
   const place = life.changes.findIndex((change) => compare(change, entry) > 0);
-  life.changes.splice(place < 0 ? life.changes.length : place, 0, entry);
+  life.changes = life.changes.toSpliced(place < 0 ? life.changes.length : place, 0, entry);
   const later = new Set<string>();
   const dropped = new Set<Entry>();
   for (const change of life.changes.toReversed()) {
@@ -140,9 +144,11 @@ function resolve(creation: Entry | null, changes: readonly Entry[]): ElementStat
   const operation = creation?.operation;
   if (operation?.action !== 'put') return null;
   const { type, from, to } = operation;
-  const properties = new Map<string, PropertyValue>(Object.entries(operation.properties));
+  const ends = from === undefined ? {} : { from, to: to! };
   let { written } = operation;
   let characters = creation!.text.length;
+  if (changes.length === 0) return { type, properties: operation.properties, ...ends, written, characters };
+  const properties = new Map<string, PropertyValue>(Object.entries(operation.properties));
   for (const { operation: change, text } of changes) {
     if (change.action !== 'change') continue;
     written = Math.max(written, change.written);
@@ -151,7 +157,6 @@ function resolve(creation: Entry | null, changes: readonly Entry[]): ElementStat
       if (value === null) properties.delete(name);
       else properties.set(name, value);
   }
-  const ends = from === undefined ? {} : { from, to: to! };
   return { type, properties: Object.fromEntries(properties), ...ends, written, characters };
 }
 

@@ -89,6 +89,18 @@ test.each([
   }
 });
 
+test('a peer to which the last operations are still on their way is asked nothing, unless it has something else', () => {
+  const all = Array.from({ length: 100 }, (_, i) => entry(`e${i}`, i + 1));
+  const behind = all.filter((_, i) => i !== 96 && i !== 98);
+  const answerTo = (theirs: readonly Entry[]) => {
+    const { exchange } = new Side('one', all);
+    const messages = exchange.receive({ from: 'other', ...new Side('other', theirs).exchange.hello(MEMORY) }, 5);
+    return [messages.map(({ kind }) => kind), exchange.completeMs];
+  };
+  expect(answerTo(behind)).toEqual([[], 5]);
+  expect(answerTo([...behind, entry('else', 1)])).toEqual([['ask'], null]);
+});
+
 test('what others have and nobody sends is missing, and asked for again', () => {
   const sides = [new Side('one', [entry('a', 1)]), new Side('other', [])] as const;
   const [one, other] = sides;

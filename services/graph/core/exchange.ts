@@ -123,7 +123,8 @@ export class Exchange {
   #hello(from: string, root: string, nowMs: number): readonly Message[] {
     const peer = this.#peer(from);
     peer.heardMs = nowMs;
-    if (root === this.#operations.root) {
+    // Under load the roots are seldom equal: some operations are still on their way to the peer.
+    if (this.#operations.includes(root)) {
       this.completeMs = nowMs;
       peer.comparison = null;
       peer.lacking.clear();

@@ -6,6 +6,8 @@ const STEP = 2;
 const DEPTH = 2 * STEP;
 /** `HashTree.root` of a node that has nothing. */
 export const EMPTY_ROOT = hashToHex({ hi: 0, lo: 0 });
+/** `includes` tries every choice of this number of operations. */
+const LATEST_MAX = 6;
 
 interface Branch {
   readonly sum: HashSum;
@@ -22,6 +24,8 @@ export class HashTree {
   readonly #entries = new Map<string, Entry>();
   /** By prefix; those that are not empty. */
   readonly #branches = new Map<string, Branch>();
+  /** Hashes of the operations that were added last. Some may be deleted since. */
+  readonly #latest: string[] = [];
 
   get size(): number {
     return this.#entries.size;
@@ -30,6 +34,20 @@ export class HashTree {
   /** 16 hexadecimal digits: equal for equal sets. */
   get root(): string {
     return this.sum('');
+  }
+
+  /**
+   * Whether a tree with this root has nothing that this one lacks: it is this one, or this one without some of the operations that were added last.
+   * False also where it lacks older ones.
+   */
+  includes(root: string): boolean {
+    if (root === this.root) return true;
+    const latest = [...new Set(this.#latest)].filter((hash) => this.#entries.has(hash)).map(wordsOf);
+    const wanted = wordsOf(root);
+    if (hashToHex(wanted) !== root) return false;
+    const sum = new HashSum();
+    sum.add(wordsOf(this.root));
+    return reaches(sum, latest, wanted);
   }
 
   get(hash: string): Entry | undefined {
@@ -44,6 +62,7 @@ export class HashTree {
     const { hash } = entry;
     if (this.#entries.has(hash)) return;
     this.#entries.set(hash, entry);
+    if (this.#latest.push(hash) > LATEST_MAX) this.#latest.shift();
     const words = wordsOf(hash);
     for (let digits = DEPTH, child = hash; digits >= 0; digits -= STEP) {
       const prefix = hash.slice(0, digits);
@@ -104,6 +123,18 @@ export function isLeaf(prefix: string): boolean {
 /** Whether a prefix from another node is valid. */
 export function isPrefix(text: string): boolean {
   return /^([0-9a-f]{2}){0,2}$/.test(text);
+}
+
+/** Whether the sum is the wanted one without some of the parts from `first` on. It is left as it was. */
+function reaches(sum: HashSum, parts: readonly Hash64[], wanted: Hash64, first = 0): boolean {
+  const { hi, lo } = sum.value();
+  let isReached = hi === wanted.hi && lo === wanted.lo;
+  for (let place = first; place < parts.length && !isReached; place++) {
+    sum.remove(parts[place]!);
+    isReached = reaches(sum, parts, wanted, place + 1);
+    sum.add(parts[place]!);
+  }
+  return isReached;
 }
 
 function wordsOf(hash: string): Hash64 {

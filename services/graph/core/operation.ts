@@ -118,8 +118,9 @@ function isScalar(it: unknown): boolean {
 }
 
 function isName(it: unknown, charactersMax: number): it is string {
+  if (typeof it !== 'string' || it.length === 0) return false;
   // Characters as JSON Schema counts them, and not halves of them.
-  return typeof it === 'string' && it.length > 0 && it.length <= 2 * charactersMax && [...it].length <= charactersMax;
+  return it.length <= charactersMax || (it.length <= 2 * charactersMax && [...it].length <= charactersMax);
 }
 
 function isRecord(it: unknown): it is Readonly<Record<string, unknown>> {

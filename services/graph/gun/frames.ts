@@ -14,7 +14,6 @@ export interface Frames {
 }
 
 const PREFIX = 'gameday/';
-const KEY = 'text';
 /** GUN keeps what it has heard under the ids of messages in a plain object, where names like `__proto__` mean something. */
 const ID = /^[A-Za-z0-9]{1,64}$/;
 /**
@@ -29,7 +28,10 @@ export function soulOf(text: string): string {
 
 /** A text as a piece of GUN's graph. */
 export function graphOf(text: string, soul = soulOf(text)): Readonly<Record<string, object>> {
-  return { [soul]: { _: { '#': soul, '>': { [KEY]: STATE } }, [KEY]: text } };
+  // Without a prototype V8 keeps it as a table. For a literal it would make a hidden class for each soul.
+  const graph: Record<string, object> = Object.create(null);
+  graph[soul] = { _: { '#': soul, '>': { text: STATE } }, text };
+  return graph;
 }
 
 /** One message, or several in an array. */
@@ -49,9 +51,12 @@ export function readFrames(raw: string): Frames {
 function admit(it: unknown): Frame | null {
   if (!isRecord(it) || typeof it['#'] !== 'string' || !ID.test(it['#']) || it['#'] in {} || !isRecord(it.put))
     return null;
-  const [[soul, node] = [], ...others] = Object.entries(it.put);
-  if (soul === undefined || others.length > 0 || !isRecord(node)) return null;
-  const text = node[KEY];
+  const souls = Object.keys(it.put);
+  if (souls.length !== 1) return null;
+  const soul = souls[0]!;
+  const node = it.put[soul];
+  if (!isRecord(node)) return null;
+  const { text } = node;
   if (typeof text !== 'string' || soul !== soulOf(text)) return null;
   return { '#': it['#'], put: graphOf(text, soul) };
 }

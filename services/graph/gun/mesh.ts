@@ -9,7 +9,8 @@ interface GunRoot {
   dup: SeenIds;
   /** GUN's in-memory records, by soul. */
   readonly graph: Record<string, unknown>;
-  on(event: 'out', messageOrListener: object): void;
+  on(event: 'out', message: object): void;
+  on(event: 'out', listen: (message: GunMessage) => void): void;
   on(event: 'put', listen: (this: { readonly to: { next(put: GunPut): void } }, put: GunPut) => void): void;
 }
 interface GunMesh {
@@ -17,6 +18,12 @@ interface GunMesh {
   bye(peer: Peer): void;
   hear(frame: object, peer: Peer): void;
   say(message: object): void;
+  /** Number of peers. */
+  readonly near: number;
+}
+interface GunMessage {
+  /** `via` is the peer that it came from. */
+  readonly _: { readonly via?: Peer };
 }
 interface GunPut {
   readonly put: { readonly '#': string; readonly ':': unknown };
@@ -50,7 +57,10 @@ export class Mesh {
     root.dup = new SeenIds(() => performance.now());
     this.#root = root;
     this.#mesh = gun.Mesh(root);
-    root.on('out', this.#mesh.say);
+    root.on('out', (message: GunMessage) => {
+      // GUN would write the message as JSON before it finds that the only peer is the one that sent it.
+      if (message._.via === undefined || this.#mesh.near > 1) this.#mesh.say(message);
+    });
     const heard = (text: unknown) => {
       if (!this.#isSending && typeof text === 'string') options.onText(text);
     };

@@ -2,6 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Memory } from '../core/memory.ts';
 import { openDatabase } from './database.ts';
+import { fitLog } from './log_length.ts';
 
 export interface StoreChange {
   readonly add?: readonly { readonly hash: string; readonly text: string }[];
@@ -34,6 +35,9 @@ export function refusalOf(code: number): RefusalReason | undefined {
   return REFUSALS[code] ?? REFUSALS[code & 0xff];
 }
 
+/** The length of the log is chosen again after this number of transactions. */
+const FIT_EVERY = 100;
+
 function serve(path: string): void {
   const database = openDatabase(path);
   const add = database.prepare('INSERT OR IGNORE INTO operations VALUES (?, ?)');
@@ -44,8 +48,10 @@ function serve(path: string): void {
   );
   const begin = database.prepare('BEGIN IMMEDIATE');
   const commit = database.prepare('COMMIT');
+  let transactions = 0;
 
   const write = (changes: readonly StoreChange[]): void => {
+    if (transactions++ % FIT_EVERY === 0) fitLog(database, path);
     begin.run();
     for (const change of changes) {
       // Removals first: an operation that is in both was removed and came again.
