@@ -4,10 +4,13 @@
  */
 import { channel } from 'node:diagnostics_channel';
 import { mkdirSync } from 'node:fs';
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { createServer } from 'node:http';
+import { createServer as createSocketServer } from 'node:net';
 import { join } from 'node:path';
 import { WebSocket } from 'ws';
 import type { Doc } from 'yjs';
+import { type PlainRequest, plainRequest } from '../../kit/fast_path/plain_request.ts';
+import { Responses } from '../../kit/fast_path/responses.ts';
 import { CHANGES_CHANNEL, type ShownChange } from '../../services/graph/changes_channel.ts';
 import { UpdateLog } from './update_log.ts';
 
@@ -32,6 +35,7 @@ type OnElement = (id: string, written: Written) => void;
 
 const [, , peer, role, port = '', server = '', directory = ''] = process.argv;
 const HOST = '127.0.0.1';
+const KEEP_ALIVE_MS = 72_000;
 
 async function gunNode(onElement: OnElement): Promise<Store> {
   const { default: Gun } = await import('gun/gun.js');
@@ -65,21 +69,28 @@ async function serveNode(): Promise<void> {
     seen.add(id);
     changes.publish({ id, isOwn: by === port } satisfies ShownChange);
   });
-  const answer = async (request: IncomingMessage): Promise<object> => {
-    if (request.method === 'POST') {
-      let body = '';
-      for await (const piece of request) body += piece;
-      const { id, type, properties } = JSON.parse(body) as { id: string; type: string; properties: object };
-      store.write(id, { ...properties, type, by: port });
-      return { success: true };
-    }
-    return { stats: { nodes: seen.size } };
-  };
-  const respond = async (request: IncomingMessage, response: ServerResponse) => {
-    response.setHeader('content-type', 'application/json');
-    response.end(JSON.stringify(await answer(request)));
-  };
-  createServer((request, response) => void respond(request, response)).listen(Number(port), HOST);
+  serveHttp(({ method, body }) => {
+    if (method !== 'POST') return { stats: { nodes: seen.size } };
+    const { id, type, properties } = JSON.parse(body) as { id: string; type: string; properties: object };
+    store.write(id, { ...properties, type, by: port });
+    return { success: true };
+  });
+}
+
+/** HTTP is no part of a peer, so it is to cost as little as can be: the parser of our fast path, without routes, schemas and metrics. */
+function serveHttp(answer: (request: PlainRequest) => object): void {
+  const responses = new Responses({}, KEEP_ALIVE_MS);
+  createSocketServer({ noDelay: true }, (socket) => {
+    let begun: Buffer | null = null;
+    socket.on('error', () => socket.destroy());
+    socket.on('data', (piece: Buffer) => {
+      const bytes: Buffer = begun === null ? piece : Buffer.concat([begun, piece]);
+      const request = plainRequest(bytes);
+      begun = request === null ? bytes : null;
+      if (request === null) return;
+      socket.write(responses.text({ status: 200, headers: undefined, json: JSON.stringify(answer(request)) }, false));
+    });
+  }).listen(Number(port), HOST);
 }
 
 async function serveGun(): Promise<void> {

@@ -9,6 +9,8 @@ const CONNECTIONS = 32;
 export class Writers implements AsyncDisposable {
   readonly #urls: readonly string[];
   readonly #dispatcher = new Agent({ connections: CONNECTIONS });
+  /** For questions, so that the connections of the changes stay on a node's fast path. */
+  readonly #onlooker = new Agent();
   readonly #prefix: string;
   #count = 0;
 
@@ -68,7 +70,7 @@ export class Writers implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#dispatcher.close();
+    await Promise.all([this.#dispatcher.close(), this.#onlooker.close()]);
   }
 
   async #counts(): Promise<number[]> {
@@ -79,7 +81,7 @@ export class Writers implements AsyncDisposable {
   async #ask(method: 'GET' | 'POST' | 'PATCH', url: string, body?: object): Promise<unknown> {
     const { statusCode, body: answer } = await request(url, {
       method,
-      dispatcher: this.#dispatcher,
+      dispatcher: method === 'GET' ? this.#onlooker : this.#dispatcher,
       headers: { 'content-type': 'application/json' },
       body: body === undefined ? undefined : JSON.stringify(body),
     });
