@@ -9,7 +9,7 @@ import { createServer as createSocketServer } from 'node:net';
 import { join } from 'node:path';
 import { WebSocket } from 'ws';
 import type { Doc } from 'yjs';
-import { type PlainRequest, plainRequest } from '../../kit/fast_path/plain_request.ts';
+import { plainRequest } from '../../kit/fast_path/plain_request.ts';
 import { Responses } from '../../kit/fast_path/responses.ts';
 import { CHANGES_CHANNEL, type ShownChange } from '../../services/graph/changes_channel.ts';
 import { UpdateLog } from './update_log.ts';
@@ -69,16 +69,16 @@ async function serveNode(): Promise<void> {
     seen.add(id);
     changes.publish({ id, isOwn: by === port } satisfies ShownChange);
   });
-  serveHttp(({ method, body }) => {
-    if (method !== 'POST') return { stats: { nodes: seen.size } };
+  const write = (body: string) => {
     const { id, type, properties } = JSON.parse(body) as { id: string; type: string; properties: object };
     store.write(id, { ...properties, type, by: port });
     return { success: true };
-  });
+  };
+  serveHttp(write, () => ({ stats: { nodes: seen.size } }));
 }
 
 /** HTTP is no part of a peer, so it is to cost as little as can be: the parser of our fast path, without routes, schemas and metrics. */
-function serveHttp(answer: (request: PlainRequest) => object): void {
+function serveHttp(post: (body: string) => object, get: () => object): void {
   const responses = new Responses({}, KEEP_ALIVE_MS);
   createSocketServer({ noDelay: true }, (socket) => {
     let begun: Buffer | null = null;
@@ -86,9 +86,11 @@ function serveHttp(answer: (request: PlainRequest) => object): void {
     socket.on('data', (piece: Buffer) => {
       const bytes: Buffer = begun === null ? piece : Buffer.concat([begun, piece]);
       const request = plainRequest(bytes);
-      begun = request === null ? bytes : null;
-      if (request === null) return;
-      socket.write(responses.text({ status: 200, headers: undefined, json: JSON.stringify(answer(request)) }, false));
+      const isGet = bytes.toString('latin1', 0, 4) === 'GET ';
+      begun = request === null && !isGet ? bytes : null;
+      if (begun !== null) return;
+      const json = JSON.stringify(isGet ? get() : post(request!.body));
+      socket.write(responses.text({ status: 200, headers: undefined, json }, false));
     });
   }).listen(Number(port), HOST);
 }
