@@ -1,4 +1,5 @@
 /** A route that knows neither Fastify's request nor its reply, so that the fast path can serve it too. */
+import type { IncomingHttpHeaders } from 'node:http';
 import type { FastifyInstance } from 'fastify';
 import { type RequestOptions, requestOptions } from './request_options.ts';
 
@@ -7,10 +8,13 @@ export interface JsonRequest<Params = unknown, Query = unknown, Body = unknown> 
   readonly params: Params;
   readonly query: Query;
   readonly body: Body;
+  readonly headers: IncomingHttpHeaders;
   readonly options: RequestOptions;
 }
 
 export interface JsonAnswer {
+  /** Another status of success than the route's. */
+  readonly status?: number;
   /** Present if the route has a schema for it. */
   readonly body?: unknown;
   /** Names in lower case. */
@@ -18,7 +22,7 @@ export interface JsonAnswer {
 }
 
 export interface JsonRoute {
-  readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
+  readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   /** A pattern with `:parameters`, such as `/things/:id`. */
   readonly url: string;
   /** The status of a success. */
@@ -30,6 +34,8 @@ export interface JsonRoute {
     /** Absent only with the status 204. */
     readonly answer?: object;
   };
+  /** More headers for the answer to what `handle` throws; names in lower case. */
+  refusalHeaders?(): Readonly<Record<string, string>>;
   /** It names the types that the schemas guarantee. */
   handle(request: JsonRequest): Promise<JsonAnswer>;
 }
@@ -40,14 +46,19 @@ export function addJsonRoute(app: FastifyInstance, route: JsonRoute): void {
   app.route({
     method,
     url,
-    schema: answer === undefined ? schema : { ...schema, response: { [status]: answer } },
+    schema: answer === undefined ? schema : { ...schema, response: { '2xx': answer } },
     async handler({ params, query, body, headers, trace }, reply) {
-      const options = requestOptions(headers, performance.now(), trace);
-      const answered = await route.handle({ params, query, body, options });
-      return reply
-        .code(status)
-        .headers(answered.headers ?? {})
-        .send(answered.body);
+      try {
+        const options = requestOptions(headers, performance.now(), trace);
+        const answered = await route.handle({ params, query, body, headers, options });
+        return reply
+          .code(answered.status ?? status)
+          .headers(answered.headers ?? {})
+          .send(answered.body);
+      } catch (error) {
+        reply.headers(route.refusalHeaders?.() ?? {});
+        throw error;
+      }
     },
   });
 }

@@ -19,19 +19,17 @@ const LEAD_SECONDS = 0.5;
 
 export async function measureSync(plan: GraphPlan): Promise<Findings> {
   const sides = sidesFor(plan, Object.keys(SHARES));
-  const latencies = await measure(
-    plan,
-    sides.filter((side) => side !== 'gun'),
-  );
   const notes: string[] = [];
+  const leaveOut = (side: SideName, error: unknown) => {
+    if (side === 'graph' || plan.context.signal.aborted) throw error;
+    notes.push(`${TITLES[side]} did not come to its end: ${messageOf(error)}`);
+  };
   // Plain GUN goes on working after its load, which would fall into the turns of others.
-  if (sides.includes('gun')) {
-    try {
-      latencies.set('gun', (await measure(plan, ['gun'])).get('gun')!);
-    } catch (error) {
-      plan.context.signal.throwIfAborted();
-      notes.push(`${TITLES.gun} did not come to its end: ${messageOf(error)}`);
-    }
+  const groups = [sides.filter((side) => side !== 'gun'), sides.filter((side) => side === 'gun')];
+  const latencies = new Map<SideName, readonly number[]>();
+  for (const group of groups) {
+    for (const [side, sent] of await load(plan, group, leaveOut))
+      latencies.set(side, latenciesIn(arrivalsOf(plan, side), sent, NODES));
   }
   const at = (share: number) => new Map([...latencies].map(([side, all]) => [side, quantile(all, share)]));
   return {
@@ -40,30 +38,47 @@ export async function measureSync(plan: GraphPlan): Promise<Findings> {
   };
 }
 
-/** All sides run from the beginning to the end, and one at a time has load. @returns the latencies of all its turns, ascending */
-async function measure(plan: GraphPlan, names: readonly SideName[]): Promise<Map<SideName, readonly number[]>> {
-  const { directory, signal, onProgress } = plan.context;
-  const arrivalsOf = (name: SideName) => join(directory, `arrivals-${name}`);
+/**
+ * All sides run from the beginning to the end, and one at a time has load.
+ * @returns of each side that came to its end: when the timed elements were sent, by their numbers
+ */
+async function load(
+  plan: GraphPlan,
+  names: readonly SideName[],
+  leaveOut: (side: SideName, error: unknown) => void,
+): Promise<Map<SideName, Map<number, number>>> {
+  const sides = new Map<SideName, Side>();
   const sent = new Map(names.map((name) => [name, new Map<number, number>()]));
-  {
-    await using running = new AsyncDisposableStack();
-    const sides = new Map<SideName, Side>();
-    for (const name of names) {
-      onProgress(`${TITLES[name]}, warming up`);
-      const side = running.use(await Side.start(plan, withStopwatches(manifestOf(plan, name), arrivalsOf(name))));
-      await side.writers.burst(WARM_UP.elementsPerSecond * plan.seconds, WARM_UP.clients);
-      await side.writers.untilEverywhere();
-      sides.set(name, side);
-    }
+  const failed = (name: SideName) => (error: unknown) => {
+    leaveOut(name, error);
+    sent.delete(name);
+  };
+  const warmUp = async (name: SideName) => {
+    plan.context.onProgress(`${TITLES[name]}, warming up`);
+    const side = await Side.start(plan, withStopwatches(manifestOf(plan, name), arrivalsOf(plan, name)));
+    sides.set(name, side);
+    await side.writers.burst(WARM_UP.elementsPerSecond * plan.seconds, WARM_UP.clients);
+    await side.writers.untilEverywhere();
+  };
+  try {
+    for (const name of names) await warmUp(name).catch(failed(name));
     for (const name of inTurns(plan, names)) {
-      const { writers } = sides.get(name)!;
-      await writers.atRate(PER_SECOND, LEAD_SECONDS, signal);
-      for (const [number, time] of await writers.atRate(PER_SECOND, plan.seconds, signal))
-        sent.get(name)!.set(number, time);
-      await writers.untilEverywhere();
+      if (sent.has(name)) await takeTurn(plan, sides.get(name)!, sent.get(name)!).catch(failed(name));
     }
+  } finally {
+    await Promise.all([...sides.values()].map((side) => side[Symbol.asyncDispose]()));
   }
-  return new Map(names.map((name) => [name, latenciesIn(arrivalsOf(name), sent.get(name)!, NODES)]));
+  return sent;
+}
+
+async function takeTurn({ context, seconds }: GraphPlan, { writers }: Side, sent: Map<number, number>): Promise<void> {
+  await writers.atRate(PER_SECOND, LEAD_SECONDS, context.signal);
+  for (const [number, time] of await writers.atRate(PER_SECOND, seconds, context.signal)) sent.set(number, time);
+  await writers.untilEverywhere();
+}
+
+function arrivalsOf({ context }: GraphPlan, side: SideName): string {
+  return join(context.directory, `arrivals-${side}`);
 }
 
 function quantile(ascending: readonly number[], share: number): number {

@@ -84,11 +84,12 @@ export class Connection {
     try {
       if (visit.refusal !== null) throw visit.refusal;
       const options = requestOptions(request.headers, visit.startMs, visit.trace);
-      const answer = await route.handle({ params, query, body, options });
-      this.#answer({ status: route.status, headers: answer.headers, json: serialise?.(answer.body) ?? null });
+      const answer = await route.handle({ params, query, body, headers: request.headers, options });
+      const status = answer.status ?? route.status;
+      this.#answer({ status, headers: answer.headers, json: serialise?.(answer.body) ?? null });
     } catch (thrown) {
       const error = this.#path.errorOf(thrown, visit);
-      const headers = errorHeaders(error, !this.#hasAnswered);
+      const headers = { ...route.refusalHeaders?.(), ...errorHeaders(error, !this.#hasAnswered) };
       this.#answer({ status: error.status, headers, json: JSON.stringify(errorBody(error)) });
     }
   }

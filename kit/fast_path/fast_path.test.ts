@@ -49,6 +49,17 @@ function routesOf(gate: { pass(): Promise<void> }): JsonRoute[] {
         return { body: { name: `${params.id} ${query.limit + 1}` } };
       },
     },
+    {
+      method: 'PATCH',
+      url: '/settings',
+      status: 201,
+      schema: { answer: named },
+      refusalHeaders: () => ({ version: '3' }),
+      async handle({ headers }) {
+        if (headers.version !== '3') throw new ServiceError('CONFLICT', 'another version');
+        return { status: 200, body: { name: 'a', secret: 'stays here' } };
+      },
+    },
     { method: 'DELETE', url: '/things/:id', status: 204, schema: {}, handle: async () => ({}) },
   ];
 }
@@ -127,6 +138,16 @@ async function onBothPaths(text: string) {
   expect(await fast.client().ask(text)).toEqual(await usual.client().ask(text));
   return fast;
 }
+
+test.each([true, false])('a route reads headers, and chooses its status and headers; fast: %s', async (isFast) => {
+  const { client, seen } = await start({ isFast });
+  const { ask } = client();
+  const taken = await ask(request('PATCH /settings', 'Version: 3'));
+  expect(taken).toMatchObject({ status: 'HTTP/1.1 200 OK', body: THING });
+  const refused = await ask(request('PATCH /settings', 'Version: 2'));
+  expect(refused).toMatchObject({ status: 'HTTP/1.1 409 Conflict', headers: { version: '3' } });
+  expect(seen.byFastify).toBe(isFast ? 0 : 2);
+});
 
 describe('the answer is that of Fastify', () => {
   test.each([

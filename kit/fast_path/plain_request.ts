@@ -21,7 +21,7 @@ export interface PlainRequest {
 const HEAD_BYTES_MAX = 8192;
 const END_OF_HEAD = Buffer.from('\r\n\r\n');
 /** Nothing in path or query needs decoding. */
-const REQUEST_LINE = /^(GET|POST|PUT|DELETE) ((\/[\w/-]*)(?:\?([\w=&.-]+))?) HTTP\/1\.1(?=\r\n)/;
+const REQUEST_LINE = /^(GET|POST|PUT|PATCH|DELETE) ((\/[\w/-]*)(?:\?([\w=&.-]+))?) HTTP\/1\.1(?=\r\n)/;
 /** One space after the colon, and a value of printable ASCII without spaces at its ends. */
 const HEADER_LINE = /\r\n([A-Za-z0-9-]+): ([!-~](?:[ -~]*[!-~])?)/y;
 const CONTENT_LENGTH = /^(?:0|[1-9]\d{0,8})$/;

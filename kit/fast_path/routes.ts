@@ -5,7 +5,7 @@ import type { JsonRequest, JsonRoute } from '../json_route.ts';
 import { patternOf } from '../route_table.ts';
 import type { PlainRequest } from './plain_request.ts';
 
-export interface Match extends Omit<JsonRequest, 'options'> {
+export interface Match extends Omit<JsonRequest, 'headers' | 'options'> {
   readonly route: JsonRoute;
   /** Null if the route's answer has no body. */
   readonly serialise: ((body: unknown) => string) | null;
