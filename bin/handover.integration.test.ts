@@ -129,6 +129,16 @@ test('a Node that is too old and named by GAMEDAY_NODE is refused in one line', 
   expect(status).toBe(4);
 });
 
+test('a cache of compiled code that cannot be written is done without, silently', () => {
+  const locked = join(project, 'locked');
+  for (const folder of ['bin', 'services']) cpSync(join(project, folder), join(locked, folder), { recursive: true });
+  mkdirSync(join(locked, 'orchestrator'));
+  // A file in the folder's place stops root, too.
+  writeFileSync(join(locked, 'node_modules'), '');
+  const ran = spawnSync(process.execPath, [join(locked, 'bin/stress_node.mjs'), 'exit'], { encoding: 'utf8' });
+  expect(ran).toMatchObject({ status: 3, stderr: '' });
+});
+
 test('missing dependencies: one line says what to do', () => {
   const bare = join(project, 'bare');
   cpSync(join(project, 'bin'), join(bare, 'bin'), { recursive: true });

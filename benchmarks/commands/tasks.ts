@@ -36,7 +36,7 @@ export const TASKS: readonly Task[] = [
     warmsUp: true,
     seconds: (checkout, setting) => secondsOfNode([PROGRAM, 'check', 'kv/leader-kill'], checkout, setting),
   },
-  { metric: 'run_overhead_seconds', pairs: 2, warmsUp: false, seconds: overheadOfRun },
+  { metric: 'run_overhead_seconds', pairs: 1, warmsUp: false, seconds: overheadOfRun },
 ];
 
 /** Rejects unless the exit code is 0: a command that fails has not done the same work. */

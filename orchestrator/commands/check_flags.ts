@@ -1,7 +1,7 @@
 /** The flags and help of `check`. */
 import type { Command } from 'commander';
 import type { CheckFlags } from './check.ts';
-import { withBackends } from './cli/backend_choice.ts';
+import { withBackends } from './cli/backend_flags.ts';
 import type { Cli } from './cli/cli.ts';
 import { AS_JSON, setOption, withSystem } from './cli/flags.ts';
 import { examples } from './cli/help.ts';

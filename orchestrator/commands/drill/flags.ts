@@ -2,7 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import { integerFrom } from '../../backends/flag_values.ts';
-import { withBackends } from '../cli/backend_choice.ts';
+import { withBackends } from '../cli/backend_flags.ts';
 import type { Cli } from '../cli/cli.ts';
 import { JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';
 import { EXIT_CODES, examples } from '../cli/help.ts';

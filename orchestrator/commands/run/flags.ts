@@ -3,7 +3,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { integerFrom, share } from '../../backends/flag_values.ts';
 import { variablesHelp } from '../../model/environment.ts';
-import { withBackends } from '../cli/backend_choice.ts';
+import { withBackends } from '../cli/backend_flags.ts';
 import type { Cli } from '../cli/cli.ts';
 import { HOST_NODES, inconclusiveOption, JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';
 import { EXIT_CODES, examples, section } from '../cli/help.ts';

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
-import { validRange } from 'semver';
+import validRange from 'semver/ranges/valid.js';
 import { literal, optional, union, type ZodType } from 'zod';
 import { ENTRY_MODELS } from '../../../kit/checkers.ts';
 import { messageOf } from '../../../kit/errors.ts';

@@ -37,6 +37,13 @@ spec:
   ]);
 });
 
+test('characters that YAML treats specially reach promtool as they are, and hide no mistake', async () => {
+  const odd = String.raw`"\t\e\x7f\N\L\P\ufeff\uffff\U0001f525"`;
+  const text = `groups: [{ name: g, rules: [{ alert: A, expr: humm(a), annotations: { summary: ${odd} } }] }]`;
+  const refused = await refusedByPrometheus((await promtool())!, [readRuleFile({ name: 'odd.yml', text })]);
+  expect(refused?.map(formatProblem)).toEqual([expect.stringMatching(/^odd.yml:1:29: A: .*unknown function/)]);
+});
+
 test('a file that only its reader of YAML refuses is refused, and hides no mistake in another one', async () => {
   const texts = {
     'quoted.yml': 'groups:\n  - name: g\n    limit: "5"\n',

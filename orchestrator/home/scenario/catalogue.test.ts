@@ -45,6 +45,21 @@ describe('a word on the command line', () => {
     expect(catalogue.nameOf('scenarios/kv.yaml')).toBeUndefined();
   });
 
+  test.each([
+    ['an escape', 'id: "\\x6dine"', 'mine'],
+    ['a line break', 'id: my\n  own', 'my own'],
+    ['a doubled quote', "id: 'it''s'", "it's"],
+  ])('finds an id that is written with %s', (_, text, id) => {
+    writeFileSync(join(root, 'scenarios/kv/smoke.yaml'), text);
+    expect(names(id)).toEqual(['kv/smoke']);
+  });
+
+  test("that is one file's name and another's id is refused, but a mention is no id", () => {
+    writeFileSync(join(root, 'scenarios/kv/smoke.yaml'), 'id: kv/leader-kill # unlike counter/steady');
+    expect(() => names('kv/leader-kill')).toThrow('is the name of scenarios/kv/leader-kill.yaml and scenarios/kv/smoke.yaml');
+    expect(names('counter/steady')).toEqual(['counter/steady']);
+  });
+
   test('several words name each scenario once', () => {
     expect(names('kv/smoke', 'kv')).toEqual(['kv/smoke', 'kv/leader-kill']);
   });
