@@ -7,7 +7,6 @@ import { baseUrl } from '../../model/node_address.ts';
 import type { Backend } from '../../run/backend.ts';
 import { LIVE_FEATURES } from '../../run/backend.ts';
 import { commaSeparated } from '../flag_values.ts';
-import { atTargets } from './targets.ts';
 
 export interface ElsewhereFlags {
   /** The base URLs of the nodes. */
@@ -27,7 +26,8 @@ export const elsewhere: Backend<ElsewhereFlags> = {
   },
   alsoChosenBy: 'processes',
   isDefaultFor: ({ manifest, scenario }) => manifest.start === undefined && scenario.simulator === undefined,
-  manifest: (manifest, { targets }) => (targets === undefined ? manifest : atTargets(manifest, targets)),
+  manifest: (manifest, { targets }) =>
+    targets === undefined ? manifest : import('./targets.ts').then(({ atTargets }) => atTargets(manifest, targets)),
   prepare({ manifest }) {
     if (manifest.elsewhere === undefined) {
       const lack = manifest.start === undefined ? '`start`' : '`elsewhere`';

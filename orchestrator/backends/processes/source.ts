@@ -8,7 +8,6 @@ import { liveSource, runLive } from '../../run/live_run.ts';
 import { ProcessCluster } from './cluster.ts';
 import { inNamespaces, isIsolated } from './isolated.ts';
 import { assertOwnMounts, ownDiskBytes } from './own_disks.ts';
-import { manifestOf, obtainPreviousVersion } from './previous_version.ts';
 import { watchable } from './watchable.ts';
 
 export function processSource(loaded: LoadedScenario): Source {
@@ -41,6 +40,7 @@ export function processSource(loaded: LoadedScenario): Source {
 async function earlierManifest({ options, journal }: RunContext): Promise<SystemManifest | undefined> {
   const { loaded, root, directories } = options;
   if (loaded.scenario.startFrom === undefined) return undefined;
+  const { manifestOf, obtainPreviousVersion } = await import('./previous_version.ts');
   const previous = await obtainPreviousVersion(root, directories.base);
   journal.update({ startedFrom: { version: previous.version, ref: previous.ref } });
   return manifestOf(previous, loaded.scenario.system);

@@ -56,7 +56,9 @@ describe('a word on the command line', () => {
 
   test("that is one file's name and another's id is refused, but a mention is no id", () => {
     writeFileSync(join(root, 'scenarios/kv/smoke.yaml'), 'id: kv/leader-kill # unlike counter/steady');
-    expect(() => names('kv/leader-kill')).toThrow('is the name of scenarios/kv/leader-kill.yaml and scenarios/kv/smoke.yaml');
+    expect(() => names('kv/leader-kill')).toThrow(
+      'is the name of scenarios/kv/leader-kill.yaml and scenarios/kv/smoke.yaml',
+    );
     expect(names('counter/steady')).toEqual(['counter/steady']);
   });
 

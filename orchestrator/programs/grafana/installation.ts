@@ -1,7 +1,7 @@
 /** Finds the files that belong to a Grafana binary. */
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { satisfies } from 'semver';
+import satisfies from 'semver/functions/satisfies.js';
 import type { Environment } from '../../../tools/distribution.ts';
 import { packageHome } from '../../../tools/grafana.ts';
 import type { ObtainedTool } from '../../../tools/obtain.ts';

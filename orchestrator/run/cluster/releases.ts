@@ -1,6 +1,7 @@
 /** Checks that all nodes report the same version, and that the manifest accepts it. */
 
-import { satisfies, valid } from 'semver';
+import satisfies from 'semver/functions/satisfies.js';
+import valid from 'semver/functions/valid.js';
 import { messageOf } from '../../../kit/errors.ts';
 import type { SystemRelease } from '../../../kit/system.ts';
 import { within } from '../../../kit/within.ts';
