@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { satisfies } from 'semver';
+import satisfies from 'semver/functions/satisfies.js';
 import { Builds, NO_GO } from './build.ts';
 import { lockCache } from './cache.mjs';
 import {
