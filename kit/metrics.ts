@@ -1,12 +1,13 @@
 /**
  * The only file that imports prom-client (the project has moved to `@prometheus-io/client`, which is not at 1.0 yet), so that
- * changing the library changes this file.
+ * changing the library changes only this file and `exposition.ts`.
  */
 
 import { readdirSync } from 'node:fs';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { getHeapStatistics } from 'node:v8';
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
+import { Exposition, type Family, type HistogramSeries, LAST_BUCKET } from './exposition.ts';
 import { memoryLimitBytes } from './memory_limit.ts';
 import { byKey, Samples, Tally } from './tallies.ts';
 
@@ -103,6 +104,7 @@ export function createMetrics(options: MetricsOptions): Metrics {
   if (runtime) createLimitMetrics(gauge);
   if (runtime) createDescriptorMetrics(gauge, registry);
 
+  const exposition = new Exposition(options.exemplars === true);
   const shows: (() => void)[] = [];
   function flushed<Gathered extends Tally | Samples>(gathered: Gathered): Gathered {
     shows.push(() => gathered.flush());
@@ -123,37 +125,25 @@ export function createMetrics(options: MetricsOptions): Metrics {
     },
     exposition: async () => {
       for (const show of shows) show();
-      if (options.exemplars) nameFamilies(registry);
-      return { contentType: registry.contentType, body: await registry.metrics() };
+      return {
+        contentType: registry.contentType,
+        body: exposition.text(registry.getMetricsAsArray() as unknown as Family[]),
+      };
     },
   };
 }
 
-/** How prom-client keeps a histogram. It has no method that adds many observations at once; its version is pinned. */
-interface HistogramFields {
-  readonly upperBounds: readonly number[];
-  readonly hashMap: Readonly<Record<string, HistogramSeries>>;
-}
-
-/** Buckets are named by their upper bounds, and the last by -1. */
-interface HistogramSeries {
-  readonly labels: object;
-  readonly bucketValues: Record<number, number>;
-  readonly bucketExemplars?: Record<number, { labelSet: object; value: number; timestamp: number }>;
-  sum: number;
-  count: number;
-}
-
+/** prom-client has no method that adds many observations at once. */
 function samplesOf(histogram: Histogram<string>, labels: Partial<Record<string, string | number>>): Samples {
   histogram.zero(labels);
-  const { upperBounds, hashMap } = histogram as unknown as HistogramFields;
-  const series = Object.values(hashMap).find((each) => each.labels === labels)!;
+  const { upperBounds = [], hashMap } = histogram as unknown as Family;
+  const series = Object.values(hashMap).find((each) => each.labels === labels) as HistogramSeries;
   return new Samples(upperBounds, ({ counts, examples, sum }) => {
     series.sum += sum;
     for (let bucket = 0; bucket < counts.length; bucket++) {
       const count = counts[bucket]!;
       if (count === 0) continue;
-      const bound = upperBounds[bucket] ?? -1;
+      const bound = upperBounds[bucket] ?? LAST_BUCKET;
       const example = examples[bucket];
       series.count += count;
       if (bucket < upperBounds.length) series.bucketValues[bound]! += count;
@@ -162,12 +152,6 @@ function samplesOf(histogram: Histogram<string>, labels: Partial<Record<string, 
       series.bucketExemplars[bound] = { labelSet: { trace_id: traceId }, value, timestamp: timeMs / 1000 };
     }
   });
-}
-
-/** In OpenMetrics a counter's samples have the ending `_total`, and its family has not: prom-client adds it to whatever name there is. */
-function nameFamilies(registry: Registry): void {
-  for (const metric of registry.getMetricsAsArray())
-    if (metric instanceof Counter) Object.assign(metric, { name: metric.name.replace(/_total$/, '') });
 }
 
 /** Milliseconds: longer than anything runs. */

@@ -1,6 +1,7 @@
 /**
- * Hands finished spans to the SDK's processors, which batch and export them. The SDK's own `Tracer` and `Span` take 20 to 50 times as
- * long, for what a finished span does not need. What only an export reads is computed then, for a whole batch at once.
+ * Hands finished spans to the SDK's processors, which export them. Code that runs for one request in a hundred is not in the processor's
+ * caches, so a span is only noted when it ends, and all else is done for a whole batch at once. The SDK's own `Tracer` and `Span` are left
+ * out: they take twenty times as long, for what a finished span does not need.
  */
 import { randomBytes } from 'node:crypto';
 import {
@@ -59,25 +60,44 @@ const SAMPLED = 2;
 /** Beyond this difference the wall clock has been set since the process started. */
 const CLOCK_STEP_MS = 5;
 const RANDOM_BYTES = 4096;
+/** Of a sampled trace. Nodes use this format between them, whichever propagators `OTEL_PROPAGATORS` names. */
+const TRACEPARENT = /^00-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f][13579bdf]$/;
+
+/** A span that is over. Times are values of `performance.now()`. */
+interface Noted {
+  readonly name: string;
+  readonly place: SpanIds | string;
+  readonly startMs: number;
+  readonly endMs: number;
+  readonly details: SpanDetails;
+}
+
+export interface SinkOptions {
+  /** Whether the SDK's sampler decides; otherwise a span follows its parent, and every root is recorded. */
+  readonly asksSampler: boolean;
+  /** Spans are handed over when so many wait, or when the first has waited so long. */
+  readonly batchSize: number;
+  readonly delayMs: number;
+}
 
 export class SpanSink {
   readonly #processor: tracing.SpanProcessor;
   readonly #sampler: tracing.Sampler | null;
   readonly #common: Common;
-  readonly #originMs = performance.timeOrigin;
+  readonly #options: SinkOptions;
+  readonly #noted: Noted[] = [];
+  #timer: NodeJS.Timeout | undefined;
   #digits = '';
   #digitsUsed = 0;
 
-  /**
-   * @param tracer of the SDK, after its start
-   * @param asksSampler whether the SDK's sampler decides; otherwise a span follows its parent, and every root is recorded
-   */
-  constructor(tracer: Tracer, asksSampler: boolean) {
+  /** @param tracer of the SDK, after its start */
+  constructor(tracer: Tracer, options: SinkOptions) {
     const { _spanProcessor, _sampler, _resource, _spanLimits } = tracer as Partial<TracerFields>;
     assert(_spanProcessor && _sampler && _resource && _spanLimits, "OpenTelemetry's SDK has no exporter for spans");
     this.#processor = _spanProcessor;
-    this.#sampler = asksSampler ? _sampler : null;
+    this.#sampler = options.asksSampler ? _sampler : null;
     this.#common = { resource: _resource, limits: _spanLimits, scopeOf: byKey((name) => ({ name })) };
+    this.#options = options;
   }
 
   /** Random hexadecimal digits: 32 make the id of a trace, 16 that of a span. */
@@ -97,13 +117,44 @@ export class SpanSink {
     return this.#sampler.shouldSample(context, traceId, '', SpanKind.INTERNAL, {}, []).decision === SAMPLED;
   }
 
-  /** Records a span from `startMs`, a value of `performance.now()`, until now. */
-  record(name: string, ids: SpanIds, startMs: number, details: SpanDetails): void {
-    const endMs = performance.now();
+  /**
+   * Records a span from `startMs`, a value of `performance.now()`, until now.
+   * @param place the span's ids, or the `traceparent` of its parent; a span with a malformed one is dropped
+   */
+  record(name: string, place: SpanIds | string, startMs: number, details: SpanDetails): void {
+    const count = this.#noted.push({ name, place, startMs, endMs: performance.now(), details });
+    if (count === 1 || count === this.#options.batchSize) this.#plan();
+  }
+
+  /** Hands over the spans that wait. */
+  flush(): void {
+    clearTimeout(this.#timer);
     // The wall clock has only whole milliseconds, which would change the order of spans.
-    const stepMs = Date.now() - this.#originMs - endMs;
-    const originMs = this.#originMs + (Math.abs(stepMs) > CLOCK_STEP_MS ? stepMs : 0);
-    this.#processor.onEnd(new FinishedSpan(this.#common, name, ids, originMs + startMs, originMs + endMs, details));
+    const stepMs = Date.now() - performance.timeOrigin - performance.now();
+    const originMs = performance.timeOrigin + (Math.abs(stepMs) > CLOCK_STEP_MS ? stepMs : 0);
+    for (const noted of this.#noted.splice(0)) {
+      const ids = typeof noted.place === 'string' ? this.#below(noted.place) : noted.place;
+      if (ids !== null) this.#processor.onEnd(new FinishedSpan(this.#common, noted, ids, originMs));
+    }
+  }
+
+  #plan(): void {
+    const { batchSize, delayMs } = this.#options;
+    if (this.#noted.length >= batchSize) this.flush();
+    else this.#timer = setTimeout(() => this.flush(), delayMs).unref();
+  }
+
+  #below(traceparent: string): SpanIds | null {
+    if (!TRACEPARENT.test(traceparent)) return null;
+    const traceId = traceparent.slice(3, 35);
+    const parentId = traceparent.slice(36, 52);
+    const isSampled = this.samples(traceId, {
+      traceId,
+      spanId: parentId,
+      traceFlags: TraceFlags.SAMPLED,
+      isRemote: true,
+    });
+    return isSampled ? { traceId, spanId: this.newId(16), parentId } : null;
   }
 }
 
@@ -116,13 +167,13 @@ class FinishedSpan implements tracing.ReadableSpan, SpanContext {
   readonly #endMs: number;
   readonly #details: SpanDetails;
 
-  /** Times are milliseconds since 1970. */
-  constructor(common: Common, name: string, ids: SpanIds, startMs: number, endMs: number, details: SpanDetails) {
+  /** @param originMs when `performance.now()` was 0, in milliseconds since 1970 */
+  constructor(common: Common, { name, startMs, endMs, details }: Noted, ids: SpanIds, originMs: number) {
     this.name = name;
     this.#common = common;
     this.#ids = ids;
-    this.#startMs = startMs;
-    this.#endMs = endMs;
+    this.#startMs = originMs + startMs;
+    this.#endMs = originMs + endMs;
     this.#details = details;
   }
 

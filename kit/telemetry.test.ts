@@ -134,7 +134,7 @@ describe('with an endpoint', () => {
   });
 
   test("a span continues the caller's trace and carries route and status", () => {
-    const [span] = spansOf(bodies);
+    const span = spansOf(bodies).find(({ name }) => name === 'POST /things/:id');
     expect(span).toMatchObject({ traceId: PARENT, parentSpanId: 'b7ad6b7169203331' });
     const attributes = Object.fromEntries(span!.attributes.map(({ key, value }) => [key, Object.values(value)[0]]));
     expect(attributes).toMatchObject({
@@ -148,7 +148,8 @@ describe('with an endpoint', () => {
   test("a span arrives as one of the SDK's own would", () => {
     const twins = spansOf(bodies).filter(({ name }) => name === 'twin');
     expect(twins).toHaveLength(2);
-    const [ours, theirs] = twins as [Span, Span];
+    // The SDK's does not wait in the sink.
+    const [theirs, ours] = twins as [Span, Span];
     const { spanId, startTimeUnixNano, endTimeUnixNano } = ours;
     expect(ours).toEqual({ ...theirs, spanId, startTimeUnixNano, endTimeUnixNano });
     expect(spanId).toMatch(/^[0-9a-f]{16}$/);

@@ -1,7 +1,7 @@
 import { trace } from '@opentelemetry/api';
 import type { Logger } from './logger.ts';
 import { type RequestTracing, traceRequests } from './request_spans.ts';
-import { SpanSink } from './span_sink.ts';
+import { type SinkOptions, SpanSink } from './span_sink.ts';
 import { recordSpansIn } from './spans.ts';
 
 export interface TelemetryOptions {
@@ -25,11 +25,15 @@ const DEFAULTS = {
   OTEL_EXPORTER_OTLP_PROTOCOL: 'http/json',
   // A receiver that does not answer holds up the end of the process for this many milliseconds.
   OTEL_EXPORTER_OTLP_TIMEOUT: '2000',
-  // A node that is killed loses the spans of this many milliseconds.
-  OTEL_BSP_SCHEDULE_DELAY: '1000',
   // The detector `process` would send the command line, which may hold a token.
   OTEL_NODE_RESOURCE_DETECTORS: 'env',
 };
+
+/** The default of `OTEL_BSP_SCHEDULE_DELAY`. A node that is killed loses the spans of this many milliseconds. */
+const DELAY_MS = 1000;
+/** The SDK's defaults of `OTEL_BSP_MAX_EXPORT_BATCH_SIZE` and `OTEL_BSP_MAX_QUEUE_SIZE`. */
+const BATCH_SIZE = 512;
+const QUEUE_SIZE = 2048;
 
 /** The samplers that the SDK applies. With any other, or none, `traceRequests` draws the sample, which costs less. */
 const SDK_SAMPLERS = ['always_on', 'always_off', 'traceidratio', 'parentbased_always_on', 'parentbased_always_off'];
@@ -61,6 +65,7 @@ async function startSdk({ endpoint, ratio, service, logger }: TelemetryOptions):
   const sdkSamples = SDK_SAMPLERS.includes(variable('OTEL_TRACES_SAMPLER') ?? '');
   // The SDK would complain of a sampler that it does not know.
   if (!sdkSamples) process.env.OTEL_TRACES_SAMPLER = 'parentbased_always_on';
+  const batches = takeOverBatches();
 
   const { NodeSDK, resources } = await import('@opentelemetry/sdk-node');
   const sdk = new NodeSDK({
@@ -76,10 +81,28 @@ async function startSdk({ endpoint, ratio, service, logger }: TelemetryOptions):
     contextManager: null as never,
   });
   sdk.start();
-  const sink = new SpanSink(trace.getTracer('gameday'), sdkSamples);
+  const sink = new SpanSink(trace.getTracer('gameday'), { asksSampler: sdkSamples, ...batches });
   recordSpansIn(sink);
   const lost = (error: unknown) => logger.warn({ err: error }, 'the last spans could not be sent');
-  return { tracing: traceRequests(sink, sdkSamples ? 1 : ratio), stop: () => sdk.shutdown().catch(lost) };
+  const stop = () => {
+    sink.flush();
+    return sdk.shutdown().catch(lost);
+  };
+  return { tracing: traceRequests(sink, sdkSamples ? 1 : ratio), stop };
+}
+
+/** Spans wait in the sink for as long as the variables say, and the SDK sends what it gets at once. */
+function takeOverBatches(): Pick<SinkOptions, 'batchSize' | 'delayMs'> {
+  const count = (name: string, otherwise: number) =>
+    /^[1-9]\d*$/.test(variable(name) ?? '') ? Number(variable(name)) : otherwise;
+  const delayMs = count('OTEL_BSP_SCHEDULE_DELAY', DELAY_MS);
+  const batchSize = Math.min(
+    count('OTEL_BSP_MAX_EXPORT_BATCH_SIZE', BATCH_SIZE),
+    count('OTEL_BSP_MAX_QUEUE_SIZE', QUEUE_SIZE),
+  );
+  // The SDK takes no less.
+  process.env.OTEL_BSP_SCHEDULE_DELAY = '1';
+  return { batchSize, delayMs };
 }
 
 /** Throws if the endpoint is no URL although the protocol needs one. The SDK would silently send to `localhost:4318`. */

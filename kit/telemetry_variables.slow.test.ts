@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { COMPILE_CACHE, nodeCommand } from './node_command.ts';
 import type { ClusterPlan } from './system.ts';
 
-/** A node that gets one request, with the headers in its argument, and records a span of batched work for it. */
+/** A node that gets one request, with the headers in its argument, and records a span of batched work for it. With IS_KILLED it sends nothing at its end. */
 const NODE = `
   import { recordSpan } from './kit/spans.ts';
   import { startTelemetry } from './kit/telemetry.ts';
@@ -22,7 +22,8 @@ const NODE = `
   const trace = tracing?.begin('GET', '/thing', '/thing', JSON.parse(process.argv[1]));
   recordSpan('batched work', trace?.traceparent, performance.now());
   trace?.end(200);
-  await stop();
+  if (process.env.IS_KILLED) await new Promise((resolve) => process.stdin.once('data', resolve));
+  else await stop();
   process.exit(0);`;
 const TRACE_ID = '0af7651916cd43dd8448eb211c80319c';
 
@@ -42,7 +43,10 @@ afterAll(() => void server.close());
 async function exported(variables: Record<string, string | undefined>, headers = {}) {
   const words = ['--no-warnings', '--input-type=module', '--eval', NODE, JSON.stringify(headers)];
   const env = { NODE_COMPILE_CACHE: COMPILE_CACHE, OTEL_EXPORTER_OTLP_ENDPOINT: endpoint, ...variables };
-  await promisify(execFile)(process.execPath, words, { env });
+  const run = promisify(execFile)(process.execPath, words, { env });
+  if (variables.IS_KILLED)
+    server.once('request', (_, response) => response.once('finish', () => run.child.stdin!.end('end')));
+  await run;
   return received.splice(0);
 }
 
@@ -89,6 +93,14 @@ test('attributes are limited, and a caller decides unless the sampler does', asy
     attributes: [{ key: 'http.request.method', value: { stringValue: 'GE' } }],
     droppedAttributesCount: 3,
   });
+});
+
+test.each([
+  { OTEL_BSP_SCHEDULE_DELAY: '50' },
+  { OTEL_BSP_SCHEDULE_DELAY: '3600000', OTEL_BSP_MAX_EXPORT_BATCH_SIZE: '2' },
+])('with %j, spans are sent while the node runs', async (variables) => {
+  const [request] = await exported({ ...variables, IS_KILLED: 'true' });
+  expect(JSON.parse(request!.body).resourceSpans[0].scopeSpans[0].spans).toHaveLength(2);
 });
 
 test("a run gets its nodes' spans although the shell has variables for another collector", async () => {

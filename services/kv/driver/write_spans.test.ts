@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from '@jest/globals';
-import type { SpanIds, SpanSink } from '../../../kit/span_sink.ts';
+import type { SpanSink } from '../../../kit/span_sink.ts';
 import { recordSpansIn } from '../../../kit/spans.ts';
 import type { Entry, Message } from '../core/raft/types.ts';
 import { encodeCommand } from '../core/store/command.ts';
@@ -11,8 +11,8 @@ let spans: WriteSpans;
 beforeEach(() => {
   recorded = [];
   spans = new WriteSpans();
-  const record = (name: string, { traceId }: SpanIds) => void recorded.push(`${name} ${traceId[0]}`);
-  recordSpansIn({ samples: () => true, newId: () => '', record } as unknown as SpanSink);
+  const record = (name: string, traceparent: string) => void recorded.push(`${name} ${traceparent[3]}`);
+  recordSpansIn({ record } as unknown as SpanSink);
 });
 
 /** A write that comes in at this node. Its trace is named by one digit. */
