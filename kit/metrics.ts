@@ -230,6 +230,15 @@ function createEventLoopMetrics(gauge: Metrics['gauge']): void {
   });
 }
 
+/** Where requests of one kind are recorded. */
+interface RequestSeries {
+  readonly method: string;
+  readonly route: string;
+  readonly status: number;
+  readonly durations: Samples;
+  readonly answered: Tally;
+}
+
 function createHttpMetrics({ counter, gauge, histogram, tally, samples }: Makers, exemplars: boolean): HttpMetrics {
   const duration = histogram({
     name: 'http_request_duration_seconds',
@@ -247,22 +256,25 @@ function createHttpMetrics({ counter, gauge, histogram, tally, samples }: Makers
   gauge({ name: 'http_requests_in_flight', help: 'HTTP requests being worked on.', collect: (it) => it.set(inFlight) });
   const seriesOf = byKey((method: string) =>
     byKey((route: string) => {
-      const labels = { method, route };
-      return {
-        durations: samples(duration, labels),
-        answered: byKey((status: number) => tally(requests, { ...labels, status })),
-      };
+      const durations = samples(duration, { method, route });
+      return byKey((status: number) => {
+        const answered = tally(requests, { method, route, status });
+        return { method, route, status, durations, answered };
+      });
     }),
   );
+  // Most requests are like the one before, and comparing costs less than looking up.
+  let last: RequestSeries | null = null;
   return {
     begun() {
       inFlight += 1;
     },
     ended(method, route, status, seconds, traceId) {
-      const series = seriesOf(method)(route);
+      if (last?.route !== route || last.method !== method || last.status !== status)
+        last = seriesOf(method)(route)(status);
       inFlight -= 1;
-      series.answered(status).add();
-      series.durations.observe(seconds, traceId);
+      last.answered.add();
+      last.durations.observe(seconds, traceId);
     },
   };
 }

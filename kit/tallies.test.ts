@@ -17,6 +17,15 @@ test.each([false, true])('each request is in the next scrape, once (exemplars: %
   }
 });
 
+test('requests that differ in one label are kept apart', async () => {
+  const metrics = createMetrics({ info: { system: 'a', node: '0', version: '1' }, runtime: false });
+  metrics.http.ended('GET', '/a', 200, 1);
+  metrics.http.ended('PUT', '/a', 200, 1);
+  metrics.http.ended('PUT', '/b', 200, 1);
+  metrics.http.ended('PUT', '/b', 404, 1);
+  expect((await metrics.exposition()).body.match(/^http_requests_total.* 1$/gm)).toHaveLength(4);
+});
+
 test('samples are shown as the observations of a histogram are', async () => {
   const shown = async (isFast: boolean) => {
     const metrics = createMetrics({ info: { system: 'a', node: '0', version: '1' }, runtime: false });
