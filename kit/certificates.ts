@@ -1,19 +1,17 @@
-// @peculiar/x509 resolves its parts by decorators and needs this before it is loaded.
-import 'reflect-metadata';
 import {
   createECDH,
   createPrivateKey,
   createPublicKey,
+  generateKeyPairSync,
   type KeyObject,
-  randomBytes,
   randomUUID,
-  webcrypto,
+  X509Certificate,
 } from 'node:crypto';
 import { mkdir, readFile, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import * as x509 from '@peculiar/x509';
 import { derive } from './derive.ts';
 import { syncDirectory, writeDurably } from './durable_files.ts';
+import { type CertificateRequest, writeCertificate } from './x509.ts';
 
 /** The certificates and the key that a node needs for TLS with its peers. */
 export interface NodeCertificates {
@@ -35,10 +33,7 @@ export interface PeerIdentity {
 /** The algorithm of the keys and signatures of the authority and of all nodes. */
 export type CertificateAlgorithm = 'P-256' | 'ML-DSA-65';
 
-const ALGORITHMS = {
-  'P-256': { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' },
-  'ML-DSA-65': { name: 'ML-DSA-65' },
-} as const;
+const CURVE = 'prime256v1';
 const DAY_MS = 86_400_000;
 const AUTHORITY_DAYS = 3650;
 /** A node's certificate is issued at every start. A node that runs longer than this must be restarted. */
@@ -63,7 +58,7 @@ export async function obtainCertificates(
   algorithm: CertificateAlgorithm = 'P-256',
 ): Promise<NodeCertificates> {
   const existing = await loadAuthority(directory, algorithm);
-  if (existing === null) await createAuthority(directory, algorithm, randomUUID(), await generateKeys(algorithm));
+  if (existing === null) await createAuthority(directory, randomUUID(), generateKey(algorithm));
   const authority = existing ?? (await loadAuthority(directory, algorithm));
   if (authority === null)
     throw new CertificateError(`${directory} holds no certificate authority: remove it and start again`);
@@ -80,20 +75,13 @@ export async function deriveAuthority(
   const clusterId = derive(secret, 'cluster id', 16)
     .toString('hex')
     .replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
-  const key = keyOf(derive(secret, 'certificate authority'), algorithm);
-  const { subtle } = webcrypto;
-  const own = key.export({ type: 'pkcs8', format: 'der' });
-  const open = createPublicKey(key).export({ type: 'spki', format: 'der' });
-  await createAuthority(directory, algorithm, clusterId, {
-    privateKey: await subtle.importKey('pkcs8', own, ALGORITHMS[algorithm], true, ['sign']),
-    publicKey: await subtle.importKey('spki', open, ALGORITHMS[algorithm], true, ['verify']),
-  });
+  await createAuthority(directory, clusterId, keyOf(derive(secret, 'certificate authority'), algorithm));
 }
 
 function keyOf(seed: Buffer, algorithm: CertificateAlgorithm): KeyObject {
   if (algorithm === 'ML-DSA-65')
     return createPrivateKey({ key: seed, format: 'raw-seed', asymmetricKeyType: 'ml-dsa-65' });
-  const curve = createECDH('prime256v1');
+  const curve = createECDH(CURVE);
   curve.setPrivateKey(seed);
   // A byte for the format, then both coordinates.
   const point = curve.getPublicKey();
@@ -104,8 +92,8 @@ function keyOf(seed: Buffer, algorithm: CertificateAlgorithm): KeyObject {
 interface Authority {
   readonly algorithm: CertificateAlgorithm;
   readonly clusterId: string;
-  readonly certificate: x509.X509Certificate;
-  readonly key: webcrypto.CryptoKey;
+  readonly certificate: X509Certificate;
+  readonly key: KeyObject;
 }
 
 async function loadAuthority(directory: string, algorithm: CertificateAlgorithm): Promise<Authority | null> {
@@ -117,13 +105,13 @@ async function loadAuthority(directory: string, algorithm: CertificateAlgorithm)
     throw error;
   }
   try {
-    const certificate = new x509.X509Certificate(texts[0]);
-    const der = x509.PemConverter.decode(texts[1])[0]!;
-    const key = await webcrypto.subtle.importKey('pkcs8', der, ALGORITHMS[algorithm], false, ['sign']);
-    const clusterId = /^gameday:\/\/([0-9a-f-]{36})$/.exec(uris(certificate)[0] ?? '')?.[1];
+    const certificate = new X509Certificate(texts[0]);
+    const key = createPrivateKey(texts[1]);
+    if (!isOf(key, algorithm)) throw new Error(`its key is not one of ${algorithm}`);
+    const clusterId = /^URI:gameday:\/\/([0-9a-f-]{36})(?:,|$)/.exec(certificate.subjectAltName ?? '')?.[1];
     if (clusterId === undefined) throw new Error('it names no cluster');
-    if (certificate.notAfter.getTime() < Date.now())
-      throw new Error(`it expired on ${certificate.notAfter.toISOString()}`);
+    const notAfter = new Date(certificate.validTo);
+    if (notAfter.getTime() < Date.now()) throw new Error(`it expired on ${notAfter.toISOString()}`);
     return { algorithm, clusterId, certificate, key };
   } catch (error) {
     throw new CertificateError(
@@ -133,25 +121,19 @@ async function loadAuthority(directory: string, algorithm: CertificateAlgorithm)
   }
 }
 
-async function createAuthority(
-  directory: string,
-  algorithm: CertificateAlgorithm,
-  clusterId: string,
-  keys: webcrypto.CryptoKeyPair,
-): Promise<void> {
-  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
-    serialNumber: randomBytes(16).toString('hex'),
-    name: `CN=gameday cluster ${clusterId}`,
+function isOf({ asymmetricKeyType, asymmetricKeyDetails }: KeyObject, algorithm: CertificateAlgorithm): boolean {
+  return algorithm === 'P-256' ? asymmetricKeyDetails?.namedCurve === CURVE : asymmetricKeyType === 'ml-dsa-65';
+}
+
+async function createAuthority(directory: string, clusterId: string, key: KeyObject): Promise<void> {
+  const certificate = pemOf({
+    commonName: `gameday cluster ${clusterId}`,
+    uri: `gameday://${clusterId}`,
     ...validity(AUTHORITY_DAYS),
-    signingAlgorithm: ALGORITHMS[algorithm],
-    keys,
-    extensions: [
-      new x509.BasicConstraintsExtension(true, 0, true),
-      new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign, true),
-      new x509.SubjectAlternativeNameExtension([{ type: 'url', value: `gameday://${clusterId}` }]),
-    ],
+    publicKey: createPublicKey(key),
+    signingKey: key,
   });
-  await placeAuthority(directory, certificate.toString('pem'), await exportKey(keys.privateKey));
+  await placeAuthority(directory, certificate, exportKey(key));
 }
 
 async function placeAuthority(directory: string, certificate: string, key: string): Promise<void> {
@@ -170,31 +152,22 @@ async function placeAuthority(directory: string, certificate: string, key: strin
   }
 }
 
-async function issue(authority: Authority, nodeId: number): Promise<NodeCertificates> {
-  const keys = await generateKeys(authority.algorithm);
-  const certificate = await x509.X509CertificateGenerator.create({
-    serialNumber: randomBytes(16).toString('hex'),
-    subject: `CN=node ${nodeId}`,
-    issuer: authority.certificate.subject,
+function issue(authority: Authority, nodeId: number): NodeCertificates {
+  const { clusterId } = authority;
+  const key = generateKey(authority.algorithm);
+  const certificate = pemOf({
+    commonName: `node ${nodeId}`,
+    uri: `gameday://${clusterId}/node/${nodeId}`,
     ...validity(NODE_DAYS),
-    publicKey: keys.publicKey,
+    publicKey: createPublicKey(key),
+    issuer: authority.certificate,
     signingKey: authority.key,
-    signingAlgorithm: ALGORITHMS[authority.algorithm],
-    extensions: [
-      new x509.BasicConstraintsExtension(false, undefined, true),
-      new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
-      new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth, x509.ExtendedKeyUsage.clientAuth]),
-      new x509.SubjectAlternativeNameExtension([
-        { type: 'url', value: `gameday://${authority.clusterId}/node/${nodeId}` },
-      ]),
-    ],
   });
-  return {
-    clusterId: authority.clusterId,
-    authority: authority.certificate.toString('pem'),
-    certificate: certificate.toString('pem'),
-    key: await exportKey(keys.privateKey),
-  };
+  return { clusterId, authority: authority.certificate.toString(), certificate, key: exportKey(key) };
+}
+
+function pemOf(request: CertificateRequest): string {
+  return new X509Certificate(writeCertificate(request)).toString();
 }
 
 /** @param alternativeNames as Node gives them: `URI:gameday://…, DNS:…` */
@@ -203,23 +176,17 @@ export function peerIdentity(alternativeNames: string | undefined): PeerIdentity
   return match === null ? null : { clusterId: match[1]!, nodeId: Number(match[2]) };
 }
 
-function uris(certificate: x509.X509Certificate): string[] {
-  const names = certificate.getExtension(x509.SubjectAlternativeNameExtension)?.names.items ?? [];
-  return names.filter((name) => name.type === 'url').map((name) => name.value);
-}
-
 /** From yesterday, because clocks differ. */
 function validity(days: number): { notBefore: Date; notAfter: Date } {
   return { notBefore: new Date(Date.now() - DAY_MS), notAfter: new Date(Date.now() + days * DAY_MS) };
 }
 
-async function generateKeys(algorithm: CertificateAlgorithm): Promise<webcrypto.CryptoKeyPair> {
-  return (await webcrypto.subtle.generateKey(ALGORITHMS[algorithm], true, [
-    'sign',
-    'verify',
-  ])) as webcrypto.CryptoKeyPair;
+function generateKey(algorithm: CertificateAlgorithm): KeyObject {
+  const pair =
+    algorithm === 'P-256' ? generateKeyPairSync('ec', { namedCurve: CURVE }) : generateKeyPairSync('ml-dsa-65');
+  return pair.privateKey;
 }
 
-async function exportKey(key: webcrypto.CryptoKey): Promise<string> {
-  return x509.PemConverter.encode(await webcrypto.subtle.exportKey('pkcs8', key), 'PRIVATE KEY');
+function exportKey(key: KeyObject): string {
+  return key.export({ type: 'pkcs8', format: 'pem' }).toString();
 }

@@ -95,3 +95,13 @@ test('check loads what reads scenarios and rules, one system, and nothing that r
   expect(files.filter((file) => UNNEEDED.test(file))).toEqual([]);
   expect(files.length).toBeLessThan(220);
 });
+
+test('a run starts its nodes before it loads what queries, judges and reports', () => {
+  const untilNodes = `
+    await import('./orchestrator/commands/run/command.ts');
+    await import('./orchestrator/backends/processes/source.ts');`;
+  const { status, packages, files } = loadedBy('--input-type=module', '--eval', untilNodes);
+  expect(status).toBe(0);
+  expect(packages.filter((name) => ['undici', 'protobufjs'].includes(name))).toEqual([]);
+  expect(files.filter((file) => /\/(verdict\/judge|report\/write|observe\/\w+)\.ts$/.test(file))).toEqual([]);
+});

@@ -153,6 +153,7 @@ export async function obtainRunTools(
   const names = new Set<ToolName>([...source.tools, ...more]);
   const obtaining: ObtainOptions = {
     signal: options.signal,
+    located: options.located,
     onProgress: (progress) => options.emit({ type: 'tool', progress }),
   };
   const { manifest, scenario } = options.loaded;

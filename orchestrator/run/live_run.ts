@@ -29,7 +29,7 @@ import { MachineWatch } from './machine/machine_watch.ts';
 import { createRunMetrics, type RunMetrics } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';
 import type { RunOptions, Tools } from './options.ts';
-import { changesOfRun } from './prometheus/changes.ts';
+import { type ChangeFinder, changesOfRun } from './prometheus/changes.ts';
 import { drainCopy, endCopy } from './prometheus/copy_end.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus/files.ts';
 import { RemoteCopy } from './prometheus/remote_copy.ts';
@@ -84,6 +84,7 @@ class LiveRun {
   readonly #copy: RemoteCopy | undefined;
   readonly #rehearsal: Rehearsal | undefined;
   readonly #series: RunSeries | undefined;
+  #changes: Promise<ChangeFinder> | undefined;
   #watched: Promise<void> | undefined;
   #server: MetricsServer | undefined;
   #prometheus: Prometheus | undefined;
@@ -243,12 +244,16 @@ class LiveRun {
     this.#journal.update({ inconclusive: [...this.#journal.record.inconclusive, ...broken] });
   }
 
-  /** Runs after the judged window: reading large rule files keeps this thread from answering scrapes. */
+  /** Reading large rule files keeps this thread from answering scrapes, so call it outside the judged window. */
+  #changeFinder(): Promise<ChangeFinder> {
+    this.#changes ??= changesOfRun(this.#options.loaded, this.#journal.record.jobs);
+    return this.#changes;
+  }
+
   async #noteChanges(): Promise<void> {
     if (this.#options.signal.aborted || this.experiment.loadStartedAt === 0 || this.#prometheus!.hasEnded()) return;
-    const { startedAt, jobs } = this.#journal.record;
-    const window = { from: startedAt, to: Date.now() };
-    const changes = await changesOfRun(this.#prometheus!.api, this.#options.loaded, window, !!this.#copy, jobs);
+    const window = { from: this.#journal.record.startedAt, to: Date.now() };
+    const changes = await (await this.#changeFinder())(this.#prometheus!.api, window, !!this.#copy);
     if (changes.length > 0) this.#journal.update({ changes });
   }
 
@@ -315,6 +320,7 @@ class LiveRun {
   async #untilScraped(): Promise<void> {
     const { loaded, signal, emit } = this.#options;
     const { api } = this.#prometheus!;
+    await this.#changeFinder();
     await untilScraped(api, this.#targets().length, signal, scrapeTimes(loaded.manifest.metrics));
     const renamed = await renamedMetrics(api);
     if (renamed !== undefined) emit({ type: 'warning', message: renamed });

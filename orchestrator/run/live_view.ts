@@ -15,7 +15,7 @@ import { formatLoad } from '../report/load_sentence.ts';
 import type { RunEvent } from './events.ts';
 import type { Journal } from './journal.ts';
 import type { RunOptions } from './options.ts';
-import { reportOptions } from './stages.ts';
+import { reportOptions } from './report_options.ts';
 
 /** How long the end of a run waits for open pages to fetch the report. An interrupted run has seven seconds in total. */
 const HANDOVER_MS = { normal: 2500, interrupted: 500 };

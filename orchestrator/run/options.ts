@@ -1,6 +1,6 @@
 /** The input of a run, and of its last two stages. */
 
-import type { ObtainedTool, ToolName } from '../../tools/obtain.ts';
+import type { LocatedAhead, ObtainedTool, ToolName } from '../../tools/obtain.ts';
 import type { LoadedScenario } from '../home/scenario/load.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Routes } from '../programs/alertmanager/routes.ts';
@@ -40,6 +40,8 @@ export interface RunOptions {
   readonly routes?: Routes;
   /** The share of the operations that are traced; none when absent. */
   readonly traceShare?: number;
+  /** The tools that the command has begun to look for. */
+  readonly located?: LocatedAhead;
   /** Continue this run instead of starting one. */
   readonly killedRun?: KilledRun;
   /** Aborts the run. `interruptedBy` says whether a signal did it. */

@@ -2,10 +2,6 @@
  * The last two stages of a run, judging and reporting, which read only the run directory. `recheck` and `report` start
  * here.
  */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { RUNBOOKS } from '../home/project.ts';
-import type { RunRecord } from '../model/record.ts';
 import type { Verdict } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import {
@@ -21,7 +17,7 @@ import { inOrder } from '../verdict/order.ts';
 import { slowTraces } from '../verdict/traces/slowest.ts';
 import { eachSpan } from '../verdict/traces/stored.ts';
 import type { StageInput } from './options.ts';
-import { isDownloaded, ownFilesOf } from './own_files.ts';
+import { reportOptions } from './report_options.ts';
 
 /** Judges a run. `input.rulesFiles` (absolute paths) replaces the rules that the run stored. */
 export async function judgeStage(input: StageInput & { readonly rulesFiles?: readonly string[] }): Promise<Verdict> {
@@ -59,31 +55,6 @@ export async function compareStage(a: StageInput, b: StageInput): Promise<Compar
   return { ...comparison, page: await writeComparison(comparison, a.directory.path) };
 }
 
-type ReportedRun = Pick<StageInput, 'root' | 'directory' | 'record' | 'program'>;
-
-/** The files and settings from which a run's pages are made. */
-export function reportOptions(
-  { directory, root, program, ...input }: ReportedRun,
-  prometheus?: PromApi,
-): ReportOptions {
-  const record = inOrder(input.record);
-  const own = ownFilesOf(root, record, directory);
-  return {
-    // A runbook embeds the pages of the home to which it links.
-    record: isDownloaded(record, directory) ? { ...record, home: undefined } : record,
-    prometheus,
-    program,
-    runDirectory: directory.path,
-    dashboards: dashboards(root, record, own.dashboards),
-    // Without a dashboard of the system, the report draws a panel for each metric.
-    ownMetricsOf: record.observed === undefined && own.dashboards.length > 0 ? undefined : record.system,
-    // The system's runbooks take precedence over the shared ones.
-    runbooks: [...new Set([join(root, RUNBOOKS), own.runbooks])],
-    reference: own.reference,
-    scrapeIntervalMs: record.observed?.intervalMs ?? record.scrapeIntervalMs ?? 1000,
-  };
-}
-
 async function withSeries<T>(input: StageInput, work: (options: ReportOptions) => Promise<T>): Promise<T> {
   const on = (prometheus?: PromApi) => work({ ...reportOptions(input, prometheus), signal: input.signal });
   try {
@@ -117,16 +88,4 @@ function storedOptions({
     environment: registry.environment(),
     onProcess: (pid) => registry.add('prometheus (stored series)', pid),
   };
-}
-
-/** The shortest load that gets the soak dashboard. In a shorter run, growth is mostly warm-up. */
-const SOAK_MS_MIN = 30 * 60_000;
-
-/** The report's dashboards in order: overview, the system's own, soak, faults. */
-function dashboards(root: string, { observed, scenario }: RunRecord, own: readonly string[]): string[] {
-  const shared = (name: string) => join(root, 'grafana/dashboards', `${name}.json`);
-  // For an existing system, only the series that rules read were copied. Most panels would be empty or show a false 0.
-  if (observed !== undefined) return [];
-  const soak = scenario.load.durationMs >= SOAK_MS_MIN ? [shared('soak')] : [];
-  return [shared('overview'), ...own, ...soak, shared('faults')].filter((file) => existsSync(file));
 }

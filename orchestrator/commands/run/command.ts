@@ -2,6 +2,7 @@
 
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
+import { locateAhead } from '../../../tools/obtain.ts';
 import type { BackendChoice, BackendFlagValues } from '../../backends/choice.ts';
 import { scenarioLoader } from '../../home/project.ts';
 import type { CatalogueEntry } from '../../home/scenario/catalogue.ts';
@@ -20,7 +21,6 @@ import { conduct } from '../../run/conductor.ts';
 import type { RunEvent } from '../../run/events.ts';
 import { traceShare } from '../../run/load/trace_share.ts';
 import type { RunOptions } from '../../run/options.ts';
-import { judgeStage, reportStage } from '../../run/stages.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
@@ -28,7 +28,7 @@ import { remoteWriteOf, type SetFlags } from '../cli/flags.ts';
 import { withScriptScenarios } from '../cli/script_scenarios.ts';
 import { manifestHere, type SystemFlags } from '../cli/system_choice.ts';
 import { widthOf } from '../cli/terminal.ts';
-import { RunObserver } from '../observe/run_observer.ts';
+import type { RunObserver } from '../observe/run_observer.ts';
 import { conductEach } from './enclosure/each_run.ts';
 import { enclosedScenario, WayOut } from './enclosure/inside.ts';
 import { type EndedRun, nextSteps, resultText, withFigures } from './ending.ts';
@@ -64,6 +64,8 @@ async function defaultScenarios({ systems }: Context): Promise<string[]> {
 
 /** Without `words`, runs the default scenario of the chosen system. */
 export async function runCommand(called: Context, named: readonly string[], given: RunFlags): Promise<ExitCode> {
+  // Asking the tools for their versions goes on while the scenarios are checked.
+  const located = locateAhead(['k6', 'prometheus']);
   const { context: command, words, flags } = await withScriptScenarios(called, named, given);
   if (words.length === 0 && flags.system === undefined && manifestHere(command) === undefined)
     throw new GamedayError('USAGE', `name a scenario: \`${programName(command)} list\` shows them`);
@@ -78,10 +80,11 @@ export async function runCommand(called: Context, named: readonly string[], give
   const plans: PlannedRun[] = [];
   for (const loaded of scenarios) plans.push(await choice.plan(loaded, argumentsOf(flags)));
   if (!isEnclosed()) warnOfLeftovers(context);
-  await using observer = flags.observe && !isEnclosed() ? await RunObserver.start(context, plans) : undefined;
+  await using observer = flags.observe && !isEnclosed() ? await startObserver(context, plans) : undefined;
   const results = await conductEach(context, plans, { remoteWrite, observer }, async (plan) => {
     const result = await runOne(context, plan, {
       observer,
+      located,
       seed: flags.seed,
       keep: flags.keep,
       remoteWrite,
@@ -93,6 +96,10 @@ export async function runCommand(called: Context, named: readonly string[], give
   const exitCode = conclude(context, results, flags);
   await observer?.stay(results, flags);
   return exitCode;
+}
+
+async function startObserver(context: Context, plans: readonly PlannedRun[]): Promise<RunObserver> {
+  return (await import('../observe/run_observer.ts')).RunObserver.start(context, plans);
 }
 
 async function loadAll(
@@ -147,7 +154,7 @@ async function defaultScenarioOf({ systems }: Context, word: string | undefined)
 
 interface OneRunOptions
   extends Pick<RunFlags, 'seed' | 'keep'>,
-    Pick<RunOptions, 'remoteWrite' | 'routes' | 'traceShare' | 'killedRun'> {
+    Pick<RunOptions, 'remoteWrite' | 'routes' | 'traceShare' | 'killedRun' | 'located'> {
   readonly observer?: RunObserver;
 }
 
@@ -159,7 +166,10 @@ export async function runOne(
 ): Promise<StoredRun> {
   const progress = new RunProgress(context.terminal);
   using wayOut = WayOut.open(progress.show);
+  // The nodes need not wait for this code. It is loaded while the run waits for its first scrapes.
+  const stages = () => import('../../run/stages.ts');
   const emit = (event: RunEvent) => {
+    if (event.type === 'prometheus') stages().catch(() => undefined);
     wayOut?.tell(event);
     if (event.type === 'created') context.signals.watch(event.directory);
     progress.show(event);
@@ -178,8 +188,8 @@ export async function runOne(
     repeat: plan.backend.features.includes('load') ? repeatOf(context, plan, seed) : undefined,
     signal: context.signals.signal,
     emit,
-    judge: judgeStage,
-    report: (input) => reportStage({ ...input, program: programName(context) }),
+    judge: async (input) => (await stages()).judgeStage(input),
+    report: async (input) => (await stages()).reportStage({ ...input, program: programName(context) }),
   });
   progress.end();
   return result;

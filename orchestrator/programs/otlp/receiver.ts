@@ -6,7 +6,6 @@ import type { AddressInfo } from 'node:net';
 import { gunzipSync } from 'node:zlib';
 import { messageOf } from '../../../kit/errors.ts';
 import type { TraceSpan } from '../../model/traces.ts';
-import { readExport } from './decode.ts';
 
 export interface SpanReceiverOptions {
   readonly file: string;
@@ -41,7 +40,9 @@ export async function receiveSpans(options: SpanReceiverOptions): Promise<SpanRe
     if (request.method !== 'POST' || request.url !== '/v1/traces') return void response.writeHead(404).end();
     if (!Object.hasOwn(FORMATS, type)) return void response.writeHead(415).end();
     try {
-      store(readExport(await bodyOf(request), FORMATS[type]));
+      // The library for protobuf is slow to load, and the nodes wait for the receiver.
+      const [body, { readExport }] = await Promise.all([bodyOf(request), import('./decode.ts')]);
+      store(readExport(body, FORMATS[type]));
       response.writeHead(200, { 'content-type': type }).end(FORMATS[type] === 'json' ? '{}' : '');
     } catch (error) {
       // Exporters do not retry after a 400.

@@ -2,7 +2,7 @@
  * Prometheus' HTTP API, as far as the orchestrator uses it. https://prometheus.io/docs/prometheus/latest/querying/api/
  */
 
-import { Agent, request } from 'undici';
+import type { Agent } from 'undici';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import type { Grid } from '../../model/verdict.ts';
 import { tlsMistake } from '../trust.ts';
@@ -83,7 +83,8 @@ export class PromApi {
   readonly #headers: Readonly<Record<string, string>>;
   readonly #whole: boolean;
   // An agent of our own: a proxy from the environment must not stand between two processes on loopback.
-  readonly #agent = new Agent({ connections: 8 });
+  // It is made for the first request, since a run would otherwise load undici before it starts its nodes.
+  #agent: Promise<Agent> | undefined;
 
   /**
    * @param o `headers` are sent with every request, for example for authorization. `whole` refuses a response with a
@@ -107,7 +108,12 @@ export class PromApi {
 
   /** Closes the connections. */
   async close(): Promise<void> {
-    await this.#agent.destroy();
+    await (await this.#ownAgent()).destroy();
+  }
+
+  #ownAgent(): Promise<Agent> {
+    this.#agent ??= import('undici').then(({ Agent }) => new Agent({ connections: 8 }));
+    return this.#agent;
   }
 
   /** Instant query; `timeMs` defaults to now. */
@@ -268,11 +274,12 @@ export class PromApi {
   ): Promise<{ status: number; text: string }> {
     const query = this.#query === '' ? '' : `${path.includes('?') ? '&' : '?'}${this.#query}`;
     try {
+      const [{ request }, dispatcher] = await Promise.all([import('undici'), this.#ownAgent()]);
       const response = await request(`${this.#url}/api/v1/${path}${query}`, {
         method,
         headers: { ...headers, ...this.#headers },
         body: body ?? null,
-        dispatcher: this.#agent,
+        dispatcher,
         headersTimeout: this.#timeoutMs,
         bodyTimeout: this.#timeoutMs,
       });

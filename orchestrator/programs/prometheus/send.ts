@@ -1,6 +1,6 @@
 /** Sends samples to a user's receiver, with its credentials. */
 import { authorization, type Endpoint } from './endpoint.ts';
-import { encodeWriteRequest, type WrittenSeries } from './remote_write.ts';
+import type { WrittenSeries } from './remote_write.ts';
 
 const HEADERS = {
   'content-type': 'application/x-protobuf',
@@ -15,6 +15,7 @@ export async function sendSeries(
   signal = AbortSignal.timeout(10_000),
 ): Promise<void> {
   if (series.length === 0) return;
+  const { encodeWriteRequest } = await import('./remote_write.ts');
   const { ok, status } = await fetch(endpoint.url, {
     method: 'POST',
     redirect: 'manual',

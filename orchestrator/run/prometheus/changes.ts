@@ -36,46 +36,56 @@ export async function changesOfFiles(home: string, files: readonly string[]): Pr
 }
 
 /**
- * All changes of a run whose Prometheus has scraped the nodes.
+ * Finds all changes of a run whose Prometheus has scraped the nodes.
  * @param isCopied whether `--remote-write` sends the series elsewhere
  */
+export type ChangeFinder = (api: Api, window: Span, isCopied: boolean) => Promise<Change[]>;
+
+/** Reads the rules of a run, which is the slow part of finding its changes. */
 export function changesOfRun(
-  api: Api,
   { home, manifest }: { readonly home: string; readonly manifest: SystemManifest },
-  window: Span,
-  isCopied: boolean,
   jobs?: readonly string[],
-): Promise<Change[]> {
-  const system = { name: manifest.name, jobs, home, files: manifest.files.rules, mappings: seriesRules(manifest) };
-  return changesOfSeries(api, system, window, isCopied);
+): Promise<ChangeFinder> {
+  return changeFinder({
+    name: manifest.name,
+    jobs,
+    home,
+    files: manifest.files.rules,
+    mappings: seriesRules(manifest),
+  });
 }
 
 /** Like `changesOfRun`, for callers that have no manifest. */
-export async function changesOfSeries(
-  api: Api,
-  system: SystemRules,
-  window: Span,
-  isCopied: boolean,
-): Promise<Change[]> {
+export async function changeFinder(system: SystemRules): Promise<ChangeFinder> {
   const sources = await ownSources(system.home, system.files);
   // Invalid rules were rejected before the run. A file that has been edited since must not end the run.
   const rules = parseRules([...sources, ...system.mappings], EVALUATION_INTERVAL_MS, { tolerant: true });
   const known = [...fileChanges(sources), ...rewritings(rules)];
-  const stored = new StoredSeries(api, system.jobs ?? [system.name], window);
+  return async (api, window, isCopied) => {
+    const stored = new StoredSeries(api, system.jobs ?? [system.name], window);
+    return [...known, ...(await seriesChanges(rules, system, stored, isCopied))];
+  };
+}
+
+async function seriesChanges(
+  rules: RuleSet,
+  system: SystemRules,
+  stored: StoredSeries,
+  isCopied: boolean,
+): Promise<Change[]> {
   try {
     const readers = readersOf(rules);
     const metrics = new Set(['up', ...readers.flatMap(selectorsIn).flatMap(({ name }) => name ?? [])]);
     const series = await stored.find([...metrics].map((name) => `__name__=${JSON.stringify(name)}`));
     const hasRunId = isCopied && (await stored.find(['run_id!=""'])).length > 0;
     return [
-      ...known,
       ...labelChanges(readers, series),
       ...(await nameChanges(readers, rules, system.mappings, stored)),
       ...(hasRunId ? [{ text: 'in the remote-write copy, the label `run_id` of the nodes is `exported_run_id`' }] : []),
     ];
   } catch (error) {
     const text = `cannot tell whether the rules see the labels and names that the nodes export: ${messageOf(error)}`;
-    return [...known, { text, alerts: [...rules.alerts.keys()] }];
+    return [{ text, alerts: [...rules.alerts.keys()] }];
   }
 }
 

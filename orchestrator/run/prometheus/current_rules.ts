@@ -12,7 +12,7 @@ import { type Change, RUN_FILES, type RunRecord } from '../../model/record.ts';
 import type { Verdict } from '../../model/verdict.ts';
 import type { StageInput } from '../options.ts';
 import { judgeStage, openSeries } from '../stages.ts';
-import { changesOfFiles, changesOfSeries } from './changes.ts';
+import { changeFinder, changesOfFiles } from './changes.ts';
 import { ruleOfRun } from './run_rules.ts';
 
 /**
@@ -59,7 +59,8 @@ async function storedChanges(
   const series = await openSeries(input);
   try {
     const isCopied = remoteWrite !== undefined;
-    return await changesOfSeries(series.api, { name: system, home, files, mappings }, window, isCopied);
+    const findChanges = await changeFinder({ name: system, home, files, mappings });
+    return await findChanges(series.api, window, isCopied);
   } finally {
     await series.stop();
   }

@@ -1,0 +1,47 @@
+/** Chooses the dashboards, runbooks and settings for the pages of a run: the live page and the reports. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { RUNBOOKS } from '../home/project.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
+import type { ReportOptions } from '../report/write.ts';
+import { inOrder } from '../verdict/order.ts';
+import type { StageInput } from './options.ts';
+import { isDownloaded, ownFilesOf } from './own_files.ts';
+
+type ReportedRun = Pick<StageInput, 'root' | 'directory' | 'record' | 'program'>;
+
+/** The files and settings from which a run's pages are made. */
+export function reportOptions(
+  { directory, root, program, ...input }: ReportedRun,
+  prometheus?: PromApi,
+): ReportOptions {
+  const record = inOrder(input.record);
+  const own = ownFilesOf(root, record, directory);
+  return {
+    // A runbook embeds the pages of the home to which it links.
+    record: isDownloaded(record, directory) ? { ...record, home: undefined } : record,
+    prometheus,
+    program,
+    runDirectory: directory.path,
+    dashboards: dashboards(root, record, own.dashboards),
+    // Without a dashboard of the system, the report draws a panel for each metric.
+    ownMetricsOf: record.observed === undefined && own.dashboards.length > 0 ? undefined : record.system,
+    // The system's runbooks take precedence over the shared ones.
+    runbooks: [...new Set([join(root, RUNBOOKS), own.runbooks])],
+    reference: own.reference,
+    scrapeIntervalMs: record.observed?.intervalMs ?? record.scrapeIntervalMs ?? 1000,
+  };
+}
+
+/** The shortest load that gets the soak dashboard. In a shorter run, growth is mostly warm-up. */
+const SOAK_MS_MIN = 30 * 60_000;
+
+/** The report's dashboards in order: overview, the system's own, soak, faults. */
+function dashboards(root: string, { observed, scenario }: RunRecord, own: readonly string[]): string[] {
+  const shared = (name: string) => join(root, 'grafana/dashboards', `${name}.json`);
+  // For an existing system, only the series that rules read were copied. Most panels would be empty or show a false 0.
+  if (observed !== undefined) return [];
+  const soak = scenario.load.durationMs >= SOAK_MS_MIN ? [shared('soak')] : [];
+  return [shared('overview'), ...own, ...soak, shared('faults')].filter((file) => existsSync(file));
+}
