@@ -17,12 +17,6 @@ import { withoutReplacementAdvice } from './replacement.ts';
 /** Added to the advice to change a port: the other nodes' `--peers` must change too. */
 const ALSO = " here and the same one in the other nodes' --peers";
 
-/**
- * Per cent of what is alive after a full collection by which the heap may grow before the next one. V8's own choice, up to 300 on a large
- * machine, makes four times as much memory of a state that hardly changes in size; what is alive is little, so collecting it costs little.
- */
-setFlagsFromString('--heap-growing-percent=100');
-
 await runProgram({
   command: 'stress_node',
   system: 'kv',
@@ -34,6 +28,13 @@ await runProgram({
     }),
   portAdvice: (port, { peerPort }) => ({ flag: port === peerPort ? '--peer-port' : '--port', also: ALSO }),
 });
+
+/**
+ * Per cent of what is alive after a full collection by which the heap may grow before the next one. V8's own choice, up to 300 on a large
+ * machine, makes four times as much memory of a state that hardly changes in size; what is alive is little, so collecting it costs little.
+ * It comes after the start, because modules that are loaded after a flag has changed cannot use the compile cache.
+ */
+setFlagsFromString('--heap-growing-percent=100');
 
 /** Gameday sets `GAMEDAY_RUN_ID` for every process that it starts. */
 function advised(error: Error): Error {
