@@ -34,7 +34,8 @@ export class Machines {
   readonly #isUp = new Uint8Array(NOBODY + 1);
   /** The events held back for each paused machine. */
   readonly #held = new Map<number, [code: number, value: number, reference: unknown][]>();
-  readonly #hashes = new Int32Array(2);
+  #timeHash = 0;
+  #valueHash = 0;
   receiver: Receiver | null = null;
 
   constructor(count: number, profile: NetworkProfile, seed: number, hardware = HARDWARE) {
@@ -51,7 +52,7 @@ export class Machines {
 
   /** Over the time, the machine and the kind of all events so far. */
   get traceHash(): string {
-    return Array.from(this.#hashes, (hash) => (hash >>> 0).toString(16).padStart(8, '0')).join('');
+    return [this.#timeHash, this.#valueHash].map((hash) => (hash >>> 0).toString(16).padStart(8, '0')).join('');
   }
 
   fork(label: string): Prng {
@@ -60,14 +61,13 @@ export class Machines {
 
   runUntil(endUs: Micros): void {
     const wheel = this.#wheel;
-    const hashes = this.#hashes;
     while (wheel.next(endUs)) {
       const { code, value, reference } = wheel;
       const machine = (code >> 4) & NOBODY;
       if (code >> 16 !== this.#lives[machine]) continue;
       if (this.#held.size > 0 && this.#held.get(machine)?.push([code, value, reference])) continue;
-      hashes[0] = Math.imul(hashes[0]! ^ code, 0x9e3779b1) + (wheel.now | 0);
-      hashes[1] = Math.imul(hashes[1]! ^ (hashes[0]! >>> 13), 0x85ebca6b) + value;
+      this.#timeHash = (Math.imul(this.#timeHash ^ code, 0x9e3779b1) + (wheel.now | 0)) | 0;
+      this.#valueHash = (Math.imul(this.#valueHash ^ (this.#timeHash >>> 13), 0x85ebca6b) + value) | 0;
       if ((code & 15) === ACTION) (reference as Action)();
       else this.receiver!.receive(machine, code & 15, value, reference);
     }
@@ -108,13 +108,14 @@ export class Machines {
   /** Sends a message without an event. @returns when it arrives, or `LOST` */
   depart(from: number, to: number, bytes: number): Micros {
     if (!this.reaches(from, to)) return LOST;
-    return this.links.carry(from, to, bytes, this.received(from, bytes));
+    this.received(from, bytes);
+    return this.links.carry(from, to, bytes, this.resources.freeAt(from));
   }
 
-  /** The main thread handles the bytes of a message. @returns when it is done */
-  received(machine: number, bytes: number): Micros {
+  /** The main thread handles the bytes of a message. */
+  received(machine: number, bytes: number): void {
     const { messageUs, bytesPerUs } = this.hardware;
-    return this.resources.work(machine, MESSAGES, messageUs + bytes / bytesPerUs);
+    this.resources.work(machine, MESSAGES, messageUs + bytes / bytesPerUs);
   }
 
   isUp(machine: number): boolean {

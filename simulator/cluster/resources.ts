@@ -10,6 +10,17 @@ const POOLED_US = 2500;
 /** Once the pool's backlog exceeds this, a sync has to queue in the pool. */
 const POOL_FULL_US = 5000;
 
+/** The figures of a machine lie side by side. These are the times at which its threads and its cores have done all their work. */
+const MAIN_FREE = 0;
+const THREADS_FREE = 1;
+const CORES_FREE = 2;
+/** The start and end of the last scheduled sync. */
+const SYNC_BEGIN = 3;
+const SYNC_END = 4;
+/** The share of the next burst that has come together. */
+const BURST_DUE = 5;
+const FIGURES = 6;
+
 /**
  * The main thread, the further threads and the disk of each process, and the cores that they run on. Each does its work in the order in which it comes.
  * A caller does what the work does at once, and learns when it would have been done.
@@ -19,17 +30,13 @@ export class Resources {
   readonly #random: Prng;
   readonly #hardware: Hardware;
   readonly #costFactor: number;
-  readonly #mainFreeUs: Float64Array;
-  /** The share of the next burst that has come together. */
-  readonly #burstDue: Float64Array;
-  readonly #threadsFreeUs: Float64Array;
+  readonly #wakeUs: Micros;
+  readonly #cores: number;
+  readonly #figures: Float64Array;
   /** For how long an urgent job waits at most. */
   readonly #pooledUs: Micros;
-  /** For each machine, the time at which its cores have done all their work; null when each thread has its own core. */
-  readonly #coresFreeUs: Float64Array | null;
-  /** For each machine, the start and end of the last scheduled sync. */
-  readonly #syncBeginUs: Float64Array;
-  readonly #syncEndUs: Float64Array;
+  /** The distance between the `CORES_FREE` of two processes: 0 if they share their cores, and -1 if no thread waits for one. */
+  readonly #coresStride: number;
   /** Further threads of a process that can run at once. */
   readonly threads: number;
   /** Time of all main threads, by the part that a caller names. */
@@ -40,64 +47,69 @@ export class Resources {
   constructor(count: number, hardware: Hardware, clock: { readonly now: Micros }, random: Prng) {
     const { cores, isShared, costFactor, crowding } = hardware;
     this.#costFactor = costFactor * (isShared ? 1 + crowding * Math.max(0, count / cores - 1) : 1);
+    this.#wakeUs = hardware.wakeUs;
+    this.#cores = cores;
     this.#clock = clock;
     this.#random = random;
     this.#hardware = hardware;
     this.threads = Math.min(THREADS, cores);
-    this.#mainFreeUs = new Float64Array(count);
-    this.#burstDue = Float64Array.from({ length: count }, () => random.float());
+    this.#figures = new Float64Array(FIGURES * count);
+    for (let machine = 0; machine < count; machine++) this.#figures[FIGURES * machine + BURST_DUE] = random.float();
     const pooledUs = costFactor * POOLED_US * Math.min(8, Math.max(2, cores));
     this.#pooledUs = pooledUs / Math.min(this.threads, isShared ? cores / count : cores);
-    this.#threadsFreeUs = new Float64Array(count);
-    this.#coresFreeUs = isShared || cores <= THREADS ? new Float64Array(count) : null;
-    this.#syncBeginUs = new Float64Array(count);
-    this.#syncEndUs = new Float64Array(count);
+    this.#coresStride = isShared ? 0 : cores > THREADS ? -1 : FIGURES;
   }
 
   /** When the main thread has done all that it was given. */
   freeAt(machine: number): Micros {
-    return Math.max(this.#clock.now, this.#mainFreeUs[machine]!);
+    return Math.max(this.#clock.now, this.#figures[FIGURES * machine + MAIN_FREE]!);
   }
 
   /** For how long the main thread or the further ones have work. */
   backlogOf(machine: number): Micros {
-    return Math.max(this.freeAt(machine), this.#threadsFreeUs[machine]!) - this.#clock.now;
+    return Math.max(this.freeAt(machine), this.#figures[FIGURES * machine + THREADS_FREE]!) - this.#clock.now;
   }
 
-  /** @param wakeUps how often an idle main thread wakes up for it; a busy one finds each step waiting */
-  work(machine: number, part: number, us: number, wakeUps = 1): Micros {
-    const { wakeUs } = this.#hardware;
+  /**
+   * Gives the main thread work; `freeAt` says when it is done. It returns nothing, since V8 would allocate the number.
+   * @param wakeUps how often an idle main thread wakes up for it; a busy one finds each step waiting
+   */
+  work(machine: number, part: number, us: number, wakeUps = 1): void {
+    const figures = this.#figures;
+    const at = FIGURES * machine + MAIN_FREE;
     const { now } = this.#clock;
-    const freeUs = this.#mainFreeUs[machine]!;
-    const spentUs = this.#costFactor * (freeUs < now ? us + wakeUps * wakeUs : us);
-    const doneUs = this.#onCores(machine, spentUs, Math.max(freeUs, now) + spentUs);
-    this.#mainFreeUs[machine] = doneUs;
+    const freeUs = figures[at]!;
+    const isIdle = freeUs < now;
+    const spentUs = this.#costFactor * (us + (isIdle ? wakeUps * this.#wakeUs : 0));
+    figures[at] = this.#onCores(machine, spentUs, (isIdle ? now : freeUs) + spentUs);
     this.partUs[part]! += spentUs;
-    return doneUs;
   }
 
   /** The cost of waking the main thread at `atUs`; 0 if it is busy until then. */
   idleWakeUs(machine: number, atUs: Micros): Micros {
-    return this.#mainFreeUs[machine]! < atUs ? this.#hardware.wakeUs : 0;
+    return this.#figures[FIGURES * machine + MAIN_FREE]! < atUs ? this.#wakeUs : 0;
   }
 
   /** Jobs for the further threads. @param isUrgent they go before those that wait */
   compute(machine: number, atUs: Micros, jobs: number, us: number, isUrgent = false): Micros {
-    const { wakeUs } = this.#hardware;
-    const freeUs = this.#threadsFreeUs[machine]!;
-    const eachUs = this.#costFactor * (freeUs < atUs ? us + wakeUs / jobs : us);
+    const figures = this.#figures;
+    const { threads } = this;
+    const freeUs = figures[FIGURES * machine + THREADS_FREE]!;
+    const isIdle = freeUs < atUs;
+    const eachUs = this.#costFactor * (us + (isIdle ? this.#wakeUs / jobs : 0));
     const beginUs = Math.max(atUs, freeUs);
-    this.#threadsFreeUs[machine] = beginUs + (jobs * eachUs) / this.threads;
-    this.threadsUs += jobs * eachUs;
-    const startUs = isUrgent ? Math.min(beginUs, atUs + this.#pooledUs) : beginUs;
-    return this.#onCores(machine, jobs * eachUs, startUs + Math.ceil(jobs / this.threads) * eachUs);
+    const allUs = jobs * eachUs;
+    figures[FIGURES * machine + THREADS_FREE] = beginUs + allUs / threads;
+    this.threadsUs += allUs;
+    const startUs = isUrgent === true ? Math.min(beginUs, atUs + this.#pooledUs) : beginUs;
+    return this.#onCores(machine, allUs, startUs + Math.ceil(jobs / threads) * eachUs);
   }
 
   /** Work of threads outside the pool, which nothing waits for. It is done in bursts, whenever there is enough for one. */
   background(machine: number, us: number, burstUs: number): void {
-    this.#burstDue[machine]! += us / burstUs;
-    if (this.#burstDue[machine]! < 1) return;
-    this.#burstDue[machine]! -= 1;
+    this.#figures[FIGURES * machine + BURST_DUE]! += us / burstUs;
+    if (this.#figures[FIGURES * machine + BURST_DUE]! < 1) return;
+    this.#figures[FIGURES * machine + BURST_DUE]! -= 1;
     this.threadsUs += this.#costFactor * burstUs;
     this.#onCores(machine, this.#costFactor * burstUs, 0);
   }
@@ -111,39 +123,42 @@ export class Resources {
 
   /** Whether a write at this time would share a sync that has not begun. */
   joinsSync(machine: number, atUs: Micros): boolean {
-    return atUs <= this.#syncBeginUs[machine]!;
+    return atUs <= this.#figures[FIGURES * machine + SYNC_BEGIN]!;
   }
 
   /** When a write is durable. Those that come during one sync share the next. */
   sync(machine: number, atUs: Micros): Micros {
     const syncUs = this.#hardware.costFactor * this.#hardware.syncUs;
-    const endUs = this.#syncEndUs[machine]!;
+    const endUs = this.#figures[FIGURES * machine + SYNC_END]!;
     // The sync is a job of the pool, too. Once that is full, the sync waits, and more writes share the next one.
     const queuedUs = Math.max(0, Math.min(this.#pooledUs, this.#poolFreeUs(machine) - this.#clock.now - POOL_FULL_US));
     if (this.joinsSync(machine, atUs)) return Math.min(endUs, atUs + 3 * syncUs + 2 * queuedUs);
     const beginUs = Math.max(atUs, endUs);
-    this.#syncBeginUs[machine] = beginUs;
-    this.#syncEndUs[machine] = beginUs + queuedUs + syncUs * (0.5 + (this.#random.nextUint32() & 1023) / 1024);
-    return this.#syncEndUs[machine]!;
+    this.#figures[FIGURES * machine + SYNC_BEGIN] = beginUs;
+    this.#figures[FIGURES * machine + SYNC_END] =
+      beginUs + queuedUs + syncUs * (0.5 + (this.#random.nextUint32() & 1023) / 1024);
+    return this.#figures[FIGURES * machine + SYNC_END]!;
   }
 
   /** A process has crashed, and its work with it. */
   clear(machine: number): void {
-    this.#mainFreeUs[machine] = this.#threadsFreeUs[machine] = 0;
-    this.#syncBeginUs[machine] = this.#syncEndUs[machine] = 0;
+    this.#figures[FIGURES * machine + MAIN_FREE] = this.#figures[FIGURES * machine + THREADS_FREE] = 0;
+    this.#figures[FIGURES * machine + SYNC_BEGIN] = this.#figures[FIGURES * machine + SYNC_END] = 0;
   }
 
   #poolFreeUs(machine: number): Micros {
-    return Math.max(this.#threadsFreeUs[machine]!, this.#coresFreeUs?.[this.#hardware.isShared ? 0 : machine] ?? 0);
+    const coresUs = this.#coresStride < 0 ? 0 : this.#figures[this.#coresStride * machine + CORES_FREE]!;
+    return Math.max(this.#figures[FIGURES * machine + THREADS_FREE]!, coresUs);
   }
 
   /** Work is done no sooner than the cores have done all that came before it. @param doneUs when its thread would have done it */
   #onCores(machine: number, us: number, doneUs: Micros): Micros {
-    const free = this.#coresFreeUs;
-    if (free === null) return doneUs;
-    const { cores, isShared } = this.#hardware;
-    const at = isShared ? 0 : machine;
-    free[at] = Math.max(this.#clock.now, free[at]!) + us / cores;
-    return Math.max(doneUs, free[at]!);
+    const stride = this.#coresStride;
+    if (stride < 0) return doneUs;
+    const figures = this.#figures;
+    const at = stride * machine + CORES_FREE;
+    const freeUs = Math.max(this.#clock.now, figures[at]!) + us / this.#cores;
+    figures[at] = freeUs;
+    return Math.max(doneUs, freeUs);
   }
 }

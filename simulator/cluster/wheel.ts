@@ -1,11 +1,13 @@
 import type { Micros } from '../types.ts';
 
+const SLOT_BITS = 5;
+const BLOCK_BITS = 4;
 /** Events within so many microseconds share a slot, and come in the order in which they were added. */
-export const SLOT_US = 32;
+export const SLOT_US = 1 << SLOT_BITS;
 const SLOTS = 1 << 15;
 const LAP_US = SLOTS * SLOT_US;
 /** The events of a slot lie side by side in blocks of this many, so that taking them seldom waits for memory. */
-const BLOCK = 16;
+const BLOCK = 1 << BLOCK_BITS;
 const NONE = -1;
 
 type Later = readonly [atUs: Micros, code: number, value: number, reference: unknown];
@@ -31,24 +33,24 @@ export class Wheel {
   /** The event that `next` has taken. */
   code = 0;
   value = 0;
-  reference: unknown = null;
+  #taken = 0;
+
+  /** Of that event, until another is added. */
+  get reference(): unknown {
+    return this.#references[this.#taken];
+  }
 
   /** @param atUs a whole number, not before now */
   add(atUs: Micros, code: number, value: number, reference: unknown): void {
     if (atUs - this.#slotBeginUs >= LAP_US) return void this.#putOff([atUs, code, value, reference]);
     const aheadUs = (atUs - this.#slotBeginUs) | 0;
-    const slot = (this.#slot + ((aheadUs / SLOT_US) | 0)) & (SLOTS - 1);
+    const slot = (this.#slot + (aheadUs >> SLOT_BITS)) & (SLOTS - 1);
     const ends = this.#ends;
     let place = ends[2 * slot + 1]!;
-    if (place === NONE) place = ends[2 * slot] = this.#takeBlock();
-    else if (place % BLOCK === 0) {
-      const full = place / BLOCK - 1;
-      place = this.#takeBlock();
-      this.#nextBlocks[full] = place / BLOCK;
-    }
+    if (place === NONE || (place & (BLOCK - 1)) === 0) place = this.#extend(slot, place);
     ends[2 * slot + 1] = place + 1;
     const fields = this.#fields;
-    fields[3 * place] = aheadUs % SLOT_US;
+    fields[3 * place] = aheadUs & (SLOT_US - 1);
     fields[3 * place + 1] = code;
     fields[3 * place + 2] = value;
     this.#references[place] = reference;
@@ -68,11 +70,11 @@ export class Wheel {
       this.now = Math.max(this.now, this.#slotBeginUs + fields[3 * place]!);
       this.code = fields[3 * place + 1]!;
       this.value = fields[3 * place + 2]!;
-      this.reference = this.#references[place];
+      this.#taken = place;
       if (place + 1 === ends[slot + 1]) {
         ends[slot] = ends[slot + 1] = NONE;
         this.#release(place);
-      } else ends[slot] = (place + 1) % BLOCK === 0 ? BLOCK * this.#release(place) : place + 1;
+      } else ends[slot] = ((place + 1) & (BLOCK - 1)) === 0 ? BLOCK * this.#release(place) : place + 1;
       return true;
     }
     this.now = endUs;
@@ -93,17 +95,19 @@ export class Wheel {
     if (!this.#later.get(lap)?.push(event)) this.#later.set(lap, [event]);
   }
 
-  /** @returns its first place */
-  #takeBlock(): number {
+  /** Gives a slot another block. @param end the place after its last event @returns the first place of the block */
+  #extend(slot: number, end: number): number {
     if (this.#freeBlock === NONE) this.#grow();
     const block = this.#freeBlock;
     this.#freeBlock = this.#nextBlocks[block]!;
+    if (end === NONE) this.#ends[2 * slot] = block * BLOCK;
+    else this.#nextBlocks[(end >> BLOCK_BITS) - 1] = block;
     return block * BLOCK;
   }
 
   /** Frees the block of a place. Its references stay until it is used again. @returns the block that came after it */
   #release(place: number): number {
-    const block = (place / BLOCK) | 0;
+    const block = place >> BLOCK_BITS;
     const next = this.#nextBlocks[block]!;
     this.#nextBlocks[block] = this.#freeBlock;
     this.#freeBlock = block;

@@ -11,22 +11,45 @@ export const VIEWS_AHEAD_MAX = 16;
 
 /** Ballots for the same thing. The stake of each voter counts once. */
 interface Tally {
+  readonly kind: Ballot['kind'];
+  readonly checkpoint: Id;
   readonly ballots: Ballot[];
   stake: number;
   /** Number of the ballots that came until there was a quorum. */
   deciding: number;
 }
 
+/** The ballots of one view. */
+interface View {
+  /** Those that each node has cast. */
+  readonly cast: Signed<Ballot>;
+  /** By kind and checkpoint. */
+  readonly tallies: Record<Ballot['kind'], Map<Id, Tally>>;
+  /** That of the latest ballot, and most likely that of the next. */
+  latest: Tally | null;
+  notarized: Id | undefined;
+  isSkipped: boolean;
+}
+
 /** Stake and leaders of the validators. */
 export class Electorate {
   readonly stakes: readonly number[];
   readonly total: number;
+  /** The least stake that is a quorum. */
+  readonly quorum: number;
   readonly #rules: Rules;
 
   constructor(stakes: readonly number[], rules: Rules) {
     this.stakes = stakes;
     this.total = stakes.reduce((sum, stake) => sum + stake, 0);
     this.#rules = rules;
+    let [low, high] = [0, this.total];
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2);
+      if (this.isQuorum(middle)) high = middle;
+      else low = middle + 1;
+    }
+    this.quorum = low;
   }
 
   /** @param nodes distinct */
@@ -64,14 +87,7 @@ export class Electorate {
 /** The ballots of one height, and what they decide; see README.md, "Agreement". */
 export class Agreement {
   readonly #electorate: Electorate;
-  /** By view, kind and checkpoint. */
-  readonly #tallies = new Map<string, Tally>();
-  /** The `notarize` tallies, by view. */
-  readonly #notarizing = new Map<number, Tally[]>();
-  /** The ballots that each node has cast, by view. */
-  readonly #cast = new Map<number, Signed<Ballot>>();
-  readonly #notarized = new Map<number, Id>();
-  readonly #skipped = new Set<number>();
+  readonly #views: View[] = [];
   #finalized: { readonly view: number; readonly checkpoint: Id } | null = null;
 
   constructor(electorate: Electorate) {
@@ -83,18 +99,29 @@ export class Agreement {
     return this.#finalized;
   }
 
+  /** The least stake of further ballots that can make a new quorum. */
+  get lacking(): number {
+    const { quorum } = this.#electorate;
+    let most = 0;
+    for (const view of this.#views)
+      for (const tallies of Object.values(view?.tallies ?? {}))
+        for (const { stake } of tallies.values()) if (stake < quorum) most = Math.max(most, stake);
+    return quorum - most;
+  }
+
   notarized(view: number): Id | undefined {
-    return this.#notarized.get(view);
+    return this.#views[view]?.notarized;
   }
 
   isSkipped(view: number): boolean {
-    return this.#skipped.has(view);
+    return this.#views[view]?.isSkipped === true;
   }
 
   /** Whether the votes of a view are so divided that those who have not voted cannot notarize anything. */
   isSplit(view: number): boolean {
-    const tallies = this.#notarizing.get(view) ?? [];
-    if (tallies.length < 2) return false;
+    const notarizing = this.#views[view]?.tallies.notarize;
+    if (notarizing === undefined || notarizing.size < 2) return false;
+    const tallies = [...notarizing.values()];
     const electorate = this.#electorate;
     const voted = electorate.stakeOf(new Set(tallies.flatMap(({ ballots }) => ballots.flatMap(signersOf))));
     return tallies.every(({ stake }) => !electorate.isQuorum(stake + electorate.total - voted));
@@ -103,10 +130,9 @@ export class Agreement {
   /** Counts a ballot of this height. @param view that this node is in @returns what no honest node signs, if this shows it */
   record(ballot: Ballot, view: number): Evidence | null {
     if (ballot.view > view + VIEWS_AHEAD_MAX) return null;
-    const cast = this.#cast.get(ballot.view) ?? new Signed<Ballot>(this.#electorate.stakes);
-    this.#cast.set(ballot.view, cast);
+    const ofView = this.#views[ballot.view] ?? this.#addView(ballot.view);
     let evidence: Evidence | null = null;
-    const stake = cast.add(ballot, (earlier, culprit) => {
+    const stake = ofView.cast.add(ballot, (earlier, culprit) => {
       const variants = earlier.filter(({ kind }) => kind === ballot.kind);
       if (variants.length >= VARIANTS_MAX || variants.some(({ checkpoint }) => checkpoint === ballot.checkpoint))
         return false;
@@ -114,7 +140,7 @@ export class Agreement {
       if (contradiction !== undefined) evidence ??= { type: 'ballots', culprit, pair: [contradiction, ballot] };
       return true;
     });
-    if (stake > 0) this.#count(ballot, stake);
+    if (stake > 0) this.#count(ofView, ballot, stake);
     return evidence;
   }
 
@@ -124,8 +150,8 @@ export class Agreement {
    */
   mayPropose(checkpoint: Id, view: number): boolean {
     for (let earlier = view - 1; earlier >= 0; earlier--) {
-      if (this.#notarized.get(earlier) === checkpoint) return true;
-      if (!this.#skipped.has(earlier)) return false;
+      if (this.notarized(earlier) === checkpoint) return true;
+      if (!this.isSkipped(earlier)) return false;
     }
     return true;
   }
@@ -133,7 +159,7 @@ export class Agreement {
   /** The checkpoint that must be proposed again in a view; null if the leader is to propose a new one. */
   toRepeat(view: number): Id | null {
     for (let earlier = view - 1; earlier >= 0; earlier--) {
-      const notarized = this.#notarized.get(earlier);
+      const notarized = this.notarized(earlier);
       if (notarized !== undefined) return notarized;
     }
     return null;
@@ -141,43 +167,52 @@ export class Agreement {
 
   /** The ballots of one kind for a checkpoint in a view. */
   ballots(kind: Ballot['kind'], view: number, checkpoint: Id): Ballot[] {
-    return [...(this.#tallies.get(`${view}/${kind}/${checkpoint}`)?.ballots ?? [])];
+    return [...(this.#views[view]?.tallies[kind].get(checkpoint)?.ballots ?? [])];
   }
 
   /** The ballots that let other nodes leave the views from `from` to `to` (exclusive), trimmed to a quorum each. */
   admission(from: number, to: number): Ballot[] {
     const ballots: Ballot[] = [];
     for (let view = from; view < to; view++) {
-      const notarized = this.#notarized.get(view);
+      const notarized = this.notarized(view);
       if (notarized !== undefined) ballots.push(...this.quorum('notarize', view, notarized));
-      if (this.#skipped.has(view)) ballots.push(...this.quorum('skip', view, ''));
+      if (this.isSkipped(view)) ballots.push(...this.quorum('skip', view, ''));
     }
     return ballots;
   }
 
   /** The ballots of one kind for a checkpoint in a view, trimmed to a quorum. */
   quorum(kind: Ballot['kind'], view: number, checkpoint: Id): Ballot[] {
-    const tally = this.#tallies.get(`${view}/${kind}/${checkpoint}`);
+    const tally = this.#views[view]?.tallies[kind].get(checkpoint);
     return tally?.ballots.slice(0, tally.deciding) ?? [];
   }
 
-  #count(ballot: Ballot, stake: number): void {
+  #addView(view: number): View {
+    const cast = new Signed<Ballot>(this.#electorate.stakes);
+    const tallies = { notarize: new Map(), skip: new Map(), finalize: new Map() };
+    this.#views[view] = { cast, tallies, latest: null, notarized: undefined, isSkipped: false };
+    return this.#views[view];
+  }
+
+  #count(ofView: View, ballot: Ballot, stake: number): void {
     const { kind, view, checkpoint } = ballot;
-    const key = `${view}/${kind}/${checkpoint}`;
-    let tally = this.#tallies.get(key);
-    if (tally === undefined) {
-      tally = { ballots: [], stake: 0, deciding: 0 };
-      this.#tallies.set(key, tally);
-      if (kind === 'notarize' && !this.#notarizing.get(view)?.push(tally)) this.#notarizing.set(view, [tally]);
-    }
+    const tally = tallyOf(ofView, ballot);
     if (!this.#electorate.isQuorum(tally.stake)) tally.deciding += 1;
     tally.ballots.push(ballot);
     tally.stake += stake;
     if (!this.#electorate.isQuorum(tally.stake)) return;
-    if (kind === 'skip') this.#skipped.add(view);
-    else if (kind === 'notarize') this.#notarized.set(view, checkpoint);
+    if (kind === 'skip') ofView.isSkipped = true;
+    else if (kind === 'notarize') ofView.notarized = checkpoint;
     else this.#finalized ??= { view, checkpoint };
   }
+}
+
+function tallyOf(view: View, { kind, checkpoint }: Ballot): Tally {
+  if (view.latest?.kind === kind && view.latest.checkpoint === checkpoint) return view.latest;
+  const tallies = view.tallies[kind];
+  view.latest = tallies.get(checkpoint) ?? { kind, checkpoint, ballots: [], stake: 0, deciding: 0 };
+  tallies.set(checkpoint, view.latest);
+  return view.latest;
 }
 
 /** Two ballots of one node and one view that no honest node casts both. */

@@ -4,6 +4,7 @@ import type { Chain } from './chain.ts';
 import type { Conflicts } from './conflicts.ts';
 import type { Graph } from './graph.ts';
 import type { Outbox } from './outbox.ts';
+import { Reports, verticesOf } from './reports.ts';
 import type { Rules } from './rules.ts';
 import { Signed } from './signed.ts';
 import { ballotBy, nodesOf, reportBy, signersOf, UNSIGNED } from './statements.ts';
@@ -41,6 +42,30 @@ export interface RoundParts {
   readonly graph: Pick<Graph, 'tips' | 'loose' | 'isKnown' | 'isMissing' | 'missing'>;
 }
 
+/**
+ * What has to come before a round says anything or leaves its view, if no node contradicts itself and no vertex is missing. Until then
+ * reports and ballots may be given late, in their order, and ticks may be left out, except the last one after `hasReported`.
+ * The simulator uses this. A proposal always ends a lull.
+ */
+export interface Lull {
+  readonly tick: number;
+  /** So many undecided transactions, at a tick. */
+  readonly transactions: number;
+  /** Further reports of so much stake, or one of `reports`. */
+  readonly reportStake: number;
+  readonly reports: readonly Id[];
+  readonly ballotStake: number;
+}
+
+/** What a node knows of one view, apart from the ballots of others. */
+interface View {
+  readonly leader: NodeIndex;
+  /** Whether the leader is a node of this core. */
+  readonly isOwn: boolean;
+  readonly proposals: Proposal[];
+  readonly casts: Casts;
+}
+
 /** One height: from the reports to the certificate; see README.md, "Tier two". */
 export class Round {
   readonly height: Height;
@@ -48,22 +73,14 @@ export class Round {
   readonly #agreement: Agreement;
   /** By reporter; more than one are evidence. */
   readonly #reported: Signed<Report>;
-  /** In the order in which they came. */
-  readonly #reports: Report[] = [];
-  readonly #reportsById = new Map<Id, Report>();
-  /** Reports with all that they show here; it stays here for the whole round. */
-  readonly #complete = new Set<Report>();
-  /** For others: a vertex that was missing when they were last looked at. */
-  readonly #blocking = new Map<Report, Id>();
-  readonly #proposals = new Map<number, Proposal[]>();
+  readonly #reports: Reports;
   /** Those whose missing reports are asked for after so many further ticks. */
   readonly #unasked = new Map<Proposal, number>();
   readonly #checkpoints = new Map<Id, Checkpoint>();
   readonly #nodes: readonly NodeIndex[];
-  /** By view. */
-  readonly #casts: Casts[] = [];
-  /** By view. */
-  readonly #leaders = new Map<number, NodeIndex>();
+  readonly #firstNode: NodeIndex;
+  readonly #lastNode: NodeIndex;
+  readonly #views: View[] = [];
   /** The statements that this node has signed. They are repeated when the round makes no progress. */
   readonly #own = new Map<Id, Statement>();
   /** The tick at which the previous checkpoint became final. */
@@ -87,7 +104,10 @@ export class Round {
     this.height = parts.chain.height + 1;
     this.#agreement = new Agreement(parts.electorate);
     this.#reported = new Signed(parts.config.stakes);
+    this.#reports = new Reports(parts.graph);
     this.#nodes = this.#unreported = nodesOf(parts.config);
+    this.#firstNode = this.#nodes[0]!;
+    this.#lastNode = this.#nodes.at(-1)!;
     this.#firstTick = tick;
     this.#beginTick = tick + parts.config.checkpointTicks;
   }
@@ -118,11 +138,11 @@ export class Round {
         this.#begin(tick);
       } else if (statement.type === 'ballot') {
         const { ballot } = statement;
-        if (this.#isOwn(ballot)) this.#castsIn(ballot.view).note(ballot.kind, signersOf(ballot));
+        if (this.#isOwn(ballot)) this.#viewAt(ballot.view).casts.note(ballot.kind, signersOf(ballot));
       } else if (statement.type === 'proposal') {
         const { leader, view, checkpoint } = statement.proposal;
         this.#checkpoints.set(checkpoint.id, checkpoint);
-        if (this.#nodes.includes(leader)) this.#castsIn(view).hasProposed = true;
+        if (this.#nodes.includes(leader)) this.#viewAt(view).casts.hasProposed = true;
       }
       this.receive(statement, outbox, true);
     }
@@ -169,7 +189,7 @@ export class Round {
 
   /** Takes a report that was asked for. */
   found(report: Report): void {
-    this.#reportsById.set(report.id, report);
+    this.#reports.found(report);
   }
 
   /** Does whatever the statements allow by now. */
@@ -177,7 +197,7 @@ export class Round {
     if (!this.#hasReported) return;
     for (;;) {
       const view = this.#view;
-      const casts = this.#castsIn(view);
+      const { casts, isOwn, proposals } = this.#viewAt(view);
       const notarized = this.#agreement.notarized(view);
       if (notarized !== undefined) this.#vote('finalize', view, notarized, outbox);
       const isLate = tick >= this.#viewEndTick;
@@ -185,10 +205,34 @@ export class Round {
         this.#enter(view + 1, tick);
         continue;
       }
-      if (!casts.hasProposed && this.#nodes.includes(this.#leaderOf(view))) this.#propose(view, outbox);
-      if (casts.left('notarize').length > 0) this.#notarize(view, outbox);
+      if (isOwn && !casts.hasProposed) this.#propose(view, outbox);
+      if (proposals.length > 0 && casts.left('notarize').length > 0) this.#notarize(view, outbox);
       return;
     }
+  }
+
+  /** Holds after `advance`. */
+  lull(): Lull {
+    const { quorum, total } = this.#parts.electorate;
+    const { stake } = this.#reported;
+    const never = Number.POSITIVE_INFINITY;
+    const ballotStake = this.#agreement.lacking;
+    const isDue = this.#unasked.size > 0 || (this.#hasReported ? this.#unreported.length > 0 : this.#othersReport());
+    if (!this.#hasReported) {
+      const reportStake = Math.floor(total / 3) + 1 - stake;
+      const tick = isDue ? 0 : this.#beginTick;
+      return { tick, transactions: CROWDED.transactions, reportStake, reports: [], ballotStake };
+    }
+    const { isOwn, casts, proposals } = this.#viewAt(this.#view);
+    const absentTick = this.#isLeaderSilent() ? this.#waitingTick + this.#absentTicks : never;
+    const waiting = casts.left('notarize').length > 0 ? proposals : [];
+    return {
+      tick: isDue ? 0 : Math.min(this.#viewEndTick, absentTick),
+      transactions: never,
+      reportStake: stake < quorum || (isOwn && !casts.hasProposed) ? quorum - stake : never,
+      reports: waiting.flatMap(({ checkpoint }) => this.#reports.firstLacking(checkpoint) ?? []),
+      ballotStake,
+    };
   }
 
   /** The certificate of this height, as soon as there is one and its checkpoint is known. */
@@ -201,30 +245,24 @@ export class Round {
   }
 
   /** The reports of a checkpoint, if all are here, with all that they show. */
-  reportsOf({ reports }: Checkpoint): Report[] | null {
-    const known: Report[] = [];
-    for (const id of reports) {
-      const report = this.#reportsById.get(id);
-      if (report === undefined || !this.#isComplete(report)) return null;
-      known.push(report);
-    }
-    return known;
+  reportsOf(checkpoint: Checkpoint): Report[] | null {
+    return this.#reports.of(checkpoint);
   }
 
   /** Asks for what is missing to resolve a checkpoint. @param from who has it, if honest */
   ask({ reports }: Checkpoint, from: NodeIndex, outbox: Outbox): void {
     outbox.want(
-      reports.filter((id) => !this.#reportsById.has(id)),
+      reports.filter((id) => this.#reports.get(id) === undefined),
       from,
     );
-    for (const id of reports) this.#askFor(this.#reportsById.get(id), from, outbox);
+    for (const id of reports) this.#askFor(this.#reports.get(id), from, outbox);
   }
 
   /** Asks for what is missing of all that was said of this height. */
   askAll(outbox: Outbox): void {
-    for (const proposal of this.#proposals.get(this.#view) ?? [])
+    for (const proposal of this.#viewAt(this.#view).proposals)
       if (!this.#unasked.has(proposal)) this.ask(proposal.checkpoint, proposal.leader, outbox);
-    for (const report of this.#reports) this.#askFor(report, report.reporter, outbox);
+    for (const report of this.#reports.received) this.#askFor(report, report.reporter, outbox);
   }
 
   /** Ballots for a node that is in an earlier view. */
@@ -233,9 +271,9 @@ export class Round {
   }
 
   #isOwn(signed: Report | Ballot): boolean {
-    const first = this.#nodes[0]!;
-    const last = this.#nodes.at(-1)!;
-    return signersOf(signed).some((signer) => signer >= first && signer <= last && this.#nodes.includes(signer));
+    for (const signer of signersOf(signed))
+      if (signer >= this.#firstNode && signer <= this.#lastNode && this.#nodes.includes(signer)) return true;
+    return false;
   }
 
   #askForLate(outbox: Outbox): void {
@@ -249,7 +287,7 @@ export class Round {
   }
 
   #askFor(report: Report | undefined, from: NodeIndex, outbox: Outbox): void {
-    if (report === undefined || this.#isComplete(report)) return;
+    if (report === undefined || this.#reports.isComplete(report)) return;
     const { graph } = this.#parts;
     const isWaiting = verticesOf(report).some((id) => !graph.isKnown(id) && !graph.isMissing(id));
     outbox.want(
@@ -257,17 +295,6 @@ export class Round {
       from,
     );
     if (isWaiting) outbox.want(graph.missing(), from);
-  }
-
-  #isComplete(report: Report): boolean {
-    if (this.#complete.has(report)) return true;
-    const { graph } = this.#parts;
-    const blocking = this.#blocking.get(report);
-    if (blocking !== undefined && !graph.isKnown(blocking)) return false;
-    const missing = verticesOf(report).find((id) => !graph.isKnown(id));
-    if (missing === undefined) this.#complete.add(report);
-    else this.#blocking.set(report, missing);
-    return missing === undefined;
   }
 
   #begin(tick: number): void {
@@ -285,22 +312,24 @@ export class Round {
 
   /** Enough others have reported, and nothing has come from the leader. To skip a view is always safe. */
   #isLeaderAbsent(tick: number): boolean {
-    if (tick < this.#waitingTick + this.#absentTicks) return false;
-    return !this.#reported.has(this.#leaderOf(this.#view)) && !this.#proposals.has(this.#view);
+    return tick >= this.#waitingTick + this.#absentTicks && this.#isLeaderSilent();
   }
 
-  #leaderOf(view: number): NodeIndex {
-    let leader = this.#leaders.get(view);
-    if (leader === undefined) {
-      leader = this.#parts.electorate.leaderOf(this.height, view);
-      this.#leaders.set(view, leader);
-    }
-    return leader;
+  #isLeaderSilent(): boolean {
+    const { leader, proposals } = this.#viewAt(this.#view);
+    return proposals.length === 0 && !this.#reported.has(leader);
   }
 
-  #castsIn(view: number): Casts {
-    this.#casts[view] ??= new Casts(this.#nodes, this.#parts.rules);
-    return this.#casts[view];
+  #viewAt(view: number): View {
+    return this.#views[view] ?? this.#addView(view);
+  }
+
+  #addView(view: number): View {
+    const { electorate, rules } = this.#parts;
+    const leader = electorate.leaderOf(this.height, view);
+    const casts = new Casts(this.#nodes, rules);
+    this.#views[view] = { leader, isOwn: this.#nodes.includes(leader), proposals: [], casts };
+    return this.#views[view];
   }
 
   /** Whether more than the Byzantine nodes alone want a checkpoint. */
@@ -318,7 +347,7 @@ export class Round {
 
   /** Casts a ballot for all nodes that may. */
   #vote(kind: Ballot['kind'], view: number, checkpoint: Id, outbox: Outbox): void {
-    const casts = this.#castsIn(view);
+    const { casts } = this.#viewAt(view);
     const voters = casts.left(kind);
     if (voters.length === 0) return;
     casts.note(kind, voters);
@@ -332,8 +361,8 @@ export class Round {
     const repeated = this.#agreement.toRepeat(view);
     const checkpoint = repeated === null ? this.#newCheckpoint() : this.#checkpoints.get(repeated);
     if (checkpoint === null || checkpoint === undefined) return;
-    this.#castsIn(view).hasProposed = true;
-    const content = { leader: this.#leaderOf(view), view, checkpoint };
+    this.#viewAt(view).casts.hasProposed = true;
+    const content = { leader: this.#viewAt(view).leader, view, checkpoint };
     outbox.state({ type: 'proposal', proposal: { ...content, id: digest.proposal(content), signature: UNSIGNED } });
   }
 
@@ -343,9 +372,9 @@ export class Round {
     if (!electorate.isQuorum(this.#reported.stake)) return null;
     const counted = new Set<NodeIndex>();
     const complete: Report[] = [];
-    for (const report of this.#reports) {
+    for (const report of this.#reports.received) {
       const signers = signersOf(report);
-      if (!this.#isComplete(report) || signers.some((signer) => counted.has(signer))) continue;
+      if (!this.#reports.isComplete(report) || signers.some((signer) => counted.has(signer))) continue;
       for (const signer of signers) counted.add(signer);
       complete.push(report);
     }
@@ -356,7 +385,7 @@ export class Round {
   }
 
   #notarize(view: number, outbox: Outbox): void {
-    for (const { checkpoint } of this.#proposals.get(view) ?? []) {
+    for (const { checkpoint } of this.#viewAt(view).proposals) {
       if (!this.#agreement.mayPropose(checkpoint.id, view)) continue;
       const reports = this.reportsOf(checkpoint);
       if (reports === null || !this.#isValid(reports)) continue;
@@ -372,24 +401,23 @@ export class Round {
     );
     const counted = new Signed<Report>(electorate.stakes);
     let isRepeated = false;
-    for (const report of reports)
-      counted.add(report, (earlier) => {
-        isRepeated ||= earlier.length > 0;
-        return true;
-      });
+    const repeat = () => {
+      isRepeated = true;
+      return true;
+    };
+    for (const report of reports) counted.add(report, repeat);
     return isInOrder && !isRepeated && electorate.isQuorum(counted.stake);
   }
 
   #receiveReport(report: Report, outbox: Outbox): void {
     const stake = this.#reported.add(report, (earlier, culprit) => {
       if (earlier.length >= VARIANTS_MAX || earlier.some(({ id }) => id === report.id)) return false;
-      if (earlier.length > 0) outbox.accuse({ type: 'reports', culprit, pair: [earlier[0]!, report] });
+      outbox.accuse({ type: 'reports', culprit, pair: [earlier[0]!, report] });
       return true;
     });
     if (stake === 0) return;
     if (this.#isOwn(report)) this.#own.set(report.id, { type: 'report', report });
-    this.#reports.push(report);
-    this.#reportsById.set(report.id, report);
+    this.#reports.receive(report);
     this.#askFor(report, report.reporter, outbox);
   }
 
@@ -397,20 +425,15 @@ export class Round {
     const { electorate, chain } = this.#parts;
     const { leader, view, checkpoint } = proposal;
     if (view > this.#view + VIEWS_AHEAD_MAX || checkpoint.reports.length > electorate.stakes.length) return;
-    if (leader !== this.#leaderOf(view) || checkpoint.previous !== chain.last) return;
-    const variants = this.#proposals.get(view) ?? [];
+    if (leader !== this.#viewAt(view).leader || checkpoint.previous !== chain.last) return;
+    const variants = this.#viewAt(view).proposals;
     if (variants.length >= VARIANTS_MAX || variants.some(({ id }) => id === proposal.id)) return;
     if (this.#nodes.includes(leader)) this.#own.set(proposal.id, { type: 'proposal', proposal });
     variants.push(proposal);
-    this.#proposals.set(view, variants);
     this.#checkpoints.set(checkpoint.id, checkpoint);
     const { spreadTicks = 0 } = this.#parts.config;
     if (spreadTicks === 0) this.ask(checkpoint, leader, outbox);
     else this.#unasked.set(proposal, spreadTicks);
     if (variants.length > 1) outbox.accuse({ type: 'proposals', culprit: leader, pair: [variants[0]!, proposal] });
   }
-}
-
-function verticesOf({ tips, loose }: Report): Id[] {
-  return loose.length === 0 ? [...tips] : [...tips, ...loose.map(({ vertex }) => vertex)];
 }

@@ -29,7 +29,6 @@ export interface Route {
 }
 
 interface Group {
-  readonly processes: readonly number[];
   directUntilTick: number;
   directTicks: number;
 }
@@ -40,6 +39,7 @@ interface Group {
  */
 export class Groups {
   readonly #process: number;
+  readonly #processes: number;
   readonly #groups: readonly Group[];
   readonly #hasRelays: boolean;
   /** Processes in a full group. */
@@ -48,10 +48,10 @@ export class Groups {
   constructor(process: number, processes: number) {
     const size = processes <= DIRECT_MAX ? processes : Math.ceil(Math.sqrt(processes));
     this.#process = process;
+    this.#processes = processes;
     this.size = size;
     this.#hasRelays = processes > DIRECT_MAX;
-    this.#groups = Array.from({ length: Math.ceil(processes / size) }, (_, group) => ({
-      processes: Array.from({ length: Math.min(size, processes - group * size) }, (_, i) => group * size + i),
+    this.#groups = Array.from({ length: Math.ceil(processes / size) }, () => ({
       directUntilTick: processes <= DIRECT_MAX ? Number.POSITIVE_INFINITY : 0,
       directTicks: DIRECT_TICKS.first,
     }));
@@ -60,24 +60,22 @@ export class Groups {
   /** For a vertex of this process. */
   routes(vertex: Id, tick: number, isConnected: (process: number) => boolean): Route[] {
     const turn = hash64(vertex).lo;
-    return this.#groups.map(({ processes, directUntilTick }, group) => {
-      const members = processes.filter((each) => each !== this.#process && isConnected(each));
+    return this.#groups.map(({ directUntilTick }, group) => {
+      const members = this.#membersOf(group, this.#process, isConnected);
       const isDirect = tick < directUntilTick || members.length < 2;
-      const relay = isDirect ? undefined : candidatesAmong(processes, turn).find((each) => members.includes(each));
+      const relay = isDirect ? undefined : this.#candidatesOf(group, turn).find((each) => members.includes(each));
       return { group, members, relay: relay ?? null };
     });
   }
 
   /** Whether a process may be the relay of this one's group for a vertex. */
   mayRelay(relay: number, vertex: Id): boolean {
-    const { processes } = this.#groups[Math.floor(this.#process / this.size)]!;
-    return this.#hasRelays && candidatesAmong(processes, hash64(vertex).lo).includes(relay);
+    return this.#hasRelays && this.#candidatesOf(this.#ownGroup(), hash64(vertex).lo).includes(relay);
   }
 
   /** To whom this process passes on a vertex of another one. */
   othersFor(issuer: number, isConnected: (process: number) => boolean): number[] {
-    const { processes } = this.#groups[Math.floor(this.#process / this.size)]!;
-    return processes.filter((each) => each !== this.#process && each !== issuer && isConnected(each));
+    return this.#membersOf(this.#ownGroup(), issuer, isConnected);
   }
 
   /** The patience with a relay is over, and so many of its members have not voted. */
@@ -90,10 +88,29 @@ export class Groups {
       judged.directTicks = Math.min(DIRECT_TICKS.most, 2 * judged.directTicks);
     }
   }
-}
 
-function candidatesAmong(processes: readonly number[], turn: number): number[] {
-  const candidates: number[] = [];
-  for (let i = 0; i < CANDIDATES; i++) candidates.push(processes[((turn >>> 0) + i) % processes.length]!);
-  return candidates;
+  #ownGroup(): number {
+    return Math.floor(this.#process / this.size);
+  }
+
+  #sizeOf(group: number): number {
+    return Math.min(this.size, this.#processes - group * this.size);
+  }
+
+  /** Those that are connected, without this process and the issuer. */
+  #membersOf(group: number, issuer: number, isConnected: (process: number) => boolean): number[] {
+    const size = this.#sizeOf(group);
+    const members = new Array<number>(size);
+    let length = 0;
+    for (let each = group * this.size; each < group * this.size + size; each++)
+      if (each !== this.#process && each !== issuer && isConnected(each)) members[length++] = each;
+    while (members.length > length) members.pop();
+    return members;
+  }
+
+  #candidatesOf(group: number, turn: number): number[] {
+    const candidates = new Array<number>(CANDIDATES);
+    for (let i = 0; i < CANDIDATES; i++) candidates[i] = group * this.size + (((turn >>> 0) + i) % this.#sizeOf(group));
+    return candidates;
+  }
 }

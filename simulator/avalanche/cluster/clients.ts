@@ -5,7 +5,6 @@ import { SEQUENCE_WINDOW, type Transaction } from '../../../services/avalanche/c
 import type { ModelClients, ModelOptions } from '../../cluster/types.ts';
 import type { Micros } from '../../types.ts';
 import { transactionOf } from '../digest.ts';
-import { Costs } from './costs.ts';
 import type { Answer, Network, Process } from './network.ts';
 
 export const SCRIPTS = {
@@ -107,7 +106,7 @@ export class Clients implements ModelClients {
     timeoutUs: Micros,
     onAnswer: (answer: Answer) => void,
   ): void {
-    const { machines } = this.#network;
+    const { machines, costs } = this.#network;
     const taker = this.#processes[node]!;
     let isOver = false;
     const hear = (answer: Answer) => {
@@ -116,13 +115,12 @@ export class Clients implements ModelClients {
       onAnswer(answer);
     };
     const client = { atUs: machines.now, hear };
-    const costs = new Costs(this.#network, node);
     machines.after(machines.isUp(node) ? timeoutUs : 0, () => hear('broken'));
     if (!machines.isUp(node)) return;
     machines.at(node, machines.resources.request(), () => {
       if (taker.requests.admits(taker.pauseMs))
-        machines.at(node, costs.request(), () => taker.submit(transaction, client));
-      else machines.at(node, costs.refuse(), () => hear('broken'));
+        machines.at(node, costs.request(node), () => taker.submit(transaction, client));
+      else machines.at(node, costs.refuse(node), () => hear('broken'));
     });
   }
 }

@@ -63,115 +63,118 @@ interface CostsParts {
   readonly random: Prng;
 }
 
-/** Gives a process its work. Each method returns when that is done. */
+/** Gives the processes their work. `index` is the process. A method that returns a time says when that is done. */
 export class Costs {
   readonly #resources: Resources;
   readonly #us: CostTable;
   readonly #random: Prng;
-  readonly #process: number;
 
-  constructor({ machines, costs, random }: CostsParts, index: number) {
+  constructor({ machines, costs, random }: CostsParts) {
     this.#resources = machines.resources;
     this.#us = costs;
     this.#random = random;
-    this.#process = index;
   }
 
   /** With the client's signature. */
-  request(): Micros {
-    return this.#verify(this.#work(REQUESTS, this.#us.request + this.#us.job, 2), 1);
+  request(index: number): Micros {
+    this.#resources.work(index, REQUESTS, this.#us.request + this.#us.job, 2);
+    return this.#verify(index, 1);
   }
 
   /** A request that is not read. */
-  refuse(): Micros {
-    return this.#work(REQUESTS, this.#us.request / 4);
+  refuse(index: number): Micros {
+    this.#resources.work(index, REQUESTS, this.#us.request / 4);
+    return this.#resources.freeAt(index);
   }
 
   /** A vertex of its own, until it is signed and durable. */
-  issue(transactions: number): Micros {
+  issue(index: number, transactions: number): Micros {
     const { vertex, transaction, job } = this.#us;
-    return this.write(this.#sign(this.#work(STORING, vertex + transactions * transaction + job)), transactions);
+    this.#resources.work(index, STORING, vertex + transactions * transaction + job);
+    return this.write(index, this.#sign(index), transactions);
   }
 
   /** Another statement of its own, until it is signed and durable. */
-  sign(): Micros {
-    return this.write(this.#sign(this.#work(AGREEMENT, this.#us.statement + this.#us.job)), 0);
+  sign(index: number): Micros {
+    this.#resources.work(index, AGREEMENT, this.#us.statement + this.#us.job);
+    return this.write(index, this.#sign(index), 0);
   }
 
   /** A vertex of another process, until it is verified. */
-  read(transactions: number): Micros {
+  read(index: number, transactions: number): Micros {
     const { vertex, transaction, job } = this.#us;
-    return this.#verify(this.#work(STORING, vertex + job + transactions * (transaction + job)), 1 + transactions);
+    this.#resources.work(index, STORING, vertex + job + transactions * (transaction + job));
+    return this.#verify(index, 1 + transactions);
   }
 
   /** One that is here already. */
-  readAgain(transactions: number): Micros {
-    return this.#work(STORING, transactions * this.#us.transaction);
+  readAgain(index: number, transactions: number): Micros {
+    this.#resources.work(index, STORING, transactions * this.#us.transaction);
+    return this.#resources.freeAt(index);
   }
 
   /** Until what is written at a time is durable. */
-  write(atUs: Micros, transactions: number): Micros {
+  write(index: number, atUs: Micros, transactions: number): Micros {
     const resources = this.#resources;
     const { commit, committed, job } = this.#us;
-    const isNew = !resources.joinsSync(this.#process, atUs);
+    const isNew = !resources.joinsSync(index, atUs);
     // The main thread begins the write, and then the sync. It is asleep between them if it has nothing else to do.
-    if (isNew) resources.work(this.#process, STORING, 2 * job + 2 * resources.idleWakeUs(this.#process, atUs));
+    if (isNew) resources.work(index, STORING, 2 * job + 2 * resources.idleWakeUs(index, atUs));
     const us = (isNew ? commit : 0) + transactions * committed;
-    return resources.sync(this.#process, us === 0 ? atUs : resources.compute(this.#process, atUs, 1, us, true));
+    return resources.sync(index, us === 0 ? atUs : resources.compute(index, atUs, 1, us, true));
   }
 
   /** Returns the time at which a write that is issued now becomes durable. */
-  sync(): Micros {
-    return this.write(this.#resources.freeAt(this.#process), 0);
+  sync(index: number): Micros {
+    return this.write(index, this.#resources.freeAt(index), 0);
   }
 
   /** Returns the time at which this many statements of other processes are verified. */
-  check(statements: number): Micros {
-    return this.#verify(this.#work(AGREEMENT, statements * (this.#us.statement + this.#us.job)), statements);
+  check(index: number, statements: number): Micros {
+    this.#resources.work(index, AGREEMENT, statements * (this.#us.statement + this.#us.job));
+    return this.#verify(index, statements);
   }
 
-  tick(): Micros {
-    return this.#work(TICKS, this.#us.step);
+  tick(index: number): void {
+    this.#resources.work(index, TICKS, this.#us.step);
   }
 
-  takeVertex(transactions: number): Micros {
+  takeVertex(index: number, transactions: number): void {
     const { step, intake, cleanUp, burst } = this.#us;
-    const doneUs = this.#work(INTAKE, step + transactions * intake);
-    this.#resources.background(this.#process, transactions * cleanUp, burst);
-    return doneUs;
+    this.#resources.work(index, INTAKE, step + transactions * intake);
+    this.#resources.background(index, transactions * cleanUp, burst);
   }
 
   /** @param isStored reports and proposals are */
-  takeStatement(isStored: boolean): void {
-    const doneUs = this.#work(AGREEMENT, this.#us.step);
-    if (isStored) this.write(doneUs, 0);
+  takeStatement(index: number, isStored: boolean): void {
+    this.#resources.work(index, AGREEMENT, this.#us.step);
+    if (isStored) this.sync(index);
   }
 
-  apply(transactions: number, reports: number): Micros {
-    return this.#work(APPLYING, transactions * this.#us.final + reports * this.#us.report);
+  apply(index: number, transactions: number, reports: number): void {
+    this.#resources.work(index, APPLYING, transactions * this.#us.final + reports * this.#us.report);
   }
 
   /** The core asks, answers, or counts an answer. */
-  step(): Micros {
-    return this.#work(POLLS, this.#us.step);
+  step(index: number): void {
+    this.#resources.work(index, POLLS, this.#us.step);
   }
 
   /** To make or check them. */
-  seals(count: number): Micros {
-    return this.#work(POLLS, count * this.#us.seal);
+  seals(index: number, count: number): void {
+    this.#resources.work(index, POLLS, count * this.#us.seal);
   }
 
-  #work(part: number, us: number, wakeUps = 1): Micros {
-    return this.#resources.work(this.#process, part, us, wakeUps);
-  }
-
-  #sign(atUs: Micros): Micros {
+  /** In the pool, when the main thread has done its work. */
+  #sign(index: number): Micros {
     const attempts = Math.max(1, Math.ceil(Math.log(1 - this.#random.float()) / Math.log(1 - 1 / ATTEMPTS)));
-    return this.#resources.compute(this.#process, atUs, 1, attempts * this.#us.attempt, true);
+    return this.#resources.compute(index, this.#resources.freeAt(index), 1, attempts * this.#us.attempt, true);
   }
 
-  #verify(atUs: Micros, signatures: number): Micros {
-    return signatures === 0 ? atUs : this.#resources.compute(this.#process, atUs, signatures, this.#us.verify);
+  /** The same. */
+  #verify(index: number, signatures: number): Micros {
+    const atUs = this.#resources.freeAt(index);
+    return signatures === 0 ? atUs : this.#resources.compute(index, atUs, signatures, this.#us.verify);
   }
 }
 

@@ -4,7 +4,7 @@ import { parametersFor } from '../../../services/avalanche/host/parameters.ts';
 import { createAvalancheMetrics } from '../../../services/avalanche/metrics.ts';
 import type { ClusterModel, ModelOptions, ModelProcess, ModelSystem } from '../../cluster/types.ts';
 import { Clients, SCRIPTS } from './clients.ts';
-import { COSTS, memoryBytes, PARTS } from './costs.ts';
+import { COSTS, Costs, memoryBytes, PARTS } from './costs.ts';
 import { exactProcesses } from './exact/process.ts';
 import { Latencies, quantiles } from './latencies.ts';
 import type { Network, Process } from './network.ts';
@@ -37,8 +37,7 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
     stakes,
     hasRivals: script === 'avalanche/double_spends.ts',
     parameters: parametersFor({ stakes, own: { length: hostNodes } }),
-    costs,
-    random: machines.fork('costs'),
+    costs: new Costs({ machines, costs, random: machines.fork('costs') }),
     metrics: createAvalancheMetrics(metrics),
     latencies: new Latencies(),
     issued: { vertices: 0, bytes: 0 },

@@ -1,4 +1,3 @@
-import type { Prng } from '../../../kit/prng.ts';
 import type { Attacks } from '../../../services/avalanche/core/byzantine/misbehave.ts';
 import type { Height, Id, NodeIndex, Transaction } from '../../../services/avalanche/core/types.ts';
 import type { Parameters } from '../../../services/avalanche/host/parameters.ts';
@@ -6,7 +5,7 @@ import type { AvalancheMetrics } from '../../../services/avalanche/metrics.ts';
 import type { Machines } from '../../cluster/machines.ts';
 import type { Entry } from '../../cluster/types.ts';
 import type { Client } from './client.ts';
-import type { CostTable } from './costs.ts';
+import type { Costs } from './costs.ts';
 import type { Latencies } from './latencies.ts';
 import type { Requests } from './requests.ts';
 
@@ -18,9 +17,7 @@ export interface Network {
   readonly hostNodes: number;
   readonly stakes: readonly number[];
   readonly parameters: Parameters;
-  readonly costs: CostTable;
-  /** For costs that vary. */
-  readonly random: Prng;
+  readonly costs: Costs;
   readonly metrics: AvalancheMetrics;
   readonly latencies: Latencies;
   /** Whether clients spend inputs twice. */

@@ -21,7 +21,7 @@ import type { Entry } from '../../archive.ts';
 import { simulatedDigest } from '../../digest.ts';
 import { SIGNATURE } from '../../node.ts';
 import { recover } from '../../recovery.ts';
-import { BYTES, Costs } from '../costs.ts';
+import { BYTES, type Costs } from '../costs.ts';
 import type { Client, Network as Shared } from '../network.ts';
 import type { Requests } from '../requests.ts';
 import type { Disk } from './disk.ts';
@@ -69,7 +69,7 @@ export class Host {
     this.#network = network;
     this.#index = index;
     this.#disk = disk;
-    this.#costs = new Costs(network, index);
+    this.#costs = network.costs;
     this.#requests = requests;
     this.nodes = new Nodes({ validators, parameters, recovered, random }, simulatedDigest, network.resolver);
     this.#snapshotHeight = this.nodes.core.height;
@@ -131,7 +131,7 @@ export class Host {
   }
 
   #write(entries: readonly Entry[], onDurable?: () => void): void {
-    this.#disk.write(entries, this.#costs.sync(), onDurable);
+    this.#disk.write(entries, this.#costs.sync(this.#index), onDurable);
   }
 
   /** Time passes no faster than the work is done. */
@@ -175,12 +175,12 @@ export class Host {
 
   #charge(input: Input): void {
     const costs = this.#costs;
-    const take = ({ transactions }: Vertex) => costs.takeVertex(transactions.length);
+    const take = ({ transactions }: Vertex) => costs.takeVertex(this.#index, transactions.length);
     if (input.type === 'found') input.vertices.forEach(take);
-    else if (input.type === 'tick') costs.tick();
-    else if (input.type !== 'statement') costs.step();
+    else if (input.type === 'tick') costs.tick(this.#index);
+    else if (input.type !== 'statement') costs.step(this.#index);
     else if (input.statement.type === 'vertex') take(input.statement.vertex);
-    else costs.takeStatement(input.statement.type !== 'ballot');
+    else costs.takeStatement(this.#index, input.statement.type !== 'ballot');
   }
 
   #handle(output: Spoken): void {
@@ -205,7 +205,7 @@ export class Host {
     const { core } = this.nodes;
     const final = events.filter(({ type }) => type === 'final');
     const entries = certificates.map((certificate): Entry => ({ kind: 'certificate', certificate }));
-    this.#costs.apply(final.length, certificates.at(-1)!.checkpoint.reports.length);
+    this.#costs.apply(this.#index, final.length, certificates.at(-1)!.checkpoint.reports.length);
     if (core.height >= this.#snapshotHeight + SNAPSHOT_HEIGHTS) this.#snapshot ??= core.snapshot();
     if (this.#snapshot !== null && this.#snapshot.height <= core.snapshotHeightMax) {
       entries.push({ kind: 'snapshot', chain: this.#snapshot });
@@ -240,8 +240,8 @@ export class Host {
     const bound = isLie ? [] : [...basis.map((ballot) => ({ type: 'ballot', ballot }) as const), signed];
     const entries = bound.map((each): Entry => ({ kind: 'binding', statement: each }));
     if (isSigned(statement)) this.#at(this.#network.machines.now, send);
-    else if (signed.type !== 'vertex') this.#disk.write(entries, this.#costs.sign(), send);
-    else this.#disk.write(entries, this.#costs.issue(signed.vertex.transactions.length), send);
+    else if (signed.type !== 'vertex') this.#disk.write(entries, this.#costs.sign(this.#index), send);
+    else this.#disk.write(entries, this.#costs.issue(this.#index, signed.vertex.transactions.length), send);
   }
 
   #find(ids: readonly Id[], peer: number): void {

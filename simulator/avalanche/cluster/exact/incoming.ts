@@ -63,7 +63,7 @@ export class Incoming {
           delivery.relay.gather(from, envelope.vertex, envelope.votes);
         break;
       case 'votes':
-        costs.seals(envelope.votes.length);
+        costs.seals(index, envelope.votes.length);
         delivery.spreader.count(from, envelope.vertex, envelope.votes);
         break;
       case 'want':
@@ -78,7 +78,7 @@ export class Incoming {
         break;
       }
       case 'certificates':
-        this.#at(costs.check(envelope.certificates.flatMap(({ ballots }) => ballots).length), () => {
+        this.#at(costs.check(index, envelope.certificates.flatMap(({ ballots }) => ballots).length), () => {
           post({ type: 'wantCertificates', height: envelope.certificates.at(-1)!.checkpoint.height + 1 }, [from]);
           turn(envelope);
         });
@@ -97,21 +97,21 @@ export class Incoming {
   }
 
   #takeVertex(vertex: Vertex, onValid?: () => void): void {
-    const { disk, costs, turn } = this.#parts;
+    const { index, disk, costs, turn } = this.#parts;
     const { id, parents, transactions } = vertex;
     if (this.#arriving.has(id) || disk.archive.has(id)) {
-      costs.readAgain(transactions.length);
+      costs.readAgain(index, transactions.length);
       return;
     }
     const waiting: (() => void)[] = [];
-    const verifiedUs = costs.read(transactions.length);
+    const verifiedUs = costs.read(index, transactions.length);
     this.#arriving.set(id, waiting);
     if (onValid !== undefined)
       this.#at(verifiedUs, () => {
         onValid();
         turn(null);
       });
-    disk.write([{ kind: 'vertices', vertices: [vertex] }], costs.write(verifiedUs, transactions.length), () =>
+    disk.write([{ kind: 'vertices', vertices: [vertex] }], costs.write(index, verifiedUs, transactions.length), () =>
       this.#whenArrived(parents, () => {
         this.#arriving.delete(id);
         turn({ type: 'statement', statement: { type: 'vertex', vertex } });
@@ -121,9 +121,9 @@ export class Incoming {
   }
 
   #vote(vertex: Vertex, relay: number): void {
-    const { costs, delivery, turn } = this.#parts;
+    const { index, costs, delivery, turn } = this.#parts;
     this.#whenArrived([vertex.id], () => {
-      costs.seals(1);
+      costs.seals(index, 1);
       turn(delivery.relay.queryAbout(vertex, relay));
     });
   }
@@ -135,10 +135,10 @@ export class Incoming {
   }
 
   #takeStatement(statement: RepeatableStatement): void {
-    const { disk, costs, delivery, turn } = this.#parts;
+    const { index, disk, costs, delivery, turn } = this.#parts;
     if (delivery.recall(statement) !== undefined) delivery.deliver(statement);
     else
-      this.#at(costs.check(1), () => {
+      this.#at(costs.check(index, 1), () => {
         const { now } = this.#parts.network.machines;
         if (statement.type === 'report') disk.write([{ kind: 'reports', reports: [statement.report] }], now);
         if (statement.type === 'proposal') disk.write([{ kind: 'binding', statement }], now);
@@ -148,13 +148,13 @@ export class Incoming {
   }
 
   #takeFound({ vertices, reports }: Envelope & { type: 'found' }): void {
-    const { disk, costs, turn } = this.#parts;
-    const times = vertices.map(({ transactions: { length } }) => costs.write(costs.read(length), length));
+    const { index, disk, costs, turn } = this.#parts;
+    const times = vertices.map(({ transactions: { length } }) => costs.write(index, costs.read(index, length), length));
     const entries = [
       { kind: 'vertices', vertices },
       { kind: 'reports', reports },
     ] as const;
-    const doneUs = times.reduce((a, b) => Math.max(a, b), costs.check(reports.length));
+    const doneUs = times.reduce((a, b) => Math.max(a, b), costs.check(index, reports.length));
     disk.write(entries, doneUs, () => turn({ type: 'found', vertices, reports }));
   }
 }

@@ -1,18 +1,17 @@
+import { assert } from '../../../../kit/assert.ts';
 import { Accomplices, type Spoken } from '../../../../services/avalanche/core/byzantine/accomplices.ts';
 import { TOLD } from '../../../../services/avalanche/core/consensus.ts';
 import { Outbox, Requests } from '../../../../services/avalanche/core/outbox.ts';
 import { Round, type RoundParts } from '../../../../services/avalanche/core/round.ts';
 import { consensusRules } from '../../../../services/avalanche/core/rules.ts';
-import { heightOf, idOf, withSignature } from '../../../../services/avalanche/core/statements.ts';
+import { authorsOf, heightOf, idOf, withSignature } from '../../../../services/avalanche/core/statements.ts';
 import type { Ballot, Id, Input, NodeIndex, Output } from '../../../../services/avalanche/core/types.ts';
-import { Pacer } from '../../../../services/avalanche/host/pacer.ts';
 import type { RepeatableStatement } from '../../../../services/avalanche/host/repeat_filter.ts';
-import { LOST } from '../../../cluster/links.ts';
 import type { Micros } from '../../../types.ts';
 import { simulatedDigest } from '../../digest.ts';
 import { SIGNATURE } from '../../node.ts';
 import { BYTES } from '../costs.ts';
-import { CHECKED, PROGRESS, STATEMENT } from './events.ts';
+import { PROGRESS } from './events.ts';
 import type { Host } from './host.ts';
 import type { Shown } from './ledger.ts';
 import type { Said } from './messages.ts';
@@ -32,13 +31,28 @@ const GRAPH: RoundParts['graph'] = {
   missing: () => [],
 };
 
+/** The conflicts as a round sees them: the transactions of all vertices that the process has not settled. */
+class Undecided {
+  readonly #process: Host;
+  readonly hold: () => void;
+
+  constructor(host: Host, hold: () => void) {
+    this.#process = host;
+    this.hold = hold;
+  }
+
+  get size(): number {
+    const { network, index } = this.#process;
+    return network.unsettled.transactionsAt(index);
+  }
+}
+
 /** The core's `Round` of one process, with what the host does around it. */
 export class Checkpoints {
   readonly #process: Host;
   readonly #parts: RoundParts;
   readonly #requests: Requests;
   readonly #validators: readonly NodeIndex[];
-  #pacer!: Pacer<Said>;
   #accomplices: Accomplices | null = null;
   #round: Round;
   /** For the height after this round. */
@@ -47,16 +61,13 @@ export class Checkpoints {
   readonly #said = new Map<Id, Said>();
   #shown: Shown | undefined;
   #askedUs: Micros = -ASK_AGAIN_US;
+  /** The last tick that the round has had. */
+  #tick = 0;
 
   constructor(host: Host) {
     const { shared, electorate } = host.network;
     const { perProcess, stakes } = electorate;
-    const conflicts = {
-      get size() {
-        return host.vertices.transactions;
-      },
-      hold: () => this.#hold(),
-    };
+    const conflicts = new Undecided(host, () => this.#hold());
     const nodes = Array.from({ length: perProcess }, (_, place) => host.index * perProcess + place);
     const config = { ...shared.parameters, stakes, index: nodes[0]!, nodes };
     this.#process = host;
@@ -78,11 +89,6 @@ export class Checkpoints {
     return this.#round.view;
   }
 
-  start(): void {
-    const { machines, index } = this.#process;
-    this.#pacer = new Pacer(index, machines.count, (said, to) => this.#send(said, to));
-  }
-
   /** @param isHostile of the nodes of the electorate */
   misbehave(isHostile: (node: NodeIndex) => boolean): void {
     const { attacks, network } = this.#process;
@@ -101,45 +107,35 @@ export class Checkpoints {
     this.#accomplices = new Accomplices(parts, nodes.filter(isHostile), { checkpoints }, this.#accomplices);
   }
 
-  /** The core has had a vertex with so many transactions. */
-  yieldTo(transactions: number): void {
-    this.#pacer.yieldTo(transactions);
-  }
-
   /** A poll was repeated. */
   hurry(): void {
+    if (this.#round.hasReported) return;
+    this.#wake(this.#process.tick);
     this.#round.hurry();
+    this.#rest();
   }
 
+  /** A tick that ends a lull. */
   onTick(): void {
-    this.#pacer.tick(this.#process.machines.now / 1000);
+    const { tick } = this.#process;
+    this.#wake(tick - 1);
+    this.#tick = tick;
     this.#step(TICK);
-    if (this.#process.tick % this.#parts.config.repeatTicks === 0) this.#tellProgress();
+    if (tick % this.#parts.config.repeatTicks === 0) this.#tellProgress();
   }
 
-  arrived(said: Said, from: number): void {
-    const { machines, index, costs, vertices } = this.#process;
-    machines.received(index, said.bytes);
-    vertices.heardOf(from);
-    if (said.taken[index] === 0) machines.post(index, costs.check(1), CHECKED, 0, said);
-  }
-
+  /** A new statement for this height or the next. */
   take(said: Said): void {
-    const { index, costs } = this.#process;
-    const ahead = said.height - this.#round.height;
-    if (said.taken[index] === 1 || ahead < 0 || ahead > 1) return;
-    said.taken[index] = 1;
-    costs.takeStatement(said.input.statement.type !== 'ballot');
-    if (ahead === 1) this.#early.push(said);
-    else this.#step(said.input);
+    if (said.height > this.#round.height) this.#early.push(said);
+    else this.#step({ type: 'statement', statement: said.statement });
   }
 
   /** Another process has said how far it is: helps it on, or catches up. */
   compare(peer: number): void {
-    const { machines, index, network, height, vertices } = this.#process;
+    const { machines, index, network, height } = this.#process;
     const other = network.processes[peer]!;
     machines.received(index, BYTES.progress);
-    vertices.heardOf(peer);
+    network.vertices.heardOf(index, peer);
     if (other.height > height) this.#catchUp(other);
     else if (other.height < height || other.view > this.view)
       machines.transmit(index, peer, BYTES.progress, PROGRESS, index, null);
@@ -155,13 +151,12 @@ export class Checkpoints {
   }
 
   #hold(): void {
-    const { conflicts, vertices, network } = this.#process;
+    const { conflicts, index, network } = this.#process;
     const { hasRivals } = network.shared;
     const preferred = hasRivals ? [...conflicts.values()].filter(({ isPreferred }) => isPreferred) : [];
     conflicts.hold();
     this.#shown = {
-      vertices: vertices.known,
-      count: hasRivals ? 0 : vertices.known.length,
+      vertices: hasRivals ? new Map() : network.unsettled.verticesAt(index),
       transactions: preferred.map(({ transaction }) => transaction),
     };
   }
@@ -187,44 +182,84 @@ export class Checkpoints {
     if (this.#round.isSlow(tick)) for (const statement of this.#round.own) outbox.state(statement);
   }
 
+  /** Gives the round what has come during its lull, up to a tick. */
+  #wake(tick: number): void {
+    const { network, index } = this.#process;
+    const round = this.#round;
+    const { view } = round;
+    const outbox = new Outbox(this.#requests, tick);
+    const heldBack = network.lulls.end(index);
+    if (heldBack.length === 0 && tick === this.#tick) return;
+    for (const { statement } of heldBack) round.receive(statement, outbox);
+    if (tick > this.#tick && round.hasReported) round.tick(tick, outbox);
+    this.#tick = tick;
+    round.advance(tick, outbox);
+    const { statements, wanted, evidence } = outbox.toOutput();
+    const isSilent = statements.length + wanted.length + evidence.length === 0;
+    assert(isSilent && round.view === view && round.certificate() === null, 'a round had work during its lull');
+  }
+
+  #rest(): void {
+    const { network, index, tick } = this.#process;
+    const { lulls, ledger } = network;
+    if (!lulls.areKept) return;
+    const { repeatTicks } = this.#parts.config;
+    const lull = this.#round.lull();
+    const repeatTick = tick + repeatTicks - (tick % repeatTicks);
+    const reporters = lull.reports.map((id) => ledger.report(id)?.reporter);
+    lulls.begin(index, lull, repeatTick, reporters);
+  }
+
   #step(input: Input): void {
-    const { network } = this.#process;
+    const { network, tick } = this.#process;
+    this.#wake(tick);
     const { statements, wanted, evidence } = this.#accomplices?.step(input) ?? this.#stepRound(input);
     for (const { type } of evidence) network.shared.metrics.evidence.inc({ type });
     for (const { ids, from } of wanted) this.#find(ids, Math.floor(from / this.#validators.length));
     for (const stated of statements) this.#say(stated);
     const certificate = this.#round.certificate();
-    if (certificate === null) return;
-    network.ledger.certified(certificate);
-    this.#next();
+    if (certificate === null) this.#rest();
+    else {
+      network.ledger.certified(certificate);
+      this.#next();
+    }
   }
 
   #next(): void {
     const { network, tick } = this.#process;
+    this.#wake(tick);
     this.#process.apply(network.ledger.at(this.#round.height));
     this.#round = new Round(this.#parts, tick);
     this.#said.clear();
-    for (const { input } of this.#early.splice(0)) this.#step(input);
+    for (const said of this.#early.splice(0)) this.take(said);
   }
 
   #say({ statement, to, isLie }: Spoken['statements'][number]): void {
-    const { machines, index, costs } = this.#process;
+    const { machines, index, costs, network } = this.#process;
+    const { statements } = network;
     const known = this.#said.get(idOf(statement));
     const said = known ?? this.#signed(statement as RepeatableStatement, isLie ? undefined : this.#shown);
-    machines.at(index, known === undefined ? costs.sign() : machines.resources.freeAt(index), () => {
-      if (to !== undefined) this.#send(said, new Set(to.map((node) => Math.floor(node / this.#validators.length))));
-      else if (statement.type === 'proposal') this.#pacer.sendAtOnce(said);
-      else this.#pacer.add(said, known !== undefined);
-      if (!isLie) this.take(said);
+    machines.at(index, known === undefined ? costs.sign(index) : machines.resources.freeAt(index), () => {
+      if (to !== undefined) statements.send(index, said, this.#processesOf(to));
+      else if (statement.type === 'proposal') statements.sendAtOnce(index, said);
+      else statements.pace(index, said, known !== undefined);
+      if (!isLie) statements.take(index, said);
     });
   }
 
+  #processesOf(nodes: readonly NodeIndex[]): number[] {
+    return [...new Set(nodes.map((node) => Math.floor(node / this.#validators.length)))];
+  }
+
   #signed(unsigned: RepeatableStatement, shown: Shown | undefined): Said {
-    const { machines, network } = this.#process;
+    const { machines, network, index } = this.#process;
     const statement = withSignature(unsigned, SIGNATURE);
     const isReport = statement.type === 'report';
     const said: Said = {
-      input: { type: 'statement', statement },
+      statement,
+      type: statement.type,
+      process: index,
+      stake: network.electorate.stakeOf(authorsOf(statement)),
       height: heightOf(statement),
       bytes: BYTES.statement(statement) + (isReport ? BYTES.want(shown?.transactions.length ?? 0) : 0),
       taken: new Uint8Array(machines.count),
@@ -232,14 +267,6 @@ export class Checkpoints {
     if (isReport) network.ledger.addReport(statement.report, shown);
     this.#said.set(idOf(statement), said);
     return said;
-  }
-
-  /** A repeat costs both sides, and changes nothing where it is known. */
-  #send(said: Said, processes: Iterable<number>): void {
-    const { machines, index } = this.#process;
-    for (const to of processes)
-      if (said.taken[to] === 0) machines.transmit(index, to, said.bytes, STATEMENT, index, said);
-      else if (machines.depart(index, to, said.bytes) !== LOST) machines.received(to, said.bytes);
   }
 
   #tellProgress(): void {
@@ -257,7 +284,7 @@ export class Checkpoints {
     const bytes = found.reduce((sum, report) => sum + BYTES.report(report), 0);
     machines.send(index, peer, BYTES.want(ids.length), () =>
       machines.send(peer, index, bytes, () =>
-        machines.at(index, costs.check(found.length), () => {
+        machines.at(index, costs.check(index, found.length), () => {
           const reports = found.filter(({ height }) => height === this.#round.height);
           this.#step({ type: 'found', vertices: [], reports });
         }),
@@ -275,7 +302,10 @@ export class Checkpoints {
       const bytes = decisions.reduce((sum, each) => sum + each.bytes, 0);
       machines.send(other.index, index, bytes, () => {
         const news = decisions.filter((each) => each.height > this.#process.height);
-        this.#askedUs = costs.check(news.reduce((sum, { ballots }) => sum + ballots, 0));
+        this.#askedUs = costs.check(
+          index,
+          news.reduce((sum, { ballots }) => sum + ballots, 0),
+        );
         machines.at(index, this.#askedUs, () => {
           while (this.#process.height < height) this.#next();
         });

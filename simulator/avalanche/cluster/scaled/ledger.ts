@@ -13,49 +13,17 @@ import type {
   Vertex,
 } from '../../../../services/avalanche/core/types.ts';
 import type { Entry } from '../../../cluster/types.ts';
-import type { Micros } from '../../../types.ts';
 import { BYTES } from '../costs.ts';
-
-/** The states of a vertex at one process. */
-export const [ON_ITS_WAY, MISSED, STORING, KNOWN] = [0, 1, 2, 3];
-
-/** A vertex, once for all processes. It has no parents and never becomes void. */
-export class SharedVertex implements Vertex {
-  readonly id: Id;
-  readonly issuer = 0;
-  readonly process: number;
-  /** The last checkpoint that its issuer knew. */
-  readonly issuedAt: Height;
-  readonly bytes: number;
-  readonly height = Number.POSITIVE_INFINITY;
-  readonly parents: readonly Id[] = [];
-  readonly transactions: readonly Transaction[];
-  readonly signature = UNSIGNED;
-  /** By process. */
-  readonly states: Uint8Array;
-  /** The checkpoint that has decided all its transactions. */
-  settledAt: Height = 2 ** 30;
-  /** For `Ledger`: reports of a checkpoint that show it. */
-  shown = 0;
-  readonly times = { issuedUs: 0 as Micros, sentUs: 0 as Micros };
-
-  constructor(id: Id, origin: number, issuedAt: Height, transactions: readonly Transaction[], processes: number) {
-    this.id = id;
-    this.issuedAt = issuedAt;
-    this.bytes = BYTES.vertex(transactions.length);
-    this.process = origin;
-    this.transactions = transactions;
-    this.states = new Uint8Array(processes);
-  }
-}
+import type { Page, SharedVertex } from './shared_vertex.ts';
 
 /** The vertices and transactions that the nodes of a process prefer when they report. */
 export interface Shown {
-  /** The first `count` of these, with all their transactions. The list only grows. */
-  readonly vertices: readonly SharedVertex[];
-  readonly count: number;
+  /** With all their transactions: the bits of the vertices of each page. */
+  readonly vertices: ReadonlyMap<Page, number>;
   readonly transactions: readonly Transaction[];
 }
+
+const NOTHING_SHOWN: Shown = { vertices: new Map(), transactions: [] };
 
 /** The summary that the ledger keeps of a checkpoint. */
 export interface Decision {
@@ -164,19 +132,19 @@ export class Ledger {
 
   /** The reports with what they show. The vertices that all of them show are the parents of one tip, which is added to `byId`. */
   #spelledOut(reports: readonly Report[], byId: Map<Id, Vertex>): Report[] {
-    const shown = reports.map(({ id }) => this.#shown.get(id) ?? { vertices: [], count: 0, transactions: [] });
-    for (const vertex of this.open) vertex.shown = 0;
-    for (const { vertices, count } of shown) for (let i = 0; i < count; i++) vertices[i]!.shown += 1;
-    const full = shown.filter(({ count }) => count > 0).length;
-    const tip = new SharedVertex('common', 0, 0, [], 0);
-    byId.set(tip.id, {
-      ...tip,
-      parents: this.open.flatMap((each) => (each.shown === full && full > 0 ? [each.id] : [])),
-    });
+    const shown = reports.map(({ id }) => this.#shown.get(id) ?? NOTHING_SHOWN);
+    const common = commonTo(shown.map(({ vertices }) => vertices).filter(({ size }) => size > 0));
+    const parents = [...common].flatMap(([page, bits]) => page.idsOf(bits));
+    const height = Number.POSITIVE_INFINITY;
+    const tip: Vertex = { id: 'common', issuer: 0, height, parents, transactions: [], signature: UNSIGNED };
+    byId.set(tip.id, tip);
     return reports.map((report, place) => {
-      const { vertices, count, transactions } = shown[place]!;
-      const tips = count > 0 ? [tip.id] : [];
-      for (let i = 0; i < count; i++) if (vertices[i]!.shown !== full) tips.push(vertices[i]!.id);
+      const { vertices, transactions } = shown[place]!;
+      const tips = vertices.size > 0 ? [tip.id] : [];
+      for (const [page, bits] of vertices) {
+        const others = bits & ~(common.get(page) ?? 0);
+        if (others !== 0) tips.push(...page.idsOf(others));
+      }
       const loose = transactions.flatMap(({ id }) => {
         const vertex = this.#vertices.get(id);
         return vertex === undefined
@@ -186,4 +154,11 @@ export class Ledger {
       return { ...report, tips, loose };
     });
   }
+}
+
+/** The vertices that are in all of these sets. */
+function commonTo(sets: readonly Shown['vertices'][]): Shown['vertices'] {
+  const common = new Map(sets[0]);
+  for (const set of sets) for (const [page, bits] of common) common.set(page, bits & (set.get(page) ?? 0));
+  return common;
 }

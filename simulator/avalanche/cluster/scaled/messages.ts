@@ -1,7 +1,7 @@
 /** The objects that events carry between the processes of the scaled mode. */
 import type { Candidate } from '../../../../services/avalanche/core/conflicts.ts';
-import type { Input } from '../../../../services/avalanche/core/types.ts';
-import type { SharedVertex } from './ledger.ts';
+import type { Statement } from '../../../../services/avalanche/core/types.ts';
+import type { SharedVertex } from './shared_vertex.ts';
 
 export interface Question {
   readonly vertex: SharedVertex;
@@ -28,19 +28,31 @@ export interface Visit {
   readonly poll: Poll;
   /** -1: there is none. */
   readonly relay: number;
-  /** At the relay: members that have not voted, and those whose votes it has not sent yet. */
+  /** At the relay: members that have not voted. */
   silent: number;
-  gathered: number[];
+  /** The voters in the order in which they came to the relay. All visits of a vertex share the array, each with its own range. */
+  readonly voters: Uint16Array;
+  /** The range of those whose votes the relay has not sent yet. */
+  begin: number;
+  end: number;
+  /** The next in the relay's list of visits with such votes. */
+  next: Visit | null;
 }
 
+/** Votes on their way from a relay: a range of the visit's voters. */
 export interface Brought {
   readonly visit: Visit;
-  readonly voters: readonly number[];
+  readonly begin: number;
+  readonly end: number;
 }
 
 /** A signed statement, once for all processes. */
 export interface Said {
-  readonly input: Input & { readonly type: 'statement' };
+  readonly statement: Statement;
+  readonly type: Statement['type'];
+  /** The process that has signed it, and the stake of its signers. */
+  readonly process: number;
+  readonly stake: number;
   readonly height: number;
   readonly bytes: number;
   /** By process: whether its core has had it. */

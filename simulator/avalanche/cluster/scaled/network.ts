@@ -1,4 +1,5 @@
 import type { Prng } from '../../../../kit/prng.ts';
+import { TICK_MS } from '../../../../services/avalanche/host/parameters.ts';
 import type { Receiver } from '../../../cluster/machines.ts';
 import type { Network } from '../network.ts';
 import { ProcessElectorate } from './electorate.ts';
@@ -16,9 +17,15 @@ import {
   VOTES,
 } from './events.ts';
 import type { Peers } from './host.ts';
-import { Ledger, type SharedVertex } from './ledger.ts';
+import { Ledger } from './ledger.ts';
+import { Lulls } from './lulls.ts';
 import type { Brought, Poll, Said, Visit } from './messages.ts';
 import { ScaledProcess } from './process.ts';
+import { Relays } from './relays.ts';
+import type { SharedVertex } from './shared_vertex.ts';
+import { Statements } from './statements.ts';
+import { Unsettled } from './unsettled.ts';
+import { Vertices } from './vertices.ts';
 
 /** `acceptedShare` is of a vertex of this age. */
 const PROBE_US = 10_000_000;
@@ -33,6 +40,15 @@ export class ScaledNetwork implements Receiver, Peers {
   readonly electorate: ProcessElectorate;
   readonly random: Prng;
   readonly processes: readonly ScaledProcess[];
+  readonly liars: Uint16Array;
+  readonly ticks: Int32Array;
+  readonly heights: Int32Array;
+  readonly pollsDueTicks: Float64Array;
+  readonly lulls: Lulls;
+  readonly statements: Statements;
+  readonly unsettled: Unsettled;
+  readonly vertices: Vertices;
+  readonly relays: Relays;
   /** The latest vertex at each call of `acceptedShare`. */
   readonly #probes: SharedVertex[] = [];
 
@@ -43,23 +59,44 @@ export class ScaledNetwork implements Receiver, Peers {
     this.electorate = new ProcessElectorate(shared, isSplit ? shared.hostNodes : 1);
     this.ledger = new Ledger(this.electorate.stakes);
     this.random = machines.fork('choices');
+    this.liars = new Uint16Array(machines.count);
+    this.ticks = new Int32Array(machines.count);
+    this.heights = new Int32Array(machines.count);
+    this.pollsDueTicks = new Float64Array(machines.count);
+    this.lulls = new Lulls(machines.count, !isSplit);
+    this.statements = new Statements(this);
+    this.unsettled = new Unsettled(machines.count);
+    this.vertices = new Vertices(this);
+    this.relays = new Relays(this);
     this.processes = Array.from({ length: machines.count }, (_, index) => new ScaledProcess(this, index));
     machines.receiver = this;
   }
 
   receive(machine: number, kind: number, value: number, reference: unknown): void {
-    const to = this.processes[machine]!;
-    if (kind === VERTEX) to.vertices.arrived(reference as Visit);
-    else if (kind === STORED) to.vertices.stored(reference as Visit);
-    else if (kind === GATHERED) to.relays.gather(reference as Visit, value);
-    else if (kind === TICK) to.onTick();
-    else if (kind === VOTES) to.polls.answered(reference as Poll, value);
-    else if (kind === VERIFIED) to.relays.pass(reference as Visit);
-    else if (kind === BROUGHT) to.relays.count(reference as Brought);
-    else if (kind === STATEMENT) to.checkpoints.arrived(reference as Said, value);
-    else if (kind === CHECKED) to.checkpoints.take(reference as Said);
-    else if (kind === QUERY) to.polls.asked(reference as Poll, value === 1);
-    else if (kind === PROGRESS) to.checkpoints.compare(value);
+    if (kind === VERTEX) this.vertices.arrived(machine, reference as Visit);
+    else if (kind === STORED) this.vertices.stored(machine, reference as Visit);
+    else if (kind === GATHERED) this.relays.gather(machine, reference as Visit, value);
+    else if (kind === STATEMENT) this.statements.arrived(machine, reference as Said, value);
+    else if (kind === CHECKED) this.statements.take(machine, reference as Said);
+    else if (kind === TICK) this.onTick(machine);
+    else if (kind === VERIFIED) this.relays.pass(machine, reference as Visit);
+    else if (kind === BROUGHT) this.relays.count(machine, reference as Brought);
+    else if (kind === VOTES) this.processes[machine]!.polls.answered(reference as Poll, value);
+    else if (kind === QUERY) this.processes[machine]!.polls.asked(reference as Poll, value === 1);
+    else if (kind === PROGRESS) this.processes[machine]!.checkpoints.compare(value);
+  }
+
+  /** Time passes no faster than the work is done. */
+  onTick(index: number): void {
+    const { machines, costs } = this.shared;
+    const tick = ++this.ticks[index]!;
+    costs.tick(index);
+    this.relays.onTick(index, tick);
+    if (tick >= this.pollsDueTicks[index]!) this.processes[index]!.polls.onTick();
+    this.statements.onTick(index);
+    if (this.lulls.endsAt(index, tick, this.unsettled.transactionsAt(index)))
+      this.processes[index]!.checkpoints.onTick();
+    machines.post(index, Math.max(machines.now + 1000 * TICK_MS, machines.resources.freeAt(index)), TICK, 0, null);
   }
 
   acceptedShare(): number {

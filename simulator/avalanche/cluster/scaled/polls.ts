@@ -4,8 +4,8 @@ import type { Micros } from '../../../types.ts';
 import { BYTES } from '../costs.ts';
 import { QUERY, VOTES } from './events.ts';
 import type { Host } from './host.ts';
-import { KNOWN, type SharedVertex } from './ledger.ts';
 import type { Poll, Question } from './messages.ts';
+import { KNOWN, type SharedVertex } from './shared_vertex.ts';
 
 interface Watched {
   readonly vertex: SharedVertex;
@@ -28,14 +28,16 @@ export class Polls {
   /** The first poll about a new vertex; `Relays` sends its queries. */
   first(vertex: SharedVertex): Poll {
     const poll = this.#begin([vertex], false);
-    this.#process.costs.step();
-    this.count(poll, this.#process.index, 0);
+    const { costs, index } = this.#process;
+    costs.step(index);
+    this.count(poll, index, 0);
     return poll;
   }
 
   /** Regular polls ask about it. */
   watch(vertex: SharedVertex): void {
     this.#watched.unshift({ vertex, dueTick: 0 });
+    this.#setDueTick();
   }
 
   crash(): void {
@@ -48,13 +50,14 @@ export class Polls {
     const { tick } = this.#process;
     while (this.#open[0] !== undefined && this.#open[0].endTick <= tick) this.#end(this.#open[0], 0);
     if (tick >= this.#nextTick && (this.#watched[0]?.dueTick ?? tick + 1) <= tick) this.#regular();
+    this.#setDueTick();
   }
 
   /** The query of a regular poll has arrived. @param isUrgent unless its process is busy */
   asked(poll: Poll, isUrgent: boolean): void {
-    const { machines, index, vertices, checkpoints } = this.#process;
+    const { machines, index, network, checkpoints } = this.#process;
     if (poll.process !== index) machines.received(index, BYTES.query(poll.vertices));
-    vertices.heardOf(poll.process);
+    network.vertices.heardOf(index, poll.process);
     if (isUrgent) checkpoints.hurry();
     this.answer(poll);
   }
@@ -62,43 +65,49 @@ export class Polls {
   /** Straight to the process that asks. */
   answer(poll: Poll): void {
     const { machines, index, costs, nodes } = this.#process;
-    costs.step();
+    costs.step(index);
     machines.transmit(index, poll.process, BYTES.votes(nodes.length, poll.vertices), VOTES, index, poll);
   }
 
   answered(poll: Poll, from: number): void {
     const { machines, index, costs, nodes } = this.#process;
     if (from !== index) machines.received(index, BYTES.votes(nodes.length, poll.vertices));
-    costs.step();
+    costs.step(index);
     this.count(poll, from, poll.isOpen ? machines.links.roundTripUs(index, from) : 0);
   }
 
   /** Counts the votes of the nodes of a process. @param roundTripsUs on their way */
   count(poll: Poll, from: number, roundTripsUs: Micros): void {
-    const { network, nodes } = this.#process;
-    const voter = network.processes[from]!;
+    const { network, index } = this.#process;
     if (poll.heard[from] === 1) return;
     poll.heard[from] = 1;
-    if (voter.liars > 0 && voter.attacks.votes === 'sybil' && voter !== this.#process)
+    if (network.liars[from]! > 0 && network.processes[from]!.attacks.votes === 'sybil' && from !== index)
       network.shared.metrics.messagesRefused.inc({ reason: 'sender' });
     if (!poll.isOpen) return;
-    poll.unitsLeft -= nodes.length;
+    poll.unitsLeft -= network.shared.hostNodes;
     let isOver = true;
     for (const question of poll.questions) {
-      question.votes += this.#votes(question, voter);
+      question.votes += this.#votes(question, from);
       isOver &&= isDecided(network.shared.parameters, question.votes, poll.unitsLeft);
     }
     if (isOver) this.#end(poll, roundTripsUs);
   }
 
-  #votes({ vertex, bit, candidate }: Question, { index, conflicts, nodes, liars, attacks }: Host): number {
-    const { shared, random } = this.#process.network;
+  #setDueTick(): void {
+    const { network, index } = this.#process;
+    const never = Number.POSITIVE_INFINITY;
+    const regularTick = Math.max(this.#nextTick, this.#watched[0]?.dueTick ?? never);
+    network.pollsDueTicks[index] = Math.min(this.#open[0]?.endTick ?? never, regularTick);
+  }
+
+  #votes({ vertex, bit, candidate }: Question, from: number): number {
+    const { shared, random, processes, liars } = this.#process.network;
     const isPreferred = shared.hasRivals
-      ? conflicts.get(candidate.transaction.id)?.isPreferred === true
-      : vertex.states[index] === KNOWN;
-    let votes = isPreferred ? nodes.length - liars : 0;
-    for (let liar = 0; liar < liars; liar++)
-      votes += (lyingVotes(attacks.votes!, vertex.id, isPreferred ? 1 << bit : 0, random) >>> bit) & 1;
+      ? processes[from]!.conflicts.get(candidate.transaction.id)?.isPreferred === true
+      : vertex.states[from] === KNOWN;
+    let votes = isPreferred ? shared.hostNodes - liars[from]! : 0;
+    for (let liar = 0; liar < liars[from]!; liar++)
+      votes += (lyingVotes(processes[from]!.attacks.votes!, vertex.id, isPreferred ? 1 << bit : 0, random) >>> bit) & 1;
     return votes;
   }
 
@@ -114,7 +123,7 @@ export class Polls {
     if (vertices.length === 0) return;
     this.#nextTick = tick + pollTicks;
     const poll = this.#begin(vertices, true);
-    costs.step();
+    costs.step(index);
     for (let to = 0; to < machines.count; to++)
       machines.transmit(index, to, BYTES.query(vertices.length), QUERY, Number(!batches.isBusy), poll);
   }
@@ -141,6 +150,7 @@ export class Polls {
     };
     this.#open.push(poll);
     for (const vertex of vertices) this.#watched.push({ vertex, dueTick: tick + pollTicks });
+    this.#setDueTick();
     return poll;
   }
 

@@ -2,19 +2,15 @@ import type { Attacks } from '../../../../services/avalanche/core/byzantine/misb
 import { Conflicts } from '../../../../services/avalanche/core/conflicts.ts';
 import type { Height, Id, NodeIndex, Transaction } from '../../../../services/avalanche/core/types.ts';
 import { Batches } from '../../../../services/avalanche/host/batches.ts';
-import { TICK_MS } from '../../../../services/avalanche/host/parameters.ts';
 import type { Machines } from '../../../cluster/machines.ts';
 import type { Entry } from '../../../cluster/types.ts';
-import { Costs } from '../costs.ts';
+import type { Costs } from '../costs.ts';
 import type { Client, Process } from '../network.ts';
 import { Requests } from '../requests.ts';
 import { Checkpoints } from './checkpoints.ts';
-import { TICK } from './events.ts';
 import type { Host, Peers } from './host.ts';
 import type { Decision } from './ledger.ts';
 import { Polls } from './polls.ts';
-import { Relays } from './relays.ts';
-import { Vertices } from './vertices.ts';
 
 /** A process of the scaled mode. A crash costs it the work under way; what it had stored or signed stays. */
 export class ScaledProcess implements Process, Host {
@@ -26,16 +22,11 @@ export class ScaledProcess implements Process, Host {
   readonly requests: Requests;
   /** With rivals it has all transactions. Without, only those that clients wait for here: the others are preferred as soon as they are known. */
   readonly conflicts: Conflicts;
-  readonly vertices: Vertices;
   readonly polls: Polls;
-  readonly relays: Relays;
   readonly checkpoints: Checkpoints;
   batches!: Batches<Transaction>;
-  /** The attacks of this process's hostile nodes, and the number of its nodes that lie in polls. */
+  /** The attacks of this process's hostile nodes. */
   attacks: Attacks = {};
-  liars = 0;
-  tick = 0;
-  height: Height = 0;
   last: Id = '';
 
   constructor(network: Peers, index: number) {
@@ -44,13 +35,19 @@ export class ScaledProcess implements Process, Host {
     this.machines = machines;
     this.index = index;
     this.nodes = Array.from({ length: hostNodes }, (_, place) => index * hostNodes + place);
-    this.costs = new Costs(network.shared, index);
+    this.costs = network.shared.costs;
     this.requests = new Requests(network.shared, index);
     this.conflicts = new Conflicts(parameters);
-    this.vertices = new Vertices(this);
     this.polls = new Polls(this);
-    this.relays = new Relays(this);
     this.checkpoints = new Checkpoints(this);
+  }
+
+  get tick(): number {
+    return this.network.ticks[this.index]!;
+  }
+
+  get height(): Height {
+    return this.network.heights[this.index]!;
   }
 
   get view(): number {
@@ -58,7 +55,7 @@ export class ScaledProcess implements Process, Host {
   }
 
   get isBusy(): boolean {
-    return this.vertices.known.length > 0;
+    return this.network.unsettled.transactionsAt(this.index) > 0;
   }
 
   get pauseMs(): number {
@@ -71,15 +68,15 @@ export class ScaledProcess implements Process, Host {
       now: () => machines.now / 1000,
       after: (delayMs, action) => machines.at(index, machines.now + 1000 * delayMs, action),
     });
-    this.checkpoints.start();
-    this.onTick();
+    this.network.statements.start(index);
+    this.network.onTick(index);
   }
 
   crash(): void {
     this.misbehave(null, () => false);
-    this.vertices.crash();
+    this.network.vertices.crash(this.index);
     this.polls.crash();
-    this.relays.crash();
+    this.network.relays.crash(this.index);
   }
 
   submit(transaction: Transaction, client: Client): void {
@@ -91,23 +88,12 @@ export class ScaledProcess implements Process, Host {
 
   misbehave(attacks: Attacks | null, isHostile: (node: NodeIndex) => boolean): void {
     this.attacks = attacks ?? {};
-    this.liars = attacks?.votes === undefined ? 0 : this.nodes.filter(isHostile).length;
+    this.network.liars[this.index] = attacks?.votes === undefined ? 0 : this.nodes.filter(isHostile).length;
     this.checkpoints.misbehave(isHostile);
   }
 
   entries(): Iterable<Entry> {
     return this.network.ledger.entries(this.height);
-  }
-
-  /** Time passes no faster than the work is done. */
-  onTick(): void {
-    const { machines, index } = this;
-    this.tick += 1;
-    this.costs.tick();
-    this.relays.onTick();
-    this.polls.onTick();
-    this.checkpoints.onTick();
-    machines.post(index, Math.max(machines.now + 1000 * TICK_MS, machines.resources.freeAt(index)), TICK, 0, null);
   }
 
   /** Preferences count at once: their writes are not followed. */
@@ -117,17 +103,18 @@ export class ScaledProcess implements Process, Host {
 
   /** Goes on to the next checkpoint. */
   apply({ id, height, final, reports, contested }: Decision): void {
-    const { ledger } = this.network;
-    [this.height, this.last] = [height, id];
-    this.costs.apply(final, reports);
+    const { ledger, vertices, heights } = this.network;
+    heights[this.index] = height;
+    this.last = id;
+    this.costs.apply(this.index, final, reports);
     for (const candidate of this.conflicts.values())
       if (ledger.outcome(candidate.transaction, height) !== null) this.conflicts.remove(candidate);
     this.conflicts.settle(contested);
     this.keepPreferences();
-    this.vertices.reached(height);
-    this.machines.at(this.index, this.costs.sync(), () => {
+    vertices.reached(this.index, height);
+    this.machines.at(this.index, this.costs.sync(this.index), () => {
       this.#tell(height);
-      this.vertices.certified(height);
+      vertices.certified(this.index, height);
     });
   }
 
@@ -140,16 +127,16 @@ export class ScaledProcess implements Process, Host {
 
   /** Issues a vertex with the new transactions of a batch. A resubmitted transaction may be in a vertex already. */
   #issue(batch: readonly Transaction[]): void {
-    const { ledger } = this.network;
+    const { ledger, vertices } = this.network;
     const news: Transaction[] = [];
     for (const transaction of batch) {
       const vertex = ledger.vertexOf(transaction);
-      this.costs.step();
+      this.costs.step(this.index);
       if (ledger.outcome(transaction, this.height) !== null) continue;
-      if (vertex !== undefined && this.vertices.has(vertex)) this.vertices.watch(vertex, transaction);
+      if (vertex !== undefined && vertices.has(this.index, vertex)) vertices.watch(this.index, vertex, transaction);
       else news.push(transaction);
     }
-    this.costs.step();
-    if (news.length > 0) this.vertices.issue(news);
+    this.costs.step(this.index);
+    if (news.length > 0) vertices.issue(this.index, news);
   }
 }

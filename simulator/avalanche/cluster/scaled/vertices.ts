@@ -1,170 +1,191 @@
 import type { Height, Transaction } from '../../../../services/avalanche/core/types.ts';
+import type { Machines } from '../../../cluster/machines.ts';
 import type { Micros } from '../../../types.ts';
-import { BYTES } from '../costs.ts';
+import { BYTES, type Costs } from '../costs.ts';
 import { STORED, VERIFIED } from './events.ts';
-import type { Host } from './host.ts';
-import { KNOWN, MISSED, ON_ITS_WAY, SharedVertex, STORING } from './ledger.ts';
+import type { Peers } from './host.ts';
 import type { Visit } from './messages.ts';
+import { KNOWN, MISSED, ON_ITS_WAY, Page, SharedVertex, STORING } from './shared_vertex.ts';
 
 /** As `REMIND_MS` of the real host. */
 const ASK_AGAIN_US = 250_000;
 
-/** Issues the vertices of one process, and takes in those of the others. */
+/** How each process issues its vertices, and takes in those of the others. `index` is the process, also in the arrays. */
 export class Vertices {
-  readonly #process: Host;
-  /** By the process that issued them: vertices that did not arrive. They are asked for when that process is heard of. */
+  readonly #network: Peers;
+  readonly #machines: Machines;
+  readonly #costs: Costs;
+  /** By process and issuer: vertices that did not arrive. They are asked for when their issuer is heard of. */
   readonly #missed = new Map<number, { readonly vertices: SharedVertex[]; askedUs: Micros }>();
   /** Until then new vertices wait for a parent that was asked for. */
-  #blockedUs: Micros = 0;
+  readonly #blockedUs: Float64Array;
   /** When the last vertex that has arrived is durable. */
-  #durableUs: Micros = 0;
+  readonly #durableUs: Float64Array;
   /** Their votes wait for a checkpoint that their issuers know, or for the last certificate to be durable. */
-  #early: Visit[] = [];
-  #isStoring = false;
-  /** Not settled, in the order in which they came. Between two checkpoints it only grows. */
-  known: SharedVertex[] = [];
-  /** In those. */
-  transactions = 0;
+  readonly #early: Visit[][];
+  readonly #isStoring: Uint8Array;
+  /** Takes the next vertex, unless it is full. */
+  #page: Page;
 
-  constructor(host: Host) {
-    this.#process = host;
+  constructor(network: Peers) {
+    const { machines, costs } = network.shared;
+    const { count } = machines;
+    this.#network = network;
+    this.#machines = machines;
+    this.#costs = costs;
+    this.#blockedUs = new Float64Array(count);
+    this.#durableUs = new Float64Array(count);
+    this.#early = Array.from({ length: count }, () => []);
+    this.#isStoring = new Uint8Array(count);
+    this.#page = new Page(count);
   }
 
-  has(vertex: SharedVertex): boolean {
-    return vertex.states[this.#process.index] === KNOWN;
+  has(index: number, vertex: SharedVertex): boolean {
+    return vertex.states[index] === KNOWN;
   }
 
-  issue(transactions: readonly Transaction[]): void {
-    const { machines, index, costs, network, height, polls, relays, requests, batches } = this.#process;
+  issue(index: number, transactions: readonly Transaction[]): void {
+    const { machines, costs, network, height, polls, requests, batches } = this.#network.processes[index]!;
     const issuedUs = machines.now;
-    machines.at(index, costs.issue(transactions.length), () => {
+    machines.at(index, costs.issue(index, transactions.length), () => {
       const { issued } = network.shared;
-      const vertex = new SharedVertex(`v${issued.vertices}`, index, height, transactions, machines.count);
+      if (this.#page.isFull) this.#page = new Page(machines.count);
+      const vertex = new SharedVertex(`v${issued.vertices}`, index, height, transactions, this.#page);
       Object.assign(vertex.times, { issuedUs, sentUs: machines.now });
       issued.vertices += 1;
       issued.bytes += vertex.bytes;
       network.ledger.add(vertex);
       batches.stored(transactions);
-      this.#take(vertex);
+      this.#take(index, vertex);
       for (const { id } of transactions) requests.happened({ type: 'processing', transaction: id, vertex: vertex.id });
-      relays.spread(vertex, polls.first(vertex));
+      network.relays.spread(index, vertex, polls.first(vertex));
     });
   }
 
   /** A client has sent a transaction of another process's vertex here, too. */
-  watch(vertex: SharedVertex, transaction: Transaction): void {
-    const { conflicts, polls, requests } = this.#process;
+  watch(index: number, vertex: SharedVertex, transaction: Transaction): void {
+    const { conflicts, polls, requests } = this.#network.processes[index]!;
     if (conflicts.get(transaction.id) === undefined) conflicts.add(transaction);
     requests.happened({ type: 'processing', transaction: transaction.id, vertex: vertex.id });
     polls.watch(vertex);
   }
 
-  arrived(visit: Visit): void {
-    const { machines, index, costs } = this.#process;
+  arrived(index: number, visit: Visit): void {
+    const machines = this.#machines;
+    const costs = this.#costs;
     const { vertex } = visit;
-    const { length } = vertex.transactions;
+    const { size } = vertex;
     machines.received(index, vertex.bytes);
-    this.heardOf(vertex.process);
+    this.heardOf(index, vertex.process);
     const state = vertex.states[index];
     if (state === STORING || state === KNOWN) {
-      machines.post(index, Math.max(costs.readAgain(length), state === KNOWN ? 0 : this.#durableUs), STORED, 0, visit);
+      const durableUs = state === KNOWN ? 0 : this.#durableUs[index]!;
+      machines.post(index, Math.max(costs.readAgain(index, size), durableUs), STORED, 0, visit);
       return;
     }
-    const verifiedUs = costs.read(length);
+    const verifiedUs = costs.read(index, size);
     if (visit.relay === index) machines.post(index, verifiedUs, VERIFIED, 0, visit);
     vertex.states[index] = STORING;
-    this.#durableUs = Math.max(costs.write(verifiedUs, length), this.#blockedUs);
-    machines.post(index, this.#durableUs, STORED, 0, visit);
+    const durableUs = Math.max(costs.write(index, verifiedUs, size), this.#blockedUs[index]!);
+    this.#durableUs[index] = durableUs;
+    machines.post(index, durableUs, STORED, 0, visit);
   }
 
-  stored(visit: Visit): void {
-    const { height, relays } = this.#process;
-    this.#take(visit.vertex);
-    if (this.#isStoring || visit.vertex.issuedAt > height) this.#early.push(visit);
-    else relays.vote(visit);
+  stored(index: number, visit: Visit): void {
+    this.#take(index, visit.vertex);
+    if (this.#isStoring[index] === 1 || visit.vertex.issuedAt > this.#network.heights[index]!)
+      this.#early[index]!.push(visit);
+    else this.#network.relays.vote(index, visit);
   }
 
-  miss(vertex: SharedVertex): void {
-    const { index } = this.#process;
+  miss(index: number, vertex: SharedVertex): void {
     if (vertex.states[index] !== ON_ITS_WAY) return;
     vertex.states[index] = MISSED;
-    const missed = this.#missed.get(vertex.process) ?? { vertices: [], askedUs: -ASK_AGAIN_US };
+    const pair = this.#pairOf(index, vertex.process);
+    const missed = this.#missed.get(pair) ?? { vertices: [], askedUs: -ASK_AGAIN_US };
     missed.vertices.push(vertex);
-    this.#missed.set(vertex.process, missed);
+    this.#missed.set(pair, missed);
   }
 
-  heardOf(peer: number): void {
-    if (this.#missed.size > 0) this.#ask(peer);
+  heardOf(index: number, peer: number): void {
+    if (this.#missed.size > 0 && this.#missed.has(this.#pairOf(index, peer))) this.#ask(index, peer);
   }
 
   /** The process knows this checkpoint now. */
-  reached(height: Height): void {
-    this.known = this.known.filter(({ settledAt }) => settledAt > height);
-    this.transactions = this.known.reduce((sum, { transactions }) => sum + transactions.length, 0);
-    this.#isStoring = true;
+  reached(index: number, height: Height): void {
+    this.#network.unsettled.settle(index, height);
+    this.#isStoring[index] = 1;
   }
 
   /** The certificate of this checkpoint is durable. */
-  certified(height: Height): void {
-    if (height < this.#process.height) return;
-    this.#isStoring = false;
-    for (const visit of this.#early.splice(0)) this.stored(visit);
+  certified(index: number, height: Height): void {
+    if (height < this.#network.heights[index]!) return;
+    this.#isStoring[index] = 0;
+    for (const visit of this.#early[index]!.splice(0)) this.stored(index, visit);
   }
 
   /** Marks every open vertex that was not yet durable here as missed. */
-  crash(): void {
-    const { network, index } = this.#process;
-    this.#blockedUs = this.#durableUs = 0;
-    this.#early = [];
-    this.#isStoring = false;
-    for (const vertex of network.ledger.open) {
+  crash(index: number): void {
+    this.#blockedUs[index] = this.#durableUs[index] = 0;
+    this.#early[index] = [];
+    this.#isStoring[index] = 0;
+    for (const vertex of this.#network.ledger.open) {
       if (vertex.states[index] === STORING) vertex.states[index] = ON_ITS_WAY;
-      this.miss(vertex);
+      this.miss(index, vertex);
     }
   }
 
   /** The core takes in a durable vertex. */
-  #take(vertex: SharedVertex): void {
-    const { index, costs, network, conflicts, height } = this.#process;
-    if (this.has(vertex)) return;
+  #take(index: number, vertex: SharedVertex): void {
+    const network = this.#network;
+    if (this.has(index, vertex)) return;
     vertex.states[index] = KNOWN;
-    costs.takeVertex(vertex.transactions.length);
-    this.#process.checkpoints.yieldTo(vertex.transactions.length);
-    if (vertex.settledAt <= height) return;
-    this.known.push(vertex);
-    this.transactions += vertex.transactions.length;
-    if (!network.shared.hasRivals && vertex.process !== index) return;
-    for (const transaction of vertex.transactions)
-      if (conflicts.get(transaction.id) === undefined && network.ledger.outcome(transaction, height) === null)
-        conflicts.add(transaction);
-    this.#process.keepPreferences();
+    this.#costs.takeVertex(index, vertex.size);
+    network.statements.yieldTo(index, vertex.size);
+    if (vertex.settledAt <= this.#network.heights[index]!) return;
+    network.unsettled.add(index, vertex);
+    if (network.shared.hasRivals || vertex.process === index) this.#addCandidates(index, vertex);
   }
 
-  #ask(peer: number): void {
-    const { machines, index } = this.#process;
-    const missed = this.#missed.get(peer);
-    const roundTripUs = missed === undefined ? 0 : machines.links.roundTripUs(index, peer);
-    if (missed === undefined || machines.now < missed.askedUs + roundTripUs + ASK_AGAIN_US) return;
+  #addCandidates(index: number, { transactions }: SharedVertex): void {
+    const host = this.#network.processes[index]!;
+    const { conflicts, network, height } = host;
+    for (const transaction of transactions)
+      if (conflicts.get(transaction.id) === undefined && network.ledger.outcome(transaction, height) === null)
+        conflicts.add(transaction);
+    host.keepPreferences();
+  }
+
+  #pairOf(index: number, issuer: number): number {
+    return index * this.#machines.count + issuer;
+  }
+
+  #ask(index: number, peer: number): void {
+    const machines = this.#machines;
+    const missed = this.#missed.get(this.#pairOf(index, peer))!;
+    const roundTripUs = machines.links.roundTripUs(index, peer);
+    if (machines.now < missed.askedUs + roundTripUs + ASK_AGAIN_US) return;
     const wanted = [...missed.vertices];
     const bytes = wanted.reduce((sum, each) => sum + each.bytes, 0);
     // While the answer to the last request waits for the main thread, there is no need for another.
     missed.askedUs = Math.max(machines.resources.freeAt(index), machines.resources.freeAt(peer));
-    this.#blockedUs = Math.max(this.#blockedUs, machines.now + roundTripUs);
+    this.#blockedUs[index] = Math.max(this.#blockedUs[index]!, machines.now + roundTripUs);
     machines.send(index, peer, BYTES.want(wanted.length), () =>
-      machines.send(peer, index, bytes, () => this.#found(wanted, peer)),
+      machines.send(peer, index, bytes, () => this.#found(index, wanted, peer)),
     );
   }
 
-  #found(vertices: readonly SharedVertex[], peer: number): void {
-    const { machines, index, costs } = this.#process;
+  #found(index: number, vertices: readonly SharedVertex[], peer: number): void {
+    const costs = this.#costs;
     for (const vertex of vertices.filter(({ states }) => states[index] === MISSED)) {
-      const { length } = vertex.transactions;
+      const { size } = vertex;
       vertex.states[index] = STORING;
-      this.#durableUs = costs.write(costs.read(length), length);
-      machines.at(index, this.#durableUs, () => this.#take(vertex));
+      this.#durableUs[index] = costs.write(index, costs.read(index, size), size);
+      this.#machines.at(index, this.#durableUs[index], () => this.#take(index, vertex));
     }
-    const left = this.#missed.get(peer)?.vertices.filter(({ states }) => states[index] === MISSED) ?? [];
-    if (left.length === 0) this.#missed.delete(peer);
-    else this.#missed.set(peer, { vertices: left, askedUs: -ASK_AGAIN_US });
+    const pair = this.#pairOf(index, peer);
+    const left = this.#missed.get(pair)?.vertices.filter(({ states }) => states[index] === MISSED) ?? [];
+    if (left.length === 0) this.#missed.delete(pair);
+    else this.#missed.set(pair, { vertices: left, askedUs: -ASK_AGAIN_US });
   }
 }
