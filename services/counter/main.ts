@@ -38,6 +38,7 @@ async function open(config: CounterConfig, { version, logger, lifecycle, onFailu
     metrics,
     version,
     onFailure,
+    isTracing: telemetry.tracing !== null,
     decorators: faults?.decorators,
   });
   lifecycle.opened('node', () => node.close());

@@ -11,7 +11,7 @@ const SIZES = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000];
 export type CounterMetrics = ReturnType<typeof createCounterMetrics>;
 
 /** Every metric of a node that is not one of the kit's. */
-export function createCounterMetrics({ counter, gauge, histogram }: Metrics) {
+export function createCounterMetrics({ counter, gauge, histogram, tally, samples }: Metrics) {
   const metrics = {
     operations: counter({
       name: 'counter_operations_total',
@@ -107,7 +107,16 @@ export function createCounterMetrics({ counter, gauge, histogram }: Metrics) {
   metrics.coreSpeed.set(coreSpeed());
   metrics.natsConnected.set(0);
   metrics.streamAvailable.set(0);
-  return metrics;
+  /** The series that each increment changes. */
+  const frequent = {
+    counted: tally(metrics.operations, { outcome: 'counted' }),
+    repeated: tally(metrics.operations, { outcome: 'repeated' }),
+    acknowledged: tally(metrics.acknowledged),
+    batchSize: samples((operations) => metrics.batchSize.observe(operations)),
+    publishDuration: samples((seconds) => metrics.publishDuration.observe(seconds)),
+    convergenceDuration: samples((seconds) => metrics.convergenceDuration.observe(seconds)),
+  };
+  return { ...metrics, frequent };
 }
 
 /** One node, one actor, 100,000 operations. */

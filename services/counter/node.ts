@@ -21,6 +21,7 @@ import { type CounterMetrics, createCounterMetrics } from './metrics.ts';
 import { awaitOutcome, keyReused, type PendingOperation, refused } from './pending.ts';
 import { type NodeDecorators, Reader } from './reader.ts';
 import { Session } from './session.ts';
+import { Timeouts } from './timeouts.ts';
 import { traceHeaders } from './tracing.ts';
 
 export interface NodeParts {
@@ -29,6 +30,8 @@ export interface NodeParts {
   readonly version: string;
   /** The node has to stop: another process has its id, or NATS refuses it for good. */
   readonly onFailure: (error: Error) => void;
+  /** Whether spans are recorded. */
+  readonly isTracing?: boolean;
   /** Only with `--faults`. */
   readonly decorators?: NodeDecorators;
 }
@@ -51,6 +54,7 @@ export class CounterNode implements CounterNodeApi {
   readonly #reader: Reader;
   readonly #author: Author<PendingOperation>;
   readonly #owner: string;
+  readonly #timeouts = new Timeouts();
   readonly #life = uuid();
   readonly #startedMs = performance.now();
   /** Null until the first connection to NATS. */
@@ -58,6 +62,8 @@ export class CounterNode implements CounterNodeApi {
   #problem: string | null = 'not yet connected to NATS';
   #isClosing = false;
   #isFlushing = false;
+  /** Whether the last delta held more than one operation. */
+  #isBusy = false;
   /** The last publication, and when it was first sent. */
   #waiting: { readonly id: string; readonly since: number } | null = null;
   /** Sorted names; null when there are new ones. */
@@ -87,6 +93,7 @@ export class CounterNode implements CounterNodeApi {
       logger: parts.logger,
       metrics: this.#metrics,
       snapshotMessages: config.snapshotMessages,
+      isTracing: parts.isTracing ?? false,
       onApplied: () => this.#schedule(),
       onSnapshot: (...snapshot) => this.#session?.storeSnapshot(...snapshot),
       decorators: parts.decorators,
@@ -119,8 +126,9 @@ export class CounterNode implements CounterNodeApi {
     };
     try {
       const answer = await this.#add(operation, options);
-      this.#metrics.operations.inc({ outcome: answer.repeated ? 'repeated' : 'counted' });
-      this.#metrics.acknowledged.inc();
+      const { repeated, counted, acknowledged } = this.#metrics.frequent;
+      (answer.repeated ? repeated : counted).add();
+      acknowledged.add();
       return answer;
     } catch (error) {
       const isLate = error instanceof ServiceError && error.code === 'TIMEOUT';
@@ -129,22 +137,19 @@ export class CounterNode implements CounterNodeApi {
     }
   }
 
-  async #add(operation: Operation, options: RequestOptions): Promise<CounterAnswer> {
+  #add(operation: Operation, options: RequestOptions): CounterAnswer | Promise<CounterAnswer> {
     const { name, key } = operation;
     const { replica } = this.#reader;
     this.#refuse(name);
     const known = key === undefined ? 'unknown' : replica.keys.look(key);
     if (known === 'other') throw keyReused();
     if (known === 'same') return { name, value: this.#valueOf(name), repeated: true };
-    if (this.#config.durability === 'local') {
-      const journaled = await this.#journal.append(operation);
-      this.#submit(journaled);
-      return { name, value: this.#valueOf(name), repeated: false };
-    }
+    if (this.#config.durability === 'local') return this.#addToJournal(operation);
     const { pending, answer } = awaitOutcome(
       {
         operation,
         options,
+        timeouts: this.#timeouts,
         value: () => this.#valueOf(name),
         withdraw: (it) => this.#author.withdraw(it),
       },
@@ -152,6 +157,11 @@ export class CounterNode implements CounterNodeApi {
     );
     this.#submit(pending);
     return answer;
+  }
+
+  async #addToJournal(operation: Operation): Promise<CounterAnswer> {
+    this.#submit(await this.#journal.append(operation));
+    return { name: operation.name, value: this.#valueOf(operation.name), repeated: false };
   }
 
   get(name: string): CounterValue {
@@ -259,11 +269,11 @@ export class CounterNode implements CounterNodeApi {
     this.#schedule();
   }
 
-  /** Operations of one turn of the event loop share a delta. */
+  /** At a busy node, operations of one turn of the event loop share a delta. A lone client has nobody to wait for. */
   #schedule(): void {
     if (this.#isFlushing) return;
     this.#isFlushing = true;
-    setImmediate(() => {
+    (this.#isBusy ? setImmediate : queueMicrotask)(() => {
       this.#isFlushing = false;
       this.#flush();
     });
@@ -287,7 +297,9 @@ export class CounterNode implements CounterNodeApi {
 
   async #publish(session: Session, publication: Publication): Promise<void> {
     const begin = performance.now();
-    this.#metrics.batchSize.observe(this.#author.underWay.length);
+    const operations = this.#author.underWay.length;
+    this.#isBusy = operations > 1;
+    this.#metrics.frequent.batchSize.observe(operations);
     const garbled = this.#parts.decorators?.garble(publication.bytes) ?? publication.bytes;
     const traced = this.#author.underWay.filter(({ trace }) => trace !== undefined);
     const reply = await session.publish({ ...publication, bytes: garbled }, traceHeaders(traced));
@@ -301,7 +313,7 @@ export class CounterNode implements CounterNodeApi {
       await delay(RETRY_MS);
       this.#author.lost();
     } else {
-      if (reply.kind === 'stored') this.#metrics.publishDuration.observe((performance.now() - begin) / 1000);
+      if (reply.kind === 'stored') this.#metrics.frequent.publishDuration.observe((performance.now() - begin) / 1000);
       this.#author.answered(publication, reply);
     }
     this.#schedule();

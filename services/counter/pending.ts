@@ -4,6 +4,7 @@ import type { RequestOptions } from '../../kit/request_options.ts';
 import type { Trace } from '../../kit/spans.ts';
 import type { CounterAnswer } from './api.ts';
 import type { Operation, Outcome } from './core/author.ts';
+import type { Timeout, Timeouts } from './timeouts.ts';
 
 /** An operation whose client may be waiting. */
 export interface PendingOperation extends Operation {
@@ -18,6 +19,7 @@ export interface PendingOperation extends Operation {
 export interface Wait {
   readonly operation: Operation;
   readonly options: RequestOptions;
+  readonly timeouts: Timeouts;
   /** The counter's value once the operation is settled. */
   readonly value: () => bigint;
   /** Takes the operation back. @returns false when it may still count */
@@ -26,26 +28,30 @@ export interface Wait {
 
 /** Returns the operation, and a promise of its answer that rejects at the deadline. */
 export function awaitOutcome(
-  { operation, options, value, withdraw }: Wait,
+  { operation, options, timeouts, value, withdraw }: Wait,
   trace?: PendingOperation['trace'],
 ): { readonly pending: PendingOperation; readonly answer: Promise<CounterAnswer> } {
   const { promise: answer, resolve, reject } = deferred<CounterAnswer>();
   const patienceMs = options.deadlineMs - performance.now();
-  const timer = setTimeout(() => {
+  const expire = () => {
     const definite = withdraw(pending);
     const fate = definite ? 'it was taken back' : 'it may still count: repeat it with its idempotency key';
     reject(new ServiceError('TIMEOUT', `not in the stream after ${Math.round(patienceMs)} ms; ${fate}`, { definite }));
-  }, patienceMs);
+  };
+  const timeout: Timeout = { deadlineMs: options.deadlineMs, expire };
+  timeouts.add(timeout);
   const pending: PendingOperation = {
-    ...operation,
+    name: operation.name,
+    amount: operation.amount,
+    key: operation.key,
     trace,
     settle: (outcome) => {
-      clearTimeout(timer);
+      timeouts.cancel(timeout);
       if (outcome === 'reused') reject(keyReused());
       else resolve({ name: operation.name, value: value(), repeated: outcome === 'repeated' });
     },
     refuse: (problem) => {
-      clearTimeout(timer);
+      timeouts.cancel(timeout);
       reject(refused(problem));
     },
   };

@@ -27,6 +27,7 @@ export interface ReaderOptions {
   readonly logger: Logger;
   readonly metrics: CounterMetrics;
   readonly snapshotMessages: number;
+  readonly isTracing: boolean;
   readonly onApplied: () => void;
   /** @param storedMs when the message of that sequence was stored, in milliseconds since the epoch */
   readonly onSnapshot: (sequence: number, bytes: Uint8Array, storedMs: number) => void;
@@ -126,14 +127,14 @@ export class Reader {
     this.#options.onApplied();
   }
 
-  #apply(sequence: number, { data, headers, info }: JsMsg): void {
-    const { node, author, metrics, snapshotMessages, decorators } = this.#options;
-    const storedMs = info.timestampNanos / 1e6;
+  #apply(sequence: number, delivered: JsMsg): void {
+    const { node, author, metrics, snapshotMessages, isTracing, decorators } = this.#options;
+    const storedMs = delivered.info.timestampNanos / 1e6;
     const begins = (intervalMs: number) => Math.floor(storedMs / intervalMs) > Math.floor(this.#storedMs / intervalMs);
     const isCheckpoint = begins(CHECKPOINT_MS);
     const isLongCheckpoint = begins(LONG_CHECKPOINT_MS);
     this.#storedMs = storedMs;
-    const message = this.#decode(sequence, data);
+    const message = this.#decode(sequence, delivered.data);
     if (message === null) return;
     this.heard.set(message.node, storedMs);
     const applied = this.#replica.apply(sequence, message);
@@ -141,8 +142,9 @@ export class Reader {
     author.applied(sequence, message, applied);
     decorators?.spoil(this.#replica, message);
     if (message.kind === 'delta' && this.#target === null && message.node !== node) {
-      metrics.convergenceDuration.observe(Math.max(0, wallMs() - storedMs) / 1000);
-      followTrace(headers, node);
+      metrics.frequent.convergenceDuration.observe(Math.max(0, wallMs() - storedMs) / 1000);
+      // Decoding the headers takes longer than applying a small delta.
+      if (isTracing) followTrace(delivered.headers, node);
     }
     if (isCheckpoint) this.#checkpoint(sequence, isLongCheckpoint);
     // Only the message's author takes the snapshot, so the nodes need not agree on one.

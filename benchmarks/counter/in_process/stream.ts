@@ -1,6 +1,6 @@
 /** In-process benchmarks that need a NATS server: messages, durable increments and convergence of three nodes. */
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
-import { connect, headers, type NatsConnection } from '@nats-io/transport-node';
+import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { createLogger } from '../../../kit/logger.ts';
 import { createMetrics } from '../../../kit/metrics.ts';
 import { until } from '../../../kit/until.ts';
@@ -58,53 +58,6 @@ export async function messageLatencies(
   }
 }
 
-/** JetStream's own counters (ADR-49), one increment a message: each waits for the one before, and with so many under way. */
-export async function ownCountersPerSecond(
-  server: string,
-  seconds: number,
-  clients: number,
-  run: number,
-): Promise<{ readonly oneByOne: number; readonly pipelined: number }> {
-  const connection = await connect({ servers: server });
-  try {
-    const manager = await jetstreamManager(connection);
-    await manager.streams.add({
-      name: `own-${run}`,
-      subjects: [`own-${run}.>`],
-      allow_msg_counter: true,
-      allow_direct: true,
-    });
-    const client = jetstream(connection);
-    const increment = headers();
-    increment.set('Nats-Incr', '+1');
-    const options = { headers: increment };
-    const perSecond = (concurrency: number) =>
-      operationsPerSecond(seconds, concurrency, () => client.publish(`own-${run}.c`, undefined, options));
-    return { oneByOne: await perSecond(1), pipelined: await perSecond(clients) };
-  } finally {
-    await connection.close();
-  }
-}
-
-/** So many clients in a loop, each waiting for its answer. */
-async function operationsPerSecond(
-  seconds: number,
-  concurrency: number,
-  step: () => Promise<unknown>,
-): Promise<number> {
-  const begin = performance.now();
-  const end = begin + seconds * 1000;
-  let done = 0;
-  const client = async () => {
-    while (performance.now() < end) {
-      await step();
-      done += 1;
-    }
-  };
-  await Promise.all(Array.from({ length: concurrency }, client));
-  return (done * 1000) / (performance.now() - begin);
-}
-
 /** Nodes in this process, each with a connection of its own. */
 export class Nodes implements AsyncDisposable {
   readonly nodes: readonly CounterNode[];
@@ -130,12 +83,9 @@ export class Nodes implements AsyncDisposable {
     return new Nodes(nodes);
   }
 
-  /** Durable increments by so many clients at the first node, each waiting for its answer. */
-  incrementsPerSecond(seconds: number, concurrency: number): Promise<number> {
-    const [node] = this.nodes;
-    return operationsPerSecond(seconds, concurrency, () =>
-      node!.add('bench', 1, { deadlineMs: performance.now() + 30_000 }),
-    );
+  /** A durable increment at the first node. */
+  increment(): Promise<unknown> {
+    return this.nodes[0]!.add('bench', 1, { deadlineMs: performance.now() + 30_000 });
   }
 
   /** Until an increment is visible at every node: since it was acknowledged, and since it was asked for. */

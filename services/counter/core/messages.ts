@@ -129,12 +129,12 @@ function readDelta(reader: BinaryReader): Pick<Delta, 'batch' | 'journal' | 'cha
   const batch = reader.varint();
   const place: JournalPlace = { id: reader.text(), number: reader.varint() };
   const journal = place.id === '' ? null : place;
-  const changes = Array.from({ length: reader.count(5) }, () => ({
+  const changes = listOf(reader.count(5), () => ({
     name: reader.text(),
     added: readCount(reader),
     subtracted: readCount(reader),
   }));
-  const keyed = Array.from({ length: reader.count(19) }, () => {
+  const keyed = listOf(reader.count(19), () => {
     const key = readKey(reader);
     const change = reader.varint();
     if (change >= changes.length) throw new MalformedError(`an operation on change ${change} of ${changes.length}`);
@@ -143,6 +143,13 @@ function readDelta(reader: BinaryReader): Pick<Delta, 'batch' | 'journal' | 'cha
     return { key, change, amount: isNegative ? -amount : amount };
   });
   return { batch, journal, changes, keyed };
+}
+
+/** `Array.from` with a length takes as long as decoding the rest of a small delta. */
+function listOf<T>(length: number, read: () => T): T[] {
+  const items: T[] = [];
+  while (items.length < length) items.push(read());
+  return items;
 }
 
 export function readKey(reader: BinaryReader): KeyWords {

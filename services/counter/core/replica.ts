@@ -37,6 +37,9 @@ export const BASE = 0;
 /** Keys that are remembered: at 11,000 operations a second those of the last 95 seconds, at 1,000 those of 17 minutes. */
 export const KEYS_MAX = 2 ** 20;
 
+/** A counter that changes again and again is hashed only when the state is, unless so many wait. */
+const UNHASHED_MAX = 100;
+
 const NONE: ReadonlySet<number> = new Set();
 
 export class Replica {
@@ -45,6 +48,8 @@ export class Replica {
   /** The sum of the hashes of all counters' names and values. `#contributions` holds each counter's hash. */
   readonly #values = new HashSum();
   readonly #contributions = new Map<string, Hash64>();
+  /** Counters that have changed since their hash was taken. */
+  readonly #unhashed = new Map<string, PnCounter>();
   readonly #members = new Map<number, Member>();
   /** How much of each journal is counted, by its id, whichever node had it. */
   readonly #journals = new Map<string, number>();
@@ -123,6 +128,7 @@ export class Replica {
 
   /** 16 hexadecimal digits, equal for equal states. The time that it takes does not depend on how many counters there are. */
   hash(): string {
+    this.#hashChanged();
     const members = [...this.#members].map(([node, { life, actor, batch, index }]) =>
       [node, life, actor, batch, index === undefined].join(' '),
     );
@@ -163,11 +169,19 @@ export class Replica {
   }
 
   #changed(name: string, counter: PnCounter): void {
-    const before = this.#contributions.get(name);
-    if (before !== undefined) this.#values.remove(before);
-    const now = hash64(`${name} ${counter.value()}`);
-    this.#values.add(now);
-    this.#contributions.set(name, now);
+    this.#unhashed.set(name, counter);
+    if (this.#unhashed.size >= UNHASHED_MAX) this.#hashChanged();
+  }
+
+  #hashChanged(): void {
+    for (const [name, counter] of this.#unhashed) {
+      const before = this.#contributions.get(name);
+      if (before !== undefined) this.#values.remove(before);
+      const now = hash64(`${name} ${counter.value()}`);
+      this.#values.add(now);
+      this.#contributions.set(name, now);
+    }
+    this.#unhashed.clear();
   }
 }
 

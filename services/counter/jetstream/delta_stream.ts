@@ -7,13 +7,15 @@ import {
   type JsMsg,
   jetstream,
   jetstreamManager,
+  PubHeaders,
   type StreamInfo,
 } from '@nats-io/jetstream';
 import { type ObjectStore, Objm } from '@nats-io/obj';
-import { connect, type MsgHdrs, type NatsConnection } from '@nats-io/transport-node';
+import { connect, headers, type MsgHdrs, type NatsConnection } from '@nats-io/transport-node';
 import type { CounterConfig } from '../config.ts';
 import type { Publication, Reply } from '../core/author.ts';
 import { explain, StreamError } from './errors.ts';
+import { Publisher } from './publisher.ts';
 import { requireLossless } from './settings.ts';
 import { listSnapshots } from './snapshot_list.ts';
 
@@ -53,6 +55,7 @@ export class DeltaStream {
   /** The bucket of the stream's snapshots. */
   readonly store: ObjectStore;
   readonly #client: JetStreamClient;
+  readonly #publisher: Publisher;
   readonly #options: StreamOptions;
   /** The stream's own limit. */
   #messageBytesMax = Number.POSITIVE_INFINITY;
@@ -66,6 +69,7 @@ export class DeltaStream {
     this.manager = parts.manager;
     this.store = parts.store;
     this.#client = jetstream(connection, { timeout: ANSWER_MS_MAX });
+    this.#publisher = new Publisher(connection, ANSWER_MS_MAX);
     this.#options = options;
   }
 
@@ -108,22 +112,10 @@ export class DeltaStream {
   }
 
   /** @returns the server's answer; null when it is unknown whether the message is stored */
-  async publish(node: number, { after, id, bytes }: Publication, headers?: MsgHdrs): Promise<Reply | null> {
-    try {
-      const { seq, duplicate } = await this.#client.publish(`${this.#options.stream}.${node}`, bytes, {
-        msgID: id,
-        expect: { lastSubjectSequence: after },
-        headers,
-      });
-      return { kind: duplicate ? 'dropped' : 'stored', sequence: seq };
-    } catch (error) {
-      if (!(error instanceof JetStreamApiError)) return null;
-      const last = /^wrong last sequence: (\d+)$/.exec(error.message)?.[1];
-      if (last !== undefined) return { kind: 'refused', sequence: Number(last) };
-      // Another copy of it is being stored.
-      if (error.code === JetStreamApiCodes.StreamWrongLastSequenceUnknown) return null;
-      return { kind: 'rejected', reason: `${error.message} (code ${error.code})` };
-    }
+  publish(node: number, { after, id, bytes }: Publication, fields: MsgHdrs = headers()): Promise<Reply | null> {
+    fields.append(PubHeaders.MsgIdHdr, id);
+    fields.append(PubHeaders.ExpectedLastSubjectSequenceHdr, String(after));
+    return this.#publisher.publish(`${this.#options.stream}.${node}`, bytes, fields);
   }
 
   /** Maximum bytes of a message without its headers. It can change with each connection, and is the smallest possible between two of them. */
@@ -173,10 +165,9 @@ export class DeltaStream {
 
   /** Delivers every message after that sequence, until `stop`. */
   async follow(after: number, onMessage: (message: JsMsg) => void): Promise<{ stop(): void }> {
-    const consumer = await this.#client.consumers.getPushConsumer(this.#options.stream, {
-      deliver_policy: DeliverPolicy.StartSequence,
-      opt_start_seq: after + 1,
-    });
+    // No consumer is ever resumed. If it were on disk, the server would sync its position between the messages.
+    const settings = { deliver_policy: DeliverPolicy.StartSequence, opt_start_seq: after + 1, mem_storage: true };
+    const consumer = await this.#client.consumers.getPushConsumer(this.#options.stream, settings);
     const messages = await consumer.consume({ callback: onMessage });
     return { stop: () => void messages.close() };
   }

@@ -1,0 +1,56 @@
+/** Durable increments at one of three nodes, next to those of JetStream's own counters on the same server. */
+
+import { beside, type Findings, median } from '../bench.ts';
+import { OwnCounters } from './in_process/own_counters.ts';
+import { operationsPerSecond, ratesInTurns } from './in_process/rates.ts';
+import type { Nodes } from './in_process/stream.ts';
+import type { CounterPlan } from './plan.ts';
+
+export const ONE_BY_ONE = 'durable_increments_one_by_one_per_second';
+export const MANY_AT_ONCE = 'durable_increments_per_second';
+
+const OWN = "JetStream's counters";
+/** On either side. */
+const CLIENTS = 1000;
+const TURN_SECONDS = 0.05;
+
+export async function measureOneByOne(plan: CounterPlan, nodes: Nodes, server: string): Promise<Findings> {
+  const { context, pairs, seconds } = plan;
+  context.onProgress('durable increments, one by one');
+  await using own = await OwnCounters.open(server, 'own');
+  const sides = [() => nodes.increment(), () => own.increment(), () => own.incrementByLibrary()];
+  const take = (rounds: number) => ratesInTurns(sides, { rounds, seconds: TURN_SECONDS, signal: context.signal });
+  const rounds = Math.ceil(seconds / TURN_SECONDS);
+  // These warm up.
+  await take(rounds);
+  const [ours = [], theirs = [], byLibrary = []] = await take(pairs * rounds);
+  const metric = beside(ONE_BY_ONE, median(ours), 'increments/s', OWN, median(theirs));
+  const ratios = ours.map((rate, round) => rate / theirs[round]!).sort((a, b) => a - b);
+  const middleHalf = [0.25, 0.75].map((share) => ratios[Math.floor(share * ratios.length)]!.toFixed(2)).join(' to ');
+  return {
+    metrics: [metric],
+    notes: [
+      `one by one: one client on either side, one increment a message; medians of ${ours.length} turns of ${TURN_SECONDS * 1000} ms, half of which have a ratio of ${middleHalf}. Three nodes in the client's process read each message, and nobody reads JetStream's counters`,
+      `one by one: both sides use the node's publisher. With the client library's own publish, JetStream's counters do ${Math.round(median(byLibrary))} a second, a ratio of ${(metric.value / median(byLibrary)).toFixed(2)}`,
+    ],
+  };
+}
+
+export async function measureManyAtOnce(plan: CounterPlan, nodes: Nodes, server: string): Promise<Findings> {
+  const { context, pairs, seconds } = plan;
+  const ours: number[] = [];
+  const theirs: number[] = [];
+  for (let pair = 0; pair < pairs; pair++) {
+    context.signal.throwIfAborted();
+    context.onProgress(`durable increments, ${pair + 1} of ${pairs}`);
+    await using own = await OwnCounters.open(server, `own-${pair}`);
+    ours.push(await operationsPerSecond(seconds, CLIENTS, () => nodes.increment()));
+    theirs.push(await operationsPerSecond(seconds, CLIENTS, () => own.increment()));
+  }
+  return {
+    metrics: [beside(MANY_AT_ONCE, median(ours), 'increments/s', OWN, median(theirs))],
+    notes: [
+      `durable increments: ${CLIENTS} clients on either side, each with one increment under way; Gameday's counters share deltas, JetStream's take one message for each`,
+    ],
+  };
+}
