@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Prng } from '../kit/prng.ts';
+import { withTimeLimit } from '../kit/time_limit.ts';
 import { until } from '../kit/until.ts';
 import type { ProcessCluster } from '../orchestrator/backends/processes/cluster.ts';
 import type { BenchContext } from '../orchestrator/model/benchmark.ts';
@@ -62,7 +63,7 @@ async function killLeader(cluster: ProcessCluster, signal: AbortSignal): Promise
   await leader.kill();
   const killedAt = performance.now();
   const served = new AbortController();
-  const stop = AbortSignal.any([signal, served.signal, AbortSignal.timeout(SERVED_TIMEOUT_MS)]);
+  const stop = withTimeLimit(AbortSignal.any([signal, served.signal]), SERVED_TIMEOUT_MS);
   try {
     await Promise.any(survivors.map((node) => writeUntilAcknowledged(node.url, stop)));
   } catch {

@@ -1,6 +1,7 @@
 /** Requests to the bridge. Each uses a new connection and no proxy. */
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
+import { withTimeLimit } from '../../kit/time_limit.ts';
 import { type Calls, type ConnectionMethods, LEADER, TIMEOUT_HEADER } from '../model/bridge.ts';
 
 /** How much longer than its call to the driver the bridge may take to answer. */
@@ -33,8 +34,7 @@ export async function askBridge(
   url: string,
   { method = 'GET', body, timeoutMs, signal }: BridgeRequest,
 ): Promise<string> {
-  const deadline = AbortSignal.timeout(timeoutMs + MARGIN_MS);
-  const limit = signal === undefined ? deadline : AbortSignal.any([signal, deadline]);
+  const limit = withTimeLimit(signal, timeoutMs + MARGIN_MS);
   const response = await send(url, method, { [TIMEOUT_HEADER]: String(timeoutMs) }, limit, body);
   return text(response).catch((cause: unknown) => Promise.reject(unanswered(cause)));
 }

@@ -1,5 +1,6 @@
 import { get } from 'node:http';
 import { get as getSecurely } from 'node:https';
+import { withTimeLimit } from '../../kit/time_limit.ts';
 
 /**
  * Returns the status of a GET, or the error. It uses a new connection and no proxy, to test whether the node answers a
@@ -11,18 +12,13 @@ export async function httpAnswer(
   signal?: AbortSignal,
   headers: Readonly<Record<string, string>> = {},
 ): Promise<number | Error> {
-  const deadline = AbortSignal.timeout(timeoutMs);
   const ask = url.startsWith('https:') ? getSecurely : get;
   return new Promise((resolve) => {
-    const request = ask(
-      url,
-      { agent: false, headers, signal: signal ? AbortSignal.any([signal, deadline]) : deadline },
-      (response) => {
-        response.resume();
-        response.once('end', () => resolve(response.statusCode!));
-        response.once('error', resolve);
-      },
-    );
+    const request = ask(url, { agent: false, headers, signal: withTimeLimit(signal, timeoutMs) }, (response) => {
+      response.resume();
+      response.once('end', () => resolve(response.statusCode!));
+      response.once('error', resolve);
+    });
     request.once('error', resolve);
   });
 }

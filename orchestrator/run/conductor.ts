@@ -4,6 +4,7 @@
  */
 
 import { join } from 'node:path';
+import { withTimeLimit } from '../../kit/time_limit.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
 import { type ObtainOptions, obtain } from '../../tools/obtain.ts';
 import { obtainPrograms } from '../../tools/programs/obtain.ts';
@@ -176,7 +177,7 @@ async function judgeRun(run: ConductedRun): Promise<void> {
 async function writeReport(run: ConductedRun): Promise<void> {
   const { options } = run;
   // An interrupted run has little time left, and its own signal is already aborted.
-  const signal = options.signal.aborted ? AbortSignal.timeout(PARTIAL_REPORT_MS) : options.signal;
+  const signal = options.signal.aborted ? withTimeLimit(undefined, PARTIAL_REPORT_MS) : options.signal;
   try {
     keepOwnFiles(run.journal.record, run.journal.directory.path);
     await options.report(stageInput(run, signal));

@@ -17,7 +17,7 @@ export interface PendingOperation extends Operation {
 }
 
 export interface Wait {
-  readonly operation: Operation;
+  readonly operation: Omit<Operation, 'journal'>;
   readonly options: RequestOptions;
   readonly timeouts: Timeouts;
   /** The counter's value once the operation is settled. */

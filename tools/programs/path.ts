@@ -2,6 +2,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { withTimeLimit } from '../../kit/time_limit.ts';
 import { runClient } from '../client.ts';
 import { findOnPath } from '../locate.ts';
 import type { PathName } from './name.ts';
@@ -27,7 +28,7 @@ async function versionOf(path: string, { surroundings, signal }: Errand): Promis
     const { code, output, errors } = await runClient(path, ['--version'], {
       environment: surroundings.environment,
       workingDirectory,
-      signal: AbortSignal.any([signal, AbortSignal.timeout(VERSION_WITHIN_MS)]),
+      signal: withTimeLimit(signal, VERSION_WITHIN_MS),
     });
     return code === 0 ? /\d+(\.\d+)+/.exec([...output, ...errors].join('\n'))?.[0] : undefined;
   } catch {

@@ -3,6 +3,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { KubernetesObject } from './types.ts';
 
@@ -46,8 +47,8 @@ export class Kubectl {
     { input = '', signal, timeoutMs = TIMEOUT_MS }: CallOptions = {},
   ): Promise<string> {
     signal?.throwIfAborted();
-    const late = AbortSignal.timeout(timeoutMs);
-    const child = this.spawn(words, signal === undefined ? late : AbortSignal.any([signal, late]));
+    const limited = withTimeLimit(signal, timeoutMs);
+    const child = this.spawn(words, limited);
     Readable.from(input)
       .on('error', () => child.kill('SIGKILL'))
       .pipe(child.stdin);
@@ -56,7 +57,7 @@ export class Kubectl {
       await succeeded(child);
     } catch (error) {
       signal?.throwIfAborted();
-      throw late.aborted
+      throw limited.aborted
         ? new GamedayError('KUBERNETES', `\`kubectl ${words[0]}\` had no answer within ${timeoutMs / 1000} s`)
         : error;
     }

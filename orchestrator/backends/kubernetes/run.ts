@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
+import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { GamedayError, recordedError } from '../../model/error.ts';
@@ -190,9 +191,10 @@ class KubernetesRun {
       text: `removing the run: ${claim.cleanUp}`,
       isPassing: !signal.aborted,
     });
-    const late = AbortSignal.timeout(REMOVAL_MS.normal);
-    const left = await claim.release(AbortSignal.any([signal, late]));
-    return signal.aborted && !late.aborted ? claim.release(AbortSignal.timeout(REMOVAL_MS.interrupted)) : left;
+    const limited = withTimeLimit(signal, REMOVAL_MS.normal);
+    const left = await claim.release(limited);
+    const isInterrupted = signal.aborted && limited.reason === signal.reason;
+    return isInterrupted ? claim.release(withTimeLimit(undefined, REMOVAL_MS.interrupted)) : left;
   }
 
   #resultsAdvice(claim: Claim): string {

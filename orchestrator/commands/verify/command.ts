@@ -1,6 +1,7 @@
 /** `verify`: checks that all nodes of a standing cluster have the same state. It reads them through the manifest only. */
 
 import type { SystemManifest } from '../../../kit/system.ts';
+import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import { NodeClient } from '../../run/cluster/node_client.ts';
@@ -25,7 +26,8 @@ export async function verifyCommand(
 /** Reads `checkers.state`. If the answer names no role, `roles.leader` supplies it. */
 function stateReader(manifest: SystemManifest): ReadState {
   return async (url) => {
-    const state = await manifest.checkers?.state?.(url, AbortSignal.timeout(ANSWER_MS_MAX)).catch(() => undefined);
+    const signal = withTimeLimit(undefined, ANSWER_MS_MAX);
+    const state = await manifest.checkers?.state?.(url, signal).catch(() => undefined);
     if (state === undefined || state.role !== undefined || manifest.roles?.leader === undefined) return state;
     const isLeader = await new NodeClient(manifest, url).hasRole('leader');
     return { ...state, role: isLeader ? 'leader' : 'follower' };

@@ -1,6 +1,7 @@
 /** A cluster behind the bridge is ready for load when a write succeeds, what was written can be read, and no two nodes lead. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../kit/errors.ts';
+import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { rivalsText } from '../../model/bridge.ts';
 import { GamedayError } from '../../model/error.ts';
 import { askBridge, entriesAtBridge } from '../../programs/bridge_api.ts';
@@ -92,11 +93,12 @@ function failuresOf(
 
 async function tryMethods(url: string, signal: AbortSignal): Promise<void> {
   await askBridge(`${url}/trial`, { method: 'POST', timeoutMs: CALL_MS, signal });
-  const late = AbortSignal.timeout(READ_ALL_MS);
+  const limited = withTimeLimit(signal, READ_ALL_MS);
   try {
     // The first entry is enough: a system that runs elsewhere may have many.
-    for await (const _ of entriesAtBridge(url, AbortSignal.any([signal, late]))) break;
+    for await (const _ of entriesAtBridge(url, limited)) break;
   } catch (error) {
-    throw late.aborted ? new Error(`\`readAll\` has not answered after ${READ_ALL_MS / 1000} s`) : error;
+    const isLate = limited.aborted && !signal.aborted;
+    throw isLate ? new Error(`\`readAll\` has not answered after ${READ_ALL_MS / 1000} s`) : error;
   }
 }

@@ -5,6 +5,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
+import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
 
@@ -22,15 +23,15 @@ export async function noteEarlierKeys(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const keys = new Set<string>();
-  const timeout = AbortSignal.timeout(READ_MS_MAX);
+  const limited = withTimeLimit(signal, READ_MS_MAX);
   const reads = await Promise.allSettled(
     urls.map(async (url) => {
-      for await (const { key } of entriesAtBridge(url, AbortSignal.any([signal, timeout]))) keys.add(key);
+      for await (const { key } of entriesAtBridge(url, limited)) keys.add(key);
     }),
   );
   signal.throwIfAborted();
   if (reads.every((read) => read.status === 'rejected'))
-    return timeout.aborted ? `no answer within ${READ_MS_MAX / 1000} s` : messageOf(reads[0]!.reason);
+    return limited.aborted ? `no answer within ${READ_MS_MAX / 1000} s` : messageOf(reads[0]!.reason);
   const file = join(runDirectory, FILE);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, JSON.stringify([...keys]));

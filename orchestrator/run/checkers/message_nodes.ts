@@ -1,5 +1,6 @@
 /** The running nodes as the final reads of logs and queues use them. */
 import { messageOf } from '../../../kit/errors.ts';
+import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { LEADER } from '../../model/bridge.ts';
 import type { Operation } from '../../model/checkers.ts';
 import { FINAL_READER } from '../../model/record.ts';
@@ -39,12 +40,12 @@ export function nodesAtBridge({ nodes, signal }: Pick<FinalReaderInput, 'nodes' 
     take: (node, name) => callAtBridge(urls.get(node)!, 'take', [name], limits),
     async readLog(node, name, timeoutMs) {
       const messages: string[] = [];
-      const timeout = AbortSignal.timeout(timeoutMs);
+      const limited = withTimeLimit(signal, timeoutMs);
       try {
-        for await (const message of logAtBridge(urls.get(node)!, name, AbortSignal.any([signal, timeout])))
-          messages.push(message);
+        for await (const message of logAtBridge(urls.get(node)!, name, limited)) messages.push(message);
       } catch (error) {
-        throw timeout.aborted ? new Error(`\`readLog\` did not end within ${timeoutMs / 1000} s`) : error;
+        const isLate = limited.aborted && !signal.aborted;
+        throw isLate ? new Error(`\`readLog\` did not end within ${timeoutMs / 1000} s`) : error;
       }
       return messages;
     },

@@ -8,6 +8,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
+import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { type RemoteWriteRecord, RUN_FILES } from '../../model/record.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
@@ -137,16 +138,9 @@ export class RemoteCopy {
         samples: [{ timeMs, stale: histograms.length > 0 ? 'histogram' : 'float' }],
       }),
     );
-    // Node 20 may collect a signal of `AbortSignal.timeout` that only `AbortSignal.any` refers to.
-    const timeout = new AbortController();
-    const timer = setTimeout(() => timeout.abort(), timeoutMs);
-    const signal = AbortSignal.any([timeout.signal, late]);
-    try {
-      for (let start = 0; start < markers.length; start += SAMPLES_PER_SEND)
-        await sendSeries(this.#endpoint, markers.slice(start, start + SAMPLES_PER_SEND), signal);
-    } finally {
-      clearTimeout(timer);
-    }
+    const signal = withTimeLimit(late, timeoutMs);
+    for (let start = 0; start < markers.length; start += SAMPLES_PER_SEND)
+      await sendSeries(this.#endpoint, markers.slice(start, start + SAMPLES_PER_SEND), signal);
   }
 
   /** The last remote-write error in Prometheus' log. */

@@ -188,3 +188,14 @@ test('an inbox hands everything on once and in order', () => {
   expect(take(7)).toEqual(['m7', 'm8']);
   expect(inbox.missing).toBeNull();
 });
+
+// Nodes compare their hashes, also nodes of different versions.
+test.each([1, 7, 430])('the hash of a state is the same when it is taken after every %d messages', (every) => {
+  const replica = new Replica();
+  play(replica, [{ kind: 'join', node: 0, life: 'a' }]);
+  for (let batch = 1; batch <= 430; batch++) {
+    play(replica, [delta(0, 1, batch, { changes: [change(batch, 0, `c${batch % 150}`)] })]);
+    if (batch % every === 0) replica.hash();
+  }
+  expect(replica.hash()).toBe('be1e0a963bd1d7bf');
+});
