@@ -112,9 +112,9 @@ export function createCounterMetrics({ counter, gauge, histogram, tally, samples
     counted: tally(metrics.operations, { outcome: 'counted' }),
     repeated: tally(metrics.operations, { outcome: 'repeated' }),
     acknowledged: tally(metrics.acknowledged),
-    batchSize: samples((operations) => metrics.batchSize.observe(operations)),
-    publishDuration: samples((seconds) => metrics.publishDuration.observe(seconds)),
-    convergenceDuration: samples((seconds) => metrics.convergenceDuration.observe(seconds)),
+    batchSize: samples(metrics.batchSize),
+    publishDuration: samples(metrics.publishDuration),
+    convergenceDuration: samples(metrics.convergenceDuration),
   };
   return { ...metrics, frequent };
 }
