@@ -22,14 +22,14 @@ export const commands: Bench = {
     const { against, only } = settings;
     if (against !== undefined && !existsSync(join(against, 'bin/gameday.mjs')))
       throw new GamedayError('USAGE', `--against ${against} is no checkout of Gameday: it has no bin/gameday.mjs`);
-    const setting = { directory, signal, environment: await sharedEnvironment(signal) };
+    const notes = ['each figure is a median; node_start_seconds, of an empty program, is part of every other'];
+    const setting = { directory, signal, notes, environment: await sharedEnvironment(signal) };
     const metrics: Metric[] = [];
     for (const task of TASKS)
       if (only?.includes(task.metric) ?? true) metrics.push(await measure(task, context, setting));
     const starts: number[] = [];
     while (starts.length < NODE_STARTS) starts.push(await secondsOfNode(['-e', '0'], directory, setting));
     metrics.push(alone('node_start_seconds', median(starts), 's'));
-    const notes = ['each figure is a median; node_start_seconds, of an empty program, is part of every other'];
     if (process.env.NODE_EXTRA_CA_CERTS)
       notes.push('NODE_EXTRA_CA_CERTS is set, with which Node 20 starts much slower');
     return { bench: 'commands', metrics, notes: [...notes, ...verdictsOf(metrics, TARGETS)] };
