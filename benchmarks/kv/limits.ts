@@ -1,11 +1,10 @@
 /** How fast this machine is at what a write is made of, when nothing is replicated: no store can be faster. */
-import 'reflect-metadata';
-import { webcrypto } from 'node:crypto';
+import { generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
-import * as x509 from '@peculiar/x509';
+import { writeCertificate } from '../../kit/x509.ts';
 import type { Findings } from '../bench.ts';
 import { alone, median } from '../bench.ts';
 import { buildGoClient, measureGoLoad, NO_GO } from './go_load.ts';
@@ -21,9 +20,10 @@ export const LIMIT_METRICS: readonly string[] = [
 const ROUND_TRIPS = 5_000;
 const WARM_UP_ROUND_TRIPS = 1_000;
 const MESSAGE_BYTES = 400;
+const CERTIFICATE_MS = 86_400_000;
 
 export async function measureLimits(plan: Plan): Promise<Findings> {
-  await writeCertificate(plan.context.directory);
+  writeKeyAndCertificate(plan.context.directory);
   await using side = await plan.start('bare');
   const keysFile = await side.prefill(1, plan.context.signal);
   const load = { operation: 'write', seconds: plan.seconds, keysFile } as const;
@@ -75,18 +75,16 @@ async function tlsRoundTrip(port: number, signal: AbortSignal): Promise<number> 
   return median(seconds);
 }
 
-async function writeCertificate(directory: string): Promise<void> {
-  const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
-  const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
-  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
-    keys,
-    name: 'CN=bench',
-    signingAlgorithm: algorithm,
-    serialNumber: '01',
+function writeKeyAndCertificate(directory: string): void {
+  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  const certificate = writeCertificate({
+    commonName: 'bench',
+    uri: 'gameday://bench',
+    publicKey,
+    signingKey: privateKey,
+    notBefore: new Date(),
+    notAfter: new Date(Date.now() + CERTIFICATE_MS),
   });
-  const key = Buffer.from(await webcrypto.subtle.exportKey('pkcs8', keys.privateKey)).toString('base64');
-  writeFileSync(join(directory, 'bare.pem'), certificate.toString('pem'));
-  writeFileSync(join(directory, 'bare.key'), `-----BEGIN PRIVATE KEY-----\n${key}\n-----END PRIVATE KEY-----\n`, {
-    mode: 0o600,
-  });
+  writeFileSync(join(directory, 'bare.pem'), new X509Certificate(certificate).toString());
+  writeFileSync(join(directory, 'bare.key'), privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 });
 }
