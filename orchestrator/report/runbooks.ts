@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { Marked, marked, type Tokens } from 'marked';
+import { Lexer, Marked, type Tokens } from 'marked';
 import { printable, withoutColors } from '../../kit/printable.ts';
 import { isPage } from '../home/pages.ts';
 import { PROJECT_ROOT } from '../home/project.ts';
@@ -59,7 +59,8 @@ function embedded(link: RelativeLink, directory: string, system: ReportedSystem)
 
 /** The section whose heading has the anchor; the whole page if there is none. */
 function sectionOf(page: string, anchor: string): string {
-  const tokens = marked.lexer(page);
+  // Only blocks matter here, and most of the time of `marked.lexer` goes to what is inside them.
+  const tokens = new Lexer().blockTokens(page.replaceAll(/\r\n?/g, '\n'));
   const start = tokens.findIndex((token) => token.type === 'heading' && anchorOf(token.text) === anchor);
   if (start < 0) return page;
   const { depth } = tokens[start] as Tokens.Heading;

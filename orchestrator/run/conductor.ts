@@ -99,8 +99,7 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
     await options.killedRun?.lastSeen();
     const tools = await obtainRunTools(run, options, judgingTools(options));
     run = { ...run, tools, series: seriesOf(run, tools) };
-    await options.source.gather(run);
-    await judgeRun(run);
+    await gatherAndJudge(run);
     await pageStretched(options, journal, run.registry, run.tools);
   } catch (error) {
     // Nothing was taken over yet, so the run can still be resumed.
@@ -166,12 +165,22 @@ export async function obtainRunTools(
   return tools;
 }
 
-async function judgeRun(run: ConductedRun): Promise<void> {
-  const { options, journal } = run;
+/** The judge begins when the series are complete. Its verdict counts only if the rest of the gathering succeeds. */
+async function gatherAndJudge(run: ConductedRun): Promise<void> {
+  const { options, journal, series } = run;
+  const gathered = options.source.gather(run);
+  const verdict = Promise.race([gathered, series!.judgeable]).then(() =>
+    options.judge({ ...stageInput(run, options.signal), gathered }),
+  );
+  const [gathering] = await Promise.allSettled([gathered.then(() => enterJudging(run)), verdict]);
+  if (gathering.status === 'rejected') throw gathering.reason;
+  journal.update({ verdict: await verdict });
+}
+
+function enterJudging({ options, journal }: ConductedRun): void {
   // Without the feature `live`, the run's phases have past times, and a phase at the current time would not fit.
   if (options.backend.features.includes('live')) journal.enter('judging');
   options.emit({ type: 'phase', phase: 'judging', expectedMs: 0 });
-  journal.update({ verdict: await options.judge(stageInput(run, options.signal)) });
 }
 
 async function writeReport(run: ConductedRun): Promise<void> {

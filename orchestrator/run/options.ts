@@ -22,6 +22,8 @@ export interface StageInput {
   readonly registry: ProcessRegistry;
   /** The Prometheus that the stages of a run share. Without it, each starts its own. */
   readonly series?: RunSeries | undefined;
+  /** Resolves when the nodes have stopped and sent their last spans, if that may be yet to come. */
+  readonly gathered?: Promise<void>;
   readonly signal: AbortSignal;
   readonly onProgress: (what: string) => void;
   /** How Gameday is called where the command was typed: `gameday`, or `npx gameday`. */

@@ -6,6 +6,7 @@ import { openStoredSeries, type StoredOptions, type StoredSeries } from '../prog
 export class RunSeries {
   readonly #options: StoredOptions;
   readonly #stored = deferred<void>();
+  readonly #ahead = deferred<void>();
   #opened: Promise<StoredSeries | undefined> | undefined;
 
   constructor(options: StoredOptions) {
@@ -17,6 +18,12 @@ export class RunSeries {
   /** Starts the process ahead of time. It waits for `stored` before it reads any series. */
   prepare(): void {
     this.#open(this.#stored.promise);
+    this.#stored.promise.then(this.#ahead.resolve, () => undefined);
+  }
+
+  /** Resolves after `prepare` and `stored`: the run can be judged, although its nodes may still be stopping. */
+  get judgeable(): Promise<void> {
+    return this.#ahead.promise;
   }
 
   /** Tells that nothing writes to the run's series any more. */

@@ -34,6 +34,7 @@ export async function judgeStage(input: StageInput & { readonly rulesFiles?: rea
     environment: registry.environment(),
     onProcess: (pid) => registry.add('prometheus (judge)', pid),
   });
+  await input.gathered;
   const slow = await slowTraces(verdict.criteria, record.faults, (take) => eachSpan(directory.path, take, signal));
   return { ...inOrder({ ...record, verdict }).verdict!, slowTraces: slow.length > 0 ? slow : undefined };
 }
