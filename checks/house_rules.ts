@@ -94,7 +94,7 @@ const LAYERS: readonly Layer[] = [
   { files: 'kit/', may: [], packages: 'all', why: 'the kit imports nothing of the project' },
   {
     files: 'tools/',
-    may: [...CORE_BASICS, 'kit/text_stream.ts', 'kit/until.ts'],
+    may: [...CORE_BASICS, 'kit/text_stream.ts', 'kit/time_limit.ts', 'kit/until.ts'],
     mayNot: ['kit/until.ts'],
     packages: 'all',
     why: "tools import the kit's basics only",
