@@ -70,3 +70,23 @@ test('too many lines to tell apart become one for each node', async () => {
 test('a system that exports nothing has no section', async () => {
   expect(await collectOwnMetrics(prometheus({}).api, window, 'shop')).toBeNull();
 });
+
+test('a metric that is known to have many series is only asked for by node, and many nodes become two lines', async () => {
+  const { api, asked } = prometheus({
+    'count by': [[{ __name__: 'calls_total' }, 'grows']],
+    calls_total: Array.from({ length: 101 }, (_, node) => [{ node: `${node}` }, 'grows'] as const),
+  });
+  const [panel] = (await collectOwnMetrics(api, window, 'shop'))!.rows[0]!.panels;
+  expect(asked.slice(1)).toEqual(['sum by (node, instance) (rate(calls_total{job="shop"}[4s]))']);
+  expect(panel!.series.map(({ name }) => name)).toEqual(['highest of 101', 'lowest of 101']);
+});
+
+test('metrics for which there is no room are named, and not asked for', async () => {
+  const { api, asked } = prometheus({
+    'count by': Array.from({ length: 1000 }, (_, number) => [{ __name__: `queue_${number}` }, 'still'] as const),
+    queue_: [[{}, 'grows']],
+  });
+  const { rows, omitted } = (await collectOwnMetrics(api, window, 'shop'))!;
+  expect([rows[0]!.panels.length, omitted!.length]).toEqual([60, 940]);
+  expect(asked.length).toBeLessThan(70);
+});

@@ -11,6 +11,7 @@ import {
   forRangeQuery,
   operands,
   parseExpression,
+  selectorsOf,
   textOf,
 } from '../home/rules/expression.ts';
 import { dependencies, type RecordingRule, type Rule, type RuleSet } from '../home/rules/rule_set.ts';
@@ -22,16 +23,19 @@ export interface Uncapped {
   readonly recordings: ReadonlyMap<RecordingRule, RecordingRule>;
 }
 
+const QUANTILE = 'histogram_quantile';
 const SUFFIX = ':uncapped';
 const INFINITE_BUCKET = 'label_replace(vector(1), "le", "+Inf", "", "")';
 
 /** The rule with one more, very large bucket in each histogram; null when it reads no quantile. */
 export function uncapped(rule: Rule, rules: RuleSet): Uncapped | null {
-  const readsQuantile = (one: Rule) =>
-    [one, ...dependencies(one, rules)].some(({ expression: { root, text } }) => histogramsIn(root, text).length > 0);
-  if (!readsQuantile(rule)) return null;
   const read = dependencies(rule, rules);
-  const names = new Set(read.filter(readsQuantile).map(({ name }) => name));
+  const names = new Set<string | null>();
+  const readsQuantile = ({ expression }: Rule) =>
+    hasQuantile(expression) || selectorsOf(expression).some(({ name }) => names.has(name));
+  // A rule comes after those that it reads.
+  for (const one of read) if (readsQuantile(one)) names.add(one.name);
+  if (!readsQuantile(rule)) return null;
   const rename = (name: string) => (names.has(name) ? judgedName(name, rules) + SUFFIX : null);
   const rewritten = ({ expression }: Rule) =>
     parseExpression(forRangeQuery(withLargeBucket(expression), { rename, subqueryStepMs: rules.evaluationIntervalMs }));
@@ -39,6 +43,10 @@ export function uncapped(rule: Rule, rules: RuleSet): Uncapped | null {
     .filter(({ name }) => names.has(name))
     .map((one) => [one, { ...one, name: one.name + SUFFIX, expression: rewritten(one) }] as const);
   return { expression: rewritten(rule), recordings: new Map(recordings) };
+}
+
+function hasQuantile({ root, text }: Expression): boolean {
+  return text.includes(QUANTILE) && histogramsIn(root, text).length > 0;
 }
 
 /** Adds a very large bucket as a copy of `+Inf`. Native histograms have no label `le` and stay unchanged. */
@@ -53,6 +61,6 @@ function withLargeBucket({ root, text }: Expression): Expression {
 
 /** The second argument of each `histogram_quantile`. */
 function histogramsIn(node: SyntaxNode, text: string): SyntaxNode[] {
-  if (calledFunction(node, text) === 'histogram_quantile') return operands(node).slice(1);
+  if (calledFunction(node, text) === QUANTILE) return operands(node).slice(1);
   return operands(node).flatMap((operand) => histogramsIn(operand, text));
 }

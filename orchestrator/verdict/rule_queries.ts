@@ -1,5 +1,6 @@
 /** Queries the judge's Prometheus for everything that evaluate.ts needs to know about one rule. */
 
+import { isDeepStrictEqual } from 'node:util';
 import { parseExpression, type Selector } from '../home/rules/expression.ts';
 import { limitExpression } from '../home/rules/limit.ts';
 import { lowIsBad } from '../home/rules/required_series.ts';
@@ -15,7 +16,7 @@ import {
 } from '../home/rules/rule_set.ts';
 import { GamedayError } from '../model/error.ts';
 import type { Grid, Interval, Span } from '../model/verdict.ts';
-import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
+import type { PromApi } from '../programs/prometheus/api.ts';
 import { type Comparison, disagreement } from './agreement.ts';
 import {
   type AlertLife,
@@ -31,6 +32,7 @@ import { uncapped } from './capped.ts';
 import { type Heartbeats, missedEvaluations } from './heartbeat.ts';
 import type { RuleData, RuleFacts } from './inputs.ts';
 import { judgedExpression, materialise, refuseOverLimit } from './materialise.ts';
+import { Presence } from './presence.ts';
 import { spansOfSamples, subtract } from './spans.ts';
 
 /** The rules and evaluation times of the Prometheus that monitored the run live. */
@@ -55,12 +57,14 @@ const PLAIN_LABEL = /^[a-z]\w*$/i;
 
 export class RuleQuerier {
   readonly #options: RuleQuerierOptions;
-  /** Caches the spans of each query, since rules share inputs. Samples are not kept: a day has 86,400 per series. */
-  readonly #asked = new Map<string, Promise<Span[]>>();
+  readonly #presence: Presence;
+  /** Alerts that read one recorded name share the selectors of all rules that record it. */
+  readonly #judgedTexts = new Map<string, string>();
   readonly #uncapped = new Map<RecordingRule, Promise<void>>();
 
   constructor(options: RuleQuerierOptions) {
     this.#options = options;
+    this.#presence = new Presence(options.api, options.loading);
   }
 
   /**
@@ -107,7 +111,7 @@ export class RuleQuerier {
     refuseOverLimit(rule, values);
     const [missing, evidenceSpans, areNumbers, firingUncapped, recorded] = await Promise.all([
       this.#missing(selectors, grid),
-      Promise.all(evidence.map(async (expr) => this.#spans(`count(${this.#judged(expr)})`, grid))),
+      Promise.all(evidence.map(async (expr) => this.#presence.spans(this.#judged(expr), grid))),
       Promise.all(compared.map((expr) => this.#isNumber(this.#judged(expr), grid))),
       this.#firingUncapped(rule, facts, grid),
       live === null ? [] : this.#recorded(live),
@@ -163,43 +167,24 @@ export class RuleQuerier {
   #liveTwin(rule: AlertingRule): AlertingRule | null {
     const { live, rules } = this.#options;
     if (live === null) return null;
-    const wanted = definition(rule, rules);
-    return live.rules.alerts.get(rule.name)?.find((twin) => definition(twin, live.rules) === wanted) ?? null;
+    const isSame = (twin: AlertingRule) =>
+      (twin === rule && live.rules === rules) ||
+      (isDeepStrictEqual(twin.labels, rule.labels) && definition(twin, live.rules) === definition(rule, rules));
+    return live.rules.alerts.get(rule.name)?.find(isSame) ?? null;
   }
 
   #judged(expr: string): string {
-    return judgedExpression(parseExpression(expr), this.#options.rules);
-  }
-
-  /** The time ranges in which the expression had a value. */
-  #spans(expr: string, grid: Grid): Promise<Span[]> {
-    const key = `${expr} ${grid.fromMs} ${grid.toMs} ${grid.stepMs}`;
-    const reduced = ([series]: MatrixSeries[]) =>
-      spansOfSamples(series?.points.map(([time]) => time) ?? [], grid.stepMs);
-    if (!this.#asked.has(key)) this.#asked.set(key, this.#options.api.queryRange(expr, grid).then(reduced));
-    return this.#asked.get(key)!;
-  }
-
-  /**
-   * Whether the spans in which the expression had a value pass a test that one of them is enough for. One evaluation in
-   * the middle of the load usually shows that, so the whole run is asked for only if it does not.
-   */
-  async #hasValue(expr: string, grid: Grid, test: (span: Span) => boolean): Promise<boolean> {
-    const { from, to } = this.#options.loading;
-    const steps = Math.floor((Math.min((from + to) / 2, grid.toMs) - grid.fromMs) / grid.stepMs);
-    const middle = grid.fromMs + steps * grid.stepMs;
-    if (steps >= 0 && (await this.#spans(expr, { ...grid, fromMs: middle, toMs: middle })).some(test)) return true;
-    return (await this.#spans(expr, grid)).some(test);
+    if (!this.#judgedTexts.has(expr))
+      this.#judgedTexts.set(expr, judgedExpression(parseExpression(expr), this.#options.rules));
+    return this.#judgedTexts.get(expr)!;
   }
 
   /** Whether the expression had a value other than NaN, which does not equal itself, in the window. */
-  #isNumber(expr: string, grid: Grid): Promise<boolean> {
+  async #isNumber(expr: string, grid: Grid): Promise<boolean> {
     const { window } = this.#options;
-    return this.#hasValue(
-      `count((${expr}) == (${expr}))`,
-      grid,
-      ({ from, to }) => to > window.from && from < window.to,
-    );
+    const numbers = `(${expr}) == (${expr})`;
+    if (await this.#presence.isUsual(numbers, grid)) return true;
+    return (await this.#presence.spans(numbers, grid)).some(({ from, to }) => to > window.from && from < window.to);
   }
 
   /** The time ranges in which the rule would have fired if its histograms had larger buckets. */
@@ -219,18 +204,20 @@ export class RuleQuerier {
 
   /** The selectors that matched nothing in the window. Inputs come before the series computed from them. */
   async #missing(selectors: readonly Selector[], grid: Grid): Promise<string[]> {
-    const { window } = this.#options;
-    const found = await Promise.all(
-      selectors.map((selector) => {
-        const ranged = this.#judged(selector.text) + selector.range + selector.offset;
-        const expr = selector.range === '' ? `count(${ranged})` : `count(last_over_time(${ranged}))`;
-        return this.#hasValue(expr, grid, ({ from, to }) => to > window.from && from <= window.to);
-      }),
-    );
+    const found = await Promise.all(selectors.map((selector) => this.#hasMatched(selector, grid)));
     return selectors
       .filter((_, i) => found[i] === false)
       .map((selector) => selector.text)
       .reverse();
+  }
+
+  async #hasMatched({ text, range, offset }: Selector, grid: Grid): Promise<boolean> {
+    const { window } = this.#options;
+    const judged = this.#judged(text);
+    const expr = range === '' ? judged + offset : `last_over_time(${judged}${range}${offset})`;
+    if (await this.#presence.isUsual(expr, grid)) return true;
+    if (!(await this.#presence.isStored(judged))) return false;
+    return (await this.#presence.spans(expr, grid)).some(({ from, to }) => to > window.from && from <= window.to);
   }
 
   /** The intervals of the stored `ALERTS` that belong to this rule and not to another of the same name. */

@@ -10,8 +10,9 @@ import type { Span } from '../model/verdict.ts';
 import type { LoadSummary } from '../programs/k6/summary.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { faultWindows } from './facts.ts';
+import { type Cumulative, K6Counter } from './k6_counter.ts';
 import { usesLibrary } from './k6_output.ts';
-import { intersect, subtract, union } from './spans.ts';
+import { union } from './spans.ts';
 import { failureSelectors } from './thresholds.ts';
 
 export type Protocol = 'HTTP' | 'gRPC' | 'WebSocket';
@@ -73,9 +74,6 @@ export const LATENCY_OBJECTIVE = /^(write|read)_p(\d{2,3})$/;
 /** The margin around a fault. k6 pushes once a second, so requests close to a fault cannot be told from those in it. */
 const MARGIN_MS = { before: 1000, after: 2000 };
 
-/** The least time that the load must continue after a recovery: a little more than one push interval. */
-const LATE_MS_MIN = 1200;
-
 /** The gRPC codes that reject a call: INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, … UNAUTHENTICATED. */
 const GRPC_REJECTED = new Set(['3', '5', '6', '7', '9', '10', '11', '16']);
 
@@ -104,26 +102,26 @@ function webSocketOutcome({ status }: Labels): Outcome {
 }
 
 export async function readTraffic(api: PromApi, record: RunRecord, summary: LoadSummary): Promise<Traffic> {
-  const counter = new Counter(api, record, disturbedTimes(record));
+  const counter = new K6Counter(api, record, disturbedTimes(record));
   // With the library only request totals are needed, which saves queries over a soak's many series.
   const hasLibrary = usesLibrary(summary);
-  const ofRequests = hasLibrary ? new Counter(api, record, []) : counter;
+  const ofRequests = hasLibrary ? new K6Counter(api, record, []) : counter;
   const has = (metric: string) => summary.metrics.some(({ name }) => name === metric);
   const http = (range: string) => withThresholds(range, failureSelectors(summary));
   const grpc = (range: string) => `histogram_count(last_over_time(k6_grpc_req_duration_seconds${range}))`;
   const webSocket = (range: string) => `last_over_time(k6_ws_sessions_total${range})`;
   const rows = [
     ...(has('http_reqs')
-      ? await ofRequests.requests('HTTP', http, (labels) => httpOutcome(labels, record.load!.namedStatuses))
+      ? await requestsOf(ofRequests, 'HTTP', http, (labels) => httpOutcome(labels, record.load!.namedStatuses))
       : []),
-    ...(has('grpc_req_duration') ? await ofRequests.requests('gRPC', grpc, grpcOutcome) : []),
-    ...(has('ws_sessions') ? await ofRequests.requests('WebSocket', webSocket, webSocketOutcome) : []),
+    ...(has('grpc_req_duration') ? await requestsOf(ofRequests, 'gRPC', grpc, grpcOutcome) : []),
+    ...(has('ws_sessions') ? await requestsOf(ofRequests, 'WebSocket', webSocket, webSocketOutcome) : []),
   ];
-  const attempts = await ofRequests.count((range) => `sum by (node) (last_over_time(k6_attempts_total${range}))`);
+  const attempts = await ofRequests.count((range) => `last_over_time(k6_attempts_total${range})`, ['node']);
   return {
     requests: rows.filter(({ isLoad }) => isLoad),
     outsideLoad: rows.filter(({ isLoad, protocol }) => !isLoad && protocol === 'HTTP'),
-    iterations: await counter.total((range) => `sum(last_over_time(k6_iterations_total${range}))`),
+    iterations: await counter.total((range) => `last_over_time(k6_iterations_total${range})`),
     attempts: new Map(attempts.map(({ labels, all }) => [labels.node ?? '', all])),
     latencies: await latencies(counter, record, hasLibrary),
     periods: await periods(api, record),
@@ -134,18 +132,16 @@ export async function readTraffic(api: PromApi, record: RunRecord, summary: Load
 async function periods(api: PromApi, record: RunRecord): Promise<Period[] | undefined> {
   const spans = objectiveSpans(record.scenario, record.faults, 'availability');
   if (spans.length === 0) return undefined;
-  const whole = [{ from: record.startedAt, to: record.load!.to! }];
-  const without = async (leftOut: readonly Span[]) => {
-    const counter = new Counter(api, record, union(leftOut));
-    const count = async (selector: string) =>
-      (await counter.total((range) => `sum(last_over_time(k6_operations_total${selector}${range}))`)).calm;
-    return { all: await count(''), failed: await count('{outcome="failed"}') };
-  };
-  const found: Period[] = [];
-  for (const span of spans)
-    if (span.objective !== null)
-      found.push({ fault: span.fault, wanted: span.objective.value, ...(await without(subtract(whole, [span]))) });
-  return [...found, { wanted: record.scenario.objectives.availability!.value, ...(await without(spans)) }];
+  const counter = new K6Counter(api, record, union(spans));
+  const all: Cumulative = (range) => `last_over_time(k6_operations_total${range})`;
+  const failed: Cumulative = (range) => `last_over_time(k6_operations_total{outcome="failed"}${range})`;
+  const allIn = await counter.totalsIn(all, spans);
+  const failedIn = await counter.totalsIn(failed, spans);
+  const ofFaults = spans.flatMap(({ fault, objective }, place) =>
+    objective === null ? [] : [{ fault, wanted: objective.value, all: allIn[place]!, failed: failedIn[place]! }],
+  );
+  const rest = { all: (await counter.total(all)).calm, failed: (await counter.total(failed)).calm };
+  return [...ofFaults, { wanted: record.scenario.objectives.availability!.value, ...rest }];
 }
 
 /** The counts of HTTP requests; those that one of the selectors matches get the label `threshold`. */
@@ -160,7 +156,7 @@ function withThresholds(range: string, selectors: readonly string[]): string {
  * Counts the operations outside faults that met each latency objective. Without Gameday's library, GET and HEAD are
  * reads and all other methods are writes.
  */
-async function latencies(counter: Counter, record: RunRecord, hasLibrary: boolean): Promise<Traffic['latencies']> {
+async function latencies(counter: K6Counter, record: RunRecord, hasLibrary: boolean): Promise<Traffic['latencies']> {
   const found: Record<string, { timed: number; inTime: number }> = {};
   for (const [name, { value }] of Object.entries(record.scenario.objectives)) {
     const operation = LATENCY_OBJECTIVE.exec(name)?.[1];
@@ -169,9 +165,10 @@ async function latencies(counter: Counter, record: RunRecord, hasLibrary: boolea
     const series = hasLibrary
       ? `k6_operation_duration_seconds{operation="${operation}"}`
       : `k6_http_req_duration_seconds{${methods}, group!~"${SETUP_GROUPS}", ${ADDRESS_TAG}!="${OUTSIDE_LOAD}"}`;
-    const times = (range: string) => `sum(last_over_time(${series}${range}))`;
+    const times = (range: string) => `last_over_time(${series}${range})`;
     const timed = (range: string) => `histogram_count(${times(range)})`;
-    const inTime = (range: string) => `histogram_fraction(-Inf, ${value}, ${times(range)}) * ${timed(range)}`;
+    // The share of an empty histogram is NaN, which must not spoil the sum.
+    const inTime = (range: string) => `histogram_fraction(-Inf, ${value}, ${times(range)}) * ${timed(range)} >= 0`;
     found[name] = { timed: (await counter.total(timed)).calm, inTime: Math.round((await counter.total(inTime)).calm) };
   }
   return found;
@@ -179,85 +176,32 @@ async function latencies(counter: Counter, record: RunRecord, hasLibrary: boolea
 
 const SETUP_GROUPS = '::(setup|teardown)(::.*)?';
 
-/** PromQL for the last values of cumulative series in a range such as `[5000ms]`. */
-type Cumulative = (range: string) => string;
-
-interface Counted {
-  readonly labels: Labels;
-  all: number;
-  calm: number;
-  late: number;
-}
-
-/** Computes counts from k6's cumulative series, which restart at 0 with each k6 process. */
-class Counter {
-  readonly #api: PromApi;
-  readonly #segments: readonly Span[];
-  readonly #disturbed: readonly Span[];
-  /** The end of the last recovery, if the load went on for long enough to show that it was served again. */
-  readonly #recoveredAt: number;
-
-  constructor(api: PromApi, record: RunRecord, disturbed: readonly Span[]) {
-    const { to = record.startedAt, segmentEnds = [to] } = record.load!;
-    this.#api = api;
-    this.#segments = segmentEnds.map((end, number) => ({ from: segmentEnds[number - 1] ?? record.startedAt, to: end }));
-    this.#disturbed = disturbed;
-    const recoveredAt = Math.max(0, ...record.faults.map((fault) => fault.recoveredAt ?? to));
-    this.#recoveredAt = disturbed.length > 0 && recoveredAt > 0 && to - recoveredAt >= LATE_MS_MIN ? recoveredAt : to;
-  }
-
-  async requests(protocol: Protocol, counts: Cumulative, outcomeOf: (labels: Labels) => Outcome) {
-    const kept = [ADDRESS_TAG, 'origin', 'stage', 'scenario', 'status', 'expected_response', 'threshold'];
-    // A gRPC URL has no scheme. An HTTP URL without one is a name that the script gave to the request.
-    const origin = protocol === 'gRPC' ? '((?:[a-z]+:/{2,3})?[^/]*)/.*' : '([a-zA-Z]+://[^/?#$]+)(?:[/?#].*)?';
-    const rows = await this.count((range) => {
-      const withOrigin = `label_replace(${counts(range)}, "origin", "$1", "url", "${origin}")`;
-      return `sum by (${kept.join(', ')}) (label_replace(${withOrigin}, "stage", "$1", "group", "${SETUP_GROUPS}"))`;
-    });
-    return rows.map(({ labels, all, calm, late }) => ({
-      protocol,
-      address: labels[ADDRESS_TAG] || labels.origin?.replace(/\/\/[^/]*@/, '//'),
-      scenario: labels.scenario ?? '',
-      outcome: outcomeOf(labels),
-      hasThreshold: labels.threshold !== undefined,
-      all,
-      calm,
-      late,
-      // A group that the script itself names "setup" has a scenario label; the real setup() has none.
-      isLoad: labels[ADDRESS_TAG] !== OUTSIDE_LOAD && (labels.stage === undefined || labels.scenario !== undefined),
-      isTagged: labels[ADDRESS_TAG] !== undefined,
-    }));
-  }
-
-  async total(counts: Cumulative): Promise<Count> {
-    return (await this.count(counts))[0] ?? { all: 0, calm: 0 };
-  }
-
-  /** One count for each set of labels. */
-  async count(counts: Cumulative): Promise<Counted[]> {
-    const found = new Map<string, Counted>();
-    for (const segment of this.#segments) {
-      const add = async (at: number, factors: Partial<Omit<Counted, 'labels'>>) => {
-        if (at <= segment.from) return;
-        for (const { labels, value } of await this.#api.query(counts(`[${Math.ceil(at - segment.from)}ms]`), at)) {
-          if (Number.isNaN(value)) continue;
-          const key = JSON.stringify(labels);
-          const counted = found.get(key) ?? { labels, all: 0, calm: 0, late: 0 };
-          for (const field of ['all', 'calm', 'late'] as const) counted[field] += (factors[field] ?? 0) * value;
-          found.set(key, counted);
-        }
-      };
-      const hasLate = this.#recoveredAt < segment.to;
-      await add(segment.to, { all: 1, calm: 1, late: hasLate ? 1 : 0 });
-      if (hasLate) await add(this.#recoveredAt, { late: -1 });
-      // The count outside faults is the total minus the increase during each fault.
-      for (const { from, to } of intersect([segment], this.#disturbed)) {
-        await add(to, { calm: -1 });
-        await add(from, { calm: 1 });
-      }
-    }
-    return [...found.values()];
-  }
+async function requestsOf(
+  counter: K6Counter,
+  protocol: Protocol,
+  counts: Cumulative,
+  outcomeOf: (labels: Labels) => Outcome,
+) {
+  const kept = [ADDRESS_TAG, 'origin', 'stage', 'scenario', 'status', 'expected_response', 'threshold'];
+  // A gRPC URL has no scheme. An HTTP URL without one is a name that the script gave to the request.
+  const origin = protocol === 'gRPC' ? '((?:[a-z]+:/{2,3})?[^/]*)/.*' : '([a-zA-Z]+://[^/?#$]+)(?:[/?#].*)?';
+  const labelled: Cumulative = (range) => {
+    const withOrigin = `label_replace(${counts(range)}, "origin", "$1", "url", "${origin}")`;
+    return `label_replace(${withOrigin}, "stage", "$1", "group", "${SETUP_GROUPS}")`;
+  };
+  return (await counter.count(labelled, kept)).map(({ labels, all, calm, late }) => ({
+    protocol,
+    address: labels[ADDRESS_TAG] || labels.origin?.replace(/\/\/[^/]*@/, '//'),
+    scenario: labels.scenario ?? '',
+    outcome: outcomeOf(labels),
+    hasThreshold: labels.threshold !== undefined,
+    all,
+    calm,
+    late,
+    // A group that the script itself names "setup" has a scenario label; the real setup() has none.
+    isLoad: labels[ADDRESS_TAG] !== OUTSIDE_LOAD && (labels.stage === undefined || labels.scenario !== undefined),
+    isTagged: labels[ADDRESS_TAG] !== undefined,
+  }));
 }
 
 /** The times from each injection until the nodes were ready again, and the pauses of a resumed run, with margins. */

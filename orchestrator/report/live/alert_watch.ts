@@ -53,7 +53,10 @@ export class AlertWatch {
   readonly #options: AlertWatchOptions;
   readonly #now: () => number;
   readonly #stop = new AbortController();
-  readonly #firings: Firing[] = [];
+  /** By `idOf`, in the order in which they were seen. */
+  readonly #firings = new Map<string, Firing>();
+  /** The latest firing of each alert. */
+  readonly #latest = new Map<string, Firing>();
   #pending: readonly string[] = [];
   #readTo: number;
   #answeredAt: number;
@@ -67,7 +70,7 @@ export class AlertWatch {
 
   /** In the order in which they were seen. */
   get firings(): readonly Firing[] {
-    return this.#firings;
+    return [...this.#firings.values()];
   }
 
   /** The names of the alerts whose condition holds, but not yet for long enough. */
@@ -113,7 +116,7 @@ export class AlertWatch {
     this.#readTo = to;
     this.#answeredAt = this.#now();
     if (to < now) return this.poll();
-    for (const each of this.#firings) if (!firing.has(each.alert)) this.#resolve(each);
+    for (const each of this.#latest.values()) if (!firing.has(each.alert)) this.#resolve(each);
     this.#pending = [...new Set(active.map(nameOf))].filter((name) => !firing.has(name));
   }
 
@@ -121,7 +124,7 @@ export class AlertWatch {
   #see(labels: Readonly<Record<string, string>>, at: number, active: readonly ActiveAlert[]): void {
     const { from, offsetMs, intervalMs, expectation: expectationAt, onStep } = this.#options;
     const { alertname: alert = '', severity = '', node } = labels;
-    const latest = this.#firings.findLast((each) => each.alert === alert);
+    const latest = this.#latest.get(alert);
     if (at < from || (latest !== undefined && at < latest.last)) return;
     // The last sample of a firing may be read after its end.
     if (latest?.resolvedAt !== undefined && at < latest.resolvedAt + intervalMs(alert) / 2) return;
@@ -148,24 +151,33 @@ export class AlertWatch {
       description: description.trim(),
       expectation: turnsForbidden ? expectation : (before.expectation ?? expectation),
     };
-    if (continues) this.#firings[this.#firings.indexOf(latest)] = firing;
-    else this.#add(firing);
+    this.#keep(firing);
+    if (!continues) this.#forgetOldest();
     if (!continues || turnsForbidden) onStep?.(continues ? 'forbidden' : 'fired', firing);
   }
 
   #resolve(firing: Firing): void {
     if (firing.resolvedAt !== undefined) return;
     const resolved = { ...firing, resolvedAt: firing.last + this.#options.intervalMs(firing.alert) };
-    this.#firings[this.#firings.indexOf(firing)] = resolved;
+    this.#keep(resolved);
     this.#options.onStep?.('resolved', resolved);
   }
 
-  /** Forgets the oldest resolved firing when there are too many, but never the first one that was forbidden. */
-  #add(firing: Firing): void {
-    this.#firings.push(firing);
-    if (this.#firings.length <= FIRINGS_MAX) return;
-    const kept = this.#firings.find(({ forbiddenAt }) => forbiddenAt !== undefined);
-    const oldest = this.#firings.findIndex((each) => each.resolvedAt !== undefined && each !== kept);
-    if (oldest >= 0) this.#firings.splice(oldest, 1);
+  #keep(firing: Firing): void {
+    this.#firings.set(idOf(firing), firing);
+    this.#latest.set(firing.alert, firing);
   }
+
+  /** Forgets the oldest resolved firing when there are too many, but never the first one that was forbidden. */
+  #forgetOldest(): void {
+    if (this.#firings.size <= FIRINGS_MAX) return;
+    const { firings } = this;
+    const kept = firings.find(({ forbiddenAt }) => forbiddenAt !== undefined);
+    const oldest = firings.find((each) => each.resolvedAt !== undefined && each !== kept);
+    if (oldest !== undefined) this.#firings.delete(idOf(oldest));
+  }
+}
+
+function idOf({ alert, from }: Firing): string {
+  return `${from} ${alert}`;
 }

@@ -1,0 +1,24 @@
+import { expect, test } from '@jest/globals';
+import { repeated } from './lengthen.ts';
+
+const series = (__name__: string, ...seconds: number[]) => ({
+  labels: { __name__ },
+  points: seconds.map((second) => [second * 1000, second] as const),
+  histograms: [],
+});
+const repetition = { at: 100_000, times: 2 };
+
+test('the period before a moment is repeated, and the end stays where it is', () => {
+  expect(repeated(series('x', 90, 96, 101), repetition)).toEqual([
+    { timeMs: 80_000, value: 90 },
+    { timeMs: 86_000, value: 96 },
+    { timeMs: 91_000, value: 96 },
+    { timeMs: 96_000, value: 96 },
+    { timeMs: 101_000, value: 101 },
+  ]);
+});
+
+test('an alert ends in each period', () => {
+  const ends = repeated(series('ALERTS', 96, 97), repetition).filter((sample) => 'stale' in sample);
+  expect(ends.map(({ timeMs }) => timeMs)).toEqual([88_000, 93_000, 98_000]);
+});

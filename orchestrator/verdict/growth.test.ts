@@ -1,0 +1,147 @@
+/** What the judge asks of Prometheus, and how often it looks at a thing, grows no faster than the run. */
+import { expect, test } from '@jest/globals';
+import { stringify } from 'yaml';
+import { parseRules } from '../home/rules/rule_set.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Grid, Span } from '../model/verdict.ts';
+import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
+import { encodeWriteRequest } from '../programs/prometheus/remote_write.ts';
+import { lifeOf } from './alert_state.ts';
+import { K6Counter } from './k6_counter.ts';
+import { materialise } from './materialise.ts';
+import { Overlaps } from './overlaps.ts';
+import { Presence } from './presence.ts';
+import { RuleQuerier } from './rule_queries.ts';
+import { scrapeGaps } from './scrapes.ts';
+
+const listOf = <Item>(length: number, item: (place: number) => Item) => Array.from({ length }, (_, i) => item(i));
+const rulesOf = (groups: readonly object[]) => parseRules([{ name: 'a/b.yml', text: stringify({ groups }) }], 1000);
+const timesOf = ({ fromMs, toMs, stepMs }: Grid) => listOf((toMs - fromMs) / stepMs + 1, (i) => fromMs + i * stepMs);
+const seriesAt = (times: readonly number[], labels = {}): MatrixSeries => ({
+  labels,
+  points: times.map((time) => [time, 1]),
+  histograms: [],
+});
+
+/** The steps of all range queries for so many services, whose rules record one name and are evaluated at moments of their own. */
+async function stepsAsked(services: number, seconds: number, areStored: boolean): Promise<number> {
+  const groups = listOf(services, (service) => ({
+    name: `${service}`,
+    rules: [
+      { record: 'slo:errors', expr: `errors{service="${service}"}`, labels: { service: `${service}` } },
+      { alert: `Burn${service}`, expr: `slo:errors{service="${service}"} > 1` },
+    ],
+  }));
+  const rules = rulesOf(groups);
+  const span = { from: 0, to: seconds * 1000 };
+  let steps = 0;
+  const api: Pick<PromApi, 'queryRange' | 'samples' | 'series'> = {
+    samples: async () => [],
+    series: async () => [],
+    async queryRange(expr, grid) {
+      steps += timesOf(grid).length;
+      return areStored && expr.startsWith('count(') ? [seriesAt(timesOf(grid))] : [];
+    },
+  };
+  const alerts = [...rules.alerts.values()].flat();
+  const heartbeats = new Map(alerts.map(({ group }, i) => [group.key, listOf(seconds, (second) => second * 1000 + i)]));
+  const live = { rules, heartbeats };
+  const querier = new RuleQuerier({ api: api as PromApi, rules, live, data: span, window: span, loading: span });
+  for (const rule of alerts) expect((await querier.query(rule)).data.missing.length === 0).toBe(areStored);
+  return steps;
+}
+
+test.each([true, false])('ten times the rules of one name ask ten times as much (stored: %s)', async (areStored) => {
+  expect(await stepsAsked(20, 60, areStored)).toBeLessThanOrEqual(10 * (await stepsAsked(2, 60, areStored)));
+});
+
+test('a rule is evaluated over the whole run twice: for its values, and for its evidence', async () => {
+  expect((await stepsAsked(1, 700, true)) - (await stepsAsked(1, 100, true))).toBe(2 * 600);
+});
+
+test('a value counts as usual only if it lasts for a whole interval within the load', async () => {
+  const grid = { fromMs: 300, toMs: 20_300, stepMs: 1000 };
+  const isUsual = (loading: Span, has: (time: number) => boolean) => {
+    const queryRange = async (_: string, asked: Grid) => [seriesAt(timesOf(asked).filter(has))];
+    return new Presence({ queryRange, series: async () => [] }, loading).isUsual('x', grid);
+  };
+  expect(await isUsual({ from: 0, to: 20_000 }, () => true)).toBe(true);
+  expect(await isUsual({ from: 0, to: 20_000 }, (time) => time <= 10_000)).toBe(false);
+  expect(await isUsual({ from: 9900, to: 10_100 }, () => true)).toBe(false);
+});
+
+test('a recorded result that ends with a piece gets its stale marker, and no sample is written twice', async () => {
+  const rules = rulesOf([{ name: 'g', rules: [{ record: 'r', expr: 'x' }] }]);
+  const written: Uint8Array[] = [];
+  const api: Pick<PromApi, 'queryRange' | 'write'> = {
+    queryRange: async (_, grid) => [seriesAt(timesOf(grid).filter((time) => [999_000, 1_002_000].includes(time)))],
+    write: async (body) => void written.push(body),
+  };
+  await materialise(rules.recordings.get('r')![0]!, rules, { fromMs: 0, toMs: 1_002_000, stepMs: 1000 }, api as PromApi);
+  const labels = { __name__: 'judged:r' };
+  const stale = { timeMs: 1_000_000, stale: 'float' } as const;
+  expect(written).toEqual([
+    encodeWriteRequest([{ labels, samples: [{ timeMs: 999_000, value: 1 }] }]),
+    encodeWriteRequest([{ labels, samples: [stale, { timeMs: 1_002_000, value: 1 }] }]),
+  ]);
+});
+
+test('an alert that was active for a moment of a day costs a moment', () => {
+  const values = new Map([[5_000_000, 1]]);
+  let looks = 0;
+  values.get = (time) => {
+    looks += 1;
+    return Map.prototype.get.call(values, time);
+  };
+  const rule = { forMs: 0, keepFiringForMs: 2000, labels: {}, lowIsBad: false };
+  const { firing } = lifeOf({ labels: {}, values }, rule, { fromMs: 0, toMs: 86_400_000, stepMs: 1000 });
+  expect(firing).toEqual([{ from: 5_000_000, to: 5_003_000, labels: {}, peak: 1 }]);
+  expect(looks).toBe(4);
+});
+
+test('overlapping spans are found without looking at the others', () => {
+  let looks = 0;
+  const spans = listOf(1000, (place) => ({
+    to: (1000 - place) * 10 + 15,
+    get from() {
+      looks += 1;
+      return (1000 - place) * 10;
+    },
+  }));
+  const overlaps = new Overlaps(spans);
+  looks = 0;
+  expect(overlaps.placesIn({ from: 5005, to: 5020 })).toEqual([499, 500]);
+  expect(looks).toBeLessThan(10);
+});
+
+test('a gap in the scrapes is found across the pieces in which they are read', async () => {
+  const times = listOf(3000, (second) => second * 1000).filter((time) => time < 1_190_000 || time > 1_210_000);
+  const samples = async (_: string, to: number, rangeMs: number) => {
+    const some = times.filter((time) => time > to - rangeMs && time <= to);
+    expect(some.length).toBeLessThanOrEqual(1200);
+    return [seriesAt(some, { node: '0' })];
+  };
+  const nodes = [{ index: 0, url: 'http://127.0.0.1:1' }];
+  const found = await scrapeGaps({ samples }, nodes, { from: 0, to: 3_000_000 }, { nodes: 1000, orchestrator: 1000 });
+  expect(found[0]).toEqual({ target: '127.0.0.1:1', from: 1_189_000, to: 1_211_000 });
+  expect(found.slice(1).map(({ target }) => target)).toEqual(['the orchestrator']);
+});
+
+test("k6's counts around a hundred faults read the run twice, and a series that rests keeps its value", async () => {
+  // One series counts a request each second. The other is pushed once, during the first fault.
+  let readMs = 0;
+  const query: PromApi['query'] = async (expr, timeMs = 0) => {
+    const rangeMs = Number(/\[(\d+)ms\]/.exec(expr)![1]);
+    readMs += rangeMs;
+    const rare = timeMs - rangeMs < 3000 && timeMs >= 3000 ? 7 : 0;
+    const values = expr.startsWith('sum') ? [timeMs / 1000 + rare] : [timeMs / 1000, ...(rare ? [rare] : [])];
+    return values.map((value, place) => ({ labels: { series: `${place}` }, timeMs, value }));
+  };
+  const faults = listOf(100, (place) => ({ from: place * 10_000 + 2000, to: place * 10_000 + 6000 }));
+  const record = { startedAt: 0, faults: [], load: { to: 1_000_000 } as RunRecord['load'] };
+  const counter = new K6Counter({ query }, record, faults);
+  const counts = (range: string) => `last_over_time(x${range})`;
+  expect(await counter.total(counts)).toMatchObject({ all: 1007, calm: 600 });
+  expect(readMs).toBeLessThanOrEqual(2_000_000);
+  expect(await counter.totalsIn(counts, [faults[0]!, faults[1]!, { from: 0, to: 20_000 }])).toEqual([11, 4, 27]);
+});
