@@ -35,7 +35,8 @@ async function stepsAsked(services: number, seconds: number, areStored: boolean)
   const rules = rulesOf(groups);
   const span = { from: 0, to: seconds * 1000 };
   let steps = 0;
-  const api: Pick<PromApi, 'queryRange' | 'samples' | 'series'> = {
+  const api: Pick<PromApi, 'queryRange' | 'samples' | 'series' | 'metricNames'> = {
+    metricNames: async () => ['errors'],
     samples: async () => [],
     series: async () => [],
     async queryRange(expr, grid) {
@@ -63,7 +64,10 @@ test('a value counts as usual only if it lasts for a whole interval within the l
   const grid = { fromMs: 300, toMs: 20_300, stepMs: 1000 };
   const isUsual = (loading: Span, has: (time: number) => boolean) => {
     const queryRange = async (_: string, asked: Grid) => [seriesAt(timesOf(asked).filter(has))];
-    return new Presence({ queryRange, series: async () => [] }, loading).isUsual('x', grid);
+    return new Presence({ queryRange, series: async () => [], metricNames: async () => [] }, loading).isUsual(
+      'x',
+      grid,
+    );
   };
   expect(await isUsual({ from: 0, to: 20_000 }, () => true)).toBe(true);
   expect(await isUsual({ from: 0, to: 20_000 }, (time) => time <= 10_000)).toBe(false);
@@ -77,7 +81,12 @@ test('a recorded result that ends with a piece gets its stale marker, and no sam
     queryRange: async (_, grid) => [seriesAt(timesOf(grid).filter((time) => [999_000, 1_002_000].includes(time)))],
     write: async (body) => void written.push(body),
   };
-  await materialise(rules.recordings.get('r')![0]!, rules, { fromMs: 0, toMs: 1_002_000, stepMs: 1000 }, api as PromApi);
+  await materialise(
+    rules.recordings.get('r')![0]!,
+    rules,
+    { fromMs: 0, toMs: 1_002_000, stepMs: 1000 },
+    api as PromApi,
+  );
   const labels = { __name__: 'judged:r' };
   const stale = { timeMs: 1_000_000, stale: 'float' } as const;
   expect(written).toEqual([

@@ -102,7 +102,8 @@ export class K6Counter {
     let from = segment.from;
     for (const moment of moments.toSorted((one, other) => one.at - other.at)) {
       if (moment.at > from) {
-        for (const element of await this.#last(counts, { from, to: moment.at })) latest.set(keyOf(element.labels), element);
+        for (const element of await this.#last(counts, { from, to: moment.at }))
+          latest.set(keyOf(element.labels), element);
         from = moment.at;
       }
       yield [moment, latest.values()];

@@ -3,17 +3,20 @@ import type { Grid, Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { lengthOf, spansOfSamples } from './spans.ts';
 
+type Api = Pick<PromApi, 'queryRange' | 'series' | 'metricNames'>;
+
 /** Later than any sample, in epoch milliseconds. */
 const END_OF_TIME = 2 ** 47;
 
 export class Presence {
-  readonly #api: Pick<PromApi, 'queryRange' | 'series'>;
+  readonly #api: Api;
   readonly #loading: Span;
   /** Samples are not kept: a day has 86,400 for each series. */
   readonly #spans = new Map<string, Promise<Span[]>>();
   readonly #stored = new Map<string, Promise<boolean>>();
+  #names: Promise<ReadonlySet<string>> | undefined;
 
-  constructor(api: Pick<PromApi, 'queryRange' | 'series'>, loading: Span) {
+  constructor(api: Api, loading: Span) {
     this.#api = api;
     this.#loading = loading;
   }
@@ -21,7 +24,8 @@ export class Presence {
   /** The time ranges in which the expression had a value. */
   spans(expr: string, grid: Grid): Promise<Span[]> {
     const key = `${grid.fromMs} ${grid.toMs} ${grid.stepMs} ${expr}`;
-    const reduced = ([series]: MatrixSeries[]) => spansOfSamples(series?.points.map(([time]) => time) ?? [], grid.stepMs);
+    const reduced = ([series]: MatrixSeries[]) =>
+      spansOfSamples(series?.points.map(([time]) => time) ?? [], grid.stepMs);
     if (!this.#spans.has(key)) this.#spans.set(key, this.#api.queryRange(`count(${expr})`, grid).then(reduced));
     return this.#spans.get(key)!;
   }
@@ -39,10 +43,19 @@ export class Presence {
     return (await this.spans(expr, probe)).some((span) => lengthOf(span) === 3 * halfMs);
   }
 
+  /** Whether the metric was stored when the first one was asked for. Most shared rules read some that a system lacks. */
+  async isKnown(metric: string): Promise<boolean> {
+    this.#names ??= this.#api.metricNames().then((names) => new Set(names));
+    return (await this.#names).has(metric);
+  }
+
   /** Whether the selector matches any stored series. */
   isStored(selector: string): Promise<boolean> {
     if (!this.#stored.has(selector))
-      this.#stored.set(selector, this.#api.series([selector], 0, END_OF_TIME).then(({ length }) => length > 0));
+      this.#stored.set(
+        selector,
+        this.#api.series([selector], 0, END_OF_TIME).then(({ length }) => length > 0),
+      );
     return this.#stored.get(selector)!;
   }
 }

@@ -55,6 +55,9 @@ export interface RuleQuerierOptions {
 /** Matches the names of labels that every Prometheus takes in a selector. */
 const PLAIN_LABEL = /^[a-z]\w*$/i;
 
+/** Matches the names of metrics that need no escapes. */
+const PLAIN_METRIC = /^[\w:]+$/;
+
 export class RuleQuerier {
   readonly #options: RuleQuerierOptions;
   readonly #presence: Presence;
@@ -211,8 +214,11 @@ export class RuleQuerier {
       .reverse();
   }
 
-  async #hasMatched({ text, range, offset }: Selector, grid: Grid): Promise<boolean> {
-    const { window } = this.#options;
+  async #hasMatched({ name, text, range, offset }: Selector, grid: Grid): Promise<boolean> {
+    const { window, rules } = this.#options;
+    // The judge adds recorded names as it goes.
+    const isRaw = name !== null && PLAIN_METRIC.test(name) && !rules.recordings.has(name);
+    if (isRaw && !(await this.#presence.isKnown(name))) return false;
     const judged = this.#judged(text);
     const expr = range === '' ? judged + offset : `last_over_time(${judged}${range}${offset})`;
     if (await this.#presence.isUsual(expr, grid)) return true;

@@ -179,6 +179,10 @@ export class PromApi {
     return this.#call('labels', new URLSearchParams());
   }
 
+  async metricNames(): Promise<string[]> {
+    return this.#call('label/__name__/values');
+  }
+
   /** The rules that this Prometheus evaluates, over all groups. */
   async rules(): Promise<RuleStatus[]> {
     const data = await this.#call<{ groups: { rules: RuleStatus[] }[] }>('rules');

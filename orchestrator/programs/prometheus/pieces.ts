@@ -1,7 +1,6 @@
 /** Cuts a long time into pieces, so that the memory for one query does not grow with the length of a run. */
 import { groupBy } from '../../../kit/group_by.ts';
 import type { Grid, Span } from '../../model/verdict.ts';
-import type { MatrixSeries, PromApi } from './api.ts';
 
 /**
  * Prometheus holds every step of every series that a query reads, and refuses more than 11,000 steps. A chart has fewer
@@ -19,19 +18,25 @@ export function piecesOf({ fromMs, toMs, stepMs }: Grid, steps = STEPS_MAX): Gri
 }
 
 /** The stored samples of a selector in (from, to], oldest first. A series comes once for each piece in which it has some. */
-export async function* samplesInPieces(
-  api: Pick<PromApi, 'samples'>,
+export async function* samplesInPieces<Result>(
+  api: { samples(selector: string, timeMs: number, rangeMs: number): Promise<Result> },
   selector: string,
   { from, to }: Span,
-): AsyncGenerator<MatrixSeries[]> {
+): AsyncGenerator<Result> {
   for (let first = from; first < to; first += SAMPLES_MS_MAX) {
     const last = Math.min(to, first + SAMPLES_MS_MAX);
     yield await api.samples(selector, last, last - first);
   }
 }
 
+interface Series<Point, Histogram> {
+  readonly labels: Readonly<Record<string, string>>;
+  readonly points: readonly Point[];
+  readonly histograms: readonly Histogram[];
+}
+
 /** Puts the results of consecutive pieces together. */
-export function joined(pieces: readonly MatrixSeries[][]): MatrixSeries[] {
+export function joined<Point, Histogram>(pieces: readonly Series<Point, Histogram>[][]): Series<Point, Histogram>[] {
   if (pieces.length === 1) return pieces[0]!;
   return [...groupBy(pieces.flat(), ({ labels }) => keyOf(labels)).values()].map((parts) => ({
     labels: parts[0]!.labels,
