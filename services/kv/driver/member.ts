@@ -336,7 +336,7 @@ export class Member {
     return new Snapshotting(
       storage.wal,
       storage.snapshots,
-      { meta: () => this.#engine.snapshotMeta(this.appliedIndex), chunks: () => this.kv.snapshot() },
+      { meta: () => this.#engine.snapshotMeta(this.appliedIndex), chunks: () => this.kv.snapshotViews() },
       {
         stored: (snapshot) => {
           journal.snapshotCreated(snapshot.index, snapshot.size);

@@ -6,7 +6,7 @@ import type { WriteAheadLog } from '../storage/wal.ts';
 export interface SnapshotSource {
   /** The metadata for a snapshot of the current state; null when no snapshot can be taken right now. */
   meta(): Omit<SnapshotMeta, 'size'> | null;
-  /** The present state, unaffected by what is applied while it is read. */
+  /** The present state, unaffected by what is applied while it is read. A chunk is valid until the next one is taken. */
   chunks(): Iterable<Uint8Array>;
 }
 
@@ -26,9 +26,9 @@ export interface SnapshottingOptions {
 
 /**
  * The log grows to this share of the last snapshot before there is a new one: so however large the state, what snapshots write is at most
- * four times what the log writes (Ongaro's thesis, §5.1.3).
+ * three times what the log writes (Ongaro's thesis, §5.1.3).
  */
-const STATE_SHARE = 1 / 4;
+const STATE_SHARE = 1 / 2;
 
 /** Takes snapshots of this node's own state from time to time, and lets the log before them go. */
 export class Snapshotting {

@@ -20,6 +20,7 @@ export interface StoreState {
   readonly results: FrozenResults;
 }
 
+/** A chunk is valid until the next one is taken. */
 export function* encodeSnapshot(state: StoreState, chunkBytes: number): Generator<Uint8Array> {
   const { entries, results } = state;
   const writer = new ByteWriter();
@@ -58,7 +59,7 @@ function frame(writer: ByteWriter, write: () => void): void {
 }
 
 function flush(writer: ByteWriter): Uint8Array {
-  const chunk = writer.copy();
+  const chunk = writer.view();
   writer.clear();
   return chunk;
 }

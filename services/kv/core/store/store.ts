@@ -274,6 +274,11 @@ export class KvStore {
    * the bytes are copied as the chunks are taken, while further commands may be applied.
    */
   snapshot(chunkBytes = SNAPSHOT_CHUNK_BYTES): Iterable<Uint8Array> {
+    return copies(this.snapshotViews(chunkBytes));
+  }
+
+  /** As `snapshot`, but a chunk is valid only until the next one is taken: all share their memory. */
+  snapshotViews(chunkBytes = SNAPSHOT_CHUNK_BYTES): Iterable<Uint8Array> {
     const entries = this.#rows.freeze(this.#slots());
     return encodeSnapshot(
       { index: this.#index, hash: this.hash(), entries, results: this.#results.freeze() },
@@ -335,6 +340,10 @@ export class KvStore {
   #isEqual(slot: number, row: Uint8Array): boolean {
     return this.#rows.length(slot) === row.length && this.#rows.holds(slot, 0, row, 0, row.length);
   }
+}
+
+function* copies(chunks: Iterable<Uint8Array>): Generator<Uint8Array> {
+  for (const chunk of chunks) yield chunk.slice();
 }
 
 /** The hash of a row that only a result holds. It is zero because the result's own hash covers the row. */
