@@ -57,13 +57,14 @@ function rejoin(node: NodePlace, plan: ClusterPlan, id: number): NodeCommand {
 
 /**
  * Node and its allocator are set for a process that holds little and writes much: an eighth of the default room for young objects, one arena
- * for all threads, large blocks given back as soon as they are free.
+ * for all threads, large blocks given back as soon as they are free. No full collections at idle: each costs as much as half a minute of
+ * heartbeats, and frees a few megabytes.
  */
 function command(flags: Readonly<Record<string, string | number>>, plan: ClusterPlan): NodeCommand {
   const node = nodeCommand(join(import.meta.dirname, 'main.ts'), flags, plan);
   return {
     ...node,
-    arguments: ['--max-semi-space-size=2', ...node.arguments],
+    arguments: ['--max-semi-space-size=2', '--no-memory-reducer', ...node.arguments],
     environment: { ...node.environment, MALLOC_ARENA_MAX: '1', MALLOC_MMAP_THRESHOLD_: '131072' },
   };
 }

@@ -37,6 +37,19 @@ async function data(store: SnapshotStore): Promise<Buffer> {
 const open = (disk: MemoryDisk) => SnapshotStore.open(disk, DIRECTORY, 'cluster-a');
 
 describe('snapshots', () => {
+  test('the event loop gets a turn between two chunks, also where the disk answers at once', async () => {
+    const store = await open(new MemoryDisk());
+    const order: string[] = [];
+    function* chunks() {
+      setImmediate(() => order.push('turn'));
+      yield new Uint8Array(1);
+      order.push('second chunk');
+      yield new Uint8Array(1);
+    }
+    await store.create(meta(10), chunks());
+    expect(order).toEqual(['turn', 'second chunk']);
+  });
+
   test.each([0, 1, 65_531, 65_532, 65_533, 300_000])('%d bytes are stored and found after a restart', async (size) => {
     const disk = new MemoryDisk();
     const store = await open(disk);
