@@ -52,8 +52,8 @@ export class Mesh {
 
   constructor(options: MeshOptions) {
     this.#options = options;
-    // Without WebSocket GUN makes no connections, and no mesh: that is made here, after its `dup` is replaced. For `pack`, see `Peer`.
-    const root = gun({ WebSocket: false, localStorage: false, peers: {}, pack: Number.POSITIVE_INFINITY })._;
+    // Without WebSocket GUN makes no connections, and no mesh: that is made here, after its `dup` is replaced.
+    const root = gun({ WebSocket: false, localStorage: false, peers: {} })._;
     root.dup = new SeenIds(() => performance.now());
     this.#root = root;
     this.#mesh = gun.Mesh(root);

@@ -29,7 +29,7 @@ export class Peer {
     this.say(appended.slice(OPEN_BATCH.length));
   }
 
-  /** Characters in the batch. GUN compares them with its option `pack`, the size of a full batch. */
+  /** Characters in the batch. With none, GUN never takes it for full. */
   get tail(): number {
     return 0;
   }
