@@ -4,6 +4,14 @@ import { join } from 'node:path';
 import { MODULE_ENDING } from '../../kit/installation.ts';
 import type { SystemManifest } from '../../kit/system.ts';
 
+/** The diagnostics channel on which a node of the graph names each change that it shows. The peers' nodes do the same. */
+export const CHANGES_CHANNEL = 'gameday:graph:change';
+
+export interface ShownChange {
+  readonly id: string;
+  readonly isOwn: boolean;
+}
+
 /** The machine's monotonic clock, which all processes share. */
 export function machineSeconds(): number {
   return Number(process.hrtime.bigint()) / 1e9;

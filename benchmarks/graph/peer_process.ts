@@ -11,7 +11,7 @@ import { WebSocket } from 'ws';
 import type { Doc } from 'yjs';
 import { plainRequest } from '../../kit/fast_path/plain_request.ts';
 import { Responses } from '../../kit/fast_path/responses.ts';
-import { CHANGES_CHANNEL, type ShownChange } from '../../services/graph/changes_channel.ts';
+import { CHANGES_CHANNEL, type ShownChange } from './arrivals.ts';
 import { UpdateLog } from './update_log.ts';
 
 /** An element: its type, its properties, and the node that wrote it. */

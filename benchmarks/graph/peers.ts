@@ -1,9 +1,11 @@
 /** Others that synchronise, with the same interface and the same processes as the graph: three nodes and one server, of plain GUN or of Yjs. */
 import { join } from 'node:path';
 import type { NodePlace, SystemManifest } from '../../kit/system.ts';
-import { SHORT_PAUSES } from '../../services/graph/system.ts';
 
 export type Peer = 'gun' | 'yjs' | 'yjs-stored';
+
+/** The flags of Node with which the graph runs. They shorten the tail of Yjs, too. */
+const SHORT_PAUSES = ['--max-semi-space-size=1', '--no-parallel-scavenge'];
 
 /** As a system of its own, so that it is started and ended like ours. */
 export function peerManifest(peer: Peer): SystemManifest {
@@ -11,7 +13,6 @@ export function peerManifest(peer: Peer): SystemManifest {
     command: process.execPath,
     arguments: [
       '--no-warnings',
-      // Yjs has the shorter tail with these, too.
       ...(peer === 'gun' ? [] : SHORT_PAUSES),
       join(import.meta.dirname, 'peer_process.ts'),
       peer,

@@ -6,8 +6,7 @@ import { subscribe } from 'node:diagnostics_channel';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
-import { CHANGES_CHANNEL, type ShownChange } from '../../services/graph/changes_channel.ts';
-import { machineSeconds, numberOf } from './arrivals.ts';
+import { CHANGES_CHANNEL, machineSeconds, numberOf, type ShownChange } from './arrivals.ts';
 
 const directory = decodeURIComponent(new URL(import.meta.url).search.slice(1));
 
