@@ -44,8 +44,8 @@ export interface Watcher {
   silence(): Heal;
   /** Where k6 sends its metrics. */
   prometheusUrl?(): string;
-  /** Resolves once the watcher sees every node. The load is prepared meanwhile, and begins after it. */
-  watched?(): Promise<void> | undefined;
+  /** Resolves once the watcher sees every node. k6 starts meanwhile, and its load begins after it. */
+  readonly watched?: () => Promise<void>;
   /** Where the nodes send their spans. */
   otlpEndpoint?(): string | undefined;
   /** Called whenever something changes that `gameday resume` would need. */
@@ -272,7 +272,7 @@ export class Experiment {
       targets: cluster.nodes.map((node) => node.bridgeUrl ?? withCredentials(manifest, node.url)),
       front: cluster.front,
       prometheusUrl: this.#watcher.prometheusUrl?.(),
-      watched: this.#watcher.watched?.(),
+      watched: this.#watcher.watched,
       onSegment: () => this.#keepState(),
       onTick: () => {
         this.#faults.assertLinked();

@@ -140,7 +140,12 @@ class LiveRun {
       fault: (outcome) => this.#metrics.fault(outcome),
       silence: () => this.#server!.silence(),
       prometheusUrl,
-      watched: () => this.#watched,
+      watched: () => {
+        this.#watched ??= this.#untilScraped();
+        // It may reject before k6 waits for it.
+        this.#watched.catch(() => undefined);
+        return this.#watched;
+      },
       otlpEndpoint: () => this.#spans?.url,
       keep: (state) =>
         writeResumeState(this.#journal.directory.path, {
@@ -174,18 +179,16 @@ class LiveRun {
     if (nodes.status === 'rejected') throw nodes.reason;
     if (prometheus.status === 'rejected') throw prometheus.reason;
     options.emit({ type: 'prometheus', url: prometheus.value.url });
-    this.#watched = this.#untilScraped();
-    // The load reports a rejection.
-    this.#watched.catch(() => undefined);
-    const { nodes: members } = this.experiment.cluster;
-    if (manifest.release !== undefined)
-      this.#journal.update({ release: await releaseOf(members, manifest.release, options.signal) });
   }
 
   /** Resolves when the nodes are ready, and are the targets of Prometheus. */
   async #startNodes(): Promise<void> {
+    const { loaded, signal } = this.#options;
+    const { release } = loaded.manifest;
     await this.experiment.start();
-    await watchBridge(this.experiment.cluster, this.#metrics.metrics, this.#journal);
+    const { cluster } = this.experiment;
+    await watchBridge(cluster, this.#metrics.metrics, this.#journal);
+    if (release !== undefined) this.#journal.update({ release: await releaseOf(cluster.nodes, release, signal) });
     writeTargets(this.#journal.directory.path, this.#targets());
   }
 
@@ -320,7 +323,8 @@ class LiveRun {
   async #untilScraped(): Promise<void> {
     const { loaded, signal, emit } = this.#options;
     const { api } = this.#prometheus!;
-    await this.#changeFinder();
+    // The wait is used for work that the end of the run needs.
+    await Promise.all([this.#changeFinder(), this.#series && import('./stages.ts')]);
     await untilScraped(api, this.#targets().length, signal, scrapeTimes(loaded.manifest.metrics));
     const renamed = await renamedMetrics(api);
     if (renamed !== undefined) emit({ type: 'warning', message: renamed });

@@ -166,10 +166,9 @@ export async function runOne(
 ): Promise<StoredRun> {
   const progress = new RunProgress(context.terminal);
   using wayOut = WayOut.open(progress.show);
-  // The nodes need not wait for this code. It is loaded while the run waits for its first scrapes.
+  // The nodes need not wait for this code. A live run loads it while it waits for its first scrapes.
   const stages = () => import('../../run/stages.ts');
   const emit = (event: RunEvent) => {
-    if (event.type === 'prometheus') stages().catch(() => undefined);
     wayOut?.tell(event);
     if (event.type === 'created') context.signals.watch(event.directory);
     progress.show(event);

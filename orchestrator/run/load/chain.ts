@@ -80,7 +80,7 @@ export class LoadChain {
     const { options, journal, registry } = this.#context;
     const { ofPeak } = options.loaded.scenario.load;
     if (ofPeak === undefined) return;
-    await this.#context.watched;
+    await this.#context.watched?.();
     this.#meter = await SpeedMeter.start(join(journal.directory.path, RUN_FILES.logs), registry);
     await measurePeak(this.#context, ofPeak, this.#meter);
   }
@@ -250,7 +250,7 @@ export class LoadChain {
       apiPort,
       spawn: (child) => spawnK6(child, scenario.load, registry),
       collectsFirst: scenario.load.hasOwnCore,
-      after: segment === 0 ? this.#context.watched : undefined,
+      after: segment === 0 ? this.#context.watched?.() : undefined,
       script,
       entry: entryFor(script, root, loaded.home, changes),
       environment: { ...environment, ...loaded.manifest.environment, ...prepared, ...loadEnvironment(input) },

@@ -92,10 +92,12 @@ export async function untilScraped(
   { intervalMs, timeoutMs } = scrapeTimes(),
 ): Promise<void> {
   const definiteMs = DEFINITE_SCRAPES * intervalMs;
-  const startedAt = performance.now();
+  let startedAt: number | undefined;
   for (;;) {
     signal.throwIfAborted();
     const targets = await api.targets();
+    // The first request loads the client, which keeps this thread from answering its own scrape.
+    startedAt ??= performance.now();
     const down = targets.filter(({ health }) => health !== 'up');
     const up = targets.length - down.length;
     if (up >= expected) return;
