@@ -4,7 +4,7 @@ import { PREDICTION_METRICS } from './prediction.ts';
 
 export const TARGETS: readonly Target[] = [
   { metric: 'messages_per_second', of: 'value', is: 'at least', bound: 10e6 },
-  { metric: 'wall_per_simulated_10000', of: 'value', is: 'below', bound: 2 },
+  { metric: 'wall_per_simulated_10000', of: 'value', is: 'below', bound: 1 },
   { metric: 'memory_bytes_10000', of: 'value', is: 'below', bound: 2 * 2 ** 30 },
   ...MODE_METRICS.flatMap(([, names]) => names).flatMap((metric): Target[] => [
     { metric, of: 'ratio', is: 'at least', bound: 0.95 },

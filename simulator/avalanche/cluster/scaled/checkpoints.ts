@@ -185,11 +185,11 @@ export class Checkpoints {
   /** Gives the round what has come during its lull, up to a tick. */
   #wake(tick: number): void {
     const { network, index } = this.#process;
+    const heldBack = network.lulls.end(index);
+    if (heldBack.length === 0 && tick === this.#tick) return;
     const round = this.#round;
     const { view } = round;
     const outbox = new Outbox(this.#requests, tick);
-    const heldBack = network.lulls.end(index);
-    if (heldBack.length === 0 && tick === this.#tick) return;
     for (const { statement } of heldBack) round.receive(statement, outbox);
     if (tick > this.#tick && round.hasReported) round.tick(tick, outbox);
     this.#tick = tick;
@@ -199,6 +199,7 @@ export class Checkpoints {
     assert(isSilent && round.view === view && round.certificate() === null, 'a round had work during its lull');
   }
 
+  /** Begins a lull. It ends in time for the regular repeats. */
   #rest(): void {
     const { network, index, tick } = this.#process;
     const { lulls, ledger } = network;
