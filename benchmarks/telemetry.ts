@@ -45,7 +45,8 @@ export const telemetry: Bench = {
     const pairs: Pair[] = [];
     try {
       while (pairs.length < count) {
-        const pair = await measurePair(context, receiver, rotated(modes, pairs.length), seconds);
+        const order = pairs.length % 2 === 0 ? modes : modes.toReversed();
+        const pair = await measurePair(context, receiver, order, seconds);
         const rates = modes.map((mode) => `${mode} ${Math.round(pair.get(mode)!.perSecond)}/s`);
         context.onProgress(`pair ${pairs.push(pair)} of ${count}: ${rates.join(', ')}`);
       }
@@ -101,10 +102,6 @@ async function measurePair(
       rmSync(join(directory, mode, 'nodes'), { recursive: true });
     }
   }
-}
-
-function rotated<Item>(items: readonly Item[], places: number): Item[] {
-  return items.map((_, place) => items[(place + places) % items.length]!);
 }
 
 /** Nodes that drop spans would seem cheap. The sample is drawn by chance, and the spans of the last second are still at the nodes. */
