@@ -6,15 +6,10 @@ import { withTimeLimit } from '../../kit/time_limit.ts';
  * Returns the status of a GET, or the error. It uses a new connection and no proxy, to test whether the node answers a
  * new client right now.
  */
-export async function httpAnswer(
-  url: string,
-  timeoutMs: number,
-  signal?: AbortSignal,
-  headers: Readonly<Record<string, string>> = {},
-): Promise<number | Error> {
+export async function httpAnswer(url: string, timeoutMs: number, signal?: AbortSignal): Promise<number | Error> {
   const ask = url.startsWith('https:') ? getSecurely : get;
   return new Promise((resolve) => {
-    const request = ask(url, { agent: false, headers, signal: withTimeLimit(signal, timeoutMs) }, (response) => {
+    const request = ask(url, { agent: false, signal: withTimeLimit(signal, timeoutMs) }, (response) => {
       response.resume();
       response.once('end', () => resolve(response.statusCode!));
       response.once('error', resolve);

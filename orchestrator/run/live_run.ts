@@ -178,17 +178,16 @@ class LiveRun {
     if (prometheus.status === 'fulfilled') this.#prometheus = prometheus.value;
     if (nodes.status === 'rejected') throw nodes.reason;
     if (prometheus.status === 'rejected') throw prometheus.reason;
+    const { cluster } = this.experiment;
+    if (manifest.release !== undefined)
+      this.#journal.update({ release: await releaseOf(cluster.nodes, manifest.release, options.signal) });
     options.emit({ type: 'prometheus', url: prometheus.value.url });
   }
 
   /** Resolves when the nodes are ready, and are the targets of Prometheus. */
   async #startNodes(): Promise<void> {
-    const { loaded, signal } = this.#options;
-    const { release } = loaded.manifest;
     await this.experiment.start();
-    const { cluster } = this.experiment;
-    await watchBridge(cluster, this.#metrics.metrics, this.#journal);
-    if (release !== undefined) this.#journal.update({ release: await releaseOf(cluster.nodes, release, signal) });
+    await watchBridge(this.experiment.cluster, this.#metrics.metrics, this.#journal);
     writeTargets(this.#journal.directory.path, this.#targets());
   }
 

@@ -6,7 +6,6 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { GamedayError } from '../../model/error.ts';
-import { httpAnswer, isSuccess } from '../http_answer.ts';
 import { PromApi } from './api.ts';
 import { Hold } from './hold.ts';
 import type { Login } from './login.ts';
@@ -258,6 +257,11 @@ function headersOf({ readOnly }: PrometheusOptions): Record<string, string> {
   return readOnly ? { authorization: readOnly.authorization } : {};
 }
 
+/** It uses `fetch`, whose first call is slow. A manifest's functions then do not pay for that within their timeouts. */
 async function isReady(url: string, options: PrometheusOptions): Promise<boolean> {
-  return isSuccess(await httpAnswer(`${url}/-/ready`, ANSWER_MS, options.signal, headersOf(options)));
+  try {
+    return (await fetch(`${url}/-/ready`, { headers: headersOf(options), signal: AbortSignal.timeout(ANSWER_MS) })).ok;
+  } catch {
+    return false;
+  }
 }
