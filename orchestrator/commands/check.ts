@@ -2,9 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { counted } from '../../kit/counted.ts';
 import type { SystemManifest } from '../../kit/system.ts';
 import type { BackendChoice, BackendFlagValues } from '../backends/choice.ts';
+import { KeptResults, keptFolder } from '../files/kept_results.ts';
 import { limitsOfSystem, scenarioLoader } from '../home/project.ts';
 import { HomeRules } from '../home/rules/home_rules.ts';
 import { type ScenarioCheck, scenarioFinder } from '../home/rules/links.ts';
@@ -33,10 +35,12 @@ export async function checkCommand(called: Context, named: readonly string[], gi
     );
   const { context, choice } = await chooseBackend(command, flags, { scenarios: words });
   const { catalogue } = context;
-  const entries = words.length === 0 ? catalogue.list() : catalogue.find(words, context.workingDirectory);
-  const rules = new HomeRules(context.root, context.systems.home, { despiteMistakes: true });
-  // Asking promtool for its version takes a process, which can run while the manifests are loaded.
+  const kept = new KeptResults(keptFolder(context.root));
+  const rules = new HomeRules(context.root, context.systems.home, { despiteMistakes: true, kept });
+  // Asking promtool for its version takes a process. It starts in the pause, and runs while the scenarios are found.
   const promtool = rules.promtool();
+  await setImmediate();
+  const entries = words.length === 0 ? catalogue.list() : catalogue.find(words, context.workingDirectory);
   const loader = scenarioLoader(context.root, context.systems, rules);
   const manifests = await manifestsOf(context, words.length === 0 ? context.systems.names() : systemsOf(entries));
   const limits = await limitsOf(manifests, rules);
@@ -141,7 +145,9 @@ function missingDefaultScenario(
 /** Lists the optional parts that the manifests leave out. They are notes, not mistakes. */
 async function limitsOf(manifests: readonly SystemManifest[], rules: HomeRules): Promise<string[]> {
   const limits = manifests.map(async (manifest) =>
-    limitsOfSystem(manifest, await rules.of(manifest)).map((limit) => `${manifest.name}: ${limit}`),
+    limitsOfSystem(manifest, await rules.of(manifest), await rules.alerts(manifest)).map(
+      (limit) => `${manifest.name}: ${limit}`,
+    ),
   );
   return (await Promise.all(limits)).flat();
 }

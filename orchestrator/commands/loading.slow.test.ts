@@ -1,8 +1,10 @@
 /** What the commands load. Loading is most of the time of a short command, and a list does not depend on the machine. */
 import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from '@jest/globals';
+import { codeOf } from '../files/code_digest.ts';
 
 const root = join(import.meta.dirname, '../..');
 const RECORDER = join(import.meta.dirname, 'testing/loaded_modules.mjs');
@@ -104,4 +106,15 @@ test('a run starts its nodes before it loads what queries, judges and reports', 
   expect(status).toBe(0);
   expect(packages.filter((name) => ['undici', 'protobufjs'].includes(name))).toEqual([]);
   expect(files.filter((file) => /\/(verdict\/judge|report\/write|observe\/\w+)\.ts$/.test(file))).toEqual([]);
+});
+
+test('the key of a kept analysis covers every file and package that the analysis loads', () => {
+  const analysis = 'orchestrator/home/rules/analysis.ts';
+  const { packages, files } = loadedBy(analysis);
+  const covered = [...codeOf(join(root, analysis)).keys()];
+  expect(files).toContain('orchestrator/home/rules/expression.ts');
+  expect(files.filter((file) => !covered.includes(join(root, file)))).toEqual([]);
+  expect(packages.filter((name) => !covered.some((file) => file.endsWith(`/${name}/package.json`)))).toEqual([]);
+  // A module that is loaded later would be in neither list.
+  expect(files.filter((file) => /\bimport\(/.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
 });

@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
-import { scrapeTimes } from '../model/scrape_times.ts';
+import { SCRAPE_MS, scrapeTimes } from '../model/scrape_times.ts';
 import { loadScripts, ruleFilesOfRun, type Systems } from './manifest/systems.ts';
-import { alertShapes, EVALUATION_INTERVAL_MS, readRules, whyUnjudged } from './rules/catalogue.ts';
+import { alertSummaries, EVALUATION_INTERVAL_MS, readRules, whyUnjudged } from './rules/catalogue.ts';
 import { HomeRules } from './rules/home_rules.ts';
 import type { RuleSet } from './rules/rule_set.ts';
 import { seriesRules } from './rules/series_rules.ts';
 import { shortRangeOfNodes } from './rules/short_range.ts';
-import { limitsOf } from './scenario/limits.ts';
+import { type JudgedRule, limitsOf } from './scenario/limits.ts';
 import { type LoadedScenario, ScenarioLoader } from './scenario/load.ts';
 import { readScript } from './scenario/script_load.ts';
 
@@ -41,11 +41,17 @@ export function rulesOf(root: string, { home, manifest, scenario }: LoadedScenar
 }
 
 /** One sentence for each thing that cannot be judged, or not be done, since the manifest is as it is. */
-export function limitsOfSystem(manifest: SystemManifest, rules: RuleSet): string[] {
+export function limitsOfSystem(
+  manifest: SystemManifest,
+  rules: RuleSet,
+  alerts: readonly JudgedRule[] = alertSummaries(rules),
+): string[] {
   const { intervalMs } = scrapeTimes(manifest.metrics);
-  const judged = [...rules.alerts.values()].flat().filter((rule) => whyUnjudged(rule, rules) === null);
+  // With the default interval no range is too short, and no expression has to be parsed.
+  const atRisk = intervalMs > SCRAPE_MS ? [...rules.alerts.values()].flat() : [];
+  const judged = atRisk.filter((rule) => whyUnjudged(rule, rules) === null);
   const short = judged.flatMap((rule) => shortRangeOfNodes(rule, rules, intervalMs) ?? []);
-  return [...limitsOf(manifest, alertShapes(rules)), ...short];
+  return [...limitsOf(manifest, alerts), ...short];
 }
 
 export function projectVersion(root: string): string {

@@ -9,7 +9,6 @@ import { GamedayError } from '../../model/error.ts';
 import { type Asked, NODE_ALERT } from '../../model/other_alerts.ts';
 import { suggestion } from '../../model/problems.ts';
 import { scenarioFolder, scriptFolder } from '../scenario/folders.ts';
-import { loadManifestFile } from './file.ts';
 
 /** The registry of a home: names to modules whose default export is a manifest. */
 export type SystemRegistry = Readonly<Record<string, () => Promise<{ readonly default: SystemManifest }>>>;
@@ -55,6 +54,7 @@ export class Systems {
 
   /** The system that a manifest file describes, with the file's folder as its home. @throws MANIFEST_INVALID */
   static async file(word: string, workingDirectory: string): Promise<Systems> {
+    const { loadManifestFile } = await import('./file.ts');
     const { file, manifest } = await loadManifestFile(word, workingDirectory);
     const registry = { [manifest.name]: async () => ({ default: manifest }) };
     return new Systems(registry, dirname(file), file, scenarioFolder(manifest.files));

@@ -33,17 +33,25 @@ export async function readRules(
   return parseRules([...sources, ...more], EVALUATION_INTERVAL_MS);
 }
 
-export function alertShapes(rules: RuleSet): AlertShape[] {
+/** The plain data of an `AlertShape`. */
+export type AlertSummary = Omit<AlertShape, 'stretchPlans'>;
+
+export function alertShapes(rules: RuleSet, summaries: readonly AlertSummary[] = alertSummaries(rules)): AlertShape[] {
+  return summaries.map((summary) => {
+    const stretchPlans: AlertShape['stretchPlans'] = (criterion, schedule) =>
+      rules.alerts.get(summary.name)!.map((rule) => planStretch(rule, rules, criterion, schedule));
+    return summary.unjudged === undefined ? { ...summary, stretchPlans } : summary;
+  });
+}
+
+export function alertSummaries(rules: RuleSet): AlertSummary[] {
   return [...rules.alerts].map(([name, named]) => {
     const shapes = named.map((rule) => shapeOf(rule, rules));
     // An alert fires as soon as one of its rules does.
     const [quickest] = shapes.toSorted((a, b) => a.forMs + a.rangeMs - b.forMs - b.rangeMs);
     const [unjudged] = shapes.flatMap((shape) => shape.unjudged ?? []);
     const metrics = [...new Set(shapes.flatMap((shape) => shape.metrics))];
-    const stretchPlans: AlertShape['stretchPlans'] = (criterion, schedule) =>
-      named.map((rule) => planStretch(rule, rules, criterion, schedule));
-    const isOwn = named.some(isOwnRule);
-    return { name, ...quickest!, metrics, unjudged, isOwn, ...(unjudged === undefined && { stretchPlans }) };
+    return { name, ...quickest!, metrics, unjudged, isOwn: named.some(isOwnRule) };
   });
 }
 

@@ -2,16 +2,18 @@
 
 import { isAbsolute, relative, sep } from 'node:path';
 import type { SystemManifest } from '../../../kit/system.ts';
+import type { KeptResults } from '../../files/kept_results.ts';
 import { problemsError } from '../../model/error.ts';
 import type { Problem } from '../../model/problems.ts';
 import { knownRuleFiles } from '../manifest/systems.ts';
 import type { AlertShape } from '../scenario/check.ts';
-import { alertShapes, EVALUATION_INTERVAL_MS } from './catalogue.ts';
+import { analyse } from './analysis.ts';
+import { alertShapes } from './catalogue.ts';
 import { readExpression } from './expression.ts';
-import { type RuleFile, readRuleFile } from './file.ts';
+import { type RuleFile, warningsOf } from './file.ts';
 import { brokenLinks, type ScenarioCheck } from './links.ts';
-import { promtool, refusedByPrometheus } from './promtool.ts';
-import { type RuleSet, readRuleSources, ruleSetOf } from './rule_set.ts';
+import { type Promtool, promtool, refusedByPrometheus } from './promtool.ts';
+import { type RuleSet, readRuleSources } from './rule_set.ts';
 import { seriesRules } from './series_rules.ts';
 
 /** The parts of a manifest that determine a system's rules. */
@@ -28,19 +30,23 @@ interface SystemRules {
 export interface HomeRulesOptions {
   /** Return the valid rules even if others have errors, so that further problems can be found. */
   readonly despiteMistakes?: boolean;
+  /** Spares the analysis and promtool's check of rules that have not changed. Nothing that a run records may come from it. */
+  readonly kept?: KeptResults;
 }
 
 export class HomeRules {
   readonly #root: string;
   readonly #home: string;
   readonly #despiteMistakes: boolean;
+  readonly #kept: KeptResults | undefined;
   readonly #systems = new Map<RuleManifest, Promise<SystemRules>>();
-  #promtool: Promise<string | undefined> | undefined;
+  #promtool: Promise<Promtool | undefined> | undefined;
 
-  constructor(root: string, home: string, { despiteMistakes = false }: HomeRulesOptions = {}) {
+  constructor(root: string, home: string, { despiteMistakes = false, kept }: HomeRulesOptions = {}) {
     this.#root = root;
     this.#home = home;
     this.#despiteMistakes = despiteMistakes;
+    this.#kept = kept;
   }
 
   /** All rules that a run of the system has. Throws RULES_INVALID. */
@@ -58,18 +64,15 @@ export class HomeRules {
     const { files, mistakes } = await this.#once(manifest);
     // Skip the shared rule files, whose links refer to Gameday's own scenarios.
     const own = files.filter(({ name }) => !isAbsolute(name));
-    const found = [
-      ...(await mistakes),
-      ...files.flatMap(({ problems }) => problems.filter(({ severity }) => severity === 'warning')),
-      ...own.flatMap((file) => [...brokenLinks(file, this.#home, lostScenario)]),
-    ];
+    const links = own.flatMap((file) => [...brokenLinks(file, this.#home, lostScenario)]);
+    const found = [...(await mistakes), ...warningsOf(files), ...links];
     return files.flatMap(({ name }) =>
       found.filter(({ file }) => file === name).sort((a, b) => a.line - b.line || a.column - b.column),
     );
   }
 
-  /** The path of promtool; undefined if it is not installed yet. It is looked for once. */
-  promtool(): Promise<string | undefined> {
+  /** Undefined if promtool is not installed yet. It is looked for once. */
+  promtool(): Promise<Promtool | undefined> {
     this.#promtool ??= promtool();
     return this.#promtool;
   }
@@ -94,13 +97,13 @@ export class HomeRules {
       ...stored.map((source) => ({ ...source, name: this.#shown(source.name), path: source.name })),
       ...seriesRules(manifest),
     ];
-    const files = sources.map(readRuleFile);
+    const { files, rules, summaries } = analyse(sources, this.#kept);
     const program = await located;
     // Without promtool, the run's Prometheus reports what this check misses.
-    const refused = program === undefined ? files.flatMap(unreadExpressions) : refusedByPrometheus(program, files);
-    const rules = ruleSetOf(files, EVALUATION_INTERVAL_MS);
+    const refused =
+      program === undefined ? files.flatMap(unreadExpressions) : refusedByPrometheus(program, files, this.#kept);
     const mistakes = Promise.resolve(refused).then((found) => [...files.flatMap(errorsOf), ...found]);
-    return { files, rules, alerts: alertShapes(rules), mistakes };
+    return { files, rules, alerts: alertShapes(rules, summaries()), mistakes };
   }
 
   /** The name of a file in messages: relative to the home if it is inside, as for scenario files. */

@@ -55,11 +55,19 @@ describe('a word on the command line', () => {
   });
 
   test("that is one file's name and another's id is refused, but a mention is no id", () => {
-    writeFileSync(join(root, 'scenarios/kv/smoke.yaml'), 'id: kv/leader-kill # unlike counter/steady');
-    expect(() => names('kv/leader-kill')).toThrow(
-      'is the name of scenarios/kv/leader-kill.yaml and scenarios/kv/smoke.yaml',
-    );
-    expect(names('counter/steady')).toEqual(['counter/steady']);
+    writeFileSync(join(root, 'scenarios/soak.yaml'), 'id: long');
+    writeFileSync(join(root, 'scenarios/kv/smoke.yaml'), 'id: soak # unlike counter-steady');
+    expect(() => names('soak')).toThrow('is the name of scenarios/soak.yaml and scenarios/kv/smoke.yaml');
+    expect(names('counter-steady')).toEqual(['counter/steady']);
+  });
+
+  test('names files down to two folders, and no hidden ones', () => {
+    for (const name of ['top.yml', 'kv/drills/deeper/no.yaml', '.hidden/no.yaml', 'kv/.no.yaml']) {
+      mkdirSync(join(root, 'scenarios', name, '..'), { recursive: true });
+      writeFileSync(join(root, 'scenarios', name), '');
+    }
+    const listed = catalogue.list().map(({ name }) => name);
+    expect(listed).toEqual(['top', 'counter/steady', 'kv/leader-kill', 'kv/smoke', 'kv/drills/disk']);
   });
 
   test('several words name each scenario once', () => {

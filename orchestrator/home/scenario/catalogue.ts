@@ -102,8 +102,7 @@ export class ScenarioCatalogue {
   }
 
   #listed(): readonly Listed[] {
-    const patterns = ['*.{yaml,yml}', '*/*.{yaml,yml}', '*/*/*.{yaml,yml}'];
-    this.#files ??= globSync(patterns, { cwd: join(this.#home, this.#folder) })
+    this.#files ??= globSync('**/*.{yaml,yml}', { cwd: join(this.#home, this.#folder), deep: 2 })
       .sort()
       .sort((a, b) => a.split('/').length - b.split('/').length)
       .map((path) => {
@@ -113,9 +112,10 @@ export class ScenarioCatalogue {
     return this.#files;
   }
 
-  /** Whether the word is the scenario's name or id. Parsing is slow, so the text is searched first. */
+  /** Whether the word is the scenario's name or id. No id has a slash. Parsing is slow, so the text is searched first. */
   #isNamed({ name, file }: Listed, word: string): boolean {
-    return name === word || (mayHoldId(this.#text(file), word) && this.#entry(file).id === word);
+    if (name === word) return true;
+    return !word.includes('/') && mayHoldId(this.#text(file), word) && this.#entry(file).id === word;
   }
 
   /** Empty for an unreadable file. Each file is read once: a command may look up every scenario by its name. */

@@ -67,6 +67,10 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
   const rules = [...alerts];
   const alertsNeeding = (isMissing: (metric: string) => boolean) =>
     namesInBrackets(rules.filter((rule) => rule.metrics.some(isMissing)).map(({ name }) => name));
+  const withoutHook = ALL_SCOPES.filter(
+    (checker) =>
+      checkers !== undefined && appliesTo(checker, checkers.model) && missingHook(checker, checkers) !== undefined,
+  );
   const limits: [boolean, string][] = [
     [manifest.start === undefined && compose === undefined && elsewhere?.up === undefined, noStartText(elsewhere)],
     [
@@ -85,12 +89,9 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
       checkers === undefined,
       `no \`checkers\`: linearizability, lost writes and diverged states are not checked${alertsNeeding(isCheckerMetric)}`,
     ],
-    ...ALL_SCOPES.map((checker): [boolean, string] => [
+    ...withoutHook.map((checker): [boolean, string] => [
       // The replicas of a system with `connect` are compared through the connection.
-      hasOnlyHttp &&
-        checkers !== undefined &&
-        appliesTo(checker, checkers.model) &&
-        missingHook(checker, checkers) !== undefined,
+      hasOnlyHttp,
       `no \`checkers.${checker.requires?.hook}\`: ${checker.requires?.question} is not checked${alertsNeeding((metric) => checkerExporting(metric) === checker)}`,
     ]),
     [hasOnlyHttp && roles === undefined, 'no `roles`: faults can only target `any`, `all` and `node:N`'],
