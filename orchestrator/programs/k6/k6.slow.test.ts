@@ -33,7 +33,7 @@ const file = (name: string) => join(directory, name);
 const printed = () => (existsSync(file('console.txt')) ? readFileSync(file('console.txt'), 'utf8') : '');
 
 /** Resolves when k6 has run its init code, and waits. */
-async function start(after: Promise<void>): Promise<{ readonly running: Promise<number> }> {
+async function start(after: Promise<void>) {
   const registry = new ProcessRegistry({ file: file('processes.json'), runId: 'k6', runDirectory: directory });
   const api = await reservePorts(1);
   await api.release();
@@ -52,13 +52,16 @@ async function start(after: Promise<void>): Promise<{ readonly running: Promise<
   });
   const running = k6.running(AbortSignal.timeout(60_000));
   const status = () => fetch(`http://127.0.0.1:${api.ports[0]}/v1/status`).then((answer) => answer.text(), String);
-  await until(async () => (await status()).includes(`"status":${PAUSED_BEFORE_RUN}`));
-  return { running };
+  const isPaused = async () => (await status()).includes(`"status":${PAUSED_BEFORE_RUN}`);
+  await until(isPaused);
+  return { running, isPaused };
 }
 
 test('setup() and the load wait for `after`', async () => {
   const scraped = deferred<void>();
-  const { running } = await start(scraped.promise);
+  const { running, isPaused } = await start(scraped.promise);
+  // Each look is a round trip to k6, so a k6 that was told to run would show it in one of them.
+  for (let looks = 0; looks < 100; looks += 1) expect(await isPaused()).toBe(true);
   expect(printed()).toBe('');
   scraped.resolve();
   await running;
