@@ -90,7 +90,7 @@ test('check loads what reads scenarios and rules, one system, and nothing that r
   // semver is needed for a promtool of another version than the pinned one. Of Ajv, the compiled schema needs one function.
   expect(packages.filter((name) => name !== 'semver')).toEqual([
     ...['@lezer/common', '@lezer/highlight', '@lezer/lr', '@prometheus-io/lezer-promql', 'ajv', 'commander'],
-    ...['fastest-levenshtein', 'fdir', 'picocolors', 'picomatch', 'tinyglobby', 'yaml'],
+    ...['fastest-levenshtein', 'picocolors', 'yaml'],
   ]);
   const UNNEEDED =
     /^(services\/(?!kv\/|index)|simulator\/|orchestrator\/(report\/|run\/\w+\/|home\/(checkers\/\w+|init|compose)\/))/;

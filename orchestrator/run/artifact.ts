@@ -1,7 +1,7 @@
 /** Finds the runs in a folder that `ci/gameday.sh` made, or into which several such folders were downloaded. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { globSync } from 'tinyglobby';
+import { filesBelow } from '../files/files_below.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 
 /** `ci/summary.mjs` writes this file beside the runs. */
@@ -16,8 +16,8 @@ export function holdsRuns(folder: string): boolean {
 
 /** The absolute paths of the runs in the folder and in its subfolders: failures first, and otherwise the oldest. */
 export function runsBelow(folder: string): string[] {
-  const patterns = [`*/${RUN_FILES.record}`, `*/*/${RUN_FILES.record}`];
-  return globSync(patterns, { cwd: folder })
+  return filesBelow(folder, 2)
+    .filter((file) => file.endsWith(`/${RUN_FILES.record}`))
     .map((file) => join(folder, dirname(file)))
     .filter((path) => /^\d{8}T\d{6}Z-/.test(basename(path)))
     .map((path) => ({ path, rank: ORDER.indexOf(resultOf(path)) }))

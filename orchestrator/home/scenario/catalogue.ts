@@ -5,8 +5,8 @@
 
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { listText } from '../../../kit/list_text.ts';
+import { filesBelow } from '../../files/files_below.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import { suggestion } from '../../model/problems.ts';
@@ -102,7 +102,8 @@ export class ScenarioCatalogue {
   }
 
   #listed(): readonly Listed[] {
-    this.#files ??= globSync('**/*.{yaml,yml}', { cwd: join(this.#home, this.#folder), deep: 2 })
+    this.#files ??= filesBelow(join(this.#home, this.#folder), 2)
+      .filter((path) => /\.ya?ml$/.test(path))
       .sort()
       .sort((a, b) => a.split('/').length - b.split('/').length)
       .map((path) => {

@@ -1,8 +1,8 @@
 /** Checks that k6 will find a load script's imports. k6 itself would fail only after the nodes have started. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, parse, relative, resolve, sep } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { nearestName } from '../../../kit/schema.ts';
+import { filesBelow } from '../../files/files_below.ts';
 import { K6_LIBRARY, k6Library, writeHomeLibrary } from '../../files/home_library.ts';
 
 export interface LostImport {
@@ -106,7 +106,9 @@ function remedy(home: string, file: string, path: string): string {
 
 /** Suggests another script of the home with a similar name. */
 function similar(home: string, file: string, path: string): string {
-  const scripts = globSync('loadtests/**/*.{ts,js}', { cwd: home, absolute: true }).filter((other) => other !== file);
+  const scripts = filesBelow(join(home, 'loadtests'))
+    .map((other) => resolve(home, 'loadtests', other))
+    .filter((other) => /\.[jt]s$/.test(other) && other !== file);
   const byName = new Map(scripts.map((other) => [parse(other).name, other]));
   const name = nearestName(parse(path).name, [...byName.keys()]);
   if (name === undefined) return '';
