@@ -10,7 +10,7 @@ import { createApp } from './http.ts';
 import { createLogger } from './logger.ts';
 import { createMetrics } from './metrics.ts';
 import { recordSpan } from './spans.ts';
-import { startTelemetry, type Telemetry } from './telemetry.ts';
+import { batchesIn, startTelemetry, type Telemetry } from './telemetry.ts';
 
 interface Span {
   readonly name: string;
@@ -208,5 +208,18 @@ describe('without an endpoint', () => {
     expect(await run('http://127.0.0.1:1')).toEqual({ tracing: true, sdk: true, said });
     // As gRPC has it.
     expect(await run('127.0.0.1:4317')).toEqual({ tracing: false, sdk: false, said: 'no traces are sent' });
+  });
+});
+
+test.each([
+  ['0', 0],
+  ['2.5e3', 2500],
+  ['', 1000],
+  ['-1', 1000],
+  ['soon', 1000],
+])('with OTEL_BSP_SCHEDULE_DELAY=%j, spans wait for %d ms', (text, delayMs) => {
+  expect(batchesIn({ OTEL_BSP_SCHEDULE_DELAY: text, OTEL_BSP_MAX_QUEUE_SIZE: '0' })).toEqual({
+    batchSize: 512,
+    delayMs,
   });
 });

@@ -65,7 +65,9 @@ async function startSdk({ endpoint, ratio, service, logger }: TelemetryOptions):
   const sdkSamples = SDK_SAMPLERS.includes(variable('OTEL_TRACES_SAMPLER') ?? '');
   // The SDK would complain of a sampler that it does not know.
   if (!sdkSamples) process.env.OTEL_TRACES_SAMPLER = 'parentbased_always_on';
-  const batches = takeOverBatches();
+  const batches = batchesIn(process.env);
+  // Spans have waited in the sink, so the SDK is to send them at once. It takes no less.
+  process.env.OTEL_BSP_SCHEDULE_DELAY = '1';
 
   const { NodeSDK, resources } = await import('@opentelemetry/sdk-node');
   const sdk = new NodeSDK({
@@ -91,18 +93,17 @@ async function startSdk({ endpoint, ratio, service, logger }: TelemetryOptions):
   return { tracing: traceRequests(sink, sdkSamples ? 1 : ratio), stop };
 }
 
-/** Spans wait in the sink for as long as the variables say, and the SDK sends what it gets at once. */
-function takeOverBatches(): Pick<SinkOptions, 'batchSize' | 'delayMs'> {
-  const count = (name: string, otherwise: number) =>
-    /^[1-9]\d*$/.test(variable(name) ?? '') ? Number(variable(name)) : otherwise;
-  const delayMs = count('OTEL_BSP_SCHEDULE_DELAY', DELAY_MS);
+/** When the sink hands spans over, as the `OTEL_BSP_*` variables say. */
+export function batchesIn(environment: NodeJS.ProcessEnv): Pick<SinkOptions, 'batchSize' | 'delayMs'> {
+  const number = (name: string, least: number) => {
+    const value = Number(environment[name]?.trim() || undefined);
+    return value >= least ? Math.floor(value) : undefined;
+  };
   const batchSize = Math.min(
-    count('OTEL_BSP_MAX_EXPORT_BATCH_SIZE', BATCH_SIZE),
-    count('OTEL_BSP_MAX_QUEUE_SIZE', QUEUE_SIZE),
+    number('OTEL_BSP_MAX_EXPORT_BATCH_SIZE', 1) ?? BATCH_SIZE,
+    number('OTEL_BSP_MAX_QUEUE_SIZE', 1) ?? QUEUE_SIZE,
   );
-  // The SDK takes no less.
-  process.env.OTEL_BSP_SCHEDULE_DELAY = '1';
-  return { batchSize, delayMs };
+  return { batchSize, delayMs: number('OTEL_BSP_SCHEDULE_DELAY', 0) ?? DELAY_MS };
 }
 
 /** Throws if the endpoint is no URL although the protocol needs one. The SDK would silently send to `localhost:4318`. */
