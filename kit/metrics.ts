@@ -198,15 +198,10 @@ function createDescriptorMetrics(gauge: Metrics['gauge'], registry: Registry): v
 function createEventLoopMetrics(gauge: Metrics['gauge']): void {
   const delays = monitorEventLoopDelay({ samplePerIteration: true });
   delays.enable();
-  // The mean takes a walk through the histogram, so two gauges share it.
-  let mean = 0;
   const shown = {
     min: () => delays.min,
     max: () => delays.max,
-    mean: () => {
-      mean = delays.mean;
-      return mean;
-    },
+    mean: () => delays.mean,
     stddev: () => delays.stddev,
     p50: () => delays.percentile(50),
     p90: () => delays.percentile(90),
@@ -223,20 +218,11 @@ function createEventLoopMetrics(gauge: Metrics['gauge']): void {
     name: 'nodejs_eventloop_lag_seconds',
     help: 'Mean delay of the event loop since the last scrape.',
     collect: (shows) => {
-      shows.set(delays.count === 0 ? 0 : mean / 1e9);
+      shows.set(delays.count === 0 ? 0 : delays.mean / 1e9);
       // Collected last, so that all of them are of one stretch of time.
       delays.reset();
     },
   });
-}
-
-/** Where requests of one kind are recorded. */
-interface RequestSeries {
-  readonly method: string;
-  readonly route: string;
-  readonly status: number;
-  readonly durations: Samples;
-  readonly answered: Tally;
 }
 
 function createHttpMetrics({ counter, gauge, histogram, tally, samples }: Makers, exemplars: boolean): HttpMetrics {
@@ -255,26 +241,20 @@ function createHttpMetrics({ counter, gauge, histogram, tally, samples }: Makers
   let inFlight = 0;
   gauge({ name: 'http_requests_in_flight', help: 'HTTP requests being worked on.', collect: (it) => it.set(inFlight) });
   const seriesOf = byKey((method: string) =>
-    byKey((route: string) => {
-      const durations = samples(duration, { method, route });
-      return byKey((status: number) => {
-        const answered = tally(requests, { method, route, status });
-        return { method, route, status, durations, answered };
-      });
-    }),
+    byKey((route: string) => ({
+      durations: samples(duration, { method, route }),
+      answered: byKey((status: number) => tally(requests, { method, route, status })),
+    })),
   );
-  // Most requests are like the one before, and comparing costs less than looking up.
-  let last: RequestSeries | null = null;
   return {
     begun() {
       inFlight += 1;
     },
     ended(method, route, status, seconds, traceId) {
-      if (last?.route !== route || last.method !== method || last.status !== status)
-        last = seriesOf(method)(route)(status);
+      const { durations, answered } = seriesOf(method)(route);
       inFlight -= 1;
-      last.answered.add();
-      last.durations.observe(seconds, traceId);
+      answered(status).add();
+      durations.observe(seconds, traceId);
     },
   };
 }
