@@ -50,9 +50,12 @@ export class Connection {
     socket.setTimeout(FIRST_REQUEST_MS);
   }
 
-  /** A request under way is answered first, and its answer ends the connection. */
+  /**
+   * A request under way is answered first, and its answer ends the connection. As in Node's server, a client that has not read an
+   * earlier answer is not waited for.
+   */
   closeIfIdle(): void {
-    if (this.#visit === null) this.#socket.destroySoon();
+    if (this.#visit === null) this.#socket.destroy();
   }
 
   #received(bytes: Buffer): void {

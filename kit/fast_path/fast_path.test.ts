@@ -15,6 +15,8 @@ const object = (properties: object, required: string[] = []) => ({
   additionalProperties: false,
 });
 const named = object({ name: { type: 'string' } }, ['name']);
+/** More than the kernel takes for a client that does not read. */
+const LARGE_BYTES = 16 * 1024 * 1024;
 
 const opened: (() => unknown)[] = [];
 afterEach(async () => {
@@ -44,6 +46,7 @@ function routesOf(gate: { pass(): Promise<void> }): JsonRoute[] {
       },
       async handle({ params, query }: JsonRequest<{ id: string }, { limit: number }>) {
         if (params.id === 'slow') await gate.pass();
+        if (params.id === 'large') return { body: { name: 'a'.repeat(LARGE_BYTES) } };
         if (params.id === 'broken') throw new Error('password=hunter2');
         if (params.id === 'refused') throw new ServiceError('NO_QUORUM', 'no leader');
         return { body: { name: `${params.id} ${query.limit + 1}` } };
@@ -274,6 +277,16 @@ test('closing ends idle connections at once, and the others after their answer',
   open();
   expect(await busy.answer()).toMatchObject({ status: 'HTTP/1.1 200 OK', headers: { connection: 'close' } });
   await Promise.all([busy.closed, closed]);
+});
+
+test('closing does not wait for a client that does not read its answer', async () => {
+  const { app, client, seen } = await start();
+  const { socket, send } = client();
+  socket.pause();
+  send(request('GET /things/large'));
+  await until(() => (seen.sockets[0]?.writableLength ?? 0) > 0, { what: 'an answer that waits', everyMs: 1 });
+  await app.close();
+  expect(seen.sockets[0]!.destroyed).toBe(true);
 });
 
 test("an idle connection ends, a busy one stays, and a silent one goes to Node's server", async () => {

@@ -46,6 +46,11 @@ function record(
   return { number, hardState: null, entries, snapshotWrite: null, thenSend: [message] };
 }
 
+/** Too large for the zeros that the log has written ahead. */
+function largeRecord(number: number): Persist {
+  return record(number, [{ index: number, term: 1, kind: 'command', data: new Uint8Array(100_000) }]);
+}
+
 const until = async (line: string) => {
   const deadline = performance.now() + 60_000;
   while (!log.includes(line)) {
@@ -109,7 +114,7 @@ test('a full disk holds everything up, and nothing is lost when there is space a
   persister.push(record(1));
   await until('persisted 1, sends 1');
   disk.capacityBytes = 0;
-  persister.push(record(2));
+  persister.push(largeRecord(2));
   await until('full');
   persister.push(record(3));
   expect(log).not.toContain('persisted 2, sends 1');
@@ -124,7 +129,7 @@ test('a disk that turns out full while it closes does not hold up the end', asyn
   closeGate();
   persister.push(record(2));
   await turns();
-  persister.push(record(3));
+  persister.push(largeRecord(3));
   const closing = persister.close();
   disk.capacityBytes = 0;
   gate!.open();

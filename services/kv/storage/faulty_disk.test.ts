@@ -169,6 +169,17 @@ test('torn: a write is cut short, the process dies of it, and the next start cut
   await log.close();
 });
 
+test('torn: the cut can be seen, whatever zeros the write begins and ends with', async () => {
+  faults = { ...HEALTHY, tornWrite: true };
+  for (let count = 1; count <= 10; count++) {
+    const file = await disk.open(`${directory}/${count}.wal`, 'create');
+    void file.append(Uint8Array.of(0, 0, 0, 1, 2, 0, 0));
+    while (deaths < count) await new Promise((resolve) => setImmediate(resolve));
+    await file.close();
+    expect([...(await readFile(file.path))]).toEqual([0, 0, 0, 1]);
+  }
+});
+
 describe('a flipped bit', () => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8])('is never taken for a write that was cut off (seed %d)', async (seed) => {
     const log = await open();

@@ -225,7 +225,10 @@ class FaultyFile implements DiskFile {
 
   /** Never returns: the process ends here. */
   async #tear(data: Uint8Array): Promise<void> {
-    await this.#file.append(data.subarray(0, this.#parts.random.integer(1, data.length)));
+    // The log has zeros there already, so a cut among the zeros at either end would leave no write or a whole one.
+    const first = data.findIndex((byte) => byte !== 0);
+    const last = data.findLastIndex((byte) => byte !== 0);
+    await this.#file.append(data.subarray(0, this.#parts.random.integer(first, last) + 1));
     this.#parts.die();
     return new Promise(() => {});
   }

@@ -150,6 +150,7 @@ class MemoryFile implements DiskFile {
   readonly #content: Content;
   readonly #disk: MemoryDisk;
   readonly #before: BeforeOperation;
+  #size: number;
   #syncedSize = 0;
 
   constructor(path: string, content: Content, disk: MemoryDisk, before: BeforeOperation) {
@@ -157,9 +158,15 @@ class MemoryFile implements DiskFile {
     this.#content = content;
     this.#disk = disk;
     this.#before = before;
+    this.#size = content.current.length;
   }
 
   get size(): number {
+    return this.#size;
+  }
+
+  /** With the zeros behind the data. */
+  get #length(): number {
     return this.#content.current.length;
   }
 
@@ -167,23 +174,22 @@ class MemoryFile implements DiskFile {
     return this.#syncedSize;
   }
 
-  append(data: Uint8Array): Promise<void> {
-    return this.writeAt(this.size, data);
+  append(data: Uint8Array, zeros = 0): Promise<void> {
+    return this.writeAt(this.#size, data, zeros);
   }
 
-  async writeAt(position: number, data: Uint8Array): Promise<void> {
+  async writeAt(position: number, data: Uint8Array, zeros = 0): Promise<void> {
     await this.#before('write', this.path);
-    const growth = Math.max(0, position + data.length - this.size);
-    const missing = Math.max(0, growth - this.#disk.capacityBytes);
-    this.#put(position, data.subarray(0, data.length - missing));
+    const fitting = Math.min(data.length + zeros, this.#length - position + this.#disk.capacityBytes);
+    this.#put(position, Buffer.concat([data], Math.max(0, fitting)));
     // Like a real disk, which is full only when it has written what fits.
-    if (missing > 0) throw Object.assign(new Error('ENOSPC: no space left'), { code: 'ENOSPC' });
+    if (fitting < data.length) throw Object.assign(new Error('ENOSPC: no space left'), { code: 'ENOSPC' });
+    this.#size = Math.max(this.#size, position + data.length);
   }
 
-  #put(position: number, data: Uint8Array): void {
-    this.#disk.capacityBytes -= Math.max(0, position + data.length - this.size);
-    const copy = Buffer.from(data);
-    this.#content.change((file) => overwritten(file, position, copy));
+  #put(position: number, data: Buffer): void {
+    this.#disk.capacityBytes -= Math.max(0, position + data.length - this.#length);
+    this.#content.change((file) => overwritten(file, position, data));
   }
 
   async readAt(position: number, length: number): Promise<Uint8Array> {
@@ -192,8 +198,9 @@ class MemoryFile implements DiskFile {
 
   async truncate(size: number): Promise<void> {
     await this.#before('truncate', this.path);
-    this.#disk.capacityBytes += Math.max(0, this.size - size);
+    this.#disk.capacityBytes += Math.max(0, this.#length - size);
     this.#content.change((file) => Buffer.from(file.subarray(0, size)));
+    this.#size = size;
     this.#syncedSize = Math.min(this.#syncedSize, size);
   }
 

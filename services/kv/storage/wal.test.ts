@@ -5,7 +5,7 @@ import { MemoryDisk } from './memory_disk.ts';
 import { WriteAheadLog } from './wal.ts';
 
 const DIRECTORY = '/node/wal';
-const OPTIONS = { clusterId: 'cluster-a', segmentBytes: 1024 * 1024 };
+const OPTIONS = { clusterId: 'cluster-a', segmentBytes: 4096 };
 const SMALL = { ...OPTIONS, segmentBytes: 400 };
 
 function entry(index: number, term = 1, size = 20): Entry {
@@ -97,6 +97,30 @@ describe('damage', () => {
       await write(log, entry(3, 9));
       expect((await replayed(disk)).entries).toEqual([entry(1), entry(2), entry(3, 9)]);
     }
+  });
+
+  test('a last record of which only the beginning or only the end replaced the zeros is cut away', async () => {
+    const { ends } = await threeRecords();
+    const [start, end] = [ends[1]!, ends[2]!];
+    // The record begins with three zeros and ends with one.
+    for (let cut = start + 4; cut < end - 1; cut++) {
+      for (const lost of [
+        [start, cut],
+        [cut, end],
+      ]) {
+        const { disk, path } = await threeRecords();
+        expect((await disk.readFile(path)).length).toBeGreaterThan(end);
+        disk.damage(path, (data) => data.fill(0, lost[0], lost[1]));
+        const { indexes, tornBytes } = await replayed(disk);
+        expect([indexes, tornBytes > 0]).toEqual([[1, 2], true]);
+      }
+    }
+  });
+
+  test('zeros in the place of a record before the last one stop the node', async () => {
+    const { disk, path, ends } = await threeRecords();
+    disk.damage(path, (data) => data.fill(0, ends[0], ends[1]));
+    await expect(replayed(disk)).rejects.toThrow('a valid record follows');
   });
 
   test('a last record whose pages never arrived (zeros, or garbage) is cut away', async () => {
@@ -243,10 +267,12 @@ test('durableIndex follows the disk: it stands still until fdatasync has returne
 });
 
 test('a crash at any operation keeps all that was acknowledged, whatever else the disk kept', async () => {
+  const used = (file: Buffer) => file.findLastIndex((byte) => byte !== 0) + 1;
   const survivals = [
     (durable: Buffer) => durable,
     (_: Buffer, current: Buffer) => current,
-    (durable: Buffer, current: Buffer) => current.subarray(0, Math.max(durable.length, current.length - 7)),
+    (durable: Buffer, current: Buffer) => current.subarray(0, Math.max(durable.length, used(current) - 7)),
+    (durable: Buffer, current: Buffer) => Buffer.from(current).fill(0, Math.max(used(durable), used(current) - 7)),
   ];
   for (const survival of survivals) {
     for (let crashAt = 1, finished = false; !finished; crashAt++) {
