@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
@@ -59,6 +59,16 @@ test('one Prometheus that started before the series were stored serves every sta
   await series.close();
   expect(leftBehind()).toEqual([]);
   expect(readdirSync(join(run, 'logs'))).toEqual(['judge.log']);
+});
+
+test('a Prometheus that has been let go leaves no named pipe, which would block a copy of the run', async () => {
+  const entries = () => readdirSync(run, { recursive: true }) as string[];
+  const pipes = () => entries().filter((name) => lstatSync(join(run, name), { throwIfNoEntry: false })?.isFIFO());
+  await prepare();
+  expect(pipes()).not.toEqual([]);
+  await storeSample();
+  await series.api();
+  expect(pipes()).toEqual([]);
 });
 
 test('where no named pipe can be made, Prometheus starts when the series are stored', async () => {

@@ -74,6 +74,15 @@ test('a value counts as usual only if it lasts for a whole interval within the l
   expect(await isUsual({ from: 9900, to: 10_100 }, () => true)).toBe(false);
 });
 
+test('a value that comes and goes between the evaluations of a slow group is not usual', async () => {
+  const grid = { fromMs: 2000, toMs: 22_000, stepMs: 10_000 };
+  const has = (time: number) => Math.floor(time / 1000) % 10 !== 2;
+  const queryRange = async (_: string, asked: Grid) => [seriesAt(timesOf(asked).filter(has))];
+  const api = { queryRange, series: async () => [], metricNames: async () => [] };
+  expect(timesOf(grid).filter(has)).toEqual([]);
+  expect(await new Presence(api, { from: 0, to: 20_000 }).isUsual('x', grid)).toBe(false);
+});
+
 test('a recorded result that ends with a piece gets its stale marker, and no sample is written twice', async () => {
   const rules = rulesOf([{ name: 'g', rules: [{ record: 'r', expr: 'x' }] }]);
   const written: Uint8Array[] = [];

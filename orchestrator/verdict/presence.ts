@@ -1,4 +1,5 @@
 /** Asks when an expression had a value, or whether it had one at all. Rules share inputs, so each answer is kept. */
+import { SCRAPE_MS } from '../model/scrape_times.ts';
 import type { Grid, Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { lengthOf, spansOfSamples } from './spans.ts';
@@ -7,6 +8,9 @@ type Api = Pick<PromApi, 'queryRange' | 'series' | 'metricNames'>;
 
 /** Later than any sample, in epoch milliseconds. */
 const END_OF_TIME = 2 ** 47;
+
+/** Data change at most with each scrape, so steps this short miss no change. */
+const PROBE_STEP_MS = SCRAPE_MS / 2;
 
 export class Presence {
   readonly #api: Api;
@@ -32,15 +36,15 @@ export class Presence {
 
   /**
    * Whether the expression had a value all through one interval in the middle of the load, and so at an evaluation. That
-   * costs three steps however long the run is, and one answer serves all groups, although each has moments of its own.
+   * costs the same however long the run is, and one answer serves all groups, although each has moments of its own.
    */
   async isUsual(expr: string, { fromMs, toMs, stepMs }: Grid): Promise<boolean> {
     const { from, to } = this.#loading;
-    const middle = Math.round((from + to) / 2);
-    const halfMs = Math.ceil(stepMs / 2);
-    const probe = { fromMs: middle - halfMs, toMs: middle + halfMs, stepMs: halfMs };
+    const probeMs = Math.ceil(stepMs / PROBE_STEP_MS) * PROBE_STEP_MS;
+    const first = Math.round((from + to - probeMs) / 2);
+    const probe = { fromMs: first, toMs: first + probeMs, stepMs: PROBE_STEP_MS };
     if (probe.fromMs < Math.max(fromMs, from) || probe.toMs > Math.min(toMs, to)) return false;
-    return (await this.spans(expr, probe)).some((span) => lengthOf(span) === 3 * halfMs);
+    return (await this.spans(expr, probe)).some((span) => lengthOf(span) === probeMs + PROBE_STEP_MS);
   }
 
   /** Whether the metric was stored when the first one was asked for. Most shared rules read some that a system lacks. */

@@ -25,6 +25,9 @@ import { type ResumeState, readResumeState } from '../../run/resume/state.ts';
 import { EXIT_CODE_CALLED_FAILED } from '../../verdict/facts.ts';
 import { ProcessCluster } from './cluster.ts';
 
+/** The credentials of `--remote-write`, the hold of Prometheus, and the judge's folder, which is made before the settling ends. */
+const TEMPORARY_FOLDER = /^\.(remote-write|hold|judge)-/;
+
 export class Orphan implements KilledRun {
   readonly path: string;
   /** The record as the killed orchestrator left it. */
@@ -137,14 +140,14 @@ export class Orphan implements KilledRun {
     );
   }
 
-  /** Ends the processes that were not taken over, and deletes the credentials of `--remote-write`. */
+  /** Ends the processes that were not taken over, and deletes the killed orchestrator's temporary folders. */
   async cleanUpLeftovers(processes: readonly RegisteredProcess[], graceMs: number): Promise<void> {
     await endLeftovers(
       processes.map((each) => ({ ...each, runId: this.record.id })),
       graceMs,
     );
     for (const name of readdirSync(this.path))
-      if (name.startsWith('.remote-write-')) rmSync(join(this.path, name), { recursive: true });
+      if (TEMPORARY_FOLDER.test(name)) rmSync(join(this.path, name), { recursive: true });
   }
 
   get isLoading(): boolean {

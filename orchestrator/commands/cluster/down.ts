@@ -44,7 +44,7 @@ export async function downCommand(context: Context, word: string | undefined, fl
       );
     }
     const copies = basesSeen(context).reduce((sum, base) => sum + removeJudgeCopies(base, isLocked), 0);
-    if (copies > 0) note(context, `deleted ${copies} temporary ${copies === 1 ? 'copy' : 'copies'} of stored metrics`);
+    if (copies > 0) note(context, `deleted ${copies} temporary ${copies === 1 ? 'folder' : 'folders'}`);
   }
   const { done, failed } = flags.all ? await cleanUpKilledRuns(context) : { done: [], failed: [] };
   for (const line of done) print(context, line);

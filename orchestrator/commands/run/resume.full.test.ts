@@ -1,5 +1,5 @@
 /** One run that is watched, killed during a fault, resumed, and red for a reason that its traces show. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { nextState } from '../../report/live/testing/viewer.ts';
@@ -68,5 +68,6 @@ test('a killed run goes on with the same nodes, and is judged as a whole', async
 
   expect(playground.processes()).toEqual([]);
   expect(existsSync(join(playground.runDirectory, 'resume.json'))).toBe(false);
+  expect(readdirSync(playground.runDirectory).filter((name) => name.includes('hold'))).toEqual([]);
   expect(await playground.run('resume')).toMatchObject({ code: 2, stderr: expect.stringContaining('it is over') });
 }, 600_000);

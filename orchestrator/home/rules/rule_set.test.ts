@@ -7,6 +7,7 @@ import {
   judgedSpan,
   needs,
   parseRules,
+  type RecordingRule,
   reactionTime,
   recordingLag,
   ruleSpan,
@@ -137,6 +138,32 @@ describe('through recording rules', () => {
     expect(other('rate(a[30s])')).toBe(definition(plain.alerts.get('A')![0]!, plain));
     expect(other('rate(a[31s])')).not.toBe(definition(plain.alerts.get('A')![0]!, plain));
   });
+});
+
+test('where each service records the same names, an alert costs a few looks at each rule that it depends on', () => {
+  const SERVICES = 50;
+  const lines = Array.from({ length: SERVICES }, (_, service) => [
+    `{ record: "a:rate", expr: "rate(a${service}[30s])" }`,
+    '{ record: "a:max", expr: "max_over_time(a:rate[1m])" }',
+    '{ alert: A, expr: "a:max > 1" }',
+  ]);
+  const parsed = rules(...lines.flat());
+  let looks = 0;
+  const listed = (all: readonly RecordingRule[]) =>
+    new Proxy(all, {
+      get(target, key) {
+        looks += 1;
+        return Reflect.get(target, key);
+      },
+    });
+  const set = { ...parsed, recordings: new Map([...parsed.recordings].map(([name, all]) => [name, listed(all)])) };
+  for (const alert of set.alerts.get('A')!) {
+    expect(dependencies(alert, set)).toHaveLength(2 * SERVICES);
+    expect(needs(alert, set).selectors).toHaveLength(SERVICES + 2);
+    expect(ruleSpan(alert, set)).toBe(90_000);
+    expect(recordingLag(alert, set)).toBeGreaterThan(0);
+  }
+  expect(looks / SERVICES / (2 * SERVICES)).toBeLessThan(20);
 });
 
 test('a circle of recording rules is an error that shows it', () => {

@@ -165,31 +165,52 @@ function milliseconds(duration: string | undefined): number {
 /** The longest chain of recording rules that read each other. */
 const CHAIN_MAX = 100;
 
+type Analysis<Result> = (rule: Rule, rules: RuleSet) => Result;
+
+/** Keeps the result for each rule of a set. Where each service records the same names, every alert depends on all of them. */
+function onceForEach<Result>(analyse: Analysis<Result>): Analysis<Result> {
+  const sets = new WeakMap<RuleSet, WeakMap<Rule, Result>>();
+  return (rule, rules) => {
+    if (!sets.has(rules)) sets.set(rules, new WeakMap());
+    const results = sets.get(rules)!;
+    if (!results.has(rule)) results.set(rule, analyse(rule, rules));
+    return results.get(rule)!;
+  };
+}
+
 /** The recording rules that the rule reads, directly or indirectly, in dependency order. */
-export function dependencies(rule: Rule, rules: RuleSet): RecordingRule[] {
+export const dependencies = onceForEach(findDependencies);
+
+function findDependencies(rule: Rule, rules: RuleSet): readonly RecordingRule[] {
   const ordered = new Set<RecordingRule>();
+  const finished = new Set<string | null>();
   const visit = (current: Rule, path: readonly Rule[]): void => {
-    for (const next of readRecordings(current, rules)) {
-      if (path.includes(next)) {
-        const cycle = [...path.slice(path.indexOf(next)), next].map((step) => step.name).join(' → ');
-        throw new GamedayError('RULES_CYCLE', `${next.place}: recording rules read each other in a circle: ${cycle}`);
+    for (const selector of selectorsOf(current.expression)) {
+      if (finished.has(selector.name)) continue;
+      for (const next of recordingsRead(selector, rules)) {
+        if (ordered.has(next)) continue;
+        checkStep(path, next);
+        visit(next, [...path, next]);
+        ordered.add(next);
       }
-      if (ordered.has(next)) continue;
-      if (path.length > CHAIN_MAX)
-        throw new GamedayError(
-          'EXPRESSION_UNSUPPORTED',
-          `it reads a chain of more than ${CHAIN_MAX} recording rules, which is the limit`,
-        );
-      visit(next, [...path, next]);
-      ordered.add(next);
+      finished.add(selector.name);
     }
   };
   visit(rule, [rule]);
   return [...ordered];
 }
 
-function readRecordings(rule: Rule, rules: RuleSet): RecordingRule[] {
-  return selectorsOf(rule.expression).flatMap((selector) => [...recordingsRead(selector, rules)]);
+/** Throws if the last rule of the path may not read `next`. */
+function checkStep(path: readonly Rule[], next: RecordingRule): void {
+  if (path.includes(next)) {
+    const cycle = [...path.slice(path.indexOf(next)), next].map((step) => step.name).join(' → ');
+    throw new GamedayError('RULES_CYCLE', `${next.place}: recording rules read each other in a circle: ${cycle}`);
+  }
+  if (path.length > CHAIN_MAX)
+    throw new GamedayError(
+      'EXPRESSION_UNSUPPORTED',
+      `it reads a chain of more than ${CHAIN_MAX} recording rules, which is the limit`,
+    );
 }
 
 function recordingsRead(selector: Selector, rules: RuleSet): readonly RecordingRule[] {
@@ -201,16 +222,18 @@ function recordingsRead(selector: Selector, rules: RuleSet): readonly RecordingR
  * recording rules. After this time a change in the system no longer affects the rule.
  */
 export function ruleSpan(rule: Rule, rules: RuleSet): number {
-  const spans = new Map<Rule, number>();
-  for (const part of [...dependencies(rule, rules), rule]) {
-    const reaches = selectorsOf(part.expression).map((selector) => {
-      const inner = recordingsRead(selector, rules).map((recording) => spans.get(recording)!);
-      return selector.reachMs + Math.max(0, ...inner);
-    });
-    spans.set(part, Math.max(0, ...reaches));
-  }
-  return spans.get(rule)!;
+  // A circle is refused here.
+  dependencies(rule, rules);
+  return spanOf(rule, rules);
 }
+
+const spanOf: Analysis<number> = onceForEach((rule, rules) => {
+  const reaches = selectorsOf(rule.expression).map((selector) => {
+    const inner = recordingsRead(selector, rules).map((recording) => spanOf(recording, rules));
+    return selector.reachMs + Math.max(0, ...inner);
+  });
+  return Math.max(0, ...reaches);
+});
 
 /**
  * How far, in milliseconds, the recorded series that the run's Prometheus saw may lag behind the judge's. Within a
@@ -218,16 +241,21 @@ export function ruleSpan(rule: Rule, rules: RuleSet): number {
  * newest result of another group.
  */
 export function recordingLag(rule: Rule, rules: RuleSet): number {
-  const lags = new Map<Rule, number>();
-  for (const part of [...dependencies(rule, rules), rule]) {
-    const own = readRecordings(part, rules).map((read) => {
-      const isStoredBefore = read.group.key === part.group.key && read.index < part.index;
-      return lags.get(read)! + (isStoredBefore ? 0 : read.group.intervalMs);
-    });
-    lags.set(part, Math.max(0, ...own));
-  }
-  return lags.get(rule)!;
+  // A circle is refused here.
+  dependencies(rule, rules);
+  return lagOf(rule, rules);
 }
+
+const lagOf: Analysis<number> = onceForEach((rule, rules) => {
+  const lags = selectorsOf(rule.expression).map((selector) => {
+    const inner = recordingsRead(selector, rules).map((read) => {
+      const isStoredBefore = read.group.key === rule.group.key && read.index < rule.index;
+      return lagOf(read, rules) + (isStoredBefore ? 0 : read.group.intervalMs);
+    });
+    return Math.max(0, ...inner);
+  });
+  return Math.max(0, ...lags);
+});
 
 /**
  * The range that a run must cover for the alert to be judged. This is the rule's whole span or, if its longer ranges
@@ -262,15 +290,17 @@ export function needs(rule: Rule, rules: RuleSet): Needs {
 }
 
 /** `selectors` of `needs`. */
-export function neededSelectors(rule: Rule, rules: RuleSet): Selector[] {
+export const neededSelectors = onceForEach(findNeededSelectors);
+
+function findNeededSelectors(rule: Rule, rules: RuleSet): readonly Selector[] {
   const found = new Map<string, Selector>();
-  const visited = new Set<Rule>();
+  const followed = new Set<string | null>();
   const visit = (current: Rule): void => {
-    if (visited.has(current)) return;
-    visited.add(current);
     for (const selector of selectorsOf(current.expression)) {
       if (!selector.required) continue;
       found.set(selector.text + selector.range + selector.offset, selector);
+      if (followed.has(selector.name)) continue;
+      followed.add(selector.name);
       for (const recording of recordingsRead(selector, rules)) visit(recording);
     }
   };

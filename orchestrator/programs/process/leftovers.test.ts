@@ -122,6 +122,13 @@ describe('what a killed orchestrator left', () => {
     ]);
   });
 
+  test('is the folder that held a Prometheus back', () => {
+    const hold = join(base, 'runs', 'killed', '.hold-tsdb');
+    mkdirSync(hold, { recursive: true });
+    removeJudgeCopies(base, () => false);
+    expect(existsSync(hold)).toBe(false);
+  });
+
   test('a registry that is no registry is passed over', () => {
     const { file } = registryOf('broken');
     writeFileSync(file, '{"version":');

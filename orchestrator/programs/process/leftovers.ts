@@ -67,11 +67,11 @@ export async function endLeftovers(leftovers: readonly Leftover[], graceMs: numb
 
 /**
  * Deletes the temporary folders that a killed orchestrator left in run directories: the judge's copies of the series,
- * and the credentials for nodes and for `--remote-write`. Runs that are `inUse` are skipped. Returns the number of
- * folders deleted.
+ * the hold of Prometheus, and the credentials for nodes and for `--remote-write`. Runs that are `inUse` are skipped.
+ * Returns the number of folders deleted.
  */
 export function removeJudgeCopies(base: string, inUse: (runDirectory: string) => boolean): number {
-  const copies = globSync('{runs,bench}/*/.{judge-*,remote-write-*,node-credentials}', {
+  const copies = globSync('{runs,bench}/*/.{judge-*,hold-*,remote-write-*,node-credentials}', {
     cwd: base,
     onlyDirectories: true,
     expandDirectories: false,

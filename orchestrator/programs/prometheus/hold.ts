@@ -5,7 +5,7 @@
  */
 import { execFile } from 'node:child_process';
 import { closeSync, constants, linkSync, mkdirSync, openSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { replaceFile } from '../../files/replace_file.ts';
 
@@ -22,8 +22,12 @@ export class Hold {
     this.file = join(folder, 'web.yml');
   }
 
-  /** Makes the folder. Undefined where there are no named pipes, as in some shared folders of virtual machines. */
-  static async create(folder: string): Promise<Hold | undefined> {
+  /**
+   * Makes a folder beside the store. Undefined where there are no named pipes, as in some shared folders of virtual
+   * machines.
+   */
+  static async create(store: string): Promise<Hold | undefined> {
+    const folder = join(dirname(store), `.hold-${basename(store)}`);
     const hold = new Hold(folder);
     try {
       mkdirSync(folder, { mode: 0o700 });
@@ -43,6 +47,11 @@ export class Hold {
   release(): void {
     replaceFile(this.file, '');
     closeSync(openSync(this.#pipe, constants.O_RDWR | constants.O_NONBLOCK));
+  }
+
+  /** Call it when Prometheus listens. A killed run would leave the pipe behind, and whoever copies that waits for ever. */
+  removePipe(): void {
+    rmSync(this.#pipe, { force: true });
   }
 
   /** Call it when Prometheus has ended. */

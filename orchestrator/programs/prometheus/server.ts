@@ -114,7 +114,7 @@ export async function startPrometheus(options: PrometheusOptions): Promise<Prome
   options.signal?.throwIfAborted();
   await mkdir(dirname(options.logFile), { recursive: true });
   // A login takes the flag that a hold needs.
-  const hold = options.after && !options.readOnly ? await Hold.create(`${options.directory}.hold`) : undefined;
+  const hold = options.after && !options.readOnly ? await Hold.create(options.directory) : undefined;
   if (hold === undefined) await options.after?.();
   try {
     return await launch(options, hold);
@@ -139,6 +139,7 @@ async function launch(options: PrometheusOptions, hold: Hold | undefined): Promi
     if (child.pid !== undefined) options.onProcess?.(child.pid);
     if (hold !== undefined) await options.after?.();
     const url = await running.ready(options, hold);
+    hold?.removePipe();
     const api = new PromApi(url, { headers: headersOf(options) });
     const stop = async (timeoutMs?: number): Promise<'clean' | 'killed'> => {
       options.signal?.removeEventListener('abort', abort);
