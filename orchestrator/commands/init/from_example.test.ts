@@ -17,7 +17,7 @@ const read = (path: string) => readFileSync(join(folder, path), 'utf8');
 
 test('the help names every example', async () => {
   expect(exampleNames()).toEqual(['nats', 'postgres', 'redis']);
-  expect(readFileSync(join(import.meta.dirname, 'command.ts'), 'utf8')).toContain('nats, postgres or redis');
+  expect(readFileSync(join(import.meta.dirname, 'flags.ts'), 'utf8')).toContain('nats, postgres or redis');
 });
 
 test.each(exampleNames())(
