@@ -14,10 +14,8 @@ export class RouteTable {
   }
 }
 
-/** Matches the paths of a route, with a named group for each parameter. */
+/** Matches the paths of a route, with a group for each parameter. */
 export function patternOf(url: string): RegExp {
-  const parts = url
-    .split('/')
-    .map((part) => (part.startsWith(':') ? `(?<${part.slice(1)}>[^/]+)` : part.replaceAll(/[^\w-]/g, '\\$&')));
+  const parts = url.split('/').map((part) => (part.startsWith(':') ? '([^/]+)' : part.replaceAll(/[^\w-]/g, '\\$&')));
   return new RegExp(`^${parts.join('/')}$`);
 }

@@ -27,6 +27,9 @@ const HEADER_LINE = /\r\n([A-Za-z0-9-]+): ([!-~](?:[ -~]*[!-~])?)/y;
 const CONTENT_LENGTH = /^(?:0|[1-9]\d{0,8})$/;
 const JSON_TYPE = /^application\/json(?:; ?charset=utf-8)?$/i;
 
+/** Most requests have the same headers as the one before. */
+let last = { headerLines: '', headers: null as PlainRequest['headers'] | null };
+
 /** Null unless `bytes` are exactly one whole request, which leaves its connection open and has JSON's media type or no body. */
 export function plainRequest(bytes: Buffer): PlainRequest | null {
   const headBytes = bytes.indexOf(END_OF_HEAD);
@@ -34,7 +37,9 @@ export function plainRequest(bytes: Buffer): PlainRequest | null {
   const head = bytes.toString('latin1', 0, headBytes);
   const line = REQUEST_LINE.exec(head);
   if (line === null) return null;
-  const headers = headersOf(head, line[0].length);
+  const headerLines = head.slice(line[0].length);
+  if (headerLines !== last.headerLines) last = { headerLines, headers: headersOf(headerLines) };
+  const { headers } = last;
   const bodyStart = headBytes + END_OF_HEAD.length;
   if (headers === null || !announce(headers, bytes.length - bodyStart)) return null;
   const body = bodyStart === bytes.length ? '' : bytes.toString('utf8', bodyStart);
@@ -44,11 +49,11 @@ export function plainRequest(bytes: Buffer): PlainRequest | null {
 }
 
 /** Null if a line is unusual, or a name comes twice. */
-function headersOf(head: string, start: number): PlainRequest['headers'] | null {
+function headersOf(lines: string): PlainRequest['headers'] | null {
   const headers: Record<string, string> = {};
-  HEADER_LINE.lastIndex = start;
-  while (HEADER_LINE.lastIndex < head.length) {
-    const line = HEADER_LINE.exec(head);
+  HEADER_LINE.lastIndex = 0;
+  while (HEADER_LINE.lastIndex < lines.length) {
+    const line = HEADER_LINE.exec(lines);
     if (line === null) return null;
     const name = line[1]!.toLowerCase();
     if (headers[name] !== undefined) return null;

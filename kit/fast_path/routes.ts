@@ -30,13 +30,16 @@ export function matchRoutes(app: FastifyInstance, routes: readonly JsonRoute[]):
       if (found === null) continue;
       // A serialiser takes milliseconds to compile, which a node that starts should not spend.
       matchers[at] ??= matcherOf(app, route);
-      return matchers[at]!(request, { ...found.groups });
+      return matchers[at]!(request, found);
     }
     return null;
   };
 }
 
-function matcherOf(app: FastifyInstance, route: JsonRoute): (request: PlainRequest, params: object) => Match | null {
+function matcherOf(
+  app: FastifyInstance,
+  route: JsonRoute,
+): (request: PlainRequest, found: RegExpExecArray) => Match | null {
   const { method, url, schema, status } = route;
   const validatorOf = (httpPart: 'params' | 'querystring' | 'body'): Validate | undefined =>
     schema[httpPart] && app.validatorCompiler!({ schema: schema[httpPart], method, url, httpPart });
@@ -48,7 +51,13 @@ function matcherOf(app: FastifyInstance, route: JsonRoute): (request: PlainReque
       ? null
       : app.serializerCompiler!({ schema: schema.answer, method, url, httpStatus: String(status) });
   const parseBody = bodyParserOf(app);
-  return (request, params) => {
+  const names = url
+    .split('/')
+    .filter((part) => part.startsWith(':'))
+    .map((part) => part.slice(1));
+  return (request, found) => {
+    const params: Record<string, string> = {};
+    for (let at = 0; at < names.length; at++) params[names[at]!] = found[at + 1]!;
     const query = request.query === '' ? {} : parseQuery(request.query, '&', '=', { maxKeys: 0 });
     if (validParams?.(params) === false || validQuery?.(query) === false) return null;
     if (validBody === undefined)

@@ -56,7 +56,7 @@ function rejoin(node: NodePlace, plan: ClusterPlan, id: number): NodeCommand {
 }
 
 /**
- * Node and its allocator are set for a process that holds little and writes much: an eighth of the default room for young objects, one arena
+ * Node and its allocator are set for a process that holds little and writes much: a quarter of the default room for young objects, one arena
  * for all threads, large blocks given back as soon as they are free. No full collections at idle: each costs as much as half a minute of
  * heartbeats, and frees a few megabytes.
  */
@@ -64,7 +64,7 @@ function command(flags: Readonly<Record<string, string | number>>, plan: Cluster
   const node = nodeCommand(join(import.meta.dirname, 'main.ts'), flags, plan);
   return {
     ...node,
-    arguments: ['--max-semi-space-size=2', '--no-memory-reducer', ...node.arguments],
+    arguments: ['--max-semi-space-size=4', '--no-memory-reducer', ...node.arguments],
     environment: { ...node.environment, MALLOC_ARENA_MAX: '1', MALLOC_MMAP_THRESHOLD_: '131072' },
   };
 }
