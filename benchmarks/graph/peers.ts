@@ -4,7 +4,7 @@ import type { NodePlace, SystemManifest } from '../../kit/system.ts';
 
 export type Peer = 'gun' | 'yjs' | 'yjs-stored';
 
-/** The flags of Node with which the graph runs. They shorten the tail of Yjs, too. */
+/** The flags of Node with which the graph runs. */
 const SHORT_PAUSES = ['--max-semi-space-size=1', '--no-parallel-scavenge'];
 
 /** As a system of its own, so that it is started and ended like ours. */

@@ -94,11 +94,9 @@ function distribution(side: SideName, latencies: readonly number[]): string {
 
 function method({ pairs, seconds }: GraphPlan): string[] {
   const warmUp = (WARM_UP.elementsPerSecond * seconds).toLocaleString('en');
-  const elements = WARM_UP.elementsPerSecond * seconds + pairs * (LEAD_SECONDS + seconds) * PER_SECOND;
   return [
     `sync: ${PER_SECOND} elements a second over three nodes and their server, from a client's HTTP request to one node until another shows the element, on the machine's monotonic clock`,
     `turns: each side is warmed with ${warmUp} elements; then they take ${pairs} turns of ${seconds} s each, plain gun after the others; the quantiles are of all turns together`,
-    `size: each side ends with ${elements.toLocaleString('en')} elements. Beyond about 60,000, or with less than 1 GiB free on its disk, a node of the graph makes SQLite's checkpoints 16 times as often, and changes wait for them`,
     `disks: a node of the graph syncs a change to its disk before it answers or sends it, and the other two store it, too; the server of ${TITLES['yjs-stored']} appends it to one log and calls fdatasync before it sends it on, and its nodes answer at once; plain gun and Yjs sync nothing`,
   ];
 }

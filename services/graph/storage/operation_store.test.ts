@@ -7,6 +7,7 @@ import { type Entry, seal } from '../core/operation.ts';
 import { hashText } from '../core/testing/operations.ts';
 import { openDatabase } from './database.ts';
 import { OperationStore, StoreRefusedError } from './operation_store.ts';
+import { OperationTable } from './operation_table.ts';
 import { refusalOf } from './store_thread.ts';
 
 let directory: string;
@@ -39,6 +40,59 @@ test('what was written is there after a restart, without what was removed', asyn
   const again = await OperationStore.open(directory, hashText);
   expect(again.memory).toEqual({ prunedUntil: 3, completeUntil: 1_800_000_000_000_001 });
   await again.store.close();
+});
+
+test('a table that is ordered by hash opens whole, and is converted with the first write', async () => {
+  const [a, b, c] = [entry('a'), entry('b'), entry('c')];
+  using old = new DatabaseSync(join(directory, 'operations.db'));
+  old.exec('CREATE TABLE operations (hash TEXT PRIMARY KEY, text TEXT NOT NULL) WITHOUT ROWID');
+  for (const { hash, text } of [a, b]) old.prepare('INSERT INTO operations VALUES (?, ?)').run(hash, text);
+  const { store, entries } = await OperationStore.open(directory, hashText);
+  expect(entries).toHaveLength(2);
+  await store.write({ add: [b, c], remove: [a.hash] });
+  await store.close();
+  expect(
+    old
+      .prepare('SELECT hash FROM operations ORDER BY rowid')
+      .all()
+      .map(({ hash }) => hash),
+  ).toEqual([b.hash, c.hash]);
+});
+
+test('an operation that an older release has added twice is read once, and removed wholly', async () => {
+  const a = entry('a');
+  using database = openDatabase(join(directory, 'operations.db'));
+  const add = database.prepare('INSERT OR IGNORE INTO operations VALUES (?, ?)');
+  add.run(a.hash, a.text);
+  add.run(a.hash, a.text);
+  const { store, entries } = await OperationStore.open(directory, hashText);
+  expect(entries).toHaveLength(1);
+  await store.write({ remove: [a.hash] });
+  await store.close();
+  expect(await stored()).toEqual([]);
+});
+
+test('what a transaction that was rolled back has added or removed can be added or removed again', () => {
+  const [a, b] = [entry('a'), entry('b')];
+  using database = openDatabase(join(directory, 'operations.db'));
+  const table = new OperationTable(database);
+  table.add(a.hash, a.text);
+  table.committed();
+  const replace = () => {
+    table.add(b.hash, b.text);
+    table.remove(a.hash);
+  };
+  database.exec('BEGIN');
+  replace();
+  database.exec('ROLLBACK');
+  table.rolledBack();
+  replace();
+  expect(
+    database
+      .prepare('SELECT hash FROM operations')
+      .all()
+      .map(({ hash }) => hash),
+  ).toEqual([b.hash]);
 });
 
 test('every commit is synced, on macOS beyond the cache of the disk', () => {

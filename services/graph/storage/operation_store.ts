@@ -141,7 +141,8 @@ function bare({ add, remove, memory }: StoreChange): StoreChange {
 
 /** Each operation is known by the hash of its text, so that a wrong bit shows. */
 function read(path: string, hashText: HashText): Pick<Stored, 'entries' | 'memory'> {
-  const entries: Entry[] = [];
+  // A release before 0.4.0 may have added an operation twice.
+  const entries = new Map<string, Entry>();
   let problem: string | undefined;
   try {
     using database = openDatabase(path);
@@ -149,11 +150,12 @@ function read(path: string, hashText: HashText): Pick<Stored, 'entries' | 'memor
       const entry = unseal(String(text), hashText);
       if (hashText(String(text)) !== hash) problem ??= `operation ${hash} has another hash`;
       else if (entry === null) throw new StoreForeignError(path);
-      else entries.push(entry);
+      else entries.set(entry.hash, entry);
     }
     const rows = database.prepare('SELECT name, value FROM memory').all();
     const memory = Object.fromEntries(rows.map(({ name, value }) => [name, Number(value)]));
-    if (problem === undefined) return { entries, memory: rows.length === 0 ? null : (memory as Memory) };
+    if (problem === undefined)
+      return { entries: [...entries.values()], memory: rows.length === 0 ? null : (memory as Memory) };
   } catch (error) {
     // Other errors, such as a directory without write permission, explain themselves.
     if (!/malformed|not a database/.test((error as Error).message)) throw error;

@@ -2,7 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Memory } from '../core/memory.ts';
 import { openDatabase } from './database.ts';
-import { fitLog } from './log_length.ts';
+import { OperationTable } from './operation_table.ts';
 
 export interface StoreChange {
   readonly add?: readonly { readonly hash: string; readonly text: string }[];
@@ -35,31 +35,35 @@ export function refusalOf(code: number): RefusalReason | undefined {
   return REFUSALS[code] ?? REFUSALS[code & 0xff];
 }
 
-/** The length of the log is chosen again after this number of transactions. */
-const FIT_EVERY = 100;
-
 function serve(path: string): void {
   const database = openDatabase(path);
-  const add = database.prepare('INSERT OR IGNORE INTO operations VALUES (?, ?)');
-  const remove = database.prepare('DELETE FROM operations WHERE hash = ?');
   // A value that is there already costs no page.
   const remember = database.prepare(
     'INSERT INTO memory VALUES (?, ?) ON CONFLICT DO UPDATE SET value = excluded.value WHERE value <> excluded.value',
   );
   const begin = database.prepare('BEGIN IMMEDIATE');
   const commit = database.prepare('COMMIT');
-  let transactions = 0;
+  let operations: OperationTable | undefined;
+
+  // Opening may have to write, so a full disk refuses it like any change, and it is tried again with the next.
+  const openOperations = (): OperationTable => {
+    begin.run();
+    const table = new OperationTable(database);
+    commit.run();
+    return table;
+  };
 
   const write = (changes: readonly StoreChange[]): void => {
-    if (transactions++ % FIT_EVERY === 0) fitLog(database, path);
+    operations ??= openOperations();
     begin.run();
     for (const change of changes) {
       // Removals first: an operation that is in both was removed and came again.
-      for (const hash of change.remove ?? []) remove.run(hash);
-      for (const { hash, text } of change.add ?? []) add.run(hash, text);
+      for (const hash of change.remove ?? []) operations.remove(hash);
+      for (const { hash, text } of change.add ?? []) operations.add(hash, text);
       for (const [name, value] of Object.entries(change.memory ?? {})) remember.run(name, value);
     }
     commit.run();
+    operations.committed();
   };
 
   const attempt = (changes: readonly StoreChange[]): StoreAnswer => {
@@ -69,6 +73,7 @@ function serve(path: string): void {
     } catch (error) {
       const { errcode, message } = error as Error & { readonly errcode?: number };
       const reason = refusalOf(errcode ?? 0);
+      operations?.rolledBack();
       try {
         if (database.isTransaction) database.exec('ROLLBACK');
       } catch (later) {
