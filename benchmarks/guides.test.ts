@@ -21,6 +21,12 @@ test.each([
   [0.0042, 'cores', '0.0042 cores'],
 ])('%d %s is %s', (value, unit, text) => expect(figure(value, unit)).toBe(text));
 
+test('a metric has only the targets of its own benchmark', () => {
+  const metrics = [{ name: 'catch_up_seconds', value: 1, unit: 'seconds', peer: null, peer_value: null, ratio: null }];
+  expect(resultInMarkdown({ bench: 'counter', metrics, notes: [] })).toContain('value below 5');
+  expect(resultInMarkdown({ bench: 'kv', metrics, notes: [] })).not.toContain('below');
+});
+
 test('a part is replaced between its marks, and nothing else', () => {
   const guide = 'a\n<!-- begin kv -->\nold\n<!-- end kv -->\nb\n';
   expect(replacePart(guide, 'kv', 'new\n')).toBe('a\n<!-- begin kv -->\nnew\n<!-- end kv -->\nb\n');

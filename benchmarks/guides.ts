@@ -12,7 +12,13 @@ import { TARGETS as KV_TARGETS } from './kv/targets.ts';
 import type { Target } from './targets.ts';
 
 const PAGE = join(import.meta.dirname, '../docs/guides/performance.md');
-const TARGETS = [...KV_TARGETS, ...COUNTER_TARGETS, ...GRAPH_TARGETS, ...AVALANCHE_TARGETS];
+/** By benchmark: two of them may have a metric of the same name. */
+const TARGETS: Readonly<Record<string, readonly Target[]>> = {
+  kv: KV_TARGETS,
+  counter: COUNTER_TARGETS,
+  graph: GRAPH_TARGETS,
+  avalanche: AVALANCHE_TARGETS,
+};
 
 /** @throws when the guide has no such marks */
 export function replacePart(guide: string, name: string, content: string): string {
@@ -25,7 +31,7 @@ export function replacePart(guide: string, name: string, content: string): strin
 }
 
 /** A table of the metrics, in Markdown. */
-export function resultInMarkdown({ metrics }: BenchResult): string {
+export function resultInMarkdown({ bench, metrics }: BenchResult): string {
   const rows = metrics.map((metric) => {
     const { name, value, unit, peer, peer_value, ratio } = metric;
     const beside = peer === null ? '' : `${figure(peer_value!, unit)} (${peer})`;
@@ -34,15 +40,16 @@ export function resultInMarkdown({ metrics }: BenchResult): string {
       figure(value, unit),
       beside,
       ratio === null ? '' : ratio.toFixed(2),
-      targetOf(metric),
+      targetOf(metric, TARGETS[bench] ?? []),
     ];
     return `| ${cells.join(' | ')} |`;
   });
   return ['| Metric | Gameday | Compared with | Ratio | Target |', '|---|---|---|---|---|', ...rows].join('\n');
 }
 
-function targetOf({ name, value, ratio }: Metric): string {
-  return TARGETS.filter((target) => target.metric === name && (target.of === 'ratio' ? ratio : value) !== null)
+function targetOf({ name, value, ratio }: Metric, targets: readonly Target[]): string {
+  return targets
+    .filter((target) => target.metric === name && (target.of === 'ratio' ? ratio : value) !== null)
     .map((target) => `${target.of} ${target.is} ${bound(target)}`)
     .join(', ');
 }
