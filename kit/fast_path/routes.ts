@@ -19,7 +19,7 @@ type Validate = (data: unknown) => unknown;
 /** The longest UTF-8 of one UTF-16 code unit. */
 const BYTES_PER_CHARACTER_MAX = 3;
 
-/** @param app that is ready */
+/** @param app it must be ready before the first request is matched */
 export function matchRoutes(app: FastifyInstance, routes: readonly JsonRoute[]): MatchRoute {
   const patterns = routes.map(({ url }) => patternOf(url));
   const matchers: (ReturnType<typeof matcherOf> | undefined)[] = [];
