@@ -13,4 +13,4 @@ groups:
           description: The figure {{ $labels.figure }} is {{ $value | humanizePercentage }} worse, and a repeat confirmed it.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/RegressionOver10Percent.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-regression"
-          drill: orchestrator/commands/gate/verdicts.timed.test.ts
+          drill: orchestrator/commands/gate/verdicts.long.test.ts

@@ -62,7 +62,7 @@ jobs:
       - uses: ./.github/actions/setup
       - run: ci/install_programs.sh && node bin/install.mjs
       # The runner's image has conda and Go, which obtain the affected versions.
-      - run: sudo --preserve-env env "PATH=$PATH" npm test -- --strict tests/examples/known_bugs.full.test.ts
+      - run: sudo --preserve-env env "PATH=$PATH" npm test -- --strict tests/examples/known_bugs.long.test.ts
 
   long-tests:
     runs-on: ubuntu-latest

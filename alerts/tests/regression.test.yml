@@ -17,7 +17,7 @@ tests:
               description: The figure cpu is 10% worse, and a repeat confirmed it.
               runbook_url: docs/runbooks/RegressionOver10Percent.md
               dashboard_url: d/gameday-regression
-              drill: orchestrator/commands/gate/verdicts.timed.test.ts
+              drill: orchestrator/commands/gate/verdicts.long.test.ts
 
   - name: without a repeat
     input_series:

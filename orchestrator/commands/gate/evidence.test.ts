@@ -1,4 +1,4 @@
-/** From k6's samples and summary to figures and evidence. `scripts.full.test.ts` does it with k6 itself. */
+/** From k6's samples and summary to figures and evidence. `scripts.long.test.ts` does it with k6 itself. */
 import { expect, test } from '@jest/globals';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { fittingLoad, isComparable } from './calibration.ts';

@@ -1,4 +1,4 @@
-/** The interface of every transport. `contract.full.test.ts` tests all transports against it. */
+/** The interface of every transport. `contract.long.test.ts` tests all transports against it. */
 import type { Logger } from '../../../kit/logger.ts';
 
 /** Processes of another version get no connection. */

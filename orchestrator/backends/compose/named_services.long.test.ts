@@ -1,0 +1,164 @@
+// @needs quiet-machine
+
+/**
+ * A team's repository from `init` to a verdict, on real containers, while the team's own project runs. It needs a Docker
+ * daemon with Compose on Linux. No registry is asked: the image is empty, and the containers run this machine's Node.
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
+import { describeWith } from '../../../kit/testing/needs.ts';
+import { until } from '../../../kit/until.ts';
+import { writeRepository } from '../../home/init/testing/repository.ts';
+import { reservePorts } from '../../programs/process/ports.ts';
+import { Playground } from '../../testing/cli.ts';
+
+const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;
+const docker = (words: string[], input?: Buffer) =>
+  execFileSync('docker', words, { env: process.env, input, encoding: 'utf8', stdio: 'pipe' });
+
+const NAME = `shop-${randomBytes(4).toString('hex')}`;
+const RUN_MS = 300_000;
+
+const SERVER = `
+if (process.env.ERRORS === 'crash') throw new Error('DATABASE_URL is not set');
+require('node:fs').appendFileSync('/app/starts', 'x');
+const counts = { 200: 0 };
+let asked = 0;
+require('node:http').createServer((request, response) => {
+  if (request.url === '/stats')
+    return response.end(Object.entries(counts).map(([status, n]) => 'requests_total{status="' + status + '"} ' + n + '\\n').join(''));
+  const status = asked++ % 10 < process.env.ERRORS / 10 ? 500 : 200;
+  counts[status] = (counts[status] ?? 0) + 1;
+  response.writeHead(status).end();
+}).listen(3000);`;
+
+function composeFile(port: number): string {
+  const system = ['/usr', '/lib', '/lib64']
+    .filter((folder) => existsSync(folder))
+    .map((folder) => `${folder}:${folder}:ro`);
+  const api = {
+    build: 'api',
+    image: `${NAME}-api`,
+    command: ['/node', '/app/server.cjs'],
+    environment: { ERRORS: '$ERRORS' },
+    deploy: { replicas: 2 },
+    ports: [`127.0.0.1:${port}:3000`],
+    volumes: [...system, `${process.execPath}:/node:ro`, './api:/app', 'data:/data'],
+  };
+  const prometheus = { image: 'prom/prometheus', profiles: ['watch'], volumes: ['./monitoring:/etc/prometheus'] };
+  return JSON.stringify({ name: NAME, services: { api, prometheus }, volumes: { data: { name: `${NAME}-data` } } });
+}
+
+describeWith('docker', process.platform === 'linux' && works('compose', 'version') && works('ps'))(
+  'a repository',
+  () => {
+    const playground = new Playground();
+    const shop = join(playground.directory, 'shop');
+    const system = ['--system', join(shop, 'system.ts')];
+    const own = ['compose', '--project-directory', shop];
+    let port: number;
+    let before: object;
+
+    /** The team's project and files, and all that Docker has of this test's runs. */
+    async function surroundings(copy = NAME): Promise<object> {
+      const listings = [
+        ['ps', '--all', '--format', '{{.Names}} {{.ID}} {{.State}}'],
+        ['network', 'ls'],
+        ['volume', 'ls', '--quiet'],
+        ['image', 'ls', '--format', '{{.Repository}} {{.ID}}'],
+      ];
+      const lines = listings.flatMap((words) => docker(words).split('\n'));
+      return {
+        objects: lines.filter((line) => line.includes(NAME) || line.includes(copy)).sort(),
+        starts: readFileSync(join(shop, 'api/starts'), 'utf8'),
+        served: await (await fetch(`http://127.0.0.1:${port}/stats`)).text(),
+      };
+    }
+
+    async function expectNothingLeft(said: string): Promise<void> {
+      const [copy] = /gameday-[0-9a-f]{12}/.exec(said)!;
+      expect(await surroundings(copy)).toEqual(before);
+      expect(existsSync(join(playground.runDirectory, 'compose'))).toBe(false);
+      expect(playground.processes()).toEqual([]);
+    }
+
+    beforeAll(async () => {
+      const reserved = await reservePorts(1);
+      await reserved.release();
+      port = reserved.ports[0]!;
+      // Two blocks of zeros are an empty archive.
+      docker(['import', '-', `${NAME}-base`], Buffer.alloc(1024));
+      const files = { 'api/Dockerfile': `FROM ${NAME}-base\nENV A=1\n`, 'api/server.cjs': SERVER, '.env': 'ERRORS=0' };
+      writeRepository(shop, { ...files, 'compose.yaml': composeFile(port) });
+      docker([...own, 'up', '--detach', '--build', '--scale', 'api=1']);
+      before = await until(() => surroundings().catch(() => undefined), { everyMs: 250 });
+      expect(await playground.run('init', shop)).toMatchObject({ code: 0 });
+    });
+
+    afterEach(() => {
+      delete playground.environment.ERRORS;
+    });
+
+    afterAll(async () => {
+      docker([...own, 'down', '--volumes', '--timeout', '0']);
+      docker(['rmi', `${NAME}-api`, `${NAME}-base`]);
+      await playground.remove();
+    });
+
+    test('passes when it is healthy, and both replicas get load', async () => {
+      const { code, stdout, stderr } = await playground.runScenario(...system);
+      expect(stdout).toMatch(/requests to node 0 \(\d+\) and node 1 \(\d+\): all served/);
+      expect(stdout).toContain("2 of the system's 2 own alerts");
+      expect(code).toBe(0);
+      await expectNothingLeft(stderr);
+    });
+
+    test('fails with 40 % errors, by its own rule, also when the script is named and shortened', async () => {
+      playground.environment.ERRORS = '40';
+      const { code, stdout, stderr } = await playground.run(
+        'run',
+        join(shop, 'k6/load.js'),
+        '--time-scale',
+        '0.75',
+        ...system,
+      );
+      expect(stdout).toContain('HighErrorRate: fired');
+      expect(code).toBe(1);
+      const { scenario, load } = playground.record();
+      expect(scenario.load.durationMs).toBe(15_000);
+      expect(load?.exitCode).toBe(0);
+      await expectNothingLeft(stderr);
+    });
+
+    test('says why a container ends at its start', async () => {
+      playground.environment.ERRORS = 'crash';
+      const { code, stdout, stderr } = await playground.run('run', ...system);
+      expect(stdout + stderr).toMatch(/ended at its start with code 1: .*DATABASE_URL is not set/);
+      expect(code).toBe(4);
+      await expectNothingLeft(stderr);
+    });
+
+    test.each(['starting api', 'running for'])('leaves nothing after Ctrl-C at "%s"', async (moment) => {
+      const run = playground.start('run', ...system);
+      await run.says(moment, RUN_MS);
+      run.signal('SIGINT');
+      expect((await run.ended).code).toBe(130);
+      await expectNothingLeft(run.said);
+    });
+
+    test.each(['starting api', 'running for'])(
+      'leaves nothing after a SIGKILL at "%s" and `down --all`',
+      async (moment) => {
+        const run = playground.start('run', ...system);
+        await run.says(moment, RUN_MS);
+        run.signal('SIGKILL');
+        await run.ended;
+        expect((await playground.run('down', '--all')).stdout).toContain('removed the Compose project');
+        await expectNothingLeft(run.said);
+      },
+    );
+  },
+);

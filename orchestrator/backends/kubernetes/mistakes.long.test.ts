@@ -1,0 +1,215 @@
+// @needs kubernetes
+
+/** What goes wrong in a real cluster: each gets a message that says what to do, and leaves nothing behind. */
+import { relative } from 'node:path';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { until } from '../../../kit/until.ts';
+import { type Gameday, root } from '../../testing/cli.ts';
+import { ClusterPlayground, context } from './testing/cluster.ts';
+
+const START_MS = 300_000;
+let playground: ClusterPlayground;
+beforeEach(() => {
+  playground = new ClusterPlayground();
+});
+afterEach(() => playground.remove());
+
+async function fails(run: Gameday, code: number, message: string | RegExp) {
+  const ended = await run.ended;
+  expect(`${ended.stderr}${ended.stdout}`).toMatch(message);
+  expect(ended.code).toBe(code);
+}
+
+const runs = async () =>
+  (await playground.kubectl.list(['namespaces', '--selector=gameday/run'])).map(({ metadata }) => metadata.name);
+
+/** The system's folder with a patch of its StatefulSet. */
+function overlay(patch: object) {
+  const base = relative(playground.directory, `${root}/deploy/kubernetes/systems/kv`);
+  playground.file(
+    'kustomization.yaml',
+    JSON.stringify({
+      resources: [base],
+      patches: [{ target: { kind: 'StatefulSet' }, patch: JSON.stringify([patch]) }],
+    }),
+  );
+  return playground.directory;
+}
+
+/** From now on commands act as a service account of the test's namespace. */
+async function actAs(account: string) {
+  const token = (await playground.kubectl.run(['create', 'token', account])).trim();
+  const config = JSON.parse(await playground.kubectl.run(['config', 'view', '--minify', '--flatten', '--output=json']));
+  config.users[0].user = { token };
+  playground.environment.KUBECONFIG = playground.file('kubeconfig', JSON.stringify(config));
+}
+
+const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'person' } };
+const role = (name: string) => ({
+  apiVersion: 'rbac.authorization.k8s.io/v1',
+  kind: 'RoleBinding',
+  metadata: { name: 'person' },
+  roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name },
+  subjects: [{ kind: 'ServiceAccount', name: 'person' }],
+});
+
+test('without --context nothing is deployed, although the current context would work', async () => {
+  const before = await runs();
+  await fails(
+    playground.start('run', 'kv/smoke', '--backend', 'kubernetes'),
+    2,
+    `never uses the current context. kubectl knows`,
+  );
+  expect((await runs()).filter((name) => !before.includes(name))).toEqual([]);
+});
+
+test('without rights, all that are missing are listed before anything is made', async () => {
+  const namespace = await playground.makeNamespace(account, role('view'));
+  await actAs('person');
+  await fails(
+    playground.deploy('kv/smoke'),
+    4,
+    `you may not create, list and delete namespaces in the context ${context}: name an empty namespace`,
+  );
+  await fails(
+    playground.deploy('kv/smoke', '--namespace', namespace),
+    4,
+    /you lack rights in the namespace.*\n {2}statefulsets.apps: create, delete, patch\n/s,
+  );
+});
+
+test('the role `admin` in one namespace is enough', async () => {
+  const namespace = await playground.makeNamespace(account, role('admin'));
+  await actAs('person');
+  await fails(playground.deploy('kv/smoke', '--ci', '--namespace', namespace), 0, 'removed all that the run made');
+});
+
+test('an image that cannot be pulled', async () => {
+  // The machine's own loopback, where no registry listens.
+  await fails(
+    playground.deploy('kv/smoke', '--image', '127.0.0.1:1/gameday:none'),
+    4,
+    'the image 127.0.0.1:1/gameday:none cannot be pulled: check its name',
+  );
+  expect(await playground.left()).toEqual([]);
+});
+
+test('a quota that is too small', async () => {
+  const namespace = await playground.makeNamespace({
+    apiVersion: 'v1',
+    kind: 'ResourceQuota',
+    metadata: { name: 'small' },
+    spec: { hard: { pods: '2' } },
+  });
+  await fails(
+    playground.deploy('kv/smoke', '--namespace', namespace),
+    4,
+    /the namespace's quota is too small: raise it.*\n.*limited: pods=2/,
+  );
+  expect(await playground.left()).toEqual([]);
+});
+
+test('machines that are too small', async () => {
+  const folder = overlay({
+    op: 'replace',
+    path: '/spec/template/spec/containers/0/resources/requests/cpu',
+    value: 5000,
+  });
+  await fails(
+    playground.deploy('kv/smoke', '--overlay', folder, '--start-timeout', '10s'),
+    4,
+    /pods are ready after 10 s.*\nthe machines are full.*\n.*Insufficient cpu/,
+  );
+  expect(await playground.left()).toEqual([]);
+});
+
+test('a node that ends at its start', async () => {
+  const folder = overlay({
+    op: 'add',
+    path: '/spec/template/spec/containers/0/env',
+    value: [{ name: 'GAMEDAY_SECRET', value: 'short' }],
+  });
+  await fails(
+    playground.deploy('kv/smoke', '--overlay', folder),
+    4,
+    /ends at its start\n.*exited with code 1: error: the Secret gameday needs/,
+  );
+});
+
+test("a namespace with somebody's service is not touched", async () => {
+  const namespace = await playground.makeNamespace({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'shop' },
+    spec: { clusterIP: 'None' },
+  });
+  await fails(
+    playground.deploy('kv/smoke', '--namespace', namespace),
+    4,
+    `the namespace ${namespace} is in use by service/shop: name an empty one`,
+  );
+  expect((await playground.kubectl.list(['services,pods,secrets'])).map(({ metadata }) => metadata.name)).toEqual([
+    'shop',
+  ]);
+});
+
+test('an object of the same name is neither changed nor removed', async () => {
+  const namespace = await playground.makeNamespace({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'gameday' },
+    data: { mine: 'yes' },
+  });
+  await fails(playground.deploy('kv/smoke', '--namespace', namespace), 4, /is in use.*gameday/);
+  expect(await playground.kubectl.get('configmap', 'gameday')).toHaveProperty('data', { mine: 'yes' });
+  expect(await playground.kubectl.list(['pods,secrets'])).toEqual([]);
+});
+
+test.each(['pods in the namespace', 'running for'])('Ctrl-C after "%s" removes everything', async (moment) => {
+  const run = playground.deploy('kv/leader-kill');
+  await run.says(moment, START_MS);
+  run.signal('SIGINT');
+  await fails(
+    run,
+    130,
+    /removed all that the run made|Kubernetes is still removing .*kubectl --context \S+ delete namespace gameday-/,
+  );
+  expect(run.said).not.toContain('by force');
+  await until(async () => (await playground.left()).length === 0, { withinMs: 120_000, everyMs: 1000 });
+});
+
+test('after `kill -9` the run ends by itself and stops its nodes; the next one says how to remove it', async () => {
+  const namespace = await playground.makeNamespace();
+  const first = playground.deploy('kv/smoke', '--ci', '--namespace', namespace);
+  await first.says('running for', START_MS);
+  first.signal('SIGKILL');
+  const { id, kubernetes } = playground.record();
+  await fails(
+    playground.deploy('kv/smoke', '--namespace', namespace),
+    4,
+    `is in use by the run ${id}: wait for it, or name another one. If it was killed, remove it: ${kubernetes!.cleanUp!}`,
+  );
+  const pods = async () => (await playground.kubectl.list(['pods'])).map(({ metadata }) => metadata.name).join();
+  await until(
+    async () => (await pods()) === 'runner' && (await playground.kubectl.run(['logs', 'runner'])).includes('isDone'),
+    { withinMs: 120_000, everyMs: 1000 },
+  );
+  const results = `${playground.directory}/results`;
+  await playground.kubectl.run(['cp', 'runner:/work/run', results]);
+  expect((await playground.run('recheck', results)).stdout).toContain('✔ PASS');
+  await playground.kubectl.run(kubernetes!.cleanUp!.split(' ').slice(1));
+  expect(await playground.kubectl.list(['pods,statefulsets,persistentvolumeclaims,services,secrets'])).toEqual([]);
+});
+
+test('after `kill -9`, `down --all` removes the pods', async () => {
+  const namespace = await playground.makeNamespace();
+  const run = playground.deploy('kv/smoke', '--ci', '--namespace', namespace);
+  await run.says('running for', START_MS);
+  run.signal('SIGKILL');
+  await run.ended;
+  expect(await playground.left()).toContain('Pod/runner');
+  const { code, stdout } = await playground.run('down', '--all');
+  expect(stdout).toContain(`removed its pods from the namespace ${namespace}`);
+  expect(code).toBe(0);
+  expect(await playground.left()).toEqual([]);
+});

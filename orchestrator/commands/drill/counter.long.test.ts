@@ -1,0 +1,5 @@
+// @needs quiet-machine
+
+import { testDrills } from './testing/drills.ts';
+
+testDrills('counter', 'CounterNatsAway');

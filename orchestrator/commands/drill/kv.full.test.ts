@@ -1,3 +1,0 @@
-import { testDrills } from './testing/drills.ts';
-
-testDrills('kv', 'KvNoLeader');

@@ -1,0 +1,109 @@
+// @needs time
+
+/** Ordinary k6 scripts under the gate. The node waits instead of working, so the figures hold on a busy machine. */
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import type { SystemResult } from '../../model/gate.ts';
+import { nodeThat, Project } from './testing/project.ts';
+
+const IMPORTS = `import { check, fail, sleep } from 'k6';
+  import exec from 'k6/execution';
+  import grpc from 'k6/net/grpc';
+  import http from 'k6/http';
+  import { Rate } from 'k6/metrics';
+  const [node] = JSON.parse(__ENV.GAMEDAY_LOAD).targets;`;
+
+const answering = (body: string, ms: string) => nodeThat(`return setTimeout(() => response.end(${body}), ${ms})`);
+
+let project: Project;
+beforeEach(() => {
+  project = new Project();
+});
+afterEach(() => project.remove());
+
+async function gate(script: string, head: Record<string, string>): Promise<SystemResult & { exitCode: number }> {
+  project.write({ 'my home/loadtests/get.js': `${IMPORTS}\n${script}` });
+  project.commit('Load');
+  project.write(head);
+  const { exitCode, record } = JSON.parse(
+    (await project.gate('--base', 'main', '--pairs', '2', '--json').ended).stdout,
+  );
+  return { exitCode, ...record.systems[0] };
+}
+
+test('each scenario runs as it is written, after one setup(), and think time is in no figure', async () => {
+  const node = answering("request.url === '/join' && globalThis.joined++ ? 'again' : 'ok'", '200');
+  project.write({
+    'node.cjs': `globalThis.joined = 0; ${node['node.cjs']}`,
+    'my home/loadtests/a.proto': 'syntax = "proto3";',
+  });
+  const { load, figures, doubts, reason } = await gate(
+    `new grpc.Client().load([], 'a.proto');
+    const each = { executor: 'constant-vus', vus: 1, duration: '1m' };
+    export const options = {
+      scenarios: { look: { ...each, exec: 'look', env: { PAGE: '/a' } }, buy: { ...each, startTime: '1m' } },
+      thresholds: { 'checks{scenario:look}': [{ threshold: 'rate==1', abortOnFail: true }], http_reqs: ['count>100000'] },
+    };
+    export function setup() { check(http.post(node + '/join'), { joined: ({ body }) => body === 'ok' }); return { token: 7 }; }
+    let session;
+    export function look({ token }) {
+      if (__ITER === 0) session = token;
+      check(http.get(node + __ENV.PAGE, { tags: { name: 'page' } }), { seen: () => session === 7 });
+      sleep(1);
+    }
+    export default async function () {
+      if (exec.scenario.name !== 'buy') fail('another scenario');
+      await new Promise((resolve) => setTimeout(resolve, 1000));
+      await http.asyncRequest('GET', http.url\`\${node}/b\`);
+    }`,
+    { 'README.md': 'News' },
+  );
+  expect({ reason, scenarios: Object.keys(load?.scenarios ?? {}).sort() }).toMatchObject({
+    scenarios: ['buy', 'look'],
+  });
+  expect(doubts).toBeUndefined();
+  expect(figures.map(({ figure }) => figure)).not.toContain('throughput');
+  expect(figures.find(({ figure }) => figure === 'p50')!.head).toBeLessThan(1);
+});
+
+test.each([
+  [
+    'a threshold on a metric of its own',
+    `const wrong = new Rate('wrong');
+    export const options = { thresholds: { 'wrong{page:a}': ['rate<0.1'] } };
+    export default () => wrong.add(http.get(node).body !== 'ok', { page: 'a' });`,
+    'threshold "wrong{page:a}: rate<0.1" was crossed',
+  ],
+  [
+    'an exception in a callback',
+    `export default () => { const { body } = http.get(node); setTimeout(() => body === 'ok' || fail('no page'), 1); };`,
+    'no page',
+  ],
+])('quick wrong answers do not pass a script that finds them by %s', async (_, script, text) => {
+  project.write(answering("'ok'", '100'));
+  const { exitCode, reason } = await gate(script, answering("'error'", '20'));
+  expect(reason).toMatch(/^the head could not be measured/);
+  expect(reason).toContain(text);
+  expect(exitCode).toBe(4);
+});
+
+test('a script whose named requests go to another address is refused', async () => {
+  const script = "export default () => http.get('http://127.0.0.1:1/', { tags: { name: 'page' } });";
+  expect(await gate(script, { 'README.md': '' })).toMatchObject({
+    exitCode: 4,
+    reason: expect.stringContaining('no request reached the nodes; they went to 127.0.0.1:1'),
+  });
+});
+
+test('a program that both sides take from the worktree is no comparison', async () => {
+  project.write({
+    'node.cjs': `require(${JSON.stringify(join(project.repository, 'server.cjs'))});`,
+    'server.cjs': answering("'ok'", '50')['node.cjs'],
+  });
+  project.commit('Take it from here');
+  project.write({ 'server.cjs': answering("'ok'", '100')['node.cjs'] });
+  const gate = project.gate('--base', 'main');
+  await gate.says('server.cjs of your worktree');
+  gate.signal('SIGINT');
+  await gate.ended;
+});

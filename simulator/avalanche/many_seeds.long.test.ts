@@ -1,0 +1,33 @@
+// @needs time
+
+import { testManySeeds } from '../testing/seeds.ts';
+
+testManySeeds(
+  'avalanche',
+  { 'checked.final': 100, 'checked.accepted': 40, 'checked.acceptedAmongRivals': 4, 'checked.votes': 10 },
+  [
+    'rare.laterView',
+    'rare.hostileLeader',
+    'rare.contested',
+    'rare.acceptedContested',
+    'rare.acceptedInHalt',
+    'rare.fork',
+    'rare.steered',
+    'rare.orphaned',
+    'rare.orphanAtStart',
+    'rare.snapshotHeld',
+    'checked.reversed',
+    'evidence.ballots',
+    'evidence.reports',
+    'evidence.proposals',
+    'evidence.certificates',
+    'joint.messages',
+    'joint.statements',
+    'joint.mixedProcesses',
+    'clients.retries',
+    'clients.trusting',
+    'polls.timeouts',
+    'fault.crash',
+    'fault.blackout',
+  ],
+);

@@ -1,8 +1,0 @@
-import { isSoonNoticed } from '../planted.ts';
-import { testPlantedBugs } from '../testing/seeds.ts';
-import { plantedAvalancheBugs } from './planted.ts';
-
-testPlantedBugs(
-  'avalanche',
-  plantedAvalancheBugs.filter((bug) => !isSoonNoticed(bug)),
-);

@@ -1,0 +1,10 @@
+// @needs time
+
+import { isSoonNoticed } from '../planted.ts';
+import { testPlantedBugs } from '../testing/seeds.ts';
+import { plantedAvalancheBugs } from './planted.ts';
+
+testPlantedBugs(
+  'avalanche',
+  plantedAvalancheBugs.filter((bug) => !isSoonNoticed(bug)),
+);

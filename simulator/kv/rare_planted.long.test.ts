@@ -1,0 +1,31 @@
+// @needs time
+
+import { expect, test } from '@jest/globals';
+import { isSoonNoticed } from '../planted.ts';
+import { shrink } from '../shrink.ts';
+import { firstCatch, testPlantedBugs } from '../testing/seeds.ts';
+import { generateKvPlan } from './plan.ts';
+import { plantedBugs } from './planted/catalogue.ts';
+import { staleRead } from './planted/stale_read.ts';
+import { runKv } from './run.ts';
+import type { KvPlan } from './types.ts';
+
+testPlantedBugs(
+  'kv',
+  plantedBugs.filter((bug) => !isSoonNoticed(bug)),
+);
+
+test('a planted bug shrinks to a few faults and operations, and what is left fails in the same way each time', async () => {
+  const { seed } = await firstCatch('kv', staleRead);
+  const run = (smaller: KvPlan) => runKv(smaller, { variation: staleRead.variation() });
+  const steps = shrink(generateKvPlan(seed), run, { runsMax: 400 });
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  const { plan: smaller, outcome } = step.value;
+  expect(outcome.failure.invariant).toBe('linearizability');
+  expect(smaller.faults.length).toBeLessThanOrEqual(4);
+  // A write that another leader commits, and the read that misses it.
+  expect(smaller.operations.length).toBeLessThanOrEqual(4);
+  expect(run(smaller).traceHash).toBe(outcome.traceHash);
+  expect(runKv(smaller).failure).toBeNull();
+});

@@ -1,0 +1,11 @@
+// @needs fast-machine
+
+import { expect, test } from '@jest/globals';
+import { Interruptible } from './testing/interruptible.ts';
+
+test('a run that is interrupted while a node is paused ends within 7.5 s', async () => {
+  await using interruptible = new Interruptible();
+  const { code, tookMs } = await interruptible.interrupt('while a node is paused', 'SIGINT');
+  expect(code).toBe(130);
+  expect(tookMs).toBeLessThan(7500);
+});

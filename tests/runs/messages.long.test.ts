@@ -1,0 +1,61 @@
+// @needs quiet-machine
+
+/** The workloads `log` and `queue` in whole runs, against a store with one defect. These are the drills of their alerts. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
+import { Playground } from '../../orchestrator/testing/cli.ts';
+import { linesHome } from '../../orchestrator/testing/lines/home.ts';
+
+jest.setTimeout(300_000);
+
+const ALERTS = ['MessageLost', 'MessageUnexpected', 'MessageReordered', 'LogsDisagree'];
+
+let playground: Playground;
+beforeEach(() => {
+  playground = new Playground();
+});
+afterEach(() => playground.remove());
+
+function run(workload: string, defect: string) {
+  const scenario = `version: 2
+id: load
+title: Messages
+system: lines
+load: { workload: ${workload}, rate: 40/s, duration: 6s, deadline: 3s }
+settle: 5s
+`;
+  const manifest = linesHome(join(playground.directory, 'home'), 'good', { load: scenario });
+  return playground.runScenario('load', '--system', manifest, '--set', `defect=${defect}`);
+}
+
+function alertsWith(result: string): string[] {
+  const { criteria } = playground.record().verdict!;
+  return ALERTS.filter((name) => criteria.some((each) => each.alert === name && each.result === result));
+}
+
+test.each([
+  ['log', ALERTS],
+  ['queue', ALERTS.slice(0, 3)],
+])('%s passes on a correct store', async (workload, judged) => {
+  await run(workload, 'none');
+  expect(alertsWith('pass')).toEqual(judged);
+});
+
+test.each([
+  ['log', 'lost-append', 'MessageLost', /\d+ of \d+ acknowledged messages are lost/],
+  ['queue', 'lost-append', 'MessageLost', /\d+ of \d+ acknowledged messages are lost/],
+  ['log', 'duplicate-append', 'MessageUnexpected', /\d+ messages are duplicated/],
+  ['queue', 'redelivery', 'MessageUnexpected', /\d+ messages are duplicated/],
+  ['log', 'reordered-log', 'MessageReordered', /\d+ messages are out of order/],
+  ['queue', 'reordered-log', 'MessageReordered', /\d+ messages are out of order/],
+  ['log', 'diverged', 'LogsDisagree', /the nodes disagree on \d logs?/],
+])('%s with the defect %s raises %s alone', async (workload, defect, alert, words) => {
+  const { code, stdout } = await run(workload, defect);
+  expect([code, alertsWith('fail')]).toEqual([1, [alert]]);
+  expect(stdout).toMatch(new RegExp(`${alert}: ${words.source}`));
+  expect(readFileSync(join(playground.runDirectory, 'report.html'), 'utf8')).toMatch(words);
+  const again = await playground.run('recheck');
+  expect(again.code).toBe(1);
+  expect(again.stdout + again.stderr).toMatch(/again: [1-9]\d* [a-z ]+, as recorded/);
+});

@@ -1,0 +1,62 @@
+// @needs fast-machine
+
+/** The game day of `npm start`, as a person runs it: a leader dies under load, and everything that is promised of such a run. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
+import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
+import { shownWindowOf } from '../../orchestrator/report/input.ts';
+import { checkPanels, windowOf } from '../../orchestrator/report/panels.ts';
+import { Playground, root } from '../../orchestrator/testing/cli.ts';
+import { obtain } from '../../tools/obtain.ts';
+
+const playground = new Playground();
+let ended: Awaited<ReturnType<Playground['run']>>;
+
+beforeAll(async () => {
+  ended = await playground.run('start');
+});
+afterAll(() => playground.remove());
+
+test('the missing node was noticed, and nothing else was wrong', () => {
+  const { criteria } = playground.record().verdict!;
+  const noticed = criteria.find(({ alert }) => alert === 'TargetMissing')!;
+  expect(noticed.faultsActive).toEqual(['leader-dies']);
+  expect(criteria.filter(({ result }) => result !== 'pass')).toEqual([]);
+  expect(criteria.length).toBeGreaterThanOrEqual(20);
+});
+
+test('passes within two minutes, of which judging takes seconds, and says so in a table', () => {
+  expect(ended.stdout).toContain('PASS  kv-leader-kill');
+  expect(ended.code).toBe(0);
+  const { startedAt, verdict, phases } = playground.record();
+  expect(verdict!.judgedAt - startedAt).toBeLessThan(120_000);
+  const { from, to } = phases.find(({ name }) => name === 'judging')!;
+  expect(to! - from).toBeLessThan(10_000);
+});
+
+test('the leader was killed, clients were served again, and the node came back', () => {
+  const [fault] = playground.record().faults;
+  expect(fault).toMatchObject({ kind: 'kill', target: 'leader', healthBefore: '3/3', healthAfter: '3/3' });
+  expect(fault!.serviceRecoveredAt! - fault!.injectedAt!).toBeLessThan(5_000);
+  expect(fault!.recoveredAt! - fault!.healedAt!).toBeLessThan(30_000);
+});
+
+test('every query of every dashboard returns data', async () => {
+  const files = ['overview', 'kv', 'faults'].map((name) => join(root, 'grafana/dashboards', `${name}.json`));
+  const { from, to } = shownWindowOf(playground.record());
+  const binary = (await obtain(['prometheus'], {})).get('prometheus')!.path;
+  const problems = await withStoredSeries(
+    { binary, runDirectory: playground.runDirectory, name: 'panels' },
+    async (api) => checkPanels(await loadDashboards(files), api, windowOf(from, to)),
+  );
+  expect(problems).toEqual([]);
+});
+
+test('the reports are there, and the page has charts', () => {
+  const html = readFileSync(join(playground.runDirectory, 'report.html'), 'utf8');
+  expect(html.includes('data-chart=')).toBe(true);
+  expect(html.includes('leader-dies')).toBe(true);
+  expect(readFileSync(join(playground.runDirectory, 'junit.xml'), 'utf8')).toContain('failures="0"');
+});

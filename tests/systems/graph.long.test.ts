@@ -1,0 +1,58 @@
+// @needs quiet-machine
+
+/** The graph as people use it: a cluster that stays, a test of one's own, and a run with a verdict and a report. */
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
+import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
+import { shownWindowOf } from '../../orchestrator/report/input.ts';
+import { checkPanels, windowOf } from '../../orchestrator/report/panels.ts';
+import { Playground, portForUp, root } from '../../orchestrator/testing/cli.ts';
+import { obtain } from '../../tools/obtain.ts';
+
+const playground = new Playground();
+let ended: Awaited<ReturnType<Playground['run']>>;
+
+beforeAll(async () => {
+  ended = await playground.runScenario('graph/smoke');
+});
+afterAll(() => playground.remove());
+
+test('a run passes, leaves no process, and has looked for everything that was written', () => {
+  expect(ended.stdout).toContain('PASS  graph-smoke');
+  expect(ended.code).toBe(0);
+  expect(playground.processes()).toEqual([]);
+  const { checkers } = playground.record();
+  expect(checkers!.reads).toMatchObject({ possible: true, impossibleReads: 0 });
+  expect(checkers!.durability).toMatchObject({ durable: true, lostWrites: 0 });
+  // 120 a second for 20 s, half of which are writes.
+  expect(checkers!.durability!.writes).toBeGreaterThan(900);
+});
+
+test('every query of the dashboard has data', async () => {
+  const { from, to } = shownWindowOf(playground.record());
+  const binary = (await obtain(['prometheus'], {})).get('prometheus')!.path;
+  const problems = await withStoredSeries(
+    { binary, runDirectory: playground.runDirectory, name: 'panels' },
+    async (api) =>
+      checkPanels(await loadDashboards([join(root, 'grafana/dashboards/graph.json')]), api, windowOf(from, to)),
+  );
+  expect(problems).toEqual([]);
+});
+
+test("the example of a test of one's own passes against the nodes that are up", async () => {
+  // With what it says, should it fail.
+  const { code, stderr } = await playground.run('up', 'graph', '--port', String(portForUp('graph')));
+  expect({ code, said: code === 0 ? '' : stderr }).toEqual({ code: 0, said: '' });
+  const example = join(root, 'tests/distributed/custom-test.ts');
+  const passes = /^3 nodes saw both agents and the edge after \d+ ms\nchanged and removed everywhere\n$/;
+  expect(await playground.run('script', example)).toMatchObject({ code: 0, stdout: expect.stringMatching(passes) });
+  // It fails when its nodes are not what it expects.
+  const away = await playground.run('script', example, '--targets', 'http://127.0.0.1:1');
+  expect([away.code, away.stderr]).toEqual([1, expect.stringContaining('custom-test.ts failed: exit code 1')]);
+  expect(await playground.run('down', 'graph')).toMatchObject({ code: 0 });
+  expect(await playground.run('script', example)).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/gameday up/),
+  });
+});

@@ -1,0 +1,5 @@
+// @needs quiet-machine
+
+import { testScenarios } from './testing/scenarios.ts';
+
+testScenarios({ judgeSpeed: false });

@@ -1,3 +1,0 @@
-import { testScenarios } from './testing/scenarios.ts';
-
-testScenarios({ judgeSpeed: true });

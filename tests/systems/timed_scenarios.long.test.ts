@@ -1,0 +1,5 @@
+// @needs fast-machine
+
+import { testScenarios } from './testing/scenarios.ts';
+
+testScenarios({ judgeSpeed: true });
