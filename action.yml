@@ -15,6 +15,9 @@ inputs:
   inconclusive:
     description: With "warn", an inconclusive result does not fail the job.
     default: fail
+  root:
+    description: With "true", Gameday runs as root, which faults of disks need. It has no effect outside Linux.
+    default: 'false'
   artifact:
     description: >-
       Name of the artifact with the reports, which has to differ between the jobs of a workflow. The default is gameday-JOB, in a
@@ -36,6 +39,8 @@ runs:
       with:
         path: ~/.cache/gameday/tools
         key: gameday-${{ runner.os }}-${{ runner.arch }}-${{ steps.tools.outputs.hash }}
+    - shell: bash
+      run: sh "$GITHUB_ACTION_PATH/ci/prepare_runner.sh"
     - id: artifact
       shell: bash
       env:
@@ -50,9 +55,15 @@ runs:
         INPUT_BASE: ${{ inputs.base }}
         INPUT_BUILD: ${{ inputs.build }}
         INPUT_INCONCLUSIVE: ${{ inputs.inconclusive }}
+        INPUT_ROOT: ${{ inputs.root }}
       run: |
         set -f
-        gameday() { sh "$GITHUB_ACTION_PATH/ci/gameday.sh" "$@" --system "$INPUT_SYSTEM" --inconclusive "$INPUT_INCONCLUSIVE"; }
+        case "$INPUT_ROOT $RUNNER_OS" in
+          'true Linux') as_root=--as-root ;;
+          'true '* | 'false '*) as_root= ;;
+          *) echo '::error::the input `root` must be true or false'; exit 2 ;;
+        esac
+        gameday() { sh "$GITHUB_ACTION_PATH/ci/gameday.sh" $as_root "$@" --system "$INPUT_SYSTEM" --inconclusive "$INPUT_INCONCLUSIVE"; }
         if [ -n "$INPUT_SCENARIO" ] || [ -z "$INPUT_BASE" ]; then gameday run $INPUT_SCENARIO --ci; fi
         if [ -n "$INPUT_BASE" ]; then gameday gate --base "$INPUT_BASE" ${INPUT_BUILD:+--build "$INPUT_BUILD"}; fi
     - id: upload
