@@ -9,12 +9,22 @@ const { createContext } = vm;
 process.env.GAMEDAY_GRAFANA = 'off';
 
 module.exports = class extends TestEnvironment {
-  constructor(...parameters) {
+  #testPath;
+
+  constructor(config, context) {
     vm.createContext = () => createContext(vm.constants.DONT_CONTEXTIFY);
     try {
-      super(...parameters);
+      super(config, context);
     } finally {
       vm.createContext = createContext;
     }
+    this.#testPath = context.testPath;
+  }
+
+  /** Obtains the programs that the file needs. No test's time limit runs yet, so a build may take its time. */
+  async setup() {
+    await super.setup();
+    const { programs } = (await import('./needs.ts')).readNeeds(this.#testPath);
+    if (programs.length > 0) await (await import('../tools/obtain.ts')).obtain(programs);
   }
 };

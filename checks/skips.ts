@@ -17,7 +17,7 @@ export interface SkipPolicy {
 export function judgeSkips(skips: readonly Skip[], { strict, without }: SkipPolicy): { ok: boolean; lines: string[] } {
   let ok = true;
   const lines = skips.map(({ file, title }) => {
-    const need = /\[needs (\S+)\]$/.exec(title)?.[1];
+    const need = missingNeed(title);
     if (need !== undefined && (!strict || without.includes(need))) return `skipped: ${file}: ${title}`;
     ok = false;
     const advice =
@@ -25,4 +25,9 @@ export function judgeSkips(skips: readonly Skip[], { strict, without }: SkipPoli
     return `must not be skipped: ${file}: ${title}: ${advice}`;
   });
   return { ok, lines };
+}
+
+/** The need for which a test was skipped, read from its title. */
+export function missingNeed(title: string): string | undefined {
+  return /\[needs (\S+)\]$/.exec(title)?.[1];
 }

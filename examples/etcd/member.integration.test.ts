@@ -1,3 +1,5 @@
+// @needs etcd
+
 /**
  * Three members as the manifest starts them, their links cables that the test can cut: no orchestrator, no Toxiproxy. What a
  * partition has to be: nothing passes, so the leader that was cut off stops leading, and the others go on without it.

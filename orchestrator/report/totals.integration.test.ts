@@ -1,3 +1,5 @@
+// @needs prometheus
+
 /** Totals, shares and quantiles at the top of the report, asked of a real Prometheus that has what k6 sends: counters that begin above 0. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,5 @@
+// @needs nats-server
+
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { until } from '../../kit/until.ts';

@@ -1,3 +1,5 @@
+// @needs k6 prometheus promtool
+
 /** Ctrl-C in the middle of a run: no orphan, every fault healed. More signals and moments: interruption.long.test.ts. */
 import { expect, test } from '@jest/globals';
 import { CUT_OFF, Interruptible } from './testing/interruptible.ts';

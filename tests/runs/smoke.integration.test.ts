@@ -1,3 +1,5 @@
+// @needs k6 prometheus promtool
+
 /** The whole way, with the real k6 and the real Prometheus: one short run, and what can be done with it afterwards. */
 import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

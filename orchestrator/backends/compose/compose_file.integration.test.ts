@@ -1,3 +1,5 @@
+// @needs promtool
+
 /** What can be checked of docker-compose.scale-test.yml without a daemon. */
 
 import { execFileSync, spawnSync } from 'node:child_process';

@@ -1,4 +1,4 @@
-// @needs quiet-machine
+// @needs quiet-machine kubectl
 
 /** What needs kubectl, and no cluster. */
 import { writeFileSync } from 'node:fs';

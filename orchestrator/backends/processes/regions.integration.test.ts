@@ -1,3 +1,5 @@
+// @needs toxiproxy-server nats-server
+
 /** Between NATS servers of several regions stand proxies. Servers tell each other their addresses unless they are told not to, and would connect past them. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

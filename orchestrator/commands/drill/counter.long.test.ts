@@ -1,4 +1,4 @@
-// @needs quiet-machine
+// @needs quiet-machine alertmanager
 
 import { testDrills } from './testing/drills.ts';
 

@@ -1,4 +1,4 @@
-// @needs quiet-machine
+// @needs quiet-machine amtool
 
 /** The generated Helm values, read by the real `amtool`. */
 import { spawnSync } from 'node:child_process';

@@ -1,3 +1,5 @@
+// @needs prometheus
+
 /** Rule files mean here what they mean to Prometheus: both read the same text. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

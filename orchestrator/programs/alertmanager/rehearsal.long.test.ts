@@ -1,4 +1,4 @@
-// @needs quiet-machine
+// @needs quiet-machine alertmanager amtool
 
 /** `alerts/alertmanager.yml` and configurations of users, in a real Alertmanager. */
 import { execFileSync } from 'node:child_process';

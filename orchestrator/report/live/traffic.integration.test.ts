@@ -1,3 +1,5 @@
+// @needs prometheus
+
 /** The rates of the live page, asked of a real Prometheus that has what k6 pushes for a script of the user's own. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

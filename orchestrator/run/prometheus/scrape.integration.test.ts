@@ -1,3 +1,5 @@
+// @needs prometheus
+
 /** Pages of metrics as nodes really have them, read by a real Prometheus with the configuration of a run. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';

@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
 import { Playground, root } from '../../../orchestrator/testing/cli.ts';
+import { systems } from '../../../services/index.ts';
 
 /** An objective that says how fast clients are served, such as `write_p99`. */
 const SPEED = /_p\d+$|^(throughput|core)$/;
@@ -15,7 +16,7 @@ const RUN_MS_MAX = 600_000;
 export function testScenarios({ judgeSpeed }: { judgeSpeed: boolean }): void {
   const playground = new Playground();
   afterAll(() => playground.remove());
-  const names = ['kv', 'graph', 'avalanche'].flatMap((system) =>
+  const names = Object.keys(systems).flatMap((system) =>
     readdirSync(join(root, 'scenarios', system))
       .filter((name) => name.endsWith('.yaml'))
       .filter((name) => {

@@ -1,4 +1,4 @@
-// @needs time
+// @needs time kubectl
 
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';

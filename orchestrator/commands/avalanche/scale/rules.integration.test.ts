@@ -1,3 +1,5 @@
+// @needs prometheus
+
 import { afterAll, expect, test } from '@jest/globals';
 import { obtain } from '../../../../tools/obtain.ts';
 import { runRegistry } from '../../../run/conductor.ts';

@@ -1,29 +1,23 @@
-// @needs quiet-machine
+// @needs quiet-machine alertmanager otelcol-contrib jaeger
 
-/** `up --observe` with the real programs. The collector and Jaeger take five minutes to build, so it runs only where they were obtained before. */
+/** `up --observe` with the real programs. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect } from '@jest/globals';
-import { testWith } from '../../../../kit/testing/needs.ts';
+import { expect, test } from '@jest/globals';
 import { until } from '../../../../kit/until.ts';
-import { survey } from '../../../../tools/survey.ts';
 import { PromApi } from '../../../programs/prometheus/api.ts';
 import { loadDashboards } from '../../../report/dashboards.ts';
 import { checkPanels, windowOf } from '../../../report/panels.ts';
 import { Playground, portForUp, root } from '../../../testing/cli.ts';
-import { TRACING_TOOLS } from './programs.ts';
 
-const found = (await survey()).filter((tool) => tool.found).map(({ name }) => name);
 const text = async (url: string) => (await fetch(url)).text();
 const has = (url: string, ...parts: string[]) =>
   until(() => text(url).then((answer) => parts.every((part) => answer.includes(part))), {
     what: `${parts} at ${url}`,
   });
 
-const hasTools = (['alertmanager', ...TRACING_TOOLS] as const).every((name) => found.includes(name));
-
-testWith('collector', hasTools)(
+test(
   'an exemplar leads to the trace of a slow write, and nodes outlive the collector',
   async () => {
     const playground = new Playground();

@@ -1,4 +1,4 @@
-// @needs quiet-machine
+// @needs quiet-machine alertmanager
 
 /** The runbooks of a user's system in one drill: a true one, two wrong ones, and one that was written for production. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';

@@ -1,0 +1,101 @@
+/** Runs test files with jest, and judges its report. */
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { judgeSkips, missingNeed, type SkipPolicy } from './skips.ts';
+import { describeTally, type StageContext, type StageResult } from './stage.ts';
+
+export interface JestRun {
+  /** Paths from the root. */
+  readonly paths: readonly string[];
+  readonly flags: readonly string[];
+  /** Runs only the tests whose full title contains one of these texts. Absent: all tests. */
+  readonly titles?: readonly string[] | undefined;
+}
+
+export interface JestReport {
+  readonly numRuntimeErrorTestSuites: number;
+  readonly testResults: readonly {
+    readonly name: string;
+    readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
+  }[];
+}
+
+export async function runJest({ paths, flags, titles }: JestRun, context: StageContext): Promise<StageResult> {
+  const { root, processes, skipPolicy, onStep, variables } = context;
+  const directory = mkdtempSync(join(tmpdir(), 'gameday-checks-'));
+  const reportFile = join(directory, 'jest.json');
+  const words = [
+    '--experimental-vm-modules',
+    `--require=${join(root, 'checks/quiet.cjs')}`,
+    join(root, 'node_modules/jest/bin/jest.js'),
+    '--runTestsByPath',
+    ...paths,
+    ...flags,
+    ...(titles ? [`--testNamePattern=${titles.map(asPattern).join('|')}`] : []),
+    '--json',
+    `--outputFile=${reportFile}`,
+  ];
+  let done = 0;
+  const onLine = (line: string) => {
+    if (/^(PASS|FAIL) /.test(line)) onStep(`${++done} of ${paths.length} files, ${line}`);
+  };
+  try {
+    const { code, output } = await processes.run(process.execPath, words, onLine, variables);
+    // With --json jest prints the report on stdout as well: one line that nobody reads.
+    const shown = output.replace(/^\{"num.*$/m, '');
+    const report = readReport(reportFile);
+    if (!report) {
+      return { ok: false, summary: 'jest did not finish', output: shown, tally: { passed: 0, failed: 1, skipped: 0 } };
+    }
+    const { ok, notes, tally } = judgeReport(report, { root, titles, skipPolicy });
+    return {
+      ok: ok && code === 0,
+      summary: describeTally(tally),
+      output: code === 0 ? '' : shown,
+      notes: [...notes, ...(shown.match(/^repeated: .*$/gm) ?? [])],
+      tally,
+    };
+  } finally {
+    rmSync(directory, { recursive: true, force: true });
+  }
+}
+
+interface Judging extends Pick<JestRun, 'titles'> {
+  readonly root: string;
+  readonly skipPolicy: SkipPolicy;
+}
+
+/** A report passes if no test failed, every skip is allowed, and each of `titles` has a test. */
+export function judgeReport(report: JestReport, { root, titles, skipPolicy }: Judging) {
+  const all = report.testResults.flatMap(({ name, assertionResults }) =>
+    assertionResults.map(({ fullName, status }) => ({ file: relative(root, name), title: fullName, status })),
+  );
+  const contains = (title: string, text: string) => title.toLowerCase().includes(text.toLowerCase());
+  const isAskedFor = (title: string) => titles?.some((text) => contains(title, text)) ?? true;
+  // Jest reports as skipped what the titles leave out. A group that lacks a need may hide the tests that were asked for.
+  const tests = all.filter(({ title }) => isAskedFor(title) || missingNeed(title) !== undefined);
+  const skipped = tests.filter(({ status }) => status !== 'passed' && status !== 'failed');
+  const skips = judgeSkips(skipped, skipPolicy);
+  const absent = (titles ?? []).filter((text) => !tests.some(({ title }) => contains(title, text)));
+  const lost = skipped.length > 0 ? [] : absent.map((text) => `no test has "${text}" in its title`);
+  const count = (wanted: string) => tests.filter(({ status }) => status === wanted).length;
+  const failed = count('failed') + report.numRuntimeErrorTestSuites;
+  return {
+    ok: failed === 0 && tests.length > 0 && skips.ok && lost.length === 0,
+    notes: [...skips.lines, ...lost],
+    tally: { passed: count('passed'), failed, skipped: skipped.length },
+  };
+}
+
+function asPattern(text: string): string {
+  return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+}
+
+function readReport(file: string): JestReport | undefined {
+  try {
+    return JSON.parse(readFileSync(file, 'utf8')) as JestReport;
+  } catch {
+    return undefined;
+  }
+}
