@@ -19,7 +19,8 @@ default:
 
 checks:
   rules: [{ if: $CI_PIPELINE_SOURCE == "merge_request_event" }]
-  script: ci/pull_request.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --without compose --without namespaces --without loop-devices
+  timeout: 2h
+  script: ci/pull_request.sh "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --without compose --without docker --without namespaces --without loop-devices
 
 nightly:
   rules: [{ if: $SCHEDULE == "nightly" }]
@@ -42,19 +43,16 @@ weekly:
 
 long-tests:
   rules: [{ if: $SCHEDULE == "nightly" }]
-  timeout: 3h
+  timeout: 5h
   script:
     # Debian's Go is too old for the modules that the tests build.
     - curl -fsSL https://go.dev/dl/go1.26.8.linux-amd64.tar.gz | tar -xzC /usr/local && export PATH=/usr/local/go/bin:$PATH
-    - node bin/install.mjs
-    # Obtains the collector and Jaeger.
-    - node bin/gameday.mjs up kv --observe && node bin/gameday.mjs down --all
-    - npm run test:full -- --strict --only heavy --only full --without conda --without docker --without namespaces --without loop-devices
+    - npm run test:full -- --strict --without fast-machine --without compose --without docker --without namespaces --without loop-devices
 
 timed-tests:
   rules: [{ if: $SCHEDULE == "weekly" }]
   timeout: 2h
-  script: npm run test:timed -- --strict --without conda
+  script: npm run test:timed -- --strict
 
 # Needs KUBECONFIG and GAMEDAY_IMAGE, since this image cannot start the local cluster: see checks/kubernetes/README.md.
 kubernetes-tests:

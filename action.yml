@@ -17,7 +17,7 @@ inputs:
     default: fail
   root:
     description: With "true", Gameday runs as root, which faults of disks need. It has no effect outside Linux.
-    default: 'false'
+    default: "false"
   artifact:
     description: >-
       Name of the artifact with the reports, which has to differ between the jobs of a workflow. The default is gameday-JOB, in a

@@ -1,42 +1,50 @@
+/** Every test runs in some job of GitHub and of GitLab. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { JOBS, type Job } from './jobs.ts';
+import { allTestFiles } from './modes.ts';
+import { plan } from './plan.ts';
 import { projectFiles } from './selection.ts';
-import { modes } from './stages.ts';
 
 const root = join(import.meta.dirname, '..');
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
+const workflows = projectFiles(root, '.github/workflows/*.yml');
 
-function filesOf({ mode, only }: Job): string[] {
-  const stages = modes[mode]!.filter(({ name }) => only?.includes(name) ?? true);
-  return stages.flatMap((stage) => stage.files?.(root, { systems: [], chosen: [], paths: [] }) ?? []);
+/** The arguments of `plan` for each command of the tests in a text. */
+function testCommands(text: string): string[][] {
+  return [...text.matchAll(/npm (?:test|run test:(\w+))(?: -- (.*))?$/gm)].map(([, mode = 'test', flags = '']) => [
+    mode,
+    ...flags.split(' ').filter((word) => word !== '' && word !== '"$@"'),
+  ]);
 }
 
-test('every test file belongs to exactly one job', () => {
-  expect(JOBS.flatMap(filesOf).sort()).toEqual(projectFiles(root, '**/*.test.ts').sort());
+describe.each([
+  ['GitHub', workflows.map(read).join('\n'), read('.github/workflows/checks.yml')],
+  ['GitLab', read('.gitlab-ci.yml') + read('ci/pull_request.sh'), read('ci/pull_request.sh')],
+])('%s', (_, allJobs, pullRequest) => {
+  test('runs every test file whole in some job', () => {
+    const files = testCommands(allJobs).flatMap((words) => plan(root, words).files);
+    const whole = new Set(files.filter(({ titles }) => titles === undefined).map(({ path }) => path));
+    expect(allTestFiles(root).filter(({ path }) => !whole.has(path))).toEqual([]);
+  });
+
+  test('lets no test be skipped without a word', () => {
+    expect(testCommands(allJobs).filter((words) => !words.includes('--strict'))).toEqual([]);
+  });
+
+  test('guards the promises of the README in a pull request', () => {
+    expect(testCommands(pullRequest).map(([mode]) => mode)).toContain('ci');
+  });
 });
 
-test.each(JOBS)('GitHub runs `$command`: $when', ({ when, command }) => {
-  const workflow = parse(read(`.github/workflows/${when === 'pull request' ? 'checks' : when}.yml`));
-  expect(JSON.stringify(workflow.jobs)).toContain(command);
+test('.ci/run leaves out nothing that a pull request has to pass', () => {
+  expect(testCommands(read('.ci/run'))).toEqual([['ci', '--strict']]);
 });
 
-test.each(JOBS)('GitLab runs `$command`: $when', ({ when, command }) => {
-  const condition = when === 'pull request' ? 'merge_request_event' : when;
-  const jobs = Object.values<{ rules?: { if: string }[]; script?: unknown }>(parse(read('.gitlab-ci.yml')));
-  const scripts = jobs
-    .filter(({ rules }) => rules?.some((rule) => rule.if.includes(`"${condition}"`)))
-    .map(({ script }) => String(script).replace('ci/pull_request.sh', () => read('ci/pull_request.sh')));
-  expect(scripts.join('\n')).toContain(command);
-});
-
-test.each([
-  ['checks', 'slow'],
-  ['nightly', 'full'],
-])('the workflow %s runs as root the %s tests that it has left out', (workflow, ending) => {
-  expect(read(`.github/workflows/${workflow}.yml`)).toContain(
-    `--without root --without loop-devices\n      - run: ci/tests_as_root.sh ${ending}\n`,
+test('no job asks sudo to keep the environment, which the sudo of Ubuntu 26.04 does not do', () => {
+  const steps = workflows.flatMap((path) =>
+    Object.values<{ steps: { run?: string }[] }>(parse(read(path)).jobs).flatMap((job) => job.steps),
   );
+  expect(steps.filter(({ run = '' }) => /sudo +(-E|--preserve-env)/.test(run))).toEqual([]);
 });

@@ -30,8 +30,13 @@ export function readNeeds(path: string): Needs {
 /** Throws if a need is unknown, or does not fit the kind of test. */
 export function parseNeeds(path: string, source: string): Needs {
   const [firstLine = '', ...otherLines] = source.split('\n');
-  if (otherLines.some((line) => line.startsWith('// @needs'))) throw new Error(`${path}: @needs must be the first line`);
-  const words = /^\/\/ @needs (.+)$/.exec(firstLine)?.[1]?.trim().split(/[\s,]+/) ?? [];
+  if (otherLines.some((line) => line.startsWith('// @needs')))
+    throw new Error(`${path}: @needs must be the first line`);
+  const words =
+    /^\/\/ @needs (.+)$/
+      .exec(firstLine)?.[1]
+      ?.trim()
+      .split(/[\s,]+/) ?? [];
   const known: readonly string[] = [...MACHINE_NEEDS, ...PROGRAMS];
   const unknown = words.find((word) => !known.includes(word));
   if (unknown !== undefined) throw new Error(`${path}: unknown need "${unknown}"; there are: ${known.join(', ')}`);

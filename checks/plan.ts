@@ -46,7 +46,8 @@ export function plan(root: string, parameters: readonly string[]): Plan {
   const isOfEverySystem = ({ path }: TestFile) => selection.chosen.length > 0 && path.startsWith('checks/');
   const selected = candidates.filter((file) => isOfEverySystem(file) || isSelected(root, file.path, selection));
   const wanted = selected.filter(({ machine }) => machine === undefined || !without.includes(machine));
-  if (wanted.length === 0) throw new UsageError(`no tests${named.length > 0 ? ` in ${named.join(', ')}` : ' are left'}`);
+  if (wanted.length === 0)
+    throw new UsageError(`no tests${named.length > 0 ? ` in ${named.join(', ')}` : ' are left'}`);
   const notes = without.flatMap((need) => {
     const count = selected.filter(({ machine }) => machine === need).length;
     return count > 0 ? `left out by --without ${need}: ${counted(count, 'file')}` : [];

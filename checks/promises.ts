@@ -1,2 +1,114 @@
-export interface Guard { readonly path: string; readonly title?: string }
-export const PROMISES: readonly { guards: readonly Guard[] }[] = [];
+/**
+ * What the README promises, each with the shortest tests that fail when the promise is broken. `npm run test:ci` runs them.
+ * `promises.test.ts` checks that no command or bold claim of the README is missing here.
+ */
+
+export interface Guard {
+  /** A test file, from the root. */
+  readonly path: string;
+  /** A part of the title of the tests to run. Absent: the whole file. */
+  readonly title?: string;
+}
+
+export interface ReadmePromise {
+  /** The README's own words. */
+  readonly quotes: readonly string[];
+  readonly guards: readonly Guard[];
+}
+
+const long = (name: string, ...titles: string[]): Guard[] => {
+  const path = `${name}.long.test.ts`;
+  return titles.length === 0 ? [{ path }] : titles.map((title) => ({ path, title }));
+};
+const SMOKE: Guard = { path: 'tests/runs/smoke.integration.test.ts' };
+
+export const PROMISES: readonly ReadmePromise[] = [
+  {
+    quotes: ['npm start', 'Alert rules decide whether the run passed'],
+    guards: long('tests/systems/game_day', 'the missing node was noticed', 'every query', 'the reports are there'),
+  },
+  { quotes: ['npm test'], guards: long('checks/run') },
+  { quotes: ['npm install -g .', 'You need Node 20.18.1 or later'], guards: long('packaging/install') },
+  {
+    quotes: [
+      'gameday init my-redis --from redis',
+      'cd my-redis',
+      'gameday run failover',
+      'gameday run leader-dies.yaml',
+    ],
+    guards: long('docs/readme'),
+  },
+  {
+    quotes: ['`--from postgres` loses commits', '`--from nats` loses messages'],
+    guards: long('tests/examples/failover', 'postgres loses', 'nats loses'),
+  },
+  { quotes: ['gameday search --system kv'], guards: long('orchestrator/commands/search/search', 'finds a defect') },
+  {
+    quotes: ['gameday init    #', 'gameday run     #', 'gameday run k6/load.js'],
+    guards: long('orchestrator/backends/compose/named_services', 'passes when it is healthy', 'fails with 40 % errors'),
+  },
+  {
+    quotes: ['leads to a found loss and a pass'],
+    guards: long('docs/guides/tutorials', 'your-own-system.md'),
+  },
+  { quotes: ['gameday init my-system'], guards: long('orchestrator/home/init/home') },
+  { quotes: ['The report of a run'], guards: long('orchestrator/report/report') },
+  {
+    quotes: [
+      'gameday list  ',
+      'gameday list --runs',
+      'gameday report NEW',
+      'gameday open',
+      'gameday down kv',
+      'Nothing is mocked',
+    ],
+    guards: [SMOKE],
+  },
+  {
+    quotes: ['gameday run kv/leader-pause', 'Correctness is checked, too'],
+    guards: [
+      ...long('tests/systems/kv', 'a leader that is cut off'),
+      ...long('tests/runs/workloads', 'set names exactly', 'register fails'),
+    ],
+  },
+  {
+    quotes: ['gameday run kv/soak --observe', 'gameday up kv --observe'],
+    guards: long('orchestrator/commands/observe/observe', 'run --observe shows the run', 'starts Grafana without'),
+  },
+  {
+    quotes: ['gameday watch', 'turns red when a forbidden alert fires'],
+    guards: [...long('orchestrator/commands/watch/command'), ...long('orchestrator/report/live/page', 'turns red')],
+  },
+  { quotes: ['gameday fault inject'], guards: long('orchestrator/commands/fault/command', 'faults are listed') },
+  { quotes: ['gameday history check'], guards: long('orchestrator/commands/history/command') },
+  { quotes: ['gameday simulate kv'], guards: long('orchestrator/commands/simulate/command', 'pass with 0') },
+  { quotes: ['gameday scale --ci'], guards: long('docs/generators/json_schema_of_runs', 'scale') },
+  {
+    // Only `npm run test:kubernetes` has a real cluster, which takes 20 minutes to build.
+    quotes: ['gameday run kv/leader-kill --backend kubernetes'],
+    guards: [
+      ...long('orchestrator/backends/kubernetes/outages'),
+      ...long('orchestrator/commands/kubernetes/generated'),
+    ],
+  },
+  {
+    quotes: ['gameday plan --nodes'],
+    guards: long('orchestrator/commands/avalanche/plan/command', 'plans the target'),
+  },
+  { quotes: ['gameday drill KvDiskFull'], guards: long('orchestrator/commands/drill/command') },
+  { quotes: ['gameday rules export'], guards: long('orchestrator/commands/rules/export') },
+  { quotes: ['gameday dashboards export'], guards: [{ path: 'orchestrator/commands/dashboards/command.test.ts' }] },
+  { quotes: ['gameday gate --base main'], guards: long('orchestrator/commands/gate/scripts', 'each scenario runs') },
+  { quotes: ['gameday doctor'], guards: long('orchestrator/commands/program') },
+  { quotes: ['A pass needs [evidence]'], guards: long('tests/runs/sabotage', 'checks.js') },
+  {
+    quotes: ['Faults from outside need Linux'],
+    guards: [...long('tests/runs/namespaces', 'cuts UDP broadcasts'), ...long('tests/runs/disk', 'power_failure')],
+  },
+  { quotes: ['The first run obtains k6 and Prometheus'], guards: long('tools/obtain') },
+  {
+    quotes: ['Four systems come with it'],
+    guards: [...long('tests/systems/counter'), ...long('tests/systems/graph'), ...long('tests/systems/avalanche')],
+  },
+  { quotes: ['what keeps working from release to release'], guards: long('packaging/first_release') },
+];

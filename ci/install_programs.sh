@@ -1,5 +1,6 @@
 #!/bin/sh
 # Installs the programs of Debian that tests would otherwise be skipped for. Does nothing if all are there.
+# Usage: ci/install_programs.sh [--docker]
 set -eu
 missing=
 command -v chromium >/dev/null || command -v google-chrome >/dev/null || missing="$missing chromium"
@@ -9,8 +10,9 @@ command -v ss >/dev/null || missing="$missing iproute2"
 [ -x /sbin/mkfs.ext4 ] || missing="$missing e2fsprogs"
 [ -x /sbin/losetup ] || missing="$missing mount"
 command -v strace >/dev/null || missing="$missing strace"
+[ "${1:-}" != --docker ] || [ -x /usr/sbin/dockerd ] || missing="$missing docker.io"
 [ -n "$missing" ] || exit 0
-[ "$(id -u)" -eq 0 ] || exec sudo "$0"
+[ "$(id -u)" -eq 0 ] || exec "$(dirname "$0")/as_root.sh" "$0" "$@"
 apt-get update -qq
 # shellcheck disable=SC2086
 DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $missing >/dev/null

@@ -4,7 +4,6 @@ set -eu
 cd "$(dirname "$0")/.."
 base=${1:-origin/main}
 [ $# -eq 0 ] || shift
-npm test -- --strict "$@"
-npm run test:full -- --strict --only slow --only essential "$@"
+npm run test:ci -- --strict "$@"
 ci/gameday.sh run kv/smoke counter/smoke graph/smoke avalanche/smoke --ci
 ci/gameday.sh gate --base "$(git merge-base "$base" HEAD)" --inconclusive warn

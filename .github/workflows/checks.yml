@@ -37,18 +37,36 @@ jobs:
           path: .gameday/reports
           include-hidden-files: true
 
-  essential-tests:
-    runs-on: ubuntu-latest
-    timeout-minutes: 45
+  promises:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: ubuntu-24.04, account: runner }
+          - { os: ubuntu-26.04, account: root }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
         with: { fetch-depth: 0, persist-credentials: false }
       - uses: ./.github/actions/setup
-      - run: ci/install_programs.sh
-      # Ubuntu forbids the user namespaces in which the network is cut without root.
-      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: npm run test:full -- --strict --only slow --only essential --without root --without loop-devices
-      - run: ci/tests_as_root.sh slow
+      - if: matrix.account == 'runner'
+        run: npm run test:ci -- --strict --without root --without loop-devices
+      - if: matrix.account == 'root'
+        run: ci/as_root.sh npm run test:ci -- --strict
+
+  newest-k6:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/setup
+      - uses: grafana/setup-k6-action@v1
+      # Gameday never replaces the k6 that this variable names, so the job fails if that k6 does not work.
+      - run: echo "GAMEDAY_K6=$(command -v k6)" >>"$GITHUB_ENV"
+      - run: node bin/gameday.mjs doctor
+      - run: npm test -- --strict tests/runs/smoke.integration.test.ts tests/runs/sabotage.long.test.ts docs/guides orchestrator/programs/k6
 
   gate:
     runs-on: ubuntu-latest

@@ -41,11 +41,8 @@ jobs:
       - uses: actions/checkout@v6
         with: { persist-credentials: false }
       - uses: ./.github/actions/setup
-      - run: ci/install_programs.sh && node bin/install.mjs
       # Faults of disks need root.
-      - run: sudo --preserve-env env "PATH=$PATH" node bin/gameday.mjs search --system ${{ matrix.system }} --minutes 10
-      - if: ${{ failure() }}
-        run: sudo chown -R "$USER" .gameday
+      - run: ci/as_root.sh node bin/gameday.mjs search --system ${{ matrix.system }} --minutes 10
       - if: ${{ failure() }}
         uses: actions/upload-artifact@v6
         with:
@@ -53,29 +50,12 @@ jobs:
           path: .gameday/searches
           include-hidden-files: true
 
-  known-bugs:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v6
-        with: { persist-credentials: false }
-      - uses: ./.github/actions/setup
-      - run: ci/install_programs.sh && node bin/install.mjs
-      # The runner's image has conda and Go, which obtain the affected versions.
-      - run: sudo --preserve-env env "PATH=$PATH" npm test -- --strict tests/examples/known_bugs.long.test.ts
-
   long-tests:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 330
     steps:
       - uses: actions/checkout@v6
         # Some tests check out earlier versions.
         with: { persist-credentials: false, fetch-depth: 0 }
       - uses: ./.github/actions/setup
-      - run: ci/install_programs.sh
-      # Obtains the collector and Jaeger.
-      - run: node bin/install.mjs && node bin/gameday.mjs up kv --observe && node bin/gameday.mjs down --all
-      # Ubuntu forbids the user namespaces in which the network is cut without root.
-      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: npm run test:full -- --strict --only heavy --only full --without conda --without root --without loop-devices
-      - run: ci/tests_as_root.sh full
+      - run: ci/as_root.sh npm run test:full -- --strict --without fast-machine

@@ -30,7 +30,7 @@ jobs:
         # Some tests check out earlier versions.
         with: { persist-credentials: false, fetch-depth: 0 }
       - uses: ./.github/actions/setup
-      - run: npm run test:timed -- --strict --without conda
+      - run: npm run test:timed -- --strict
 
   kubernetes-tests:
     runs-on: ubuntu-latest
@@ -42,4 +42,4 @@ jobs:
       - uses: ./.github/actions/setup
       - run: sudo apt-get update && sudo apt-get install -y ipset containernetworking-plugins
       # The local cluster has no k6-operator.
-      - run: sudo --preserve-env env "PATH=$PATH" npm run test:kubernetes -- --strict --without k6.io
+      - run: ci/as_root.sh npm run test:kubernetes -- --strict --without k6.io

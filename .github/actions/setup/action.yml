@@ -1,5 +1,5 @@
 name: Set up
-description: Node, and the caches of packages and tools.
+description: Node, the caches of packages and tools, and on Linux what partitions and the tests need.
 inputs:
   node:
     description: Version of Node.
@@ -16,3 +16,14 @@ runs:
         path: ~/.cache/gameday/tools
         # A cache is written once, and each job needs other tools.
         key: tools-${{ runner.os }}-${{ github.job }}-${{ inputs.node }}-${{ hashFiles('tools/catalogue.ts', 'tools/*/go.sum', 'tools/*/package-lock.json') }}
+    - if: runner.os == 'Linux'
+      uses: actions/setup-go@v6
+      with:
+        go-version: stable
+        cache: false
+    - if: runner.os == 'Linux'
+      shell: bash
+      run: ci/prepare_runner.sh && ci/install_programs.sh
+    # Before any step as root, so that the packages belong to the runner's account.
+    - shell: bash
+      run: node bin/install.mjs

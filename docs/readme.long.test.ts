@@ -1,0 +1,59 @@
+// @needs quiet-machine
+
+/** The README's demo and its scenario, typed as they stand there. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { describeWithNamespaces } from '../orchestrator/testing/namespaces.ts';
+import { type Block, blocksOf, missingLine, Reader } from './testing/reader.ts';
+
+const readme = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
+const reader = new Reader();
+const RUN_MS = 600_000;
+
+function blocksUnder(heading: string): Block[] {
+  const section = readme.split(/^## /m).find((text) => text.startsWith(`${heading}\n`));
+  if (section === undefined) throw new Error(`the README has no section "${heading}"`);
+  return blocksOf(section);
+}
+
+/** Counts and times differ from run to run. The verdict does not, and neither does "0 lost". */
+function withoutFigures(line: string): string {
+  return /^[✔✘] /.test(line) ? line : line.replaceAll(/(?<!^check +)\d[\d,.:]*( s\b)?/g, '…');
+}
+
+async function expectOutput(commands: string, shown: readonly string[], exitCode: number): Promise<void> {
+  const { code, output } = await reader.run(commands);
+  const missing = missingLine(output, shown.map(withoutFigures));
+  if (missing !== undefined) throw new Error(`the output lacks the line "${missing}":\n${output}`);
+  if (code !== exitCode) throw new Error(`ended with ${code}, expected ${exitCode}:\n${output}`);
+}
+
+beforeAll(() => expectOutput('npm install -g .', [], 0));
+afterAll(() => reader.remove());
+
+describeWithNamespaces('the demo', () => {
+  test(
+    'Redis loses acknowledged writes, and none if clients wait for a replica',
+    async () => {
+      const [loses, waits] = blocksUnder('Watch Redis lose data').filter(({ language }) => language === 'sh');
+      expect(loses!.shown.join('\n')).toContain('AcknowledgedWriteLost');
+      await expectOutput(`cd ~\n${loses!.text}`, loses!.shown, 1);
+      await expectOutput(waits!.text, waits!.shown, 0);
+    },
+    RUN_MS,
+  );
+});
+
+test(
+  'the scenario passes, and writes the files for CI',
+  async () => {
+    await expectOutput('mkdir ~/scenario && cd ~/scenario', [], 0);
+    reader.write('leader-dies.yaml', blocksUnder('A scenario').find(({ language }) => language === 'yaml')!.text);
+    await expectOutput('gameday run leader-dies.yaml --ci', ['✔ PASS  leader-dies: …'], 0);
+    const runs = join(reader.home, 'scenario/.gameday/runs');
+    const files = readdirSync(join(runs, readdirSync(runs)[0]!));
+    expect(files).toEqual(expect.arrayContaining(['junit.xml', 'report.md', 'report.html']));
+  },
+  RUN_MS,
+);

@@ -1,0 +1,94 @@
+/** Follows a page of the manual as its reader would: finds its code blocks, runs them in a shell, and compares the output. */
+import { spawn } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { marked, type Tokens } from 'marked';
+
+const root = resolve(import.meta.dirname, '../..');
+
+export interface Block {
+  readonly language: string;
+  /** `title="…"`: the file that it is, or changes. */
+  readonly title: string | undefined;
+  readonly text: string;
+  /** Of a shell block: the output that the guide shows next. */
+  readonly shown: readonly string[];
+}
+
+export function blocksOf(markdown: string): Block[] {
+  const fenced = marked.lexer(markdown).filter((token): token is Tokens.Code => token.type === 'code');
+  return fenced.map(({ lang = '', text }, index) => {
+    const next = fenced[index + 1];
+    return {
+      language: lang.split(' ')[0]!,
+      title: /title="([^"]+)"/.exec(lang)?.[1],
+      text,
+      shown: next?.lang === 'text' ? next.text.split('\n') : [],
+    };
+  });
+}
+
+/** The lines have to be there in this order, others may be between them; `…` stands for anything within a line. */
+export function missingLine(output: string, shown: readonly string[]): string | undefined {
+  const lines = output.split('\n').map((line) => line.trimEnd());
+  let from = 0;
+  return shown.find((wanted) => {
+    const parts = wanted
+      .trimEnd()
+      .split('…')
+      .map((part) => RegExp.escape(part));
+    const at = lines.findIndex((line, index) => index >= from && new RegExp(`^${parts.join('.*')}$`).test(line));
+    from = at + 1;
+    return at < 0;
+  });
+}
+
+/** A person's machine: a home directory, a shell that keeps its working directory, a place of its own for what npm installs globally. */
+export class Reader {
+  readonly home = realpathSync(mkdtempSync(join(tmpdir(), 'gameday-guide-')));
+  #directory = root;
+
+  write(title: string, text: string): void {
+    const file = join(this.#directory, title);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, text);
+  }
+
+  read(title: string): string {
+    return readFileSync(join(this.#directory, title), 'utf8');
+  }
+
+  /** Stops at the first command that fails. */
+  async run(commands: string): Promise<{ readonly code: number | null; readonly output: string }> {
+    const place = join(this.home, '.directory');
+    const script = `set -e\nexec 2>&1\ntrap 'pwd > ${place}' EXIT\n${commands}`;
+    const child = spawn('bash', ['-c', script], { cwd: this.#directory, env: this.#environment() });
+    let output = '';
+    child.stdout.on('data', (text) => {
+      output += text;
+    });
+    const code = await new Promise<number | null>((done) => child.once('close', done));
+    this.#directory = readFileSync(place, 'utf8').trim();
+    return { code, output };
+  }
+
+  async remove(): Promise<void> {
+    await this.run('gameday down --all');
+    rmSync(this.home, { recursive: true, force: true });
+  }
+
+  #environment(): NodeJS.ProcessEnv {
+    const cache = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
+    return {
+      ...process.env,
+      HOME: this.home,
+      XDG_CACHE_HOME: cache,
+      npm_command: undefined,
+      GAMEDAY_DIRECTORY: undefined,
+      npm_config_userconfig: process.env.npm_config_userconfig ?? join(homedir(), '.npmrc'),
+      npm_config_prefix: join(this.home, 'npm'),
+      PATH: `${join(this.home, 'npm/bin')}:${process.env.PATH}`,
+    };
+  }
+}
