@@ -32,6 +32,7 @@ let realPort: number;
 let sockets: Socket[] = [];
 /** How often the watch for bypasses has looked. */
 let looks = 0;
+let injections = 0;
 
 beforeAll(async () => {
   const tools = await obtain(['toxiproxy-server']);
@@ -84,7 +85,8 @@ async function afterLook(): Promise<void> {
   await until(() => looks >= wanted, { withinMs: 2000 }).catch(() => undefined);
 }
 
-async function findingOf(kind: LinkFaultKind, meanwhile: () => unknown): Promise<Finding> {
+/** Injects the faults of one command. Each heal resolves with its fault's finding. */
+function command(): (kind: LinkFaultKind) => Promise<() => Promise<Finding>> {
   const processIds = () => {
     looks += 1;
     return [process.pid];
@@ -93,22 +95,40 @@ async function findingOf(kind: LinkFaultKind, meanwhile: () => unknown): Promise
     { index: 0, name: 'node 0', place: { ports: {} }, processIds },
     { index: 1, name: 'node 1', place: { ports: { peer: realPort } } },
   ] as unknown as ClusterNode[];
-  const found: Finding = {};
-  const heal = await linkFaults({ api, dialled: [link], nodes, readProcessTable }, 'no links')[kind].inject({
-    name: kind,
-    nodes: [nodes[1]!],
-    parameters: { delayMs: 10 },
-    seed: 1,
-    signal: new AbortController().signal,
-    struck: () => {},
-    note: (finding) => Object.assign(found, finding),
-  });
+  const faults = linkFaults({ api, dialled: [link], nodes, readProcessTable }, 'no links');
+  return async (kind) => {
+    const found: Finding = {};
+    const heal = await faults[kind].inject({
+      name: `${kind}-${injections++}`,
+      nodes: [nodes[1]!],
+      parameters: { delayMs: 10, bytesPerSecond: 1000 },
+      seed: 1,
+      signal: new AbortController().signal,
+      struck: () => {},
+      note: (finding) => Object.assign(found, finding),
+    });
+    return () => heal().then(() => found);
+  };
+}
+
+async function findingOf(kind: LinkFaultKind, meanwhile: () => unknown): Promise<Finding> {
+  const heal = await command()(kind);
   await meanwhile();
-  await heal();
-  return found;
+  return heal();
+}
+
+/** Sends bytes into a partition, and resolves when the proxy has had time to read them. */
+async function sendIntoCut(): Promise<void> {
+  const socket = connect(link.port, '127.0.0.1').on('error', () => {});
+  sockets.push(socket.resume());
+  await new Promise((sent) => socket.write('lost', sent));
+  await afterLook();
 }
 
 const NOTHING_SENT = { noEffect: expect.stringMatching(/^nothing was sent over its links while it lasted/) };
+const HIDDEN = { noEffect: expect.stringContaining('another fault had cut its links') };
+const DROPPED = { effect: 'traffic on its links was dropped' };
+const DELAYED = { effect: 'traffic on its links was delayed' };
 const hasSs = (await readByteCounts([])) !== undefined;
 const withSs = testWith('ss', hasSs);
 
@@ -123,19 +143,48 @@ test('a partition has had its effect when it has dropped what only the dialled n
     accepted.at(-1)!.write('news');
     return afterLook();
   };
-  expect(await findingOf('partition', push)).toEqual({ effect: 'traffic on its links was dropped' });
+  expect(await findingOf('partition', push)).toEqual(DROPPED);
 });
 
 withSs('latency has had its effect on a connection that stays open only when that was used meanwhile', async () => {
   const socket = await used(link.port);
   expect(await findingOf('latency', () => {})).toEqual(NOTHING_SENT);
-  expect(await findingOf('latency', () => echo(socket))).toEqual({ effect: 'traffic on its links was delayed' });
+  expect(await findingOf('latency', () => echo(socket))).toEqual(DELAYED);
+});
+
+test('what a partition drops is no evidence for the faults behind it', async () => {
+  const inject = command();
+  const latency = await inject('latency');
+  const first = await inject('partition');
+  const later = [await inject('partition'), await inject('bandwidth'), await command()('reset')];
+  await sendIntoCut();
+  expect(await Promise.all(later.map((heal) => heal()))).toEqual([HIDDEN, HIDDEN, HIDDEN]);
+  expect(await first()).toEqual(DROPPED);
+  expect(await latency()).toEqual(HIDDEN);
+});
+
+withSs('faults that overlap a partition have the evidence from before and after it', async () => {
+  const inject = command();
+  const before = await inject('latency');
+  await echo(await used(link.port));
+  const first = await inject('partition');
+  const [second, after] = [await inject('partition'), await inject('latency')];
+  expect(await before()).toEqual(DELAYED);
+  // It still waits for the proxy's counts when the second partition ends.
+  const firstFinding = first();
+  await until(async () => (await api.proxies())['node_0-node_1']!.toxics.length === 4);
+  await afterLook();
+  await sendIntoCut();
+  expect(await second()).toEqual(DROPPED);
+  expect(await firstFinding).not.toHaveProperty('effect');
+  await used(link.port);
+  expect(await after()).toEqual(DELAYED);
 });
 
 withSs('a direct connection that is idle bypasses nothing', async () => {
   const [proxied] = await Promise.all([used(link.port), used(realPort)]);
   const found = await findingOf('latency', () => Promise.all([echo(proxied), afterLook()]));
-  expect(found).toEqual({ effect: 'traffic on its links was delayed' });
+  expect(found).toEqual(DELAYED);
 });
 
 test('a heartbeat on the proxy does not hide a direct connection that is used', async () => {

@@ -10,8 +10,9 @@ import type { LinkFaultKind } from '../../../kit/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { Link } from '../../model/links.ts';
 import { proxyName, type Stream, type Toxic, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
-import { type Treatment, withLinkEffect } from './link_effect.ts';
+import { LinkEffects, toxicName } from './link_effect.ts';
 import { struckLinks } from './struck_links.ts';
+import type { Treatment } from './traffic.ts';
 import type { Fault, Heal, LinkOptions, Strike } from './types.ts';
 
 /** TCP's shortest retransmission time-out on Linux (TCP_RTO_MIN). */
@@ -22,6 +23,7 @@ const STALL_MS = 200;
  * @param advice the message to show in that case
  */
 export function linkFaults(links: LinkOptions | undefined, advice: string): Readonly<Record<LinkFaultKind, Fault>> {
+  const effects = links && new LinkEffects(links);
   const fault = (
     kind: LinkFaultKind,
     treatment: Treatment,
@@ -30,9 +32,9 @@ export function linkFaults(links: LinkOptions | undefined, advice: string): Read
     kind,
     available: () => (links === undefined ? advice : true),
     inject: (strike) => {
-      if (links === undefined) throw new Error(advice);
+      if (links === undefined || effects === undefined) throw new Error(advice);
       const streams = struckStreams(links, strike);
-      return withLinkEffect(links, strike, { streams, treatment }, () => inject(links, strike));
+      return effects.during(strike, { streams, treatment }, () => inject(links, strike));
     },
   });
   return {
@@ -134,10 +136,6 @@ async function removeToxics(api: ToxiproxyApi, strike: Strike, streams: readonly
   const lost = streams.filter((stream) => !hasToxic(stream));
   await forEachStream(inForce, (stream) => api.removeToxic(stream.proxy, toxicName(strike, stream)));
   return lost;
-}
-
-function toxicName({ name }: Strike, { stream }: Stream): string {
-  return `${name}-${stream}`;
 }
 
 /**

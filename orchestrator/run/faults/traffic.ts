@@ -4,65 +4,115 @@
  * counts for open connections are added.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { LinkPlan } from '../../../kit/system.ts';
-import { proxyName, type Stream, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
+import { proxyName, type Stream } from '../../programs/toxiproxy.ts';
 import { readByteCounts, readSockets } from './connections.ts';
+import type { LinkOptions } from './types.ts';
+
+/** How a fault treats the bytes on its links. */
+export type Treatment = 'dropped' | 'delayed';
 
 /** `uncounted`: connections were open, and this machine cannot tell what they carried. */
 export type Traffic = 'met' | 'none' | 'uncounted';
 
-/** Call once the fault is removed. */
-export type TrafficMeter = () => Promise<Traffic>;
+type Proxies = Pick<LinkOptions, 'api' | 'dialled'>;
+/** The bytes of each stream so far. */
+type Reading = (stream: Stream) => number;
 
-/** How long to wait for a proxy to count the connections that the heal closed. */
-const CLOSED_MS_MAX = 1000;
-/** How long to wait for a proxy to forward the data that it held back. */
-const FLUSH_MS = 50;
+/** How long to wait for a proxy to count the connections that the heal closed, or to forward what it held back. */
+const WAIT_MS_MAX: Readonly<Record<Treatment, number>> = { dropped: 1000, delayed: 50 };
 const POLL_MS = 25;
+const SETTLE_POLLS_MAX = 10;
 
-/** Detects dropped traffic: bytes that a proxy received and did not send. Call before the fault is applied. */
-export async function meterDropped(api: ToxiproxyApi, streams: readonly Stream[]): Promise<TrafficMeter> {
-  const dropped = async () => {
-    const bytesOf = await api.closedBytes();
-    return streams.map(bytesOf).map(({ received, sent }) => received - sent);
-  };
-  const before = await dropped();
-  return async () => {
-    const deadline = performance.now() + CLOSED_MS_MAX;
-    for (;;) {
-      if ((await dropped()).some((bytes, index) => bytes !== before[index])) return 'met';
-      if (performance.now() > deadline) return 'none';
-      await delay(POLL_MS);
-    }
-  };
+export function streamName({ proxy, stream }: Stream): string {
+  return `${proxy} ${stream}`;
 }
 
-/** Detects delayed traffic: growth in the bytes that passed the proxies. Call before the fault is applied. */
-export async function meterPassed(
-  api: ToxiproxyApi,
-  streams: readonly Stream[],
-  proxies: readonly LinkPlan[],
-): Promise<TrafficMeter> {
-  const portByProxy = new Map(proxies.map((link) => [proxyName(link), link.port]));
-  const ports = streams.map(({ proxy }) => portByProxy.get(proxy)!);
-  const passed = async () => {
-    const bytesOf = await api.closedBytes();
-    const open = await readByteCounts(ports);
-    const totals = streams.map((stream) => bytesOf(stream).received);
-    for (const { port, received, sent } of open?.values() ?? []) {
-      for (const [index, { stream }] of streams.entries())
-        if (ports[index] === port) totals[index]! += stream === 'upstream' ? received : sent;
+/** Detects growth in the bytes that streams have dropped or passed, during the times in which it watches them. */
+export class TrafficMeter {
+  readonly #proxies: Proxies;
+  readonly #treatment: Treatment;
+  /** The watched streams by name, each with the reading from when its watch began. */
+  #watched = new Map<string, { readonly stream: Stream; readonly before: Promise<Reading> }>();
+  #updates: Promise<unknown> = Promise.resolve();
+  #hasMet = false;
+  #countsOpenConnections = true;
+
+  constructor(proxies: Proxies, treatment: Treatment) {
+    this.#proxies = proxies;
+    this.#treatment = treatment;
+  }
+
+  /** From now on only these streams count. What the others have shown so far is kept. */
+  async watch(streams: readonly Stream[]): Promise<void> {
+    const earlier = this.#watched;
+    const isSame = streams.length === earlier.size && streams.every((stream) => earlier.has(streamName(stream)));
+    if (this.#hasMet || isSame) return;
+    const now = this.#read();
+    this.#watched = new Map(
+      streams.map((stream) => [streamName(stream), earlier.get(streamName(stream)) ?? { stream, before: now }]),
+    );
+    const update = this.#compare(earlier.values(), now);
+    this.#updates = Promise.allSettled([this.#updates, update]);
+    await update;
+  }
+
+  /** Call once the fault is removed. */
+  async finish(): Promise<Traffic> {
+    const deadline = performance.now() + WAIT_MS_MAX[this.#treatment];
+    for (;;) {
+      const isLast = performance.now() > deadline;
+      const now = await this.#read();
+      await this.#compare(this.#watched.values(), now);
+      await this.#updates;
+      if (this.#hasMet) return 'met';
+      if (isLast) break;
+      await delay(POLL_MS);
     }
-    return { totals, countsOpenConnections: open !== undefined };
-  };
-  const before = await passed();
-  const hasGrown = async () => (await passed()).totals.some((bytes, index) => bytes > before.totals[index]!);
-  return async () => {
-    if (await hasGrown()) return 'met';
-    await delay(FLUSH_MS);
-    if (await hasGrown()) return 'met';
-    if (before.countsOpenConnections) return 'none';
+    if (this.#countsOpenConnections) return 'none';
+    const ports = [...this.#watched.values()].map(({ stream }) => portOf(this.#proxies, stream));
     const sockets = [...(await readSockets([])).values()];
     return sockets.some(({ port, isOpen }) => isOpen && ports.includes(port)) ? 'uncounted' : 'none';
-  };
+  }
+
+  async #compare(
+    watched: Iterable<{ readonly stream: Stream; readonly before: Promise<Reading> }>,
+    reading: Reading | Promise<Reading>,
+  ): Promise<void> {
+    const now = await reading;
+    for (const { stream, before } of watched) if (now(stream) > (await before)(stream)) this.#hasMet = true;
+  }
+
+  async #read(): Promise<Reading> {
+    if (this.#treatment === 'dropped') return readDropped(this.#proxies);
+    const bytesOf = await this.#proxies.api.closedBytes();
+    const open = await readByteCounts(this.#proxies.dialled.map(({ port }) => port));
+    this.#countsOpenConnections = open !== undefined;
+    return (stream) => {
+      const port = portOf(this.#proxies, stream);
+      const sockets = [...(open?.values() ?? [])].filter((socket) => socket.port === port);
+      const carried = sockets.map(({ received, sent }) => (stream.stream === 'upstream' ? received : sent));
+      return carried.reduce((sum, bytes) => sum + bytes, bytesOf(stream).received);
+    };
+  }
+}
+
+/** Waits until the proxies have counted the connections that a heal has just closed, so no later fault finds their bytes. */
+export async function untilCounted(proxies: Proxies, streams: readonly Stream[]): Promise<void> {
+  let before = await readDropped(proxies);
+  for (let poll = 0; poll < SETTLE_POLLS_MAX; poll += 1) {
+    await delay(POLL_MS);
+    const now = await readDropped(proxies);
+    if (streams.every((stream) => now(stream) === before(stream))) return;
+    before = now;
+  }
+}
+
+/** Dropped are the bytes that a proxy received and did not send. */
+async function readDropped({ api }: Proxies): Promise<Reading> {
+  const bytesOf = await api.closedBytes();
+  return (stream) => bytesOf(stream).received - bytesOf(stream).sent;
+}
+
+function portOf({ dialled }: Proxies, { proxy }: Stream): number {
+  return dialled.find((link) => proxyName(link) === proxy)!.port;
 }
