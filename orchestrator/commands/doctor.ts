@@ -13,7 +13,7 @@ import { FILTER_FAULTS } from '../model/isolation.ts';
 import { whyNoOwnDisks } from '../programs/disk/availability.ts';
 import { namespaceAvailable } from '../programs/namespaces/availability.ts';
 import { isPortFree } from '../programs/process/ports.ts';
-import { netemAvailable } from '../run/faults/netem.ts';
+import { loopbackLossAvailable } from '../run/faults/loopback_loss.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
 import { columns } from './cli/terminal.ts';
 
@@ -113,11 +113,11 @@ function kernel(): Finding[] {
 function faults(): Finding[] {
   const pause = process.platform === 'win32' ? 'Windows has no SIGSTOP' : true;
   const disks = whyNoOwnDisks() ?? true;
-  const netem = netemAvailable();
+  const loss = loopbackLossAvailable();
   const network = namespaceAvailable('network');
   const rows = {
     pause,
-    packet_loss: netem === true || `with \`links\`, ${netem}`,
+    packet_loss: loss === true || `with \`links\`, ${loss}`,
     power_failure: disks,
     disk_stall: disks,
     disk_full: disks,

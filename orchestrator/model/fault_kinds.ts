@@ -144,8 +144,7 @@ const TABLE = {
   },
   packet_loss: {
     family: 'network',
-    description:
-      'Drops packets from other nodes to the target. With `links` it needs root, `tc`, and `sch_netem` in the kernel.',
+    description: 'Drops packets from other nodes to the target. With `links` it needs root and `nft`.',
     needs: ['probability'],
     unhealed: 'serving',
   },

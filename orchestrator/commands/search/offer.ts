@@ -187,7 +187,7 @@ export class Offer implements Offering {
 
   #wantedFaults(parameters: ParameterValues): FaultKind[] {
     const named = this.#namedFaults(parameters);
-    // Without namespaces, losing packets takes a queue on the loopback that the whole machine uses.
+    // Without namespaces, losing packets takes a rule on the loopback that the whole machine uses.
     const sharesLoopback = this.#manifest.start !== undefined && !canBeIsolated(this.#manifest);
     const isUsual = (kind: FaultKind) => !ONLY_IF_NAMED.includes(kind) && !(kind === 'packet_loss' && sharesLoopback);
     return SEARCHED_FAULTS.filter((kind) => named?.includes(kind) ?? isUsual(kind));

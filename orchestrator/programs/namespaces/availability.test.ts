@@ -46,7 +46,7 @@ test.each<[string, Partial<Machine>, string]>([
   ['a refusal without a known cause', failing('--net', DENIED), `was refused (${DENIED}): run Gameday as root`],
   ['root in a container', { isRoot: true, ...failing('--net', DENIED) }, 'a container needs `--privileged`'],
   ['no veth', failing('veth', 'Error: Unknown device type.'), 'the kernel needs the modules bridge and veth'],
-  ['no nftables in the kernel', failing('table bridge', 'Not supported'), 'NF_TABLES_BRIDGE (Not supported)'],
+  ['no nftables in the kernel', failing('table inet', 'Not supported'), 'the family inet (Not supported)'],
 ])('%s: the reason says what to do', (_, change, reason) => {
   expect(namespaceAvailable('network', { ...ABLE, ...change })).toContain(reason);
 });

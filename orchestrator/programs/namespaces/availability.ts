@@ -56,8 +56,9 @@ export function namespaceAvailable(kind: Namespace, machine = THIS_MACHINE): tru
   const devices = '"$0" link add name t0 type bridge && "$0" link add name t1 type veth peer name t2';
   const noDevices = inside('/bin/sh', '-c', devices, systemProgram('ip'));
   if (noDevices !== undefined) return `the kernel needs the modules bridge and veth (${noDevices})`;
-  const noRules = inside(systemProgram('nft'), 'table bridge t { chain c { type filter hook forward priority 0; }; }');
-  return noRules === undefined ? true : `the kernel needs nftables for bridges, NF_TABLES_BRIDGE (${noRules})`;
+  const table = 'table inet t { chain c { type filter hook prerouting priority 0; counter drop; }; }';
+  const noRules = inside(systemProgram('nft'), table);
+  return noRules === undefined ? true : `the kernel needs nftables with counters and the family inet (${noRules})`;
 }
 
 function whyRefused(complaint: string, { isRoot, setting }: Machine): string {

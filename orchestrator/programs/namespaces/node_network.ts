@@ -1,6 +1,6 @@
 /**
  * A network namespace and an address for each member of a cluster. A bridge in the namespace of this process joins
- * them, so its clients reach all members, and nftables sees what members send each other.
+ * them, so its clients reach all members, and members reach each other.
  *
  * This process holds each namespace by an open file. So a namespace has no name on the machine, and is gone once this
  * process and the member's have ended.
@@ -54,9 +54,9 @@ export class NodeNetwork {
     return addressOf(position);
   }
 
-  /** The name of the bridge's port that leads to the member. */
-  port(position: number): string {
-    return portOf(position);
+  /** The source address of the member's Ethernet frames. */
+  hardwareAddress(position: number): string {
+    return hardwareAddressOf(addressOf(position));
   }
 
   /** The file that stands for the member's namespace. */

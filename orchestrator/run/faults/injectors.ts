@@ -8,8 +8,8 @@ import { stopTimeoutMs } from '../../model/stop_timeout.ts';
 import { corruptFile } from './corrupt_file.ts';
 import { diskFaults } from './disk.ts';
 import { linkFaults } from './links.ts';
+import { type LoopbackLossOptions, loopbackLoss } from './loopback_loss.ts';
 import { type Silencers, silence } from './monitoring.ts';
-import { type NetemOptions, netemAvailable, packetLoss } from './netem.ts';
 import { NodeFaultState, nodeFaults } from './node_faults.ts';
 import { operate } from './operations.ts';
 import { processFaults } from './process.ts';
@@ -19,7 +19,7 @@ export interface FaultsOptions {
   readonly manifest: SystemManifest;
   /** Undefined when the nodes dial each other directly. */
   readonly links?: LinkOptions;
-  readonly netem?: NetemOptions;
+  readonly loss?: LoopbackLossOptions;
   /** Undefined if the cluster is not part of a run. */
   readonly silencers?: Silencers;
   /** Whether the nodes were started with a token for their fault endpoints. */
@@ -35,7 +35,7 @@ export interface FaultsOptions {
 export function createFaults({
   manifest,
   links,
-  netem,
+  loss,
   silencers,
   hasFaultEndpoints,
   hasOwnDisks = false,
@@ -58,9 +58,7 @@ export function createFaults({
     operate,
     silence: silence(silencers),
     ...linkFaults(links, hasLinks(manifest) ? remedy.links : withoutLinks),
-    packet_loss: packetLoss(netem, () =>
-      manifest.links ? netemAvailable() : `the manifest of ${name} has no \`links\``,
-    ),
+    packet_loss: loopbackLoss(loss, manifest.links !== undefined || `the manifest of ${name} has no \`links\``),
     ...ofNodes,
     ...ofDisks,
     disk_full: familyOf('disk_full', manifest) === 'node' ? ofNodes.disk_full : ofDisks.disk_full,

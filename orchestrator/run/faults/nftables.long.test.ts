@@ -1,8 +1,10 @@
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { beforeAll, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { inOwn, unshareWords } from '../../programs/namespaces/own.ts';
 import { systemProgram } from '../../programs/namespaces/system_programs.ts';
 import { describeWithNamespaces } from '../../testing/namespaces.ts';
@@ -31,6 +33,23 @@ const EXPERIMENTS = {
     { targets: [0], parameters: { direction: 'out' } },
     { targets: [1], parameters: { direction: 'out' } },
   ),
+  'twice the same': cuts({ targets: [0] }, { targets: [0] }),
+  'open connections': { ...cuts({ targets: [0] }), usesTcp: true },
+  'loss behind a cut': {
+    packets: 5,
+    faults: [
+      { kind: 'packet_loss', targets: [0], parameters: { probability: 1 } },
+      { kind: 'partition', targets: [0] },
+      { kind: 'packet_loss', targets: [0], parameters: { probability: 1 } },
+    ],
+  },
+  'two losses': {
+    packets: 5,
+    faults: [
+      { kind: 'packet_loss', targets: [0], parameters: { probability: 1 } },
+      { kind: 'packet_loss', targets: [0], parameters: { probability: 0.9 } },
+    ],
+  },
   broadcasts: { ...cuts({ targets: [0] }), isBroadcast: true },
   silence: { ...cuts({ targets: [0] }), packets: 0 },
   flushed: { ...cuts({ targets: [0] }), packets: 0, isFlushed: true },
@@ -48,6 +67,50 @@ function run([command, ...words]: readonly string[], env?: NodeJS.ProcessEnv) {
   return promisify(execFile)(command!, words, { env });
 }
 
+/** An `nft` that fails as the real one does on a kernel that lacks what `pattern` names. */
+function nftWithout(pattern: string): string {
+  return `#!/bin/sh
+input=
+case " $* " in *' -f - '*) input=$(cat) ;; esac
+if printf '%s\\n' "$* $input" | grep -Eq '${pattern}'; then
+  echo 'Error: Could not process rule: Operation not supported' >&2
+  exit 1
+fi
+printf '%s\\n' "$input" | exec '${systemProgram('nft')}' "$@"
+`;
+}
+
+const directory = mkdtempSync(join(tmpdir(), 'gameday-nft-'));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
+
+function withNft(script: string): NodeJS.ProcessEnv {
+  const bin = mkdtempSync(join(directory, 'bin-'));
+  writeFileSync(join(bin, 'nft'), script, { mode: 0o755 });
+  return { ...process.env, PATH: `${bin}:${process.env.PATH}` };
+}
+
+function runLab(experiments: Record<string, Experiment>, outer: NodeJS.ProcessEnv) {
+  const { words, environment } = inOwn(['network'], [process.execPath, LAB, JSON.stringify(experiments)], outer);
+  return run(words, environment);
+}
+
+/** What Microsoft's configuration of 5.15 leaves out. Its later kernels have `netdev`. */
+const NOT_IN_WSL2 = '(table|chain|rule) (bridge|netdev|arp) |hook (in|e)gress| (quota|queue|jhash|fib) ';
+
+describeWithNamespaces('a kernel with less of nftables', () => {
+  test("WSL2's is found able", async () => {
+    const source = pathToFileURL(join(import.meta.dirname, '../../programs/namespaces/availability.ts'));
+    const ask = `import { namespaceAvailable } from '${source}'; console.log(namespaceAvailable('network'));`;
+    const { stdout } = await run([process.execPath, '--eval', ask], withNft(nftWithout(NOT_IN_WSL2)));
+    expect(stdout.trim()).toBe('true');
+  }, 60_000);
+
+  test('a fault whose module is missing names it', async () => {
+    const lab = runLab({ loss: EXPERIMENTS.loss }, withNft(nftWithout('numgen')));
+    await expect(lab).rejects.toThrow('sudo modprobe nft_numgen');
+  }, 60_000);
+});
+
 // A fresh namespace stands in for the machine's, so a broken guard changes nothing.
 describeWithNamespaces('no bridge is made', () => {
   test('in a namespace that Gameday has not made', async () => {
@@ -62,7 +125,7 @@ describeWithNamespaces('no bridge is made', () => {
   }, 60_000);
 });
 
-describeWithNamespaces('three members in namespaces', () => {
+describeWithNamespaces('three members in namespaces, with no more of nftables than WSL2 has', () => {
   const ownRoutes = () => readFileSync('/proc/self/net/route', 'utf8');
   let lab: LabResult;
   let routesBefore: string;
@@ -75,8 +138,7 @@ describeWithNamespaces('three members in namespaces', () => {
 
   beforeAll(async () => {
     routesBefore = ownRoutes();
-    const { words, environment } = inOwn(['network'], [process.execPath, LAB, JSON.stringify(EXPERIMENTS)]);
-    lab = JSON.parse((await run(words, environment)).stdout);
+    lab = JSON.parse((await runLab(EXPERIMENTS, withNft(nftWithout(NOT_IN_WSL2)))).stdout);
   }, 180_000);
 
   test('each has a private address of its own', () => {
@@ -100,6 +162,22 @@ describeWithNamespaces('three members in namespaces', () => {
 
   test('clients reach all members under every fault', () => {
     expect(new Set(Object.values(lab.outcomes).map(({ clientsReached }) => clientsReached))).toEqual(new Set([3]));
+  });
+
+  test('a sender is not told that its packets are dropped', () => {
+    expect(Object.values(lab.outcomes).flatMap(({ sendErrors }) => sendErrors)).toEqual([]);
+  });
+
+  test('a cut silences connections that were open, and they go on after the heal', () => {
+    expect(outcome('open connections').tcp).toEqual(['silent', 'silent', 'echo']);
+    expect(outcome('open connections').tcpAfterHeal).toEqual(['echo', 'echo', 'echo']);
+  });
+
+  test('a fault does not count what a partition, or an earlier fault of its kind, drops anyway', () => {
+    const none = { noEffect: expect.stringContaining('no other fault has cut') };
+    expect(outcome('twice the same').findings).toEqual([{ effect: 'the kernel dropped 20 packets' }, none]);
+    expect(outcome('loss behind a cut').findings).toEqual([none, { effect: 'the kernel dropped 20 packets' }, none]);
+    expect(outcome('two losses').findings).toEqual([{ effect: 'the kernel dropped 10 packets' }, none]);
   });
 
   test('a cut that no packet meets has no effect', () => {

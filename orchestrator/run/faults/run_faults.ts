@@ -103,7 +103,7 @@ export class RunFaults {
     const spawn = {
       spawn: this.#spawn,
       workingDirectory: root,
-      logFile: join(runDirectory, RUN_FILES.logs, 'netem.log'),
+      logFile: join(runDirectory, RUN_FILES.logs, 'packet-loss.log'),
     };
     const peerPort = manifest.links?.port;
     const notPrepared = 'the cluster was started without support for it';
@@ -118,7 +118,7 @@ export class RunFaults {
           links: this.#toxiproxy && { api: this.#toxiproxy.api, dialled: this.#dialled, nodes, readProcessTable },
           ...(peerPort === undefined || nodes.some(({ pid }) => pid === undefined)
             ? {}
-            : { netem: { ...spawn, ports: nodes.map(({ place }) => place.ports[peerPort]!) } }),
+            : { loss: { ...spawn, ports: nodes.map(({ place }) => place.ports[peerPort]!) } }),
           hasFaultEndpoints: needsFaultEndpoints(loaded),
           hasOwnDisks: nodes.some(({ disk }) => disk !== undefined),
           remedy: { links: notPrepared, nodes: notPrepared },

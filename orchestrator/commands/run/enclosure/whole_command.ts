@@ -8,7 +8,7 @@ import { processesOf } from '../../../model/hosting.ts';
 import { hasLinks } from '../../../model/links.ts';
 import type { Backend } from '../../../run/backend.ts';
 import type { PlannedRun } from '../../../run/conductor.ts';
-import { netemAvailable } from '../../../run/faults/netem.ts';
+import { loopbackLossAvailable } from '../../../run/faults/loopback_loss.ts';
 import { assertMakesTrials } from '../../../run/trial/trial.ts';
 import type { Context } from '../../cli/context.ts';
 import { enclosedScenario } from './inside.ts';
@@ -65,8 +65,8 @@ function whyUnavailable(kind: FaultKind, backend: Backend, loaded: LoadedScenari
   const { family } = FAULTS[kind];
   const isAlone = processesOf(scenario) === 1 && manifest.backing === undefined;
   if (isAlone && (family === 'link' || family === 'network')) return 'a single node has no network to others';
-  const netem = family === 'network' && hasLinks(manifest) ? netemAvailable() : true;
-  if (netem !== true) return netem;
+  const loss = family === 'network' && hasLinks(manifest) ? loopbackLossAvailable() : true;
+  if (loss !== true) return loss;
   // An obstacle is a sentence about a scenario and its fault. Only its end is about the kind.
   return backend
     .obstacle?.(withFaults(loaded, [kind]))

@@ -28,16 +28,19 @@ export interface Experiment {
   readonly isBroadcast?: boolean;
   /** Each member writes on a TCP connection to each later one, which was opened before the faults. */
   readonly usesTcp?: boolean;
-  /** Something else removes the rules. */
+  /** Something else removes the rules of member 1. */
   readonly isFlushed?: boolean;
 }
 
 export interface Outcome {
   /** By sender, then by receiver. */
   readonly arrived: readonly (readonly number[])[];
-  /** For 0 to 1, 0 to 2 and 1 to 2: `echo`, or the code of the error. */
+  /** For 0 to 1, 0 to 2 and 1 to 2: `echo`, `silent` until the heal, or the code of the error. */
   readonly tcp: readonly string[];
+  readonly tcpAfterHeal: readonly string[];
   readonly clientsReached: number;
+  /** The codes of the errors that senders of datagrams got. */
+  readonly sendErrors: readonly string[];
   readonly findings: readonly (Finding & { readonly error?: string })[];
 }
 
@@ -51,6 +54,7 @@ export interface LabResult {
 }
 
 const PORT = 7000;
+const SILENT_MS = 1000;
 const POSITIONS = [0, 1, 2];
 const PAIRS = [
   [0, 1],
@@ -92,14 +96,24 @@ async function echoOf(socket: Socket): Promise<string> {
   return answer;
 }
 
-async function sendAll({ packets, isBroadcast }: Experiment): Promise<void> {
+/** Returns the codes of the errors. */
+async function sendAll({ packets, isBroadcast }: Experiment): Promise<string[]> {
+  const errors: string[] = [];
+  const send = (from: number, host: string) =>
+    new Promise<void>((sent) =>
+      sockets[from]!.send(Buffer.alloc(1000), PORT, host, (error: NodeJS.ErrnoException | null) => {
+        if (error !== null) errors.push(error.code!);
+        sent();
+      }),
+    );
   for (let packet = 0; packet < packets; packet += 1) {
     for (const from of POSITIONS)
       for (const host of isBroadcast ? ['255.255.255.255'] : hosts.filter((_, to) => to !== from))
-        await new Promise((sent) => sockets[from]!.send(Buffer.alloc(1000), PORT, host, sent));
+        await send(from, host);
     // Lets the receivers empty their buffers.
     await new Promise(setImmediate);
   }
+  return errors;
 }
 
 async function perform(experiment: Experiment): Promise<Outcome> {
@@ -112,21 +126,25 @@ async function perform(experiment: Experiment): Promise<Outcome> {
   for (const [from, to] of experiment.usesTcp ? PAIRS : []) connections.push(await dial(from, hosts[to]!));
   const findings: Outcome['findings'][number][] = [];
   const heals = [];
+  const faults = filterFaults(network);
   for (const [place, { kind, targets = POSITIONS, groups, parameters = {} }] of experiment.faults.entries()) {
     const nodes = targets.map((index) => ({ index }) as ClusterNode);
     const strike = { name: `lab-${place}`, nodes, groups, parameters, seed: 0, signal: new AbortController().signal };
-    heals.push(await filterFaults(network)[kind].inject({ ...strike, struck() {}, note: (it) => findings.push(it) }));
+    heals.push(await faults[kind].inject({ ...strike, struck() {}, note: (it) => findings.push(it) }));
   }
-  await sendAll(experiment);
-  const tcp = await Promise.all(connections.map(echoOf));
+  const sendErrors = await sendAll(experiment);
+  const echoes = connections.map(echoOf);
+  const tcp = await Promise.all(echoes.map((echo) => Promise.race([echo, delay(SILENT_MS, 'silent')])));
   const answers = await Promise.all(hosts.map((host) => echoOf(connect(PORT, host))));
-  if (experiment.isFlushed) await runProgram([systemProgram('nft'), 'flush', 'ruleset']);
+  if (experiment.isFlushed) await runProgram(network.wrap(1, [systemProgram('nft'), 'flush', 'ruleset']));
   for (const heal of heals) await heal().catch((error: Error) => findings.push({ error: error.message }));
+  const tcpAfterHeal = await Promise.all(echoes);
   // Each packet has arrived or was counted. If not, the test shows which are missing.
   const dropped = findings.map(({ effect = '' }) => Number(/dropped (\d+)/.exec(effect)?.[1] ?? 0));
   const isComplete = () => [...arrived.flat(), ...dropped].reduce((a, b) => a + b) >= 6 * experiment.packets;
   for (const deadline = performance.now() + 10_000; !isComplete() && performance.now() < deadline; ) await delay(10);
-  return { arrived, tcp, findings, clientsReached: answers.filter((answer) => answer === 'echo').length };
+  const clientsReached = answers.filter((answer) => answer === 'echo').length;
+  return { arrived, tcp, tcpAfterHeal, findings, clientsReached, sendErrors };
 }
 
 async function sourceAddresses(): Promise<string[]> {
