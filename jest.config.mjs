@@ -1,4 +1,4 @@
-// Tests sit beside what they test; CONTRIBUTING.md says how their names sort them.
+// Tests sit beside what they test; CONTRIBUTING.md says what their endings mean.
 const transform = { '^.+\\.ts$': ['@swc/jest', { jsc: { target: 'esnext', parser: { syntax: 'typescript' } } }] };
 const base = {
   testEnvironment: '<rootDir>/checks/environment.cjs',

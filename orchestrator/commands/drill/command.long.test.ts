@@ -1,6 +1,6 @@
 // @needs quiet-machine
 
-/** One drill, as a person runs it: the shortest one. All of them: drill/*.full.test.ts. */
+/** One drill, as a person runs it: the shortest one. All of them: the test of each system in this folder. */
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { RunRecord } from '../../model/record.ts';
 import { type Ended, Playground } from '../../testing/cli.ts';

@@ -4,7 +4,7 @@ import type { DrillOutcome } from '../outcome.ts';
 
 /**
  * Defines the test that every alert of a system fires under its fault, and goes through Alertmanager. That all of them are silent without a
- * fault is a timed test: some judge speed.
+ * fault needs a fast machine: some judge speed.
  * @param paging one of its alerts that has to reach the pager
  */
 export function testDrills(system: string, paging: string): void {
