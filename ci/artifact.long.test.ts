@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { newSecret } from '../orchestrator/model/secret.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -46,6 +47,16 @@ function gather(printed: object, reports = 'reports') {
     encoding: 'utf8',
   });
 }
+
+test("a cluster's secret is not in the artifact, also where it crosses two pieces of a large log", () => {
+  const secret = newSecret();
+  const failed = run('broken', 'fail', 'it fired');
+  write('runs/broken/logs/node_0.log', `password ${secret}\n`.padEnd(2 ** 24 - 20) + secret);
+  write('runs/broken/nodes/.gameday-secret', secret);
+  gather({ exitCode: 1, runs: [failed] });
+  expect(read('reports/broken/logs/node_0.log').split(/\s+/)).toEqual(['password', '*'.repeat(40), '*'.repeat(40)]);
+  expect(globSync('reports/broken/nodes', { cwd: folder })).toEqual([]);
+});
 
 test('the index and the summary have failures first, also of several commands', () => {
   const first = gather({ exitCode: 3, runs: [run('unsure', 'inconclusive', 'no data'), run('calm', 'pass')] });

@@ -48,6 +48,11 @@ export interface ClusterPlan {
   readonly backing?: readonly NodePlace[];
   /** Directory shared by all nodes of the cluster (certificates and the like). */
   readonly sharedDirectory: string;
+  /**
+   * A random password for this cluster, of letters and digits. It stays the same as long as the data do. A command gets it in
+   * `environment` or `files`, never in an argument. Absent where Gameday starts no nodes.
+   */
+  readonly secret?: string;
   /** OTLP/HTTP endpoint, when traces are wanted. */
   readonly otlpEndpoint?: string;
   /** Share of the requests without a `traceparent` that are to start a trace; absent when the nodes decide. */

@@ -14,6 +14,9 @@ const PARAMETERS = {
   backend_batch_limit: 'default',
 };
 
+/** The account of the members when Gameday runs as root. */
+const USER = 'nobody';
+
 /** Each parameter but `version` is a flag of etcd. */
 function flagsOfParameters(plan: ClusterPlan): Readonly<Record<string, string>> {
   const { version, ...settings } = { ...PARAMETERS, ...plan.parameters };
@@ -55,7 +58,7 @@ function peerUrl({ host, ports }: NodePlace, { links }: ClusterPlan): string {
 
 function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
   const flags = Object.entries(flagsOf(node, plan)).map(([name, value]) => `--${name}=${value}`);
-  if (plan.links === undefined) return { command: 'etcd', arguments: flags, environment: {} };
+  if (plan.links === undefined) return { command: 'etcd', arguments: flags, environment: {}, user: USER };
   const routes = plan.links.filter(({ from }) => from === node.index);
   return {
     command: process.execPath,
@@ -68,6 +71,7 @@ function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
       ...flags,
     ],
     environment: {},
+    user: USER,
   };
 }
 

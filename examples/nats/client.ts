@@ -5,8 +5,11 @@ import type { ClusterPlan, Connection, NodePlace } from '../../kit/system.ts';
 
 const READER = { ack_policy: 'none', num_replicas: 1, mem_storage: true } as const;
 
-export async function connectClient({ index, host, ports }: NodePlace, { nodes }: ClusterPlan): Promise<Connection> {
-  const client = await connect({ servers: `${host}:${ports.client}`, reconnect: false });
+export async function connectClient(
+  { index, host, ports }: NodePlace,
+  { nodes, secret }: ClusterPlan,
+): Promise<Connection> {
+  const client = await connect({ servers: `${host}:${ports.client}`, user: 'gameday', pass: secret, reconnect: false });
   const { streams, consumers } = await jetstreamManager(client, { timeout: 1000 });
   const messages = jetstream(client);
   const stream = { name: 'data', subjects: ['data.>', 'log.>'], num_replicas: nodes.length };

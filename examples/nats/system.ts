@@ -6,6 +6,7 @@ export default {
   version: 1,
   name: 'nats',
   ports: ['client', 'route'],
+  user: 'nobody',
   parameters: { version: '2.15.2', sync_interval: '2m' },
   claims: { delivery: 'exactly-once', ordered: true },
   // `read` may be stale at a leader that is cut off, so `register` is left out.
@@ -14,11 +15,12 @@ export default {
     faults: ['kill', 'restart', 'pause', 'partition', 'disk_stall', 'power_failure'],
   },
   programs: ({ version }) => [`go:github.com/nats-io/nats-server/v2@v${version}`],
-  start({ index, host, ports, dataDirectory }, { nodes, parameters }) {
-    const routes = nodes.map((node) => `nats://${node.host}:${node.ports.route}`);
-    const cluster = nodes.length > 1 ? { name: 'test', host, port: ports.route, routes } : undefined;
-    const storage = { store_dir: dataDirectory, sync_interval: parameters.sync_interval };
-    const settings = { server_name: `nats-${index}`, host, port: ports.client, cluster, jetstream: storage };
+  start({ index, host, ports, dataDirectory }, { nodes, parameters, secret }) {
+    const authorization = { user: 'gameday', password: secret };
+    const routes = nodes.map((node) => `nats://gameday:${secret}@${node.host}:${node.ports.route}`);
+    const cluster = nodes.length > 1 ? { name: 'test', host, port: ports.route, routes, authorization } : undefined;
+    const jetstream = { store_dir: dataDirectory, sync_interval: parameters.sync_interval };
+    const settings = { server_name: `nats-${index}`, host, port: ports.client, authorization, cluster, jetstream };
     return { command: ['nats-server', '--config', 'nats.json'], files: { 'nats.json': JSON.stringify(settings) } };
   },
   connect: connectClient,

@@ -3,6 +3,9 @@ import pg from 'pg';
 import type { System } from '../../kit/system.ts';
 import { LEVELS, SELECT, TABLE, transact, UPSERT } from './sql.ts';
 
+const INITDB = 'echo "$PGPASSWORD" | initdb -U postgres --pwfile=/dev/stdin --auth=scram-sha-256 --no-sync "$0"';
+const LOGINS = 'host all all samenet scram-sha-256\nhost replication all samenet scram-sha-256';
+
 export default {
   version: 1,
   name: 'postgres',
@@ -13,19 +16,20 @@ export default {
   claims: ({ isolation }) => ({ isolation: LEVELS[isolation!] }),
   search: { workloads: ['list-append', 'set'], faults: ['kill', 'pause', 'partition', 'disk_stall', 'power_failure'] },
   programs: ({ version }) => [`conda:postgresql@${version}`],
-  setUp({ index, dataDirectory }, { nodes: [first] }) {
-    if (index === 0) return [['initdb', '--username=postgres', '--auth=trust', '--no-sync', dataDirectory]];
+  setUp({ index, dataDirectory }, { nodes: [first], secret }) {
+    const environment = { PGPASSWORD: secret };
+    if (index === 0) return [{ command: ['sh', '-c', INITDB, dataDirectory], environment }];
     const primary = ['--host', first.host, '--port', first.ports.sql, '--username=postgres'];
     const backup = ['pg_basebackup', ...primary, '--checkpoint=fast', '-RC', `--slot=s${index}`, '-D', dataDirectory];
-    return [['psql', ...primary, '--command', TABLE], backup];
+    return [['psql', ...primary, '--command', TABLE], backup].map((command) => ({ command, environment }));
   },
   start({ index, host, ports, dataDirectory }, { parameters: { sync } }) {
     const commits = index === 0 ? ['--synchronous_standby_names=*', `--synchronous_commit=${sync}`] : [];
     const command = ['postgres', '-D', dataDirectory, '-h', host, '-p', ports.sql, '-k', '', ...commits];
-    return { command, files: { 'pg_hba.conf': 'host all all samenet trust\nhost replication all samenet trust' } };
+    return { command, files: { 'pg_hba.conf': LOGINS } };
   },
-  async connect({ host, ports }, { parameters: { isolation } }) {
-    const client = new pg.Client({ host, port: ports.sql, user: 'postgres' });
+  async connect({ host, ports }, { parameters: { isolation }, secret }) {
+    const client = new pg.Client({ host, port: ports.sql, user: 'postgres', password: secret });
     await client.connect();
     const rows = async (text: string, ...values: string[]) => (await client.query(text, values)).rows;
     return {

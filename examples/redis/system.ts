@@ -7,26 +7,31 @@ export default {
   name: 'redis',
   nodes: { default: 3, min: 3, max: 9 },
   ports: ['redis', 'sentinel'],
+  user: 'nobody',
   parameters: { version: '8.8', wait: '0' },
   programs: ({ version }) => [`conda:redis-server@${version}`],
   search: { workloads: ['set'], faults: ['kill', 'pause', 'restart', 'partition'] },
-  start({ index, host, ports, dataDirectory }, { nodes: [first] }) {
-    const flags = ['--bind', host, '--port', ports.redis, '--dir', dataDirectory, '--protected-mode', 'no'];
-    const settings = `appendonly yes\n${index === 0 ? '' : `replicaof ${first.host} ${first.ports.redis}`}`;
+  start({ index, host, ports, dataDirectory }, { nodes: [first], secret }) {
+    const flags = ['--bind', host, '--port', ports.redis, '--dir', dataDirectory];
+    const primary = index === 0 ? '' : `replicaof ${first.host} ${first.ports.redis}`;
+    const settings = `appendonly yes\nrequirepass ${secret}\nmasterauth ${secret}\n${primary}`;
     return { command: ['redis-server', 'redis.conf', ...flags], files: { 'redis.conf': settings } };
   },
   sidecars: {
-    sentinel: ({ host, ports }, { nodes: [first] }) => ({
+    sentinel: ({ host, ports }, { nodes: [first], secret }) => ({
       command: ['redis-server', 'sentinel.conf', '--sentinel', '--bind', host, '--port', ports.sentinel],
       files: {
         'sentinel.conf': `sentinel monitor main ${first.host} ${first.ports.redis} 2
           sentinel down-after-milliseconds main 2000
-          sentinel failover-timeout main 5000`,
+          sentinel failover-timeout main 5000
+          sentinel auth-pass main ${secret}
+          requirepass ${secret}`,
       },
     }),
   },
-  async connect({ host, ports }, { parameters: { wait } }) {
-    const client = await createClient({ socket: { host, port: ports.redis, reconnectStrategy: false } }).connect();
+  async connect({ host, ports }, { parameters: { wait }, secret }) {
+    const socket = { host, port: ports.redis, reconnectStrategy: false as const };
+    const client = await createClient({ socket, password: secret }).connect();
     return {
       role: async () => ((await client.role())?.role === 'master' ? 'leader' : 'follower'),
       async write(key, value) {

@@ -1,11 +1,12 @@
 /** `bench`: runs a benchmark and prints its figures. It gives no verdict. */
 
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { IS_CLONE, MODULE_ENDING } from '../../kit/installation.ts';
+import { makeFolder } from '../files/data_directory.ts';
+import { tidyAway } from '../files/housekeeping.ts';
 import type { Bench, BenchContext, BenchRegistry, BenchResult, BenchSettings, Metric } from '../model/benchmark.ts';
 import { GamedayError } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
@@ -55,7 +56,7 @@ export async function benchCommand(context: Context, name: string | undefined, f
   const settings = settingsOf(bench, flags, context.workingDirectory);
   const runId = `bench-${name}-${randomBytes(2).toString('hex')}`;
   const directory = join(context.directories.base, 'bench', runId);
-  mkdirSync(directory, { recursive: true });
+  makeFolder(directory);
   context.signals.watch(directory);
   const result = await measure(context, bench, { directory, runId, settings });
   if (flags.json) printJson(context, { ...result, notes: [machine(), ...result.notes] });
@@ -101,7 +102,7 @@ async function measure(
     signal.throwIfAborted();
     throw error;
   } finally {
-    rmSync(given.directory, { recursive: true, force: true });
+    tidyAway(given.directory);
   }
 }
 

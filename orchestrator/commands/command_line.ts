@@ -17,6 +17,8 @@ export async function runCommandLine(createProgram: CreateProgram): Promise<Exit
   // A reader that goes away (`| head`, a closed terminal) loses lines, nothing else.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
   keepWarningsPrintable();
+  if (process.env.SUDO_UID && process.getuid?.() === 0)
+    (await import('./cli/sudo_user.ts')).giveFilesAtExit(ROOT, process.env);
   const flags = { isVerbose: hasFlag('--verbose'), isJson: hasFlag('--json') };
   let exitCode: ExitCode = EXIT.pass;
   const cli: Cli = {

@@ -12,19 +12,11 @@
  */
 
 import { createHash } from 'node:crypto';
-import {
-  accessSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  realpathSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { GamedayError } from '../model/error.ts';
+import { AFTER_SUDO, noteWritten, tidy } from './housekeeping.ts';
 import { replaceFile } from './replace_file.ts';
 
 export const DATA_FOLDER = '.gameday';
@@ -32,6 +24,11 @@ export const DATA_FOLDER = '.gameday';
 const MARKS = [DATA_FOLDER, 'package.json', '.git'];
 /** Lists the manifests that were used from this folder and keep their data elsewhere. */
 const HOMES_FILE = 'homes.json';
+/** What commands keep in the folder. */
+const ENTRIES = [
+  ...['runs', 'up', 'homes', 'searches', 'gates', 'scale', 'bench', 'bombarder', 'watch', 'versions', 'scripts'],
+  ...['drills.json', HOMES_FILE],
+];
 
 interface Place {
   readonly base: string;
@@ -120,8 +117,14 @@ export class DataDirectory {
   make(): void {
     for (const folder of [this.base, this.own]) makeFolder(folder);
     if (!this.#isNamed) hideFromGit(this.base);
+    this.noteUse();
     const from = this.#usedFrom;
     if (this.#manifestFile !== undefined && from !== undefined) from.#remember(this.#manifestFile);
+  }
+
+  /** Reports all of it as written. A folder that `GAMEDAY_DIRECTORY` names may have files that are not Gameday's. */
+  noteUse(): void {
+    for (const name of this.#isNamed ? ENTRIES : ['']) noteWritten(join(this.base, name));
   }
 
   #manifests(): string[] {
@@ -141,7 +144,7 @@ export class DataDirectory {
     // Relative, since a project may be moved as a whole.
     const paths = [...known, manifestFile].map((path) => relative(this.base, path));
     try {
-      mkdirSync(this.base, { recursive: true });
+      makeFolder(this.base);
       if (!this.#isNamed) hideFromGit(this.base);
       replaceFile(file, `${JSON.stringify(paths, null, 2)}\n`);
     } catch {
@@ -165,7 +168,9 @@ function projectOf(workingDirectory: string, end: string | undefined): string {
  */
 function isOwnedByOtherUser(path: string): boolean {
   const owner = statSync(path, { throwIfNoEntry: false })?.uid;
-  return owner !== undefined && owner !== process.getuid?.();
+  const own = process.getuid?.();
+  const isOfSudoUser = own === 0 && String(owner) === process.env.SUDO_UID;
+  return owner !== undefined && owner !== own && !isOfSudoUser;
 }
 
 /** Resolves symbolic links, so that a file has only one name. */
@@ -198,7 +203,8 @@ export function makeFolder(
     // Node also reports ENOENT for a read-only disk.
     const reason = code === 'ENOENT' ? obstacle(dirname(folder)) || code : code;
     if (!['EACCES', 'EPERM', 'EROFS', 'ENOTDIR', 'EEXIST', 'ENOENT'].includes(reason)) throw error;
-    throw new GamedayError('DATA_NOT_WRITABLE', `cannot write to ${folder} (${reason}): ${remedy}`);
+    const hint = reason === 'EACCES' && folder.split(sep).includes(DATA_FOLDER) ? AFTER_SUDO : undefined;
+    throw new GamedayError('DATA_NOT_WRITABLE', `cannot write to ${folder} (${reason}): ${remedy}`, { hint });
   }
 }
 
@@ -207,6 +213,7 @@ function makeEach(folder: string): void {
   if (!existsSync(dirname(folder))) makeEach(dirname(folder));
   try {
     mkdirSync(folder);
+    noteWritten(folder, true);
   } catch (error) {
     if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) throw error;
   }
@@ -226,5 +233,5 @@ function obstacle(folder: string): string {
 /** Adds a `.gitignore` that ignores the whole folder. */
 export function hideFromGit(folder: string): void {
   const file = join(folder, '.gitignore');
-  if (!existsSync(file)) writeFileSync(file, '*\n');
+  if (!existsSync(file)) tidy(`write ${file}`, () => replaceFile(file, '*\n'));
 }

@@ -130,6 +130,11 @@ export const VARIABLES: readonly Variable[] = [
   { names: ['GAMEDAY_IMAGE'], group: 'commands', meaning: 'The default of `--image` for Kubernetes.' },
   { names: ['KUBECONFIG'], group: 'commands', meaning: 'The file in which kubectl looks for `--context`.' },
   {
+    names: ['SUDO_UID', 'SUDO_GID'],
+    group: 'commands',
+    meaning: "`sudo` sets them. What Gameday writes into that user's folders belongs to that user.",
+  },
+  {
     names: ['GAMEDAY_REPORTS'],
     group: 'commands',
     meaning: 'The folder in which `ci/gameday.sh` collects reports. The default is `.gameday/reports`.',
@@ -236,6 +241,12 @@ export const VARIABLES: readonly Variable[] = [
     names: ['GAMEDAY_PROCESSES', 'GAMEDAY_HOST_NODES', 'GAMEDAY_BACKING'],
     group: 'deployment',
     meaning: 'Pods: the numbers of processes, of nodes in each, and of backing servers, in the ConfigMap `gameday`.',
+  },
+  {
+    names: ['GAMEDAY_RUN_SECRET'],
+    group: 'deployment',
+    meaning:
+      "Your Compose file: in a service's `environment`, it stands for the run's `plan.secret`. Do not set it yourself.",
   },
   {
     names: ['GAMEDAY_SECRET'],

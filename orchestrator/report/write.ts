@@ -5,6 +5,7 @@ import path from 'node:path';
 import { messageOf } from '../../kit/errors.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { withoutSecrets } from '../model/secret.ts';
 import { mergeLoadSummaries, parseLoadSummary } from '../programs/k6/summary.ts';
 import { collectFailedAttempts } from './attempts.ts';
 import { withShortValues } from './checkers.ts';
@@ -179,9 +180,10 @@ export async function writeReports(options: ReportOptions): Promise<WrittenRepor
     markdown: path.join(runDirectory, RUN_FILES.reportMarkdown),
     junit: path.join(runDirectory, RUN_FILES.junit),
   };
-  replaceFile(files.junit, renderJunit(record));
-  replaceFile(files.markdown, renderMarkdown(input));
-  replaceFile(files.html, renderHtml(await pageInputOf(input, options, problems), await loadAssets()));
+  replaceFile(files.junit, withoutSecrets(renderJunit(record)));
+  replaceFile(files.markdown, withoutSecrets(renderMarkdown(input)));
+  const page = renderHtml(await pageInputOf(input, options, problems), await loadAssets());
+  replaceFile(files.html, withoutSecrets(page));
   return { ...files, problems };
 }
 

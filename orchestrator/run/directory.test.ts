@@ -1,10 +1,20 @@
-import { existsSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { testWith } from '../../kit/testing/needs.ts';
 import { DataDirectory } from '../files/data_directory.ts';
 import type { RunRecord } from '../model/record.ts';
+import { newSecret } from '../model/secret.ts';
 import { lockDirectory, RunDirectories, readRecord, runId, writeRecord } from './directory.ts';
 
 let root: string;
@@ -130,7 +140,16 @@ test('the oldest runs go, but never one that is kept or in use', () => {
 const withFullDevice = testWith('linux', existsSync('/dev/full'));
 withFullDevice('a full disk is named by what was to be written on it', () => {
   const { path } = directories.create('x', at, false);
-  symlinkSync('/dev/full', join(path, `run.json.${process.pid}.tmp`));
-  const write = () => writeRecord(path, { version: 1 } as RunRecord);
+  const record = { toJSON: () => writeFileSync('/dev/full', 'text') };
+  const write = () => writeRecord(path, record as unknown as RunRecord);
   expect(write).toThrow(expect.objectContaining({ code: 'RUN_DISK_FULL', message: expect.stringContaining(path) }));
+});
+
+test('the record is not written through a link at the name of its draft, and has no secret', () => {
+  const { path } = directories.create('x', new Date(), false);
+  writeFileSync(join(path, 'other'), 'unchanged');
+  symlinkSync('other', join(path, `run.json.${process.pid}.tmp`));
+  writeRecord(path, { id: `login ${newSecret()}` } as RunRecord);
+  expect(readFileSync(join(path, 'other'), 'utf8')).toBe('unchanged');
+  expect(JSON.parse(readFileSync(join(path, 'run.json'), 'utf8'))).toEqual({ id: 'login [secret]' });
 });

@@ -4,10 +4,12 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { DataDirectory, makeFolder } from '../files/data_directory.ts';
+import { noteWritten, tidy, tidyAway } from '../files/housekeeping.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { GamedayError } from '../model/error.ts';
 import { nearest } from '../model/problems.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { withoutSecrets } from '../model/secret.ts';
 import { identify, isRunning, type ProcessIdentity } from '../programs/process/identity.ts';
 import { holdsRuns, runsBelow } from './artifact.ts';
 
@@ -66,7 +68,8 @@ export class RunDirectories {
 
   /** Exempts a run from pruning, as `--keep` does. Ignores runs in other data directories. */
   keep(id: string): void {
-    if (this.list().includes(id)) writeFileSync(join(this.#runs, id, KEEP_FILE), '');
+    const file = join(this.#runs, id, KEEP_FILE);
+    if (this.list().includes(id) && !existsSync(file)) tidy(`write ${file}`, () => replaceFile(file, ''));
   }
 
   /** Ids of the runs here, the newest first. */
@@ -136,11 +139,10 @@ export class RunDirectories {
 
   /** Deletes the oldest runs beyond the limit, never one that is kept or in use. */
   prune(): void {
-    for (const id of this.list().slice(RUNS_MAX)) {
-      const path = join(this.#runs, id);
-      if (existsSync(join(path, KEEP_FILE)) || isLocked(path)) continue;
-      rmSync(path, { recursive: true, force: true });
-    }
+    tidy(`list the runs in ${this.#runs}`, () => {
+      const old = runsIn(this.base).slice(RUNS_MAX);
+      tidyAway(...old.map(({ path }) => path).filter((path) => !existsSync(join(path, KEEP_FILE)) && !isLocked(path)));
+    });
   }
 }
 
@@ -224,7 +226,8 @@ function isObject(value: unknown): boolean {
 }
 
 export function writeRecord(path: string, record: RunRecord): void {
-  withDiskFullError(path, () => replaceFile(join(path, RUN_FILES.record), `${JSON.stringify(record, null, 2)}\n`));
+  const text = () => `${withoutSecrets(JSON.stringify(record, null, 2))}\n`;
+  withDiskFullError(path, () => replaceFile(join(path, RUN_FILES.record), text()));
 }
 
 /** Runs `write`, and turns a full disk into an error that names the path, which the system's error may not. */
@@ -254,7 +257,8 @@ export function lockDirectory(path: string): () => void {
   for (;;) {
     try {
       writeFileSync(file, self, { flag: 'wx' });
-      return () => rmSync(file, { force: true });
+      noteWritten(path);
+      return () => void tidyAway(file);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     }

@@ -18,6 +18,7 @@ import { ownCopy, serviceOfReplica } from './own_copy.ts';
 import { answers, type Needed, ProbedClient, succeeds, untilContainersReady } from './readiness.ts';
 import { claimCopy, removeCopy } from './removal.ts';
 import { type ContainerState, RunningCopy } from './running_copy.ts';
+import { withSecret } from './secret.ts';
 
 /** Images start their databases and run their migrations, and a health check may first run after 30 s. */
 const READY_SECONDS = 120;
@@ -82,10 +83,8 @@ async function startCopy(
   };
   try {
     const mounts = new OwnMounts(layout, place.folder);
-    copy = new RunningCopy(ownCopy({ name: place.name, layout, publications, mounts }), place, {
-      ...options,
-      projectDirectory,
-    });
+    const project = withSecret(ownCopy({ name: place.name, layout, publications, mounts }), options.dataDirectory);
+    copy = new RunningCopy(project, place, { ...options, projectDirectory });
     const built = layout.started.filter((name) => layout.project.services[name]!.build !== undefined);
     if (built.length > 0) {
       say(`building ${listText(built)}`);

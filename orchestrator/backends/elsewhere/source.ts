@@ -1,5 +1,6 @@
 /** The source of a run whose nodes are already running. */
 import type { SystemManifest } from '../../../kit/system.ts';
+import { storedSecret } from '../../files/stored_secret.ts';
 import { systemTools } from '../../home/manifest/systems.ts';
 import type { ClusterDriver, Source } from '../../run/backend.ts';
 import { Bridge } from '../../run/bridge/bridge.ts';
@@ -18,7 +19,7 @@ export function hookDriver(manifest: SystemManifest, clients?: readonly NodeClie
     tools: systemTools(manifest),
     start: (options) => {
       const { dataDirectory: sharedDirectory, tools = {}, parameters, programFolders } = options;
-      const plan = { sharedDirectory, tools, parameters, programFolders };
+      const plan = { sharedDirectory, secret: storedSecret(sharedDirectory), tools, parameters, programFolders };
       return connectElsewhere(options, (nodes) => Bridge.start(options, { ...plan, nodes }), clients);
     },
     faults: () => (manifest.elsewhere?.disconnect === undefined ? {} : { partition: disconnection }),

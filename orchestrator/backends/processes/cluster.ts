@@ -3,6 +3,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan, LinkPlan, NodePlace, PortPlan } from '../../../kit/system.ts';
+import { ensureSecret, storedSecret } from '../../files/stored_secret.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { assertFitsLoopback } from '../../model/isolation.ts';
 import { dialledLinks } from '../../model/links.ts';
@@ -109,6 +110,7 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
   let up = false;
   // `waitUntilReady` reports a node that exits during the start, so the callback does not.
   const onUnexpectedExit: ClusterOptions['onUnexpectedExit'] = (...ended) => up && options.onUnexpectedExit(...ended);
+  ensureSecret(options.dataDirectory);
   const ports = options.ports ?? portsByNode(reservation!, names);
   const places = planOf(options, ports, undefined);
   const links = await options.openLinks?.(dialledLinks(options.manifest, places)).catch(async (error: unknown) => {
@@ -186,6 +188,7 @@ function planOf(
     hostNodes,
     backing: backing ? placesOf(dataDirectory, backing.name, ports.slice(count), hostsFrom(count)) : undefined,
     sharedDirectory: dataDirectory,
+    secret: storedSecret(dataDirectory),
     tools,
     links,
     faultToken,

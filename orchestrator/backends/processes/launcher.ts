@@ -1,13 +1,23 @@
 /** Starts the commands of one node: its server, its set-up and its sidecars. */
 
-import { appendFileSync, chownSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import type { ClusterPlan, NodeCommand, NodePlace } from '../../../kit/system.ts';
-import { type Account, accountOf, asAccount, variablesOf } from '../../programs/process/account.ts';
+import { giveTree } from '../../files/owned_tree.ts';
+import {
+  type Account,
+  accountOf,
+  asAccount,
+  variablesOf,
+  withoutCapabilities,
+} from '../../programs/process/account.ts';
 import { Child } from '../../programs/process/child.ts';
 import { findProgram, newMark } from '../../programs/process/mark.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';
+import { behindCovers } from '../../programs/process/view.ts';
 import { refuseForeignData } from './foreign_data.ts';
+import { coversOf } from './reach.ts';
+import { holdsSecret, refuseSecretInWords } from './secret_use.ts';
 
 export interface LauncherOptions {
   readonly place: NodePlace;
@@ -32,6 +42,7 @@ export function launcher({
   const accounts = new Map<string | undefined, Account | undefined>();
   return async (name, command, logFile) => {
     refuseForeignData(name, command, { home: workingDirectory, dataDirectory: place.dataDirectory });
+    refuseSecretInWords(name, command);
     if (!accounts.has(command.user)) accounts.set(command.user, accountOf(command.user));
     const account = accounts.get(command.user);
     const environment = {
@@ -41,8 +52,17 @@ export function launcher({
     };
     const own = [command.command, ...command.arguments];
     // A missing program is started without wrappers, so that the error names it.
-    const exists = findProgram(command.command, environment.PATH ?? process.env.PATH ?? '', workingDirectory);
-    const [program, ...words] = exists ? wrap(account ? asAccount(account, own) : own) : own;
+    const path = environment.PATH ?? process.env.PATH ?? '';
+    const file = findProgram(command.command, path, workingDirectory);
+    const restricted = (program: string) => {
+      if (account === undefined) return withoutCapabilities(own);
+      const texts = [...command.arguments, ...Object.values(command.environment).filter(Boolean)];
+      const covers = coversOf({ account, plan, home: workingDirectory, program, texts, path });
+      return behindCovers(covers, workingDirectory, asAccount(account, own));
+    };
+    const [program, ...words] = file === undefined ? own : wrap(restricted(file));
+    // A server may log its settings.
+    if (holdsSecret(command)) appendFileSync(logFile, '', { mode: 0o600 });
     // A program that logs to /dev/stdout opens the file again.
     if (account) handOver(logFile, account);
     return Child.start(
@@ -57,7 +77,7 @@ function pathWith(folders: readonly string[], { environment }: NodeCommand): { r
   return { PATH: [...folders, environment.PATH ?? process.env.PATH].filter(Boolean).join(delimiter) };
 }
 
-function handOver(logFile: string, { uid, gid }: Account): void {
+function handOver(logFile: string, account: Account): void {
   appendFileSync(logFile, '');
-  chownSync(logFile, uid, gid);
+  giveTree(logFile, account, ({ stats }) => (stats.isFile() ? 'give' : 'leave'));
 }

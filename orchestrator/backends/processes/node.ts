@@ -30,6 +30,7 @@ import { type Launch, launcher } from './launcher.ts';
 import { NodeData } from './node_data.ts';
 import { type StrayPort, whyPortIsNotHeld } from './own_port.ts';
 import { moveDataAside } from './replacement.ts';
+import { holdsSecret } from './secret_use.ts';
 import { runSetUp } from './set_up.ts';
 import { Sidecars } from './sidecars.ts';
 
@@ -222,13 +223,15 @@ export class ProcessNode implements ClusterNode {
   /** If the data directory is blank, runs the set-up and then writes the files of the server and the sidecars. */
   async #prepare({ server, setUp, sidecars }: Commands, interruption?: AbortSignal): Promise<void> {
     const data = this.#data;
-    if (this.#isSetUp || !data.isBlank) return;
+    if (this.#isSetUp) return;
+    if (!data.isBlank) return data.reclaim(server.user);
     const { manifest, registry, logFile } = this.#options;
     const stopper = new AbortController();
     const signal = AbortSignal.any([stopper.signal, ...(interruption ? [interruption] : [])]);
     const withinSeconds = manifest.setUpWithinSeconds;
     data.begin(server.user);
-    if (setUp.length > 0) data.makePrivate();
+    const lasting = [server, ...sidecars.values()];
+    if (setUp.length > 0 || lasting.some(holdsSecret)) data.makePrivate();
     const done = runSetUp(setUp, {
       name: this.name,
       data,
@@ -245,7 +248,6 @@ export class ProcessNode implements ClusterNode {
     await done.finally(() => {
       this.#stopSetUp = undefined;
     });
-    const lasting = [server, ...sidecars.values()];
     for (const command of lasting) data.writeFiles(command);
     data.finish();
     this.#hasPreparedData = setUp.length > 0 || lasting.some(({ files }) => files !== undefined);

@@ -14,6 +14,8 @@ import {
 } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import type { NodeCommand } from '../../../kit/system.ts';
+import { giveTree } from '../../files/owned_tree.ts';
+import { SECRET_FILE } from '../../files/stored_secret.ts';
 import { GamedayError } from '../../model/error.ts';
 import { type Account, accountOf } from '../../programs/process/account.ts';
 
@@ -45,12 +47,32 @@ export class NodeData {
     this.markUnfinished();
     for (const name of remains) rmSync(join(this.#directory, name), { recursive: true, force: true });
     if (account === undefined) return;
+    this.reclaim(user);
     lchownSync(this.#directory, account.uid, account.gid);
-    // `plan.sharedDirectory` stays root's: it has the images of disks, which root mounts.
+    this.#share(account);
+  }
+
+  /** Gives kept data back to `user`. While a cluster is down they belong to the user of sudo, who may also have started it last. */
+  reclaim(user: string | undefined): void {
+    if (user === undefined || process.getuid?.() !== 0) return;
     const shared = dirname(this.#directory);
-    const { uid, mode } = statSync(shared);
-    chownSync(shared, uid, account.gid);
-    chmodSync(shared, mode | SHARED_BITS);
+    const keeper = statSync(shared).uid;
+    const account = keeper === 0 ? undefined : accountOf(user);
+    if (account === undefined) return;
+    this.#refuseLink();
+    const secret = lstatSync(join(shared, SECRET_FILE), { throwIfNoEntry: false });
+    giveTree(shared, account, ({ stats, depth }) => {
+      if (depth === 0) return 'enter';
+      return stats.uid === keeper && stats.ino !== secret?.ino ? 'give' : 'leave';
+    });
+    this.#share(account);
+  }
+
+  /** `plan.sharedDirectory` is root's: it has the images of disks, which root mounts. */
+  #share({ gid }: Account): void {
+    const shared = dirname(this.#directory);
+    chownSync(shared, 0, gid);
+    chmodSync(shared, statSync(shared).mode | SHARED_BITS);
   }
 
   markUnfinished(): void {
@@ -61,7 +83,10 @@ export class NodeData {
     rmSync(this.#unfinishedMark, { force: true });
   }
 
-  /** PostgreSQL refuses a data directory that others can enter, and `pg_basebackup` keeps the mode that it finds. */
+  /**
+   * PostgreSQL refuses a data directory that others can enter, and `pg_basebackup` keeps the mode that it finds. Redis writes
+   * its password into files that all can read.
+   */
   makePrivate(): void {
     chmodSync(this.#directory, 0o700);
   }
@@ -85,8 +110,8 @@ export class NodeData {
 
   /** Nothing is deleted or given away behind a link, which a command of a node may have made. */
   #refuseLink(): void {
-    if (lstatSync(this.#directory).isSymbolicLink())
-      throw new GamedayError('PROCESS_START', `${this.#directory} is a symbolic link: remove it`);
+    const link = [dirname(this.#directory), this.#directory].find((path) => lstatSync(path).isSymbolicLink());
+    if (link !== undefined) throw new GamedayError('PROCESS_START', `${link} is a symbolic link: remove it`);
   }
 
   /** Creates the folders on the way to a file, and returns its path. Throws if the way leads out of the directory. */

@@ -1,8 +1,9 @@
 /** A run whose orchestrator was killed. Its nodes, Prometheus and k6 go on without it, and are taken over as they are. */
 
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../../kit/system.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
 import { BRIDGE } from '../../model/bridge.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { type FaultRecord, RUN_FILES, type RunRecord } from '../../model/record.ts';
@@ -146,8 +147,7 @@ export class Orphan implements KilledRun {
       processes.map((each) => ({ ...each, runId: this.record.id })),
       graceMs,
     );
-    for (const name of readdirSync(this.path))
-      if (TEMPORARY_FOLDER.test(name)) rmSync(join(this.path, name), { recursive: true });
+    for (const name of readdirSync(this.path)) if (TEMPORARY_FOLDER.test(name)) tidyAway(join(this.path, name));
   }
 
   get isLoading(): boolean {

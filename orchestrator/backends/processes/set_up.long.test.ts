@@ -1,11 +1,14 @@
 /** `setUp`, `files` and `user`, with real processes. */
 
-import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { chmodSync, existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import type { System } from '../../../kit/system.ts';
+import type { NodePlace, System } from '../../../kit/system.ts';
 import { describeWith } from '../../../kit/testing/needs.ts';
 import { until } from '../../../kit/until.ts';
+import { accountOf } from '../../programs/process/account.ts';
 import { identify } from '../../programs/process/identity.ts';
+import { coversOf } from './reach.ts';
 import { inData, ShortClusters, server } from './testing/short_cluster.ts';
 
 let clusters: ShortClusters;
@@ -136,11 +139,62 @@ describeWith('root', process.platform === 'linux' && process.getuid?.() === 0)('
     ]);
   });
 
+  test("has no capability, and reads neither root's files nor what else lies in a closed folder", async () => {
+    writeFileSync(clusters.path('private'), 'text', { mode: 0o600 });
+    writeFileSync(clusters.path('.beside'), 'text', { mode: 0o644 });
+    const text =
+      'grep -E "^Cap(Inh|Prm|Eff|Amb)" /proc/self/status | cut -f2 | uniq; cat private .beside; printenv a.b';
+    const command = (name: string, dataDirectory: string) => ({
+      command: [
+        'bash',
+        '-c',
+        `(${text}) >"$0/${name}.tmp" 2>/dev/null; mv "$0/${name}"{.tmp,}; ${name === 'sidecar' ? 'sleep 600' : ''}`,
+        dataDirectory,
+      ],
+      environment: { 'a.b': 'kept' },
+    });
+    await clusters.start({
+      user: 'nobody',
+      setUp: ({ dataDirectory }) => [command('set-up', dataDirectory)],
+      sidecars: { side: ({ dataDirectory }) => command('sidecar', dataDirectory) },
+    });
+    await until(() => existsSync(clusters.path('nodes/node_0/sidecar')));
+    for (const name of ['set-up', 'sidecar'])
+      expect(clusters.read(`nodes/node_0/${name}`)).toBe('0000000000000000\nkept\n');
+  });
+
+  test('gets nothing of a closed folder by a link that it has laid', async () => {
+    mkdirSync(clusters.path('.beside'));
+    writeFileSync(clusters.path('.beside/file'), 'text');
+    const link = (node: NodePlace) => `${node.dataDirectory}/link`;
+    const setUp = (node: NodePlace) => [inData(node, 'ln -s ../../.beside link'), ['test', '!', '-e', link(node)]];
+    await expect(clusters.start({ user: 'nobody', setUp })).resolves.toMatchObject({ running: true });
+  });
+
+  test('is told which folder to open where root may not mount', () => {
+    mkdirSync(clusters.path('nodes'));
+    const plan = { nodes: [], tools: {}, sharedDirectory: clusters.path('nodes') };
+    const needs = { account: accountOf('nobody')!, plan, home: '/', program: '/bin/sh', texts: [], path: '' };
+    expect(() => coversOf(needs, false)).toThrow(`cannot reach its program or its data below ${clusters.directory}`);
+    chmodSync(clusters.directory, 0o701);
+    expect(coversOf(needs, false)).toEqual([]);
+  });
+
+  test('gets its data back from the user of sudo', async () => {
+    const system = { user: 'nobody', ...script('touch data ../shared') };
+    await (await clusters.start(system)).stop(0);
+    const { uid } = statSync(clusters.path('nodes/node_0/data'));
+    execFileSync('chown', ['-R', '4711', clusters.path('nodes')]);
+    await clusters.start(system);
+    const names = ['nodes', 'nodes/shared', 'nodes/node_0', 'nodes/node_0/data'];
+    expect(names.map((name) => statSync(clusters.path(name)).uid)).toEqual([0, uid, uid, uid]);
+  });
+
   test("writes to the shared directory, but cannot replace root's files there", async () => {
     mkdirSync(clusters.path('nodes'));
     writeFileSync(clusters.path('nodes/image'), '');
     await clusters.start({ user: 'nobody', ...script('touch ../shared && ! mv ../image ../moved') });
-    expect(readdirSync(clusters.path('nodes'))).toEqual(['image', 'node_0', 'shared']);
+    expect(readdirSync(clusters.path('nodes'))).toEqual(['.gameday-secret', 'image', 'node_0', 'shared']);
   });
 
   test.each([

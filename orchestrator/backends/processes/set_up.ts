@@ -41,7 +41,7 @@ export async function runSetUp(steps: readonly NodeCommand[], options: SetUpOpti
     for (const step of steps) {
       signal.throwIfAborted();
       data.writeFiles(step);
-      appendFileSync(logFile, `[gameday] set-up: ${shellWord(step.command)}\n`);
+      appendFileSync(logFile, `[gameday] set-up: ${shellWord(step.command)}\n`, { mode: 0o600 });
       const child = await launch(`the set-up of ${name}`, step, logFile);
       const incarnation = new Incarnation(child, registry);
       started.push(incarnation);

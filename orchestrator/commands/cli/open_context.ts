@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import { DataDirectory } from '../../files/data_directory.ts';
+import { onHousekeepingWarning } from '../../files/housekeeping.ts';
 import { Systems } from '../../home/manifest/systems.ts';
 import { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
 import { EXIT } from '../../model/exit_code.ts';
@@ -18,6 +19,14 @@ export async function openContext(cli: Cli, isVerbose: boolean): Promise<Context
   const write = (text: string) => terminal.stderr.write(`${text}\n`);
   const signals = new SignalWatch((message) => write(`\n${withProgramNames(cli, message)}`));
   guard(signals, (error) => write(`\n${complaint(cli, error, isVerbose)}`));
+  onHousekeepingWarning((message) =>
+    write(`${terminal.errColors.yellow('warning')}: ${withProgramNames(cli, message)}`),
+  );
+  const data = dataDirectory(cli, cli.environment.GAMEDAY_DIRECTORY);
+  // This also covers what another process wrote for this command, or an earlier command that was killed.
+  process.prependOnceListener('exit', () => {
+    for (const each of [data, ...data.others().map((other) => other.data)]) each.noteUse();
+  });
   if (isVerbose) showPrograms((line) => write(terminal.errColors.dim(line)));
   return {
     root,
@@ -28,7 +37,7 @@ export async function openContext(cli: Cli, isVerbose: boolean): Promise<Context
     ownCommand: [process.execPath, ...process.execArgv, ...process.argv.slice(1)],
     systems: await Systems.project(root),
     catalogue: new ScenarioCatalogue(root),
-    directories: new RunDirectories(dataDirectory(cli, cli.environment.GAMEDAY_DIRECTORY)),
+    directories: new RunDirectories(data),
   };
 }
 

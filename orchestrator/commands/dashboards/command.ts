@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { counted } from '../../../kit/counted.ts';
 import { messageOf } from '../../../kit/errors.ts';
 import { yamlOf } from '../../backends/kubernetes/yaml_of.ts';
+import { noteWritten } from '../../files/housekeeping.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import {
@@ -46,8 +47,9 @@ export async function exportCommand(context: Context, flags: ExportFlags): Promi
   if (source !== undefined)
     throw new GamedayError('USAGE', `--output ${output} would overwrite the dashboard ${source}`);
   try {
-    if (format === 'files') mkdirSync(path, { recursive: true });
+    const created = format === 'files' ? mkdirSync(path, { recursive: true }) : undefined;
     for (const [file, text] of written) writeFileSync(file, text);
+    for (const each of created === undefined ? written.keys() : [created]) noteWritten(each);
   } catch (error) {
     throw new GamedayError('USAGE', `--output ${output}: ${messageOf(error)}`, { cause: error });
   }

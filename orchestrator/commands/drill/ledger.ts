@@ -1,6 +1,7 @@
 /** Stores the last drill of each alert in `.gameday/drills.json`, for `explain`. */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { tidy } from '../../files/housekeeping.ts';
 import { replaceFile } from '../../files/replace_file.ts';
 import type { DrillOutcome } from './outcome.ts';
 
@@ -25,8 +26,10 @@ export class DrillLedger {
   /** Stores the outcomes, replacing earlier ones of the same alerts. */
   record(outcomes: readonly DrillOutcome[]): void {
     const drills = { ...this.#read().drills, ...Object.fromEntries(outcomes.map((each) => [each.alert, each])) };
-    mkdirSync(dirname(this.#file), { recursive: true });
-    replaceFile(this.#file, `${JSON.stringify({ version: 1, drills } satisfies LedgerDocument, null, 2)}\n`);
+    tidy(`write ${this.#file}`, () => {
+      mkdirSync(dirname(this.#file), { recursive: true });
+      replaceFile(this.#file, `${JSON.stringify({ version: 1, drills } satisfies LedgerDocument, null, 2)}\n`);
+    });
   }
 
   #read(): LedgerDocument {

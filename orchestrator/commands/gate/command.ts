@@ -1,12 +1,13 @@
 /** `gate`: compares the performance of two versions. */
 
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
 import { IS_CLONE } from '../../../kit/installation.ts';
 import { makeFolder } from '../../files/data_directory.ts';
+import { tidy, tidyAway } from '../../files/housekeeping.ts';
 import { systemTools } from '../../home/manifest/systems.ts';
 import { scenarioLoader } from '../../home/project.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
@@ -28,7 +29,7 @@ import { build } from './build.ts';
 import { compare, unmeasured, workloadOf } from './compare.ts';
 import { machineText } from './machine.ts';
 import { type GatePlan, type PlanFlags, planGate } from './plan.ts';
-import { addToHistory, readHistory } from './regression/history.ts';
+import { addToHistory, type HistoryEntry, readHistory } from './regression/history.ts';
 import { isUndisturbed } from './regression/outcome.ts';
 import { PAIRS_MAX, PAIRS_MIN } from './regression/sequence.ts';
 import { seriesOf } from './regression/series.ts';
@@ -81,7 +82,10 @@ export async function gateCommand(command: Context, flags: GateFlags): Promise<E
   const isInBase = async (commit: string) =>
     ((await repository.commonCommit(commit, record.sides.base.commit)) ?? commit) === commit;
   if (isMain) await addToHistory(historyFile, record, isInBase).catch(warn('the history was not written'));
-  const history = readHistory(historyFile);
+  let history: HistoryEntry[] = [];
+  tidy(`read ${historyFile}`, () => {
+    history = readHistory(historyFile);
+  });
   writeFileSync(join(directory.path, RUN_FILES.reportMarkdown), renderMarkdown(record, history));
   if (remoteWrite && isMain) {
     await sendSeries(
@@ -200,10 +204,7 @@ async function measure(
   signals.watch(directory.path);
   makeFolder(place.scratch);
   // An exit handler, so that the folders are also removed after a second Ctrl-C.
-  process.once('exit', () => {
-    for (const folder of [place.scratch, place.checkouts])
-      rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-  });
+  process.once('exit', () => tidyAway(place.scratch, place.checkouts));
   try {
     const options = { repository, systems, command: flags.build, changed };
     const from = Date.now();

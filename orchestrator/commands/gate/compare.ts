@@ -1,9 +1,9 @@
 /** Compares two versions of one system. */
 
-import { rmSync } from 'node:fs';
 import { processes } from '../../backends/processes/backend.ts';
 import { processSource } from '../../backends/processes/source.ts';
 import { writeHomeLibrary } from '../../files/home_library.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
 import type { Systems } from '../../home/manifest/systems.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
@@ -133,6 +133,6 @@ async function repeatRun(
     );
   const trial = { ...control, ...trialOfRun(directory, record) };
   // Only the newest runs are kept, and trials must not push the user's own out.
-  rmSync(directory.path, { recursive: true, force: true });
+  tidyAway(directory.path);
   return trial;
 }

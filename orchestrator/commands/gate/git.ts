@@ -1,10 +1,11 @@
 /** Runs git for the gate. */
 
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { tidyAway } from '../../files/housekeeping.ts';
 import { GamedayError } from '../../model/error.ts';
 
 /** Unsets the variables that git sets for its hooks: they would point a checkout's git to the wrong repository. */
@@ -44,7 +45,7 @@ export async function withIndex<T>(work: (index: string) => Promise<T>): Promise
   try {
     return await work(join(folder, 'index'));
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    tidyAway(folder);
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { cpSync, existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { noteWritten } from '../../files/housekeeping.ts';
 import { GamedayError } from '../../model/error.ts';
 import { entriesOf, git, submodulesOf, tryGit, withIndex } from './git.ts';
 
@@ -50,6 +51,7 @@ export class Repository {
   /** The files as they are now, also in submodules, with new ones and without ignored ones. */
   async worktree(): Promise<Version> {
     const real = resolve(this.root, await git(this.root, ['rev-parse', '--git-path', 'index']));
+    noteWritten(resolve(this.root, await git(this.root, ['rev-parse', '--git-path', 'objects'])));
     const tree = await withIndex(async (index) => {
       // The real index knows the files that are tracked although they are ignored.
       if (existsSync(real)) cpSync(real, index, { preserveTimestamps: true });

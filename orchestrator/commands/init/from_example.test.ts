@@ -21,10 +21,10 @@ test('the help names every example', async () => {
 });
 
 test.each(exampleNames())(
-  '%s stands alone, with a manifest of at most 40 lines and the driver that is tested',
+  '%s stands alone, with a manifest of at most 45 lines and the driver that is tested',
   async (example) => {
     expect(await init('--from', example)).toMatchObject({ code: 0 });
-    expect(read('system.ts').trimEnd().split('\n').length).toBeLessThanOrEqual(40);
+    expect(read('system.ts').trimEnd().split('\n').length).toBeLessThanOrEqual(45);
     for (const path of ['system.ts', 'README.md', 'scenarios/failover.yaml']) expect(read(path)).not.toContain('../..');
     for (const [, path] of read('system.ts').matchAll(/ from '(\..+)';$/gm)) expect(read(path!)).not.toContain('../..');
     expect(existsSync(join(folder, '.gameday/scenario.schema.json'))).toBe(true);

@@ -2,11 +2,12 @@
  * The folder of the programs that `open` and `run --observe` keep running. It is in the data directory, so that `down --all`
  * finds them after a SIGKILL, wherever the run itself lies.
  */
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import type { DataDirectory } from '../../files/data_directory.ts';
+import { type DataDirectory, makeFolder } from '../../files/data_directory.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { isRunning } from '../../programs/process/identity.ts';
 import { ProcessTree } from '../../programs/process/process_tree.ts';
@@ -39,7 +40,7 @@ export class Workplace {
 
   readonly #removeNow = (): void => {
     new ProcessTree(this.registry.processes).killNow();
-    rmSync(this.path, { recursive: true, force: true, maxRetries: 3 });
+    tidyAway(this.path);
   };
 }
 
@@ -47,7 +48,7 @@ export class Workplace {
 function folderIn(data: DataDirectory): string {
   try {
     data.make();
-    mkdirSync(join(data.base, FOLDER), { recursive: true });
+    makeFolder(join(data.base, FOLDER));
     return join(data.base, FOLDER);
   } catch {
     return tmpdir();
@@ -58,6 +59,6 @@ function folderIn(data: DataDirectory): string {
 export function removeAbandonedWorkplaces(base: string): void {
   for (const file of globSync(`${FOLDER}/*/${RUN_FILES.processes}`, { cwd: base, absolute: true })) {
     const owner = readRegistry(file)?.orchestrator;
-    if (owner !== undefined && !isRunning(owner)) rmSync(dirname(file), { recursive: true, force: true });
+    if (owner !== undefined && !isRunning(owner)) tidyAway(dirname(file));
   }
 }

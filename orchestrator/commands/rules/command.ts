@@ -2,6 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { noteWritten } from '../../files/housekeeping.ts';
 import { ruleFiles } from '../../home/manifest/systems.ts';
 import { scenarioLoader } from '../../home/project.ts';
 import { type Export, type ExportOptions, exportRules } from '../../home/rules/export.ts';
@@ -88,7 +89,11 @@ export async function exportCommand(command: Context, flags: ExportFlags): Promi
   const { groups } = result;
   const text = rulesYaml(flags.format === 'prometheus' ? { groups } : prometheusRule(groups, manifest.name, flags));
   if (flags.output === undefined) print(context, text.trimEnd());
-  else writeFileSync(resolve(context.workingDirectory, flags.output), text);
+  else {
+    const file = resolve(context.workingDirectory, flags.output);
+    writeFileSync(file, text);
+    noteWritten(file);
+  }
   if (flags.format === 'prometheus' && (flags.name !== undefined || flags.label.length > 0))
     note(context, '--name and --label are not used: a rule file of Prometheus has neither');
   for (const line of [...exportRemarks(result, options), ...(nodes?.remarks ?? [])]) note(context, line);

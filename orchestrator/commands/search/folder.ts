@@ -1,7 +1,8 @@
 /** The folder in which a search keeps what it has found: `.gameday/searches/<id>/`. */
-import { existsSync, readdirSync, renameSync, rmdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, renameSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolder } from '../../files/data_directory.ts';
+import { tidy, tidyAway } from '../../files/housekeeping.ts';
 import { replaceFile } from '../../files/replace_file.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import type { TrialResult } from '../../model/trial.ts';
@@ -35,19 +36,21 @@ export class SearchFolder {
   keep(name: string, { directory }: Trial): string {
     const place = join(this.path, name);
     makeFolder(this.path);
-    rmSync(join(directory, RUN_FILES.nodes), { recursive: true, force: true });
+    tidyAway(join(directory, RUN_FILES.nodes));
     renameSync(directory, place);
     return place;
   }
 
   /** Removes the folder of a trial, unless it was kept. */
   discard({ directory }: Trial): void {
-    rmSync(directory, { recursive: true, force: true });
+    tidyAway(directory);
   }
 
   /** Removes the folder if nothing was kept. */
   close(): void {
-    rmSync(join(this.path, SCRATCH), { force: true });
-    if (existsSync(this.path) && readdirSync(this.path).length === 0) rmdirSync(this.path);
+    tidyAway(join(this.path, SCRATCH));
+    tidy(`delete ${this.path}`, () => {
+      if (existsSync(this.path) && readdirSync(this.path).length === 0) rmdirSync(this.path);
+    });
   }
 }

@@ -1,7 +1,6 @@
-/** Runs designs with real nodes: as trials, and as ordinary runs for a report. */
-import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BackendChoice } from '../../backends/choice.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
 import { scenarioLoader } from '../../home/project.ts';
 import type { LoadedScenario, ScenarioLoader } from '../../home/scenario/load.ts';
 import { hasCode } from '../../model/error.ts';
@@ -68,7 +67,7 @@ export class TrialLab implements Lab {
     const { record, directory } = await runOne(context, plan, { seed, keep: true, traceShare: 0 });
     if (record.verdict?.criteria.some((each) => each.alert === alert && each.result === 'fail'))
       return join(directory.path, RUN_FILES.reportHtml);
-    rmSync(directory.path, { recursive: true, force: true });
+    tidyAway(directory.path);
     context.signals.signal.throwIfAborted();
     note(context, record.error ? `It could not run: ${record.error.message}` : 'It has not shown the finding.');
     return undefined;

@@ -1,7 +1,9 @@
 /** `watch`: shows a run in progress, or a standing cluster, live. */
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { messageOf } from '../../../kit/errors.ts';
+import { makeFolder } from '../../files/data_directory.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { PromApi } from '../../programs/prometheus/api.ts';
@@ -98,7 +100,7 @@ async function withPrometheus<T>(
 ): Promise<T> {
   const binary = (await obtainTools(context, ['prometheus'])).get('prometheus')!.path;
   const folder = join(context.directories.base, 'watch');
-  mkdirSync(folder, { recursive: true });
+  makeFolder(folder);
   const path = mkdtempSync(join(folder, 'watch-'));
   let prometheus: Prometheus | undefined;
   try {
@@ -128,7 +130,7 @@ async function withPrometheus<T>(
     return await work(prometheus!.url);
   } finally {
     await prometheus?.stop(0);
-    rmSync(path, { recursive: true, force: true });
+    tidyAway(path);
   }
 }
 

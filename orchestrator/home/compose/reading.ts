@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { GamedayError, hasCode } from '../../model/error.ts';
+import { COMPOSE_SECRET } from '../../model/secret.ts';
 import { docker, NOT_INSTALLED } from '../../programs/docker.ts';
 import { readPlainly } from './plain_reading.ts';
 import type { ComposeProject } from './project.ts';
@@ -21,7 +22,10 @@ export async function readProject(named: readonly string[]): Promise<ComposeProj
   const plain = readPlainly(files);
   const words = ['compose', ...files.flatMap((file) => ['--file', file]), '--profile', '*'];
   try {
-    const config = await docker([...words, 'config', '--format', 'json'], { workingDirectory: dirname(files[0]!) });
+    const config = await docker([...words, 'config', '--format', 'json'], {
+      workingDirectory: dirname(files[0]!),
+      defaults: { [COMPOSE_SECRET.variable]: COMPOSE_SECRET.placeholder },
+    });
     return { services: {}, ...JSON.parse(config) } as ComposeProject;
   } catch (error) {
     if (!hasCode(error, 'COMPOSE')) throw error;

@@ -6,6 +6,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { makeFolder } from '../../files/data_directory.ts';
+import { noteWritten } from '../../files/housekeeping.ts';
 
 export interface HomeOptions {
   readonly name: string;
@@ -58,6 +59,7 @@ export function writeHome(directory: string, files: readonly HomeFile[]): void {
   for (const { path, text } of files) {
     makeFolder(dirname(join(directory, path)), 'make it writable, or choose another directory');
     writeFileSync(join(directory, path), text, { flag: 'wx' });
+    noteWritten(join(directory, path));
   }
 }
 

@@ -17,7 +17,7 @@ const without = (...missing: string[]) => ({ hasProgram: (name: string) => !miss
 
 test.each([
   ['macOS', { platform: 'darwin' }, 'needs Linux, and this is macOS: run it in a virtual machine'],
-  ['no root', { isRoot: false }, 'needs root, to mount a disk for each node: run it with `sudo'],
+  ['no root', { isRoot: false }, 'needs root, to mount a disk for each node: put `sudo env "PATH=$PATH"` before'],
   ['a plain container', { mayMount: () => false }, 'may not mount disks: in a container, start that with --privileged'],
   ['no loop devices', { hasLoopDevices: () => false }, 'needs loop devices'],
   ['no mkfs', without('mkfs.ext4'), 'needs mkfs.ext4: install the package e2fsprogs'],

@@ -28,7 +28,8 @@ export function whyNoOwnDisks(machine: DiskMachine = thisMachine()): string | un
     const name = machine.platform === 'darwin' ? 'macOS' : machine.platform;
     return `needs Linux, and this is ${name}: run it in a virtual machine, or in a container with --privileged`;
   }
-  if (!machine.isRoot) return 'needs root, to mount a disk for each node: run it with `sudo -E env "PATH=$PATH"`';
+  if (!machine.isRoot)
+    return 'needs root, to mount a disk for each node: put `sudo env "PATH=$PATH"` before the command, or give the GitHub action `root: true`';
   if (!machine.mayMount())
     return "needs the machine's own root, and this one may not mount disks: in a container, start that with --privileged";
   if (!machine.hasLoopDevices())

@@ -9,7 +9,7 @@ import { loopDeviceOf, type OwnDescriptor, onOwnDisk } from './guard.ts';
 import { BLOCK_BYTES, copyOut, pathOf, shutDown, thaw, unmount } from './operations.ts';
 import { runProgram } from './system_programs.ts';
 
-const ENDING = '.ext4';
+export const IMAGE_ENDING = '.ext4';
 const MODE = 0o600;
 /** No blocks are kept for root, so a full disk is full for all. Nothing is zeroed, so the image stays sparse. */
 const FORMAT = ['-q', '-F', '-m0', `-b${BLOCK_BYTES}`, '-E', 'lazy_itable_init=1,lazy_journal_init=1,nodiscard'];
@@ -27,7 +27,7 @@ export class DiskImage {
   /** @param folder its parent must exist */
   constructor(folder: string) {
     this.folder = join(realpathSync(dirname(folder)), basename(folder));
-    this.file = this.folder + ENDING;
+    this.file = this.folder + IMAGE_ENDING;
   }
 
   /** The images that root has made in this folder. One that came with a download or a clone is never mounted. */
@@ -41,8 +41,8 @@ export class DiskImage {
       return isOfRoot && (process.geteuid?.() !== 0 || labelIn(file) === labelFor(file));
     };
     return readdirSync(parent)
-      .filter((name) => name.endsWith(ENDING) && isMadeHere(name))
-      .map((name) => new DiskImage(join(parent, basename(name, ENDING))));
+      .filter((name) => name.endsWith(IMAGE_ENDING) && isMadeHere(name))
+      .map((name) => new DiskImage(join(parent, basename(name, IMAGE_ENDING))));
   }
 
   get exists(): boolean {

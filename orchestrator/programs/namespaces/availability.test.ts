@@ -33,7 +33,7 @@ test.each<[string, Partial<Machine>, string]>([
   [
     'no root and no user namespaces',
     { ...failing('--net', DENIED), ...restricted('user/max_user_namespaces', '0') },
-    'which this machine forbids: run Gameday as root, or allow it with `sudo sysctl user.max_user_namespaces=10000`',
+    'which this machine forbids: allow it until the next boot with `sudo sysctl user.max_user_namespaces=10000`',
   ],
   [
     "Ubuntu's restriction, which shows at the first use",
@@ -41,7 +41,7 @@ test.each<[string, Partial<Machine>, string]>([
       ...failing('link set lo up', 'RTNETLINK answers: Operation not permitted'),
       ...restricted('kernel/apparmor_restrict_unprivileged_userns', '1'),
     },
-    "Ubuntu's AppArmor forbids: run Gameday as root, or allow it with `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`",
+    "Ubuntu's AppArmor forbids: allow it until the next boot with `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`",
   ],
   ['a refusal without a known cause', failing('--net', DENIED), `was refused (${DENIED}): run Gameday as root`],
   ['root in a container', { isRoot: true, ...failing('--net', DENIED) }, 'a container needs `--privileged`'],

@@ -39,6 +39,9 @@ const RESTRICTIONS = [
   { path: 'user/max_user_namespaces', forbids: '0', allows: '10000', by: 'this machine' },
 ] as const;
 
+/** sudo has a `PATH` of its own, which lacks a Node from nvm. */
+const AS_ROOT = 'run Gameday as root: put `sudo env "PATH=$PATH"` before the command';
+
 /** True, or the reason why a run cannot have a namespace of this kind. */
 export function namespaceAvailable(kind: Namespace, machine = THIS_MACHINE): true | string {
   const { platform, isRoot } = machine;
@@ -66,7 +69,7 @@ function whyRefused(complaint: string, { isRoot, setting }: Machine): string {
     return `root may not make namespaces here (${complaint}): a container needs \`--privileged\`, or the capabilities SYS_ADMIN and NET_ADMIN`;
   const restriction = RESTRICTIONS.find(({ path, forbids }) => setting(path) === forbids);
   if (restriction === undefined)
-    return `without root it takes a user namespace, which was refused (${complaint}): run Gameday as root`;
+    return `without root it takes a user namespace, which was refused (${complaint}): ${AS_ROOT}`;
   const { path, allows, by } = restriction;
-  return `without root it takes a user namespace, which ${by} forbids: run Gameday as root, or allow it with \`sudo sysctl ${path.replace('/', '.')}=${allows}\``;
+  return `without root it takes a user namespace, which ${by} forbids: allow it until the next boot with \`sudo sysctl ${path.replace('/', '.')}=${allows}\`, or ${AS_ROOT}`;
 }

@@ -1,12 +1,7 @@
-/**
- * Runs a command under another account, for programs that refuse root.
- *
- * Root's folders are often closed to others: `/root` with the tools' cache, or a temporary folder. Their modes must not change, so
- * the command keeps the capability to read and search any folder. It can write only where its account can.
- */
+/** Runs a command under another account, or without the capabilities that Gameday has in namespaces of its own. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { GamedayError } from '../../model/error.ts';
+import { isEnclosed } from '../namespaces/own.ts';
 import { findProgram } from './mark.ts';
 
 export interface Account {
@@ -16,8 +11,8 @@ export interface Account {
   readonly home: string;
 }
 
-/** The bit of CAP_DAC_READ_SEARCH, see capabilities(7). */
-const READ_SEARCH_BIT = 1n << 2n;
+/** With these sets empty, a program that root does not run has no capabilities: see capabilities(7). */
+const NO_CAPABILITIES = ['--inh-caps=-all', '--ambient-caps=-all'];
 
 /**
  * The account to change to. Undefined if the command runs as Gameday does: no user is named, it is root, or Gameday is not root.
@@ -44,30 +39,18 @@ export function accountOf(user: string | undefined, ownUid = process.getuid?.())
 
 /** Prefixes a command line with `setpriv`, which changes the account and then executes the command in the same process. */
 export function asAccount({ uid, gid }: Account, words: readonly string[]): string[] {
-  const capability = passingCapability();
-  return [
-    setpriv()!,
-    `--reuid=${uid}`,
-    `--regid=${gid}`,
-    '--init-groups',
-    `--inh-caps=-all,+${capability}`,
-    `--ambient-caps=+${capability}`,
-    // Without this bit, access(2) ignores capabilities. PostgreSQL finds its own programs with that call.
-    '--securebits=+no_setuid_fixup',
-    '--',
-    ...words,
-  ];
+  return [setpriv()!, `--reuid=${uid}`, `--regid=${gid}`, '--init-groups', ...NO_CAPABILITIES, '--', ...words];
+}
+
+/** In its user namespace Gameday has all capabilities, and a command would inherit them. */
+export function withoutCapabilities(words: readonly string[]): readonly string[] {
+  const hasAll = isEnclosed() && process.getuid?.() !== 0;
+  return hasAll ? [setpriv() ?? 'setpriv', ...NO_CAPABILITIES, '--', ...words] : words;
 }
 
 /** The variables by which programs learn their account. */
 export function variablesOf({ name, home }: Account): Record<string, string> {
   return { USER: name, LOGNAME: name, HOME: home };
-}
-
-/** Root in a Docker container lacks the capability to only read, and has the one that also allows writing. */
-function passingCapability(): string {
-  const [, permitted = '0'] = /^CapPrm:\s+(\w+)$/m.exec(readFileSync('/proc/self/status', 'utf8')) ?? [];
-  return (BigInt(`0x${permitted}`) & READ_SEARCH_BIT) === 0n ? 'dac_override' : 'dac_read_search';
 }
 
 function setpriv(): string | undefined {

@@ -2,9 +2,10 @@
  * Finds and ends the processes that a killed orchestrator left behind, by the registries of its runs and by the marker
  * in their environment.
  */
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { tidyAway } from '../../files/housekeeping.ts';
 import { identify, isRunning, type ProcessIdentity } from './identity.ts';
 import { ProcessTree } from './process_tree.ts';
 import {
@@ -77,8 +78,7 @@ export function removeJudgeCopies(base: string, inUse: (runDirectory: string) =>
     expandDirectories: false,
   }).map((copy) => join(base, copy));
   const left = copies.filter((copy) => !inUse(dirname(copy)));
-  for (const copy of left) rmSync(copy, { recursive: true, force: true });
-  return left.length;
+  return tidyAway(...left);
 }
 
 /**

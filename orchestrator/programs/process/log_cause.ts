@@ -1,6 +1,7 @@
 /** Extracts the cause of a process's failure from the end of its log, as one readable line, for any log format. */
 import { readFileSync } from 'node:fs';
 import { withoutColors } from '../../../kit/printable.ts';
+import { withoutSecrets } from '../../model/secret.ts';
 
 const SERIOUS =
   /\b(error|exception|panic|fatal|cannot|could not|failed|refused|denied|in use|requires?|invalid|unknown)\b/i;
@@ -15,7 +16,7 @@ const ERROR_LEVEL = 50;
 export function tailOf(file: string, lines: number, start = 0): string {
   try {
     const log = readFileSync(file).subarray(start).toString();
-    return withoutColors(log.trimEnd().split('\n').slice(-lines).join('\n'));
+    return withoutSecrets(withoutColors(log.trimEnd().split('\n').slice(-lines).join('\n')));
   } catch {
     return '';
   }

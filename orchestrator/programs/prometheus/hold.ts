@@ -7,6 +7,7 @@ import { execFile } from 'node:child_process';
 import { closeSync, constants, linkSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { tidyAway } from '../../files/housekeeping.ts';
 import { replaceFile } from '../../files/replace_file.ts';
 
 export class Hold {
@@ -56,6 +57,6 @@ export class Hold {
 
   /** Call it when Prometheus has ended. */
   remove(): void {
-    rmSync(this.#folder, { recursive: true, force: true });
+    tidyAway(this.#folder);
   }
 }

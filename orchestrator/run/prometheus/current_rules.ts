@@ -1,8 +1,9 @@
 /** Judges a finished run by the working tree's rules, rewritten as that run would have rewritten them. */
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { SystemManifest } from '../../../kit/system.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
 import { ruleFilesOfRun } from '../../home/manifest/systems.ts';
 import { type RuleSource, readRuleFile, rulesYaml } from '../../home/rules/file.ts';
 import { HomeRules } from '../../home/rules/home_rules.ts';
@@ -43,7 +44,7 @@ export async function judgeByCurrentRules(
     const verdict = await judgeStage({ ...input, record: { ...record, changes }, rulesFiles: [...own, ...mappings] });
     return { verdict, changes };
   } finally {
-    rmSync(scratch, { recursive: true });
+    tidyAway(scratch);
   }
 }
 

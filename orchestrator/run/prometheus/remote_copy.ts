@@ -3,12 +3,13 @@
  * series. The run waits for the queue to drain, and then ends each series. The receiver never affects the verdict.
  */
 
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
 import { withTimeLimit } from '../../../kit/time_limit.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
 import { type RemoteWriteRecord, RUN_FILES } from '../../model/record.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
@@ -156,7 +157,7 @@ export class RemoteCopy {
    * Call after Prometheus has exited.
    */
   remove(): void {
-    rmSync(this.#secrets, { recursive: true, force: true });
+    tidyAway(this.#secrets);
     const { search } = new URL(this.#endpoint.url);
     if (search === '') return;
     for (const name of [join(RUN_FILES.prometheus, 'prometheus.yml'), join(RUN_FILES.logs, 'prometheus.log')]) {

@@ -2,10 +2,11 @@
  * Passes the credentials in the nodes' URLs to the run's Prometheus. They go into temporary files, because the
  * configuration outlives the run.
  */
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Document } from 'yaml';
 import type { SystemManifest } from '../../../kit/system.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
 import { urlOf } from '../../model/node_address.ts';
 
 const FOLDER = '.node-credentials';
@@ -42,5 +43,5 @@ export function scrapeWithCredentials(
 
 /** Call once Prometheus has ended. */
 export function removeScrapeCredentials(runDirectory: string): void {
-  rmSync(join(runDirectory, FOLDER), { recursive: true, force: true });
+  tidyAway(join(runDirectory, FOLDER));
 }

@@ -2,9 +2,10 @@
  * `resume.json`: the state that another orchestrator needs, besides `run.json`, to take over a run's processes. The
  * file exists only while they run.
  */
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../../kit/system.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
 import type { Segment } from '../../model/segment.ts';
 import { isEnclosed } from '../../programs/namespaces/own.ts';
 
@@ -26,7 +27,7 @@ export interface ResumeState {
 
 export function writeResumeState(runDirectory: string, state: ResumeState): void {
   const file = join(runDirectory, FILE);
-  // The plan has the token of the nodes' fault endpoints.
+  // The plan has the cluster's secret, and the token of the nodes' fault endpoints.
   writeFileSync(`${file}.new`, JSON.stringify({ ...state, isEnclosed: isEnclosed() || undefined }), { mode: 0o600 });
   renameSync(`${file}.new`, file);
 }
@@ -41,5 +42,5 @@ export function readResumeState(runDirectory: string): ResumeState | undefined {
 }
 
 export function removeResumeState(runDirectory: string): void {
-  rmSync(join(runDirectory, FILE), { force: true });
+  tidyAway(join(runDirectory, FILE));
 }

@@ -3,9 +3,9 @@
  * after the other.
  */
 
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../kit/system.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
 import { CHECKER_NAMES } from '../../home/checkers/list.ts';
 import { projectVersion } from '../../home/project.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
@@ -60,8 +60,8 @@ export async function runTrial(given: TrialOptions): Promise<TrialResult> {
   signal.addEventListener('abort', abort);
   try {
     given.onDirectory?.(directory.path);
-    const run = await prepare({ ...given, signal: own.signal }, directory).catch(async (error: unknown) => {
-      await remove(directory.path);
+    const run = await prepare({ ...given, signal: own.signal }, directory).catch((error: unknown) => {
+      tidyAway(directory.path);
       throw error;
     });
     const notAsked = new Set(unavailableCheckers(plan.loaded.manifest));
@@ -70,7 +70,7 @@ export async function runTrial(given: TrialOptions): Promise<TrialResult> {
       offers = await perform(run, new Experiment(run, driver, listener(notAsked)));
     });
     run.journal.enter('done');
-    await remove(signal.aborted ? directory.path : join(directory.path, RUN_FILES.nodes));
+    tidyAway(signal.aborted ? directory.path : join(directory.path, RUN_FILES.nodes));
     signal.throwIfAborted();
     const seconds = (performance.now() - began) / 1000;
     return { ...resultOf(run.journal.record, notAsked), ...offers, seconds, directory: directory.path };
@@ -147,8 +147,4 @@ async function offersOf({ nodes, bridge }: Cluster, { loaded, signal }: RunOptio
   if (bridge === undefined) return { hasLeader };
   const answer = await askBridge(`${bridge.urlOf(0)}/methods`, { timeoutMs: METHODS_MS, signal });
   return { hasLeader, methods: JSON.parse(answer) as ConnectionMethods };
-}
-
-function remove(path: string): Promise<void> {
-  return rm(path, { recursive: true, force: true });
 }

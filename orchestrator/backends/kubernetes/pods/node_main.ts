@@ -4,6 +4,7 @@ import { hostname } from 'node:os';
 import { messageOf } from '../../../../kit/errors.ts';
 import type { ClusterPlan } from '../../../../kit/system.ts';
 import { systems } from '../../../../services/index.ts';
+import { secretFrom } from '../../../model/secret.ts';
 import { podsOf } from '../layout.ts';
 import { serviceDomain } from './domain.ts';
 
@@ -34,6 +35,7 @@ async function main(system: string, { GAMEDAY_SECRET: secret = '', ...environmen
     hostNodes,
     backing: servers,
     sharedDirectory: '/data/shared',
+    secret: secretFrom(secret),
     tools: {},
     faultToken: environment.GAMEDAY_ADMIN_TOKEN,
   };

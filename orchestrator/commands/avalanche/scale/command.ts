@@ -1,11 +1,12 @@
 /** `scale`: the catalogue of QR-Avalanche in virtual time, and one report. */
 
 import { randomBytes } from 'node:crypto';
-import { rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { wrap } from '../../../../kit/wrap.ts';
 import { makeFolder } from '../../../files/data_directory.ts';
+import { tidyAway } from '../../../files/housekeeping.ts';
 import { GamedayError } from '../../../model/error.ts';
 import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
 import { suggestion } from '../../../model/problems.ts';
@@ -64,7 +65,7 @@ export async function scaleCommand(context: Context, flags: ScaleFlags): Promise
   const fits = fitsOf(runs);
   const place = { root, tools, signal, scratch, registry: runRegistry({ id, path: directory }) };
   const firing = signal.aborted ? [] : await firingRules('scale', (now) => seriesOf(runs, fits, now), place);
-  rmSync(scratch, { recursive: true });
+  tidyAway(scratch);
   const headline = headlineOf(runs, firing, signal.aborted, partOf(flags));
   const couldNotRun = headline.result !== 'fail' && runs.some(({ result }) => result === 'error');
   const exitCode = signal.aborted

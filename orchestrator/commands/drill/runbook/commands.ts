@@ -1,9 +1,10 @@
 /** Runs the commands of a runbook one after the other, and judges what they show. */
 import { appendFileSync } from 'node:fs';
-import { mkdir, mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf } from '../../../../kit/errors.ts';
+import { tidyAway } from '../../../files/housekeeping.ts';
 import { missingLines } from './expectations.ts';
 import type { StepResult } from './result.ts';
 import { runInShell, type ShellOptions, type ShellResult } from './shell.ts';
@@ -40,7 +41,7 @@ export async function runCommands(commands: readonly Command[], options: Command
     for (const command of commands) results.push({ text: command.text, ...(await tried(command, shell)) });
     return results;
   } finally {
-    await rm(scratch, { recursive: true, force: true });
+    tidyAway(scratch);
   }
 }
 

@@ -1,6 +1,8 @@
 /** Results on the main branch, one line of JSON each. Ten changes of 3 % pass the gate one by one, and show here. */
-import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { makeFolder } from '../../../files/data_directory.ts';
+import { noteWritten } from '../../../files/housekeeping.ts';
 import type { Figure, FigureResult, GateRecord } from '../../../model/gate.ts';
 import { isUndisturbed } from './outcome.ts';
 
@@ -39,7 +41,8 @@ export async function addToHistory(
   const base = sides.base.commit;
   const head = sides.head.commit;
   if (base === undefined || head === undefined || base === head) return;
-  mkdirSync(dirname(file), { recursive: true });
+  makeFolder(dirname(file));
+  noteWritten(file);
   const history = readHistory(file);
   for (const { system, figures } of systems.filter(isUndisturbed)) {
     const earlier = history.filter((entry) => entry.system === system);

@@ -1,10 +1,11 @@
 /** Runs one k6 process and reads its summary. Its files are in `.gameday/bombarder/<id>/`. */
 
 import { randomBytes } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { makeFolder } from '../../../files/data_directory.ts';
+import { tidyAway } from '../../../files/housekeeping.ts';
 import { GamedayError } from '../../../model/error.ts';
 import { RUN_FILES } from '../../../model/record.ts';
 import { K6, reportsFailedTest } from '../../../programs/k6/k6.ts';
@@ -109,5 +110,5 @@ function prune(base: string): void {
     .filter((name) => /^\d{8}T\d{6}Z-/.test(name))
     .sort()
     .reverse();
-  for (const id of ids.slice(KEPT)) rmSync(join(base, id), { recursive: true, force: true });
+  tidyAway(...ids.slice(KEPT).map((id) => join(base, id)));
 }

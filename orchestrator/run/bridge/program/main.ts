@@ -7,6 +7,7 @@ import type { SystemManifest } from '../../../../kit/system.ts';
 import { replaceFile } from '../../../files/replace_file.ts';
 import { importUserModule } from '../../../home/manifest/user_module.ts';
 import type { BridgeOrder } from '../../../model/bridge.ts';
+import { withoutSecrets } from '../../../model/secret.ts';
 import { strayDial } from './confinement.ts';
 import { DrivenNode } from './driven_node.ts';
 import { reasonOf } from './mistakes.ts';
@@ -31,7 +32,7 @@ setInterval(() => logged.clear(), REPEAT_MS).unref();
 function log(line: string): void {
   if (logged.has(line) || logged.size >= LINES_MAX) return;
   logged.add(line);
-  console.error(`${new Date().toISOString()} ${line}`);
+  console.error(`${new Date().toISOString()} ${withoutSecrets(line)}`);
 }
 
 let mistake: string | undefined;
@@ -61,7 +62,7 @@ const nodes = plan.nodes.map(
 
 const routes = bridgeRoutes({
   nodes,
-  mistake: () => mistake,
+  mistake: () => mistake && withoutSecrets(mistake),
   strainWatch,
 });
 // The bridge never closes an idle connection: a request that crossed the closing would have an unknown outcome.

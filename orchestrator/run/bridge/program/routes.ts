@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { messageOf } from '../../../../kit/errors.ts';
 import { type BridgeState, LEADS_HEADER, TIMEOUT_HEADER, VALUE_SIZE_HEADER } from '../../../model/bridge.ts';
+import { withoutSecrets } from '../../../model/secret.ts';
 import type { DrivenNode } from './driven_node.ts';
 import { BadCall, MethodCall, Unsupported } from './methods.ts';
 import { CallError, type Outcome } from './pool.ts';
@@ -35,7 +36,7 @@ class Refusal extends Error {
 export function bridgeRoutes(served: Served): RequestListener {
   return (request, response) => {
     route(served, request, response).catch((error: unknown) => {
-      const body = { error: messageOf(error) };
+      const body = { error: withoutSecrets(messageOf(error)) };
       if (response.headersSent) response.end(`${JSON.stringify(body)}\n`);
       else answer(response, body, statusOf(error));
     });

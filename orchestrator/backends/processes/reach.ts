@@ -1,0 +1,71 @@
+/** What a command with a `user` needs to reach, even where it lies below a folder that is closed to that account. */
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
+import type { ClusterPlan } from '../../../kit/system.ts';
+import { GamedayError } from '../../model/error.ts';
+import { shellWord } from '../../model/shell_word.ts';
+import type { Account } from '../../programs/process/account.ts';
+import { type Cover, coversFor, foldersAbove, isClosed, mayCover, statsOf } from '../../programs/process/view.ts';
+
+const ROOT = join(import.meta.dirname, '../../..');
+
+export interface Needs {
+  readonly account: Account;
+  readonly plan: ClusterPlan;
+  readonly home: string;
+  /** The file of the command's program. */
+  readonly program: string;
+  /** Its arguments and the values of its variables. */
+  readonly texts: readonly string[];
+  /** Its `PATH`. */
+  readonly path: string;
+}
+
+/** @throws PROCESS_START if the program or the data are out of reach, and this root cannot change that */
+export function coversOf(needs: Needs, canCover = mayCover()): Cover[] {
+  const { account, plan, program } = needs;
+  if (canCover) return coversFor(pathsOf(needs), account);
+  const folders = [program, plan.sharedDirectory].flatMap((path) => foldersAbove(realpathSync(path)));
+  const closed = [...new Set(folders)].filter((folder) => isClosed(statSync(folder), account));
+  if (closed.length === 0) return [];
+  throw new GamedayError(
+    'PROCESS_START',
+    `the \`user\` "${account.name}" cannot reach its program or its data below ${closed[0]}, and root may not mount here`,
+    {
+      hint: `let it pass with \`chmod o+x ${closed.map(shellWord).join(' ')}\`, or set XDG_CACHE_HOME and GAMEDAY_DIRECTORY to open folders`,
+    },
+  );
+}
+
+function pathsOf({ account, plan, home, program, texts, path }: Needs): string[] {
+  const programs = [program, ...Object.values(plan.tools)].filter(existsSync);
+  const programFolders = [...programs, ...programs.map((file) => realpathSync(file))].map(dirname);
+  const named = texts.flatMap((text) => text.split(/[=:]/)).filter((text) => text.includes('/'));
+  return [
+    plan.sharedDirectory,
+    ...projectOf(home, account),
+    ...[ROOT, ...modulesAbove(ROOT)],
+    ...programs,
+    ...[...programFolders, ...(plan.programFolders ?? [])].flatMap(installationOf),
+    ...path.split(delimiter).filter(isAbsolute),
+    ...named.map((text) => resolve(home, text)),
+  ];
+}
+
+/** The home, its repository, and the packages that it imports. Of a home that is closed itself, hidden entries are left out. */
+function projectOf(home: string, account: Account): string[] {
+  const repository = foldersAbove(home).findLast((folder) => statsOf(join(folder, '.git')));
+  const names = isClosed(statSync(home), account) ? readdirSync(home).filter((name) => !name.startsWith('.')) : [];
+  return [home, ...names.map((name) => join(home, name)), ...(repository ? [repository] : []), ...modulesAbove(home)];
+}
+
+function modulesAbove(folder: string): string[] {
+  return [...foldersAbove(folder), folder].map((each) => join(each, 'node_modules'));
+}
+
+/** A program in `bin` has its libraries beside that folder. In a place such as `~/.local`, the rest is not the program's. */
+function installationOf(folder: string): string[] {
+  if (!['bin', 'sbin'].includes(basename(folder))) return [folder];
+  const prefix = dirname(folder);
+  return [folder, basename(prefix).startsWith('.') ? join(prefix, 'lib') : prefix];
+}

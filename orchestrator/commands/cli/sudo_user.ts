@@ -1,0 +1,133 @@
+/** Under sudo, what Gameday writes into the user's folders becomes the user's when the command ends. */
+import { spawnSync } from 'node:child_process';
+import { existsSync, lstatSync, readdirSync, type Stats } from 'node:fs';
+import { flushCompileCache } from 'node:module';
+import { dirname, join, resolve, sep } from 'node:path';
+import { cacheDirectory } from '../../../tools/places.mjs';
+import { onWritten, tidy } from '../../files/housekeeping.ts';
+import { type Choice, type Entry, giveTree, type Owner } from '../../files/owned_tree.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { IMAGE_ENDING } from '../../programs/disk/image.ts';
+import { isRunning } from '../../programs/process/identity.ts';
+import { isAlive } from '../../programs/process/process_tree.ts';
+import { readRegistry } from '../../programs/process/registry.ts';
+
+/** Where npm, Go and conda clients write below a home while they obtain a tool. */
+const CLIENT_FOLDERS = [
+  '.npm',
+  'go/pkg',
+  '.cache/go-build',
+  '.config/go',
+  '.conda',
+  '.mamba',
+  'micromamba',
+  '.cache/conda',
+  '.cache/mamba',
+  '.local/share/mamba',
+];
+/** The times of files come from a coarser clock. */
+const CLOCK_SLACK_MS = 20;
+
+/** @param root Gameday's own folder */
+export function giveFilesAtExit(root: string, environment: NodeJS.ProcessEnv): void {
+  const [uid, gid] = [Number(environment.SUDO_UID), Number(environment.SUDO_GID)];
+  if (!(uid > 0 && gid >= 0)) return;
+  const user = new SudoUser({ uid, gid });
+  const written = new Set<string>();
+  onWritten(({ path, isNew }) => {
+    written.add(resolve(path));
+    // So that the user can go on working there, even if this process is killed.
+    if (isNew) user.give(path);
+  });
+  const finish = () => {
+    for (const path of outermost(written)) user.give(path);
+    flushCompileCache?.();
+    const modules = join(root, 'node_modules');
+    user.give(lstatSync(modules, { throwIfNoEntry: false })?.uid === 0 ? modules : join(modules, '.cache'));
+    user.giveCaches(environment);
+  };
+  process.once('exit', () => tidy('give the files of this command to the user of sudo', finish));
+}
+
+function outermost(paths: ReadonlySet<string>): string[] {
+  const isInside = (path: string): boolean =>
+    path !== dirname(path) && (paths.has(dirname(path)) || isInside(dirname(path)));
+  return [...paths].filter((path) => !isInside(path));
+}
+
+export class SudoUser {
+  readonly #owner: Owner;
+  readonly #since: number;
+
+  /** @param since when the command began, in milliseconds since 1970 */
+  constructor(owner: Owner, since = performance.timeOrigin) {
+    this.#owner = owner;
+    this.#since = since;
+  }
+
+  /** Gives away a file or a tree, if it lies where the user could have made it. @returns the number of changed entries */
+  give(path: string, isAlone = false): number {
+    let count = 0;
+    tidy(`give ${path} to the user of sudo`, () => {
+      count = giveTree(path, this.#owner, (entry) => {
+        const choice = this.#choose(entry);
+        return isAlone && choice !== 'leave' ? 'alone' : choice;
+      });
+    });
+    return count;
+  }
+
+  /** The caches are the user's if sudo has kept `HOME`, as it does on macOS. */
+  giveCaches(environment: NodeJS.ProcessEnv): void {
+    const { HOME: home = sep } = environment;
+    const giveWithWay = (path: string) => {
+      const way = [];
+      for (let folder = dirname(path); folder.startsWith(home + sep); folder = dirname(folder)) way.unshift(folder);
+      for (const folder of way) this.give(folder, true);
+      return this.give(path);
+    };
+    const hasObtained = giveWithWay(dirname(cacheDirectory(environment))) > 0;
+    if (!hasObtained) return;
+    for (const folder of CLIENT_FOLDERS.map((name) => join(home, name)).filter(existsSync)) giveWithWay(folder);
+  }
+
+  #choose({ path, stats, parent, depth }: Entry): Choice {
+    const { uid } = this.#owner;
+    if (depth === 0 && stats.uid !== uid && !this.#couldHaveMade(stats, parent.stats)) return 'leave';
+    if (stats.isDirectory() && isInUse(path)) return 'leave';
+    if (stats.uid === uid) return 'enter';
+    if (stats.uid === 0) return 'give';
+    // The account of a node owns files only inside a run or a cluster. Any other owner shares the folder with this user.
+    const isOfNode = depth > 0 && (parent.stats.uid !== uid || hasRegistry(parent.path));
+    return isOfNode || (depth > 0 && stats.isFile() && hasRegistry(`${parent.path}/..`)) ? 'give' : 'leave';
+  }
+
+  /** In a folder that the user shares with others, such as `/tmp`, only what this command has created counts. */
+  #couldHaveMade({ birthtimeMs }: Stats, { uid, gid, mode }: Stats): boolean {
+    if (uid === this.#owner.uid) return true;
+    if (birthtimeMs < this.#since - CLOCK_SLACK_MS) return false;
+    return (mode & 0o002) !== 0 || ((mode & 0o020) !== 0 && this.#groups().includes(gid));
+  }
+
+  #groups(): number[] {
+    const { stdout } = spawnSync('id', ['-G', String(this.#owner.uid)], { encoding: 'utf8' });
+    return [this.#owner.gid, ...(stdout?.match(/\d+/g) ?? []).map(Number)];
+  }
+}
+
+function hasRegistry(folder: string): boolean {
+  return existsSync(`${folder}/${RUN_FILES.processes}`);
+}
+
+/** Nodes that still run need their files, and root mounts only images that are its own. */
+function isInUse(folder: string): boolean {
+  const names = readdirSync(folder);
+  const isImage = (name: string) => name.endsWith(IMAGE_ENDING) && lstatSync(join(folder, name)).uid === 0;
+  if (names.some(isImage)) return true;
+  const file = join(folder, RUN_FILES.processes);
+  if (!names.includes(RUN_FILES.processes) || !lstatSync(file).isFile()) return false;
+  const { orchestrator, processes = [] } = readRegistry(file) ?? {};
+  // What this process has just killed may not have ended yet.
+  if (orchestrator?.pid === process.pid) return false;
+  return (orchestrator !== undefined && isRunning(orchestrator)) || processes.some(isAlive);
+}

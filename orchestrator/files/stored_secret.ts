@@ -1,0 +1,28 @@
+/** A cluster's secret lies with its data, which were set up with it. So every command that finds the data finds the same one. */
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { hasSecret, newSecret } from '../model/secret.ts';
+
+export const SECRET_FILE = '.gameday-secret';
+
+/** Undefined if the cluster has none, or belongs to another user. @param directory the folder of all nodes' data */
+export function storedSecret(directory: string): string | undefined {
+  try {
+    const text = readFileSync(join(directory, SECRET_FILE), 'utf8');
+    return hasSecret(text) ? text : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The stored secret, or else a new one. Only the owner can read its file. */
+export function ensureSecret(directory: string): string {
+  const file = join(directory, SECRET_FILE);
+  const stored = existsSync(file) ? readFileSync(file, 'utf8') : '';
+  if (hasSecret(stored)) return stored;
+  const secret = newSecret();
+  mkdirSync(directory, { recursive: true });
+  rmSync(file, { force: true });
+  writeFileSync(file, secret, { flag: 'wx', mode: 0o600 });
+  return secret;
+}
