@@ -41,7 +41,14 @@ function act(inputs: Record<string, string>, matrix: object | null = null) {
   const results = scripts.map(({ id, run, env }, place) => {
     const output = join(temp, `output-${place}`);
     writeFileSync(output, '');
-    const runner = { GITHUB_ACTIONS: 'true', GITHUB_ACTION_PATH: root, GITHUB_JOB: 'test', RUNNER_TEMP: temp };
+    const runner = {
+      GITHUB_ACTIONS: 'true',
+      GITHUB_ACTION_PATH: root,
+      GITHUB_JOB: 'test',
+      RUNNER_OS: 'Linux',
+      RUNNER_ENVIRONMENT: 'self-hosted',
+      RUNNER_TEMP: temp,
+    };
     const result = spawnSync('bash', ['-eo', 'pipefail', '-c', run!], {
       cwd: project.repository,
       env: { ...process.env, ...runner, GITHUB_OUTPUT: output, GITHUB_STEP_SUMMARY: summary, ...evaluated(env) },

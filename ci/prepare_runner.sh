@@ -21,7 +21,7 @@ if [ -n "$missing" ]; then
 fi
 
 restriction=kernel.apparmor_restrict_unprivileged_userns
-if [ "$(id -u)" -ne 0 ] && [ "$(sysctl -n $restriction 2>/dev/null)" = 1 ]; then
+if [ "$(id -u)" -ne 0 ] && [ "$(as_root sysctl -n $restriction 2>/dev/null)" = 1 ]; then
   as_root sysctl -w $restriction=0 ||
     echo "::warning::could not allow user namespaces: for a partition, give the action \`root: true\`"
 fi
