@@ -66,7 +66,7 @@ groups:
           measures: leaders
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/TwoLeaders.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-faults"
-          drill: orchestrator/run/bridge/runs.long.test.ts
+          drill: messages/drills/two-leaders
 
       # Counters of k6 end with k6: the last value is looked at for 4 s, or the last second of the load would be in no evaluation.
       - alert: LoadIterationsDropped
@@ -232,7 +232,7 @@ groups:
           measures: forbidden anomalies
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/IsolationViolated.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
-          drill: orchestrator/run/checkers/transactions.long.test.ts
+          drill: transactions/drills/interleaved
           stays: the load is over, and what was seen does not change
 
       - alert: ImpossibleRead
@@ -295,7 +295,7 @@ groups:
           measures: findings
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/OwnCheckerFailed.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
-          drill: orchestrator/run/checkers/runs.long.test.ts
+          drill: transactions/drills/lost-append
           stays: the load is over, and what was seen does not change
 
       - alert: AcknowledgedWriteLost
@@ -327,7 +327,7 @@ groups:
           measures: lost messages
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/MessageLost.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
-          drill: tests/runs/messages.long.test.ts
+          drill: messages/drills/lost
           stays: the load is over, and what is lost does not come back
 
       - alert: MessageUnexpected
@@ -343,7 +343,7 @@ groups:
           measures: unexpected messages
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/MessageUnexpected.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
-          drill: tests/runs/messages.long.test.ts
+          drill: messages/drills/duplicated
           stays: the load is over, and the messages have been delivered
 
       - alert: MessageReordered
@@ -359,7 +359,7 @@ groups:
           measures: messages out of order
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/MessageReordered.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
-          drill: tests/runs/messages.long.test.ts
+          drill: messages/drills/reordered
           stays: the load is over, and the order stays as it is
 
       - alert: LogsDisagree
@@ -375,7 +375,7 @@ groups:
           measures: logs that differ
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/LogsDisagree.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
-          drill: tests/runs/messages.long.test.ts
+          drill: messages/drills/diverged
           stays: the load is over, and copies that differ stay so
 
       - alert: CheckersMissing

@@ -212,6 +212,12 @@ const LAYERS: readonly Layer[] = [
   ...Object.entries(ALSO_IMPORTED).map(([folder, more]) => roomLayer(folder, more)),
   ...ROOMS.map((room) => roomLayer(`${room}/`)),
   {
+    files: 'orchestrator/testing/lines/',
+    may: ['kit/', 'services/lines/system.ts'],
+    packages: /^node:/,
+    why: "it presents the store of the drills as a user's system",
+  },
+  {
     files: 'orchestrator/testing/',
     may: ['orchestrator/model/', 'orchestrator/programs/', 'orchestrator/home/', 'kit/', 'tools/', 'services/index.ts'],
     packages: 'all',

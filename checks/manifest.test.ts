@@ -58,14 +58,18 @@ test('every alert says how bad, what, why, where to look and what to do, and is 
 });
 
 test('every alert has a drill in which it must fire, a healthy run in which it must not, and every runbook an alert', () => {
-  const drills = projectFiles(root, 'scenarios/*/drills/*.{yaml,yml}').map((path) => ({
-    name: path.replace(/^scenarios\/|\.ya?ml$/g, ''),
+  const drills = projectFiles(root, '{,services/lines/}scenarios/*/drills/*.{yaml,yml}').map((path) => ({
+    name: path.replace(/^(services\/lines\/)?scenarios\/|\.ya?ml$/g, ''),
     ...(parse(read(path)) as Pick<DrillScenario, 'version' | 'criteria'>),
   }));
   const alerts = alertRules();
   expect(drills.filter(({ name }) => name.endsWith('/healthy'))).not.toEqual([]);
-  // The gate's rule judges no run, so its drill is a test.
-  const ofRuns = alerts.filter(({ annotations }) => !existsSync(join(root, annotations!.drill!)));
+  // The rules of `gate` and `scale` judge no run, so their drills are tests. No other alert may name one.
+  const ofCommands = read('alerts/regression.rules.yml') + read('alerts/scale.rules.yml');
+  const ofRuns = alerts.filter(
+    ({ alert, annotations }) =>
+      !(ofCommands.includes(`alert: ${alert}\n`) && existsSync(join(root, annotations!.drill!))),
+  );
   expect(drillProblems(ofRuns, drills)).toEqual([]);
   const runbooks = projectFiles(root, 'docs/runbooks/*.md');
   const ofNoAlert = runbooks.filter((path) => !alerts.some(({ alert }) => path === `docs/runbooks/${alert}.md`));

@@ -22,7 +22,7 @@ tests:
               measures: leaders
               runbook_url: docs/runbooks/TwoLeaders.md
               dashboard_url: d/gameday-faults
-              drill: orchestrator/run/bridge/runs.long.test.ts
+              drill: messages/drills/two-leaders
       - { alertname: TwoLeaders, eval_time: 20s, exp_alerts: [] }
 
   - name: TwoLeaders, the old leader steps down 3 s after the election

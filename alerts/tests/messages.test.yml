@@ -21,7 +21,7 @@ tests:
               measures: lost messages
               runbook_url: docs/runbooks/MessageLost.md
               dashboard_url: d/gameday-overview
-              drill: tests/runs/messages.long.test.ts
+              drill: messages/drills/lost
               stays: the load is over, and what is lost does not come back
 
   - name: MessageLost, nothing is found
@@ -52,7 +52,7 @@ tests:
               measures: unexpected messages
               runbook_url: docs/runbooks/MessageUnexpected.md
               dashboard_url: d/gameday-overview
-              drill: tests/runs/messages.long.test.ts
+              drill: messages/drills/duplicated
               stays: the load is over, and the messages have been delivered
 
   - name: MessageUnexpected, nothing is found
@@ -83,7 +83,7 @@ tests:
               measures: messages out of order
               runbook_url: docs/runbooks/MessageReordered.md
               dashboard_url: d/gameday-overview
-              drill: tests/runs/messages.long.test.ts
+              drill: messages/drills/reordered
               stays: the load is over, and the order stays as it is
 
   - name: MessageReordered, nothing is found
@@ -113,7 +113,7 @@ tests:
               measures: logs that differ
               runbook_url: docs/runbooks/LogsDisagree.md
               dashboard_url: d/gameday-overview
-              drill: tests/runs/messages.long.test.ts
+              drill: messages/drills/diverged
               stays: the load is over, and copies that differ stay so
 
   - name: LogsDisagree, nothing is found

@@ -50,7 +50,7 @@ tests:
               measures: findings
               runbook_url: docs/runbooks/OwnCheckerFailed.md
               dashboard_url: d/gameday-overview
-              drill: orchestrator/run/checkers/runs.long.test.ts
+              drill: transactions/drills/lost-append
               stays: the load is over, and what was seen does not change
 
   - name: OwnCheckerFailed, nothing is wrong, or the checker has no result

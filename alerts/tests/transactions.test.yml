@@ -20,7 +20,7 @@ tests:
               measures: forbidden anomalies
               runbook_url: docs/runbooks/IsolationViolated.md
               dashboard_url: d/gameday-overview
-              drill: orchestrator/run/checkers/transactions.long.test.ts
+              drill: transactions/drills/interleaved
               stays: the load is over, and what was seen does not change
 
   - name: IsolationViolated, no anomaly

@@ -1,4 +1,4 @@
-/** Whether an alert's annotation `drill` names a test file. It does where no system that comes with Gameday can fire the alert. */
+/** Whether an alert's annotation `drill` names a test file. It does for the alerts of `gate` and `scale`, which judge no run. */
 export function isTestDrill(drill: string): boolean {
   return drill.endsWith('.test.ts');
 }

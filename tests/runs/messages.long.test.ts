@@ -1,6 +1,6 @@
 // @needs quiet-machine
 
-/** The workloads `log` and `queue` in whole runs, against a store with one defect. These are the drills of their alerts. */
+/** The workload `queue` in whole runs, against a store with one defect. The drills of these alerts do the same with `log`. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
@@ -9,7 +9,7 @@ import { linesHome } from '../../orchestrator/testing/lines/home.ts';
 
 jest.setTimeout(300_000);
 
-const ALERTS = ['MessageLost', 'MessageUnexpected', 'MessageReordered', 'LogsDisagree'];
+const ALERTS = ['MessageLost', 'MessageUnexpected', 'MessageReordered'];
 
 let playground: Playground;
 beforeEach(() => {
@@ -17,12 +17,12 @@ beforeEach(() => {
 });
 afterEach(() => playground.remove());
 
-function run(workload: string, defect: string) {
+function run(defect: string) {
   const scenario = `version: 2
 id: load
 title: Messages
 system: lines
-load: { workload: ${workload}, rate: 40/s, duration: 6s, deadline: 3s }
+load: { workload: queue, rate: 40/s, duration: 6s, deadline: 3s }
 settle: 5s
 `;
   const manifest = linesHome(join(playground.directory, 'home'), 'good', { load: scenario });
@@ -34,24 +34,17 @@ function alertsWith(result: string): string[] {
   return ALERTS.filter((name) => criteria.some((each) => each.alert === name && each.result === result));
 }
 
-test.each([
-  ['log', ALERTS],
-  ['queue', ALERTS.slice(0, 3)],
-])('%s passes on a correct store', async (workload, judged) => {
-  await run(workload, 'none');
-  expect(alertsWith('pass')).toEqual(judged);
+test('a correct store passes', async () => {
+  await run('none');
+  expect(alertsWith('pass')).toEqual(ALERTS);
 });
 
 test.each([
-  ['log', 'lost-append', 'MessageLost', /\d+ of \d+ acknowledged messages are lost/],
-  ['queue', 'lost-append', 'MessageLost', /\d+ of \d+ acknowledged messages are lost/],
-  ['log', 'duplicate-append', 'MessageUnexpected', /\d+ messages are duplicated/],
-  ['queue', 'redelivery', 'MessageUnexpected', /\d+ messages are duplicated/],
-  ['log', 'reordered-log', 'MessageReordered', /\d+ messages are out of order/],
-  ['queue', 'reordered-log', 'MessageReordered', /\d+ messages are out of order/],
-  ['log', 'diverged', 'LogsDisagree', /the nodes disagree on \d logs?/],
-])('%s with the defect %s raises %s alone', async (workload, defect, alert, words) => {
-  const { code, stdout } = await run(workload, defect);
+  ['lost-append', 'MessageLost', /\d+ of \d+ acknowledged messages are lost/],
+  ['redelivery', 'MessageUnexpected', /\d+ messages are duplicated/],
+  ['reordered-log', 'MessageReordered', /\d+ messages are out of order/],
+])('the defect %s raises %s alone', async (defect, alert, words) => {
+  const { code, stdout } = await run(defect);
   expect([code, alertsWith('fail')]).toEqual([1, [alert]]);
   expect(stdout).toMatch(new RegExp(`${alert}: ${words.source}`));
   expect(readFileSync(join(playground.runDirectory, 'report.html'), 'utf8')).toMatch(words);

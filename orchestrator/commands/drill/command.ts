@@ -3,7 +3,6 @@
 import { join, resolve } from 'node:path';
 import type { BackendChoice, BackendFlagValues } from '../../backends/choice.ts';
 import { knownRuleFiles } from '../../home/manifest/systems.ts';
-import { scenarioLoader } from '../../home/project.ts';
 import { readRules } from '../../home/rules/catalogue.ts';
 import type { RuleSet } from '../../home/rules/rule_set.ts';
 import { seriesRules } from '../../home/rules/series_rules.ts';
@@ -15,6 +14,7 @@ import { setWords } from '../../model/parameters.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { type Routes, readRoutes } from '../../programs/alertmanager/routes.ts';
 import type { PlannedRun } from '../../run/conductor.ts';
+import { COMMAND_RULES } from '../../run/prometheus/command_rules.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
@@ -24,6 +24,7 @@ import { columns } from '../cli/terminal.ts';
 import { runOne } from '../run/command.ts';
 import { conductEach } from '../run/enclosure/each_run.ts';
 import { enclosedScenario } from '../run/enclosure/inside.ts';
+import { DrillHomes, type HomeScenario } from './homes.ts';
 import { DrillLedger } from './ledger.ts';
 import { causeOf, type DrillOutcome, describeFault, drillOutcome } from './outcome.ts';
 import { withPaging } from './paged.ts';
@@ -48,18 +49,16 @@ export interface DrillFlags extends SystemFlags, SetFlags, BackendFlagValues {
 }
 
 /** A drill with its scenario read and checked. */
-interface LoadedDrill extends Drill {
-  readonly loaded: LoadedScenario;
-}
+type LoadedDrill = Drill & HomeScenario;
 
 export async function drillCommand(command: Context, names: readonly string[], flags: DrillFlags): Promise<ExitCode> {
   if (names.length === 0 && !flags.all && !flags.list)
     throw new GamedayError('USAGE', `name alerts, or give --all: \`${programName(command)} drill --list\` shows them`);
   if (names.length > 0 && flags.all) throw new GamedayError('USAGE', 'give either names of alerts or --all');
   const { context, choice } = await chooseBackend(command, flags, { alerts: names });
-  const load = loaderByName(context, choice, flags);
-  const rules = await drilledRules(context, names);
-  const loaded = await loadDrills(load, planDrills(rules, names));
+  const homes = new DrillHomes(context, choice, flags);
+  const rules = await drilledRules(context, homes, names, flags);
+  const loaded = await loadDrills(homes, planDrills(rules, names));
   // A manifest's file brings a home of its own; a name chooses among the systems of one home.
   const isChosen = ({ scenario }: LoadedScenario) =>
     names.length > 0 ||
@@ -71,13 +70,15 @@ export async function drillCommand(command: Context, names: readonly string[], f
     note(context, 'no alert has a drill here, so nothing is proven: name one in the annotation `drill` of its rule');
     return EXIT.inconclusive;
   }
-  const healthy = flags.healthy ? await loadHealthy(load, drills) : [];
+  const healthy = flags.healthy ? await loadHealthy(homes, drills) : [];
   const routes = flags.page ? routesOf(context, flags) : undefined;
-  const plans = await planAll(context, choice, [...healthy, ...drills.map(({ loaded }) => loaded)], flags);
+  const scenarios = [...healthy, ...drills];
+  const plans = await planAll(choice, scenarios, flags);
   if (enclosedScenario() === undefined) showPlan(context, drills, healthy);
   const named = await conductEach(context, plans, { tools: routes && ['alertmanager'] }, (plan) => {
     const alerts = drills.find((drill) => drill.loaded === plan.loaded)?.alerts ?? [];
-    return runDrill(context, new DrilledRunbooks(plan, flags.runbook ? alerts : [], rules), flags, routes);
+    const { context: home } = scenarios.find((each) => each.loaded === plan.loaded)!;
+    return runDrill(home, new DrilledRunbooks(plan, flags.runbook ? alerts : [], rules), flags, routes);
   });
   if (typeof named === 'number') return named;
   const finished = new Map(named);
@@ -117,49 +118,55 @@ export async function allRules({ root, systems }: Context, system?: string): Pro
  * The rules to choose from: all if alerts were named, otherwise those whose drills are in this home. A shared alert may
  * be drilled elsewhere.
  */
-async function drilledRules(context: Context, names: readonly string[]): Promise<RuleSet['alerts']> {
+async function drilledRules(
+  context: Context,
+  homes: DrillHomes,
+  names: readonly string[],
+  { backend = 'processes' }: DrillFlags,
+): Promise<RuleSet['alerts']> {
   const rules = await allRules(context);
+  for (const name of names.filter((each) => !rules.has(each))) await refuseAlertOfCommand(context, name);
   if (names.length > 0) return rules;
-  const here = new Set(context.catalogue.list().map(({ name }) => name));
+  // `lines` belongs to Gameday's own systems, and has no image.
+  const here = homes.names({ withLines: context.systems.manifestFile === undefined && backend === 'processes' });
   return new Map([...rules].filter(([, named]) => named.some(({ annotations }) => here.has(annotations.drill ?? ''))));
 }
 
-type LoadByName = (name: string) => Promise<LoadedScenario>;
-
-/** All scenarios share one loader, so that each system's rules are read and checked once. */
-function loaderByName({ root, systems, catalogue }: Context, choice: BackendChoice, { set }: SetFlags): LoadByName {
-  const loader = scenarioLoader(root, systems);
-  return (name) => {
-    const [entry] = catalogue.find([name], systems.home);
-    return loader.load(entry!.file, choice.scenarioOptions({ ci: true, timeScale: 1, set }));
-  };
+/** Throws USAGE for an alert of `gate` or `scale`. */
+async function refuseAlertOfCommand({ root }: Context, name: string): Promise<void> {
+  for (const [command, file] of Object.entries(COMMAND_RULES)) {
+    if (!(await readRules(root, [file])).alerts.has(name)) continue;
+    throw new GamedayError(
+      'USAGE',
+      `${name} judges the figures of \`gameday ${command}\`, so no scenario can make it fire: \`gameday explain ${name}\` shows its rule and runbook`,
+    );
+  }
 }
 
-async function loadDrills(load: LoadByName, drills: readonly Drill[]): Promise<LoadedDrill[]> {
+async function loadDrills(homes: DrillHomes, drills: readonly Drill[]): Promise<LoadedDrill[]> {
   // One after the other: mistakes are reported in the order of the rules.
   const found: LoadedDrill[] = [];
-  for (const drill of drills) found.push({ ...drill, loaded: await load(drill.scenario) });
+  for (const drill of drills) found.push({ ...drill, ...(await homes.load(drill.scenario)) });
   return found;
 }
 
-async function loadHealthy(load: LoadByName, drills: readonly Drill[]): Promise<LoadedScenario[]> {
+async function loadHealthy(homes: DrillHomes, drills: readonly Drill[]): Promise<HomeScenario[]> {
   const names = [...new Set(drills.map(({ scenario }) => healthyBeside(scenario)))];
-  return Promise.all(names.map(load));
+  return Promise.all(names.map((name) => homes.load(name)));
 }
 
 async function planAll(
-  context: Context,
   choice: BackendChoice,
-  scenarios: readonly LoadedScenario[],
+  scenarios: readonly HomeScenario[],
   { page, set }: DrillFlags,
 ): Promise<PlannedRun[]> {
   const needs = { realNodes: 'drills, which need real nodes', paging: page ? '--page' : undefined };
-  for (const loaded of scenarios) {
+  for (const { context, loaded } of scenarios) {
     const refusal = await choice.refusal(loaded, context.systems, needs);
     if (refusal !== undefined) throw new GamedayError('USAGE', refusal);
   }
   const plans: PlannedRun[] = [];
-  for (const loaded of scenarios) plans.push(await choice.plan(loaded, ['--ci', ...setWords(set)]));
+  for (const { loaded } of scenarios) plans.push(await choice.plan(loaded, ['--ci', ...setWords(set)]));
   return plans;
 }
 
@@ -186,20 +193,17 @@ function list(context: Context, drills: readonly LoadedDrill[], flags: DrillFlag
   return EXIT.pass;
 }
 
-function showPlan(context: Context, drills: readonly LoadedDrill[], healthy: readonly LoadedScenario[]): void {
+function showPlan(context: Context, drills: readonly LoadedDrill[], healthy: readonly HomeScenario[]): void {
   const line = (name: string, { scenario }: LoadedScenario, what: string) => [
     name,
     formatDuration(expectedMs(scenario)),
     what,
   ];
   const rows = [
-    ...healthy.map((loaded) => line(nameOf(loaded), loaded, 'no fault: every alert must stay silent')),
+    ...healthy.map(({ loaded }) => line(nameOf(loaded), loaded, 'no fault: every alert must stay silent')),
     ...drills.map((drill) => line(drill.scenario, drill.loaded, `${faultsText(drill)}: ${drill.alerts.join(', ')}`)),
   ];
-  const totalMs = [...healthy, ...drills.map(({ loaded }) => loaded)].reduce(
-    (sum, { scenario }) => sum + expectedMs(scenario),
-    0,
-  );
+  const totalMs = [...healthy, ...drills].reduce((sum, { loaded }) => sum + expectedMs(loaded.scenario), 0);
   note(
     context,
     `${columns(rows)}\n${rows.length} ${rows.length === 1 ? 'run' : 'runs'}, about ${formatDuration(totalMs)} in total\n`,

@@ -65,7 +65,7 @@ export async function explainCommand(
       ? drillText(lastDrill)
       : !isTestDrill(rule.annotations.drill ?? '')
         ? `never run here: run \`${commandFor(context, `drill ${alert}`, '')}\``
-        : 'a test of Gameday itself';
+        : "a test in Gameday's repository";
     const { drill } = rule.annotations;
     const facts = [
       [

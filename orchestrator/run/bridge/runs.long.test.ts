@@ -1,6 +1,6 @@
 // @needs quiet-machine
 
-/** Whole runs and standing clusters of a system with `connect`. It is also the drill of TwoLeaders. */
+/** Whole runs and standing clusters of a system with `connect`. */
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { until } from '../../../kit/until.ts';
@@ -28,7 +28,7 @@ function atWrite100(action: string): string {
 const block = (ms: number) => `Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ${ms})`;
 const resultOf = (alert: string) => playground.record().verdict!.criteria.find((each) => each.alert === alert)?.result;
 
-test('TwoLeaders fires when a follower is promoted beside its leader', async () => {
+test('a promotion beside a leader that stays fails the run, and its fault never recovers', async () => {
   const fault = 'faults: [{ name: split, at: 2s, operate: follower, as: promote }]';
   const { code } = await playground.run('run', 'only', ...system('good', fault));
   expect([code, resultOf('TwoLeaders')]).toEqual([1, 'fail']);

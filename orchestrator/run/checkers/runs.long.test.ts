@@ -1,6 +1,6 @@
 // @needs quiet-machine
 
-/** Whole runs with a manifest's own checkers, and with a follower that stays different. It is also the drill of OwnCheckerFailed. */
+/** Whole runs with a manifest's own checkers, and with a follower that stays different. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';

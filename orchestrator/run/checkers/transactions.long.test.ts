@@ -1,6 +1,6 @@
 // @needs quiet-machine
 
-/** Whole runs of the workload `list-append`. It is also the drill of IsolationViolated. */
+/** Whole runs of the workload `list-append`. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
@@ -43,10 +43,6 @@ test('IsolationViolated fires for a store that does not isolate transactions, an
   for (const text of [stderr, markdown, page]) expect(text).toMatch(/So T\d+ comes before itself/);
   expect(page).toContain('<path class="arrow"');
   expect(await playground.run('recheck', playground.runDirectory)).toMatchObject({ code: 1 });
-});
-
-test('it is silent for the same store without the defect', async () => {
-  expect(await run('good')).toMatchObject({ code: 0, alert: 'pass', types: [] });
 });
 
 test('the final reads find acknowledged appends that were never stored', async () => {

@@ -1,37 +1,7 @@
-/** A system without HTTP and without metrics, which Gameday reaches only through `connect`. */
-import { join } from 'node:path';
-import type { TransactionAnswers } from '../../../kit/connection.ts';
+/** The store of the drills as a user's system, without its checker and Gameday's runbooks. */
 import type { System } from '../../../kit/system.ts';
-import { LinesClient } from './driver.ts';
+import lines from '../../../services/lines/system.ts';
 
-export default {
-  version: 1,
-  name: 'lines',
-  nodes: 2,
-  ports: ['lines'],
-  // `store.ts` lists the defects.
-  parameters: { defect: 'none' },
-  claims: { isolation: 'strict-serializable' },
-  start: ({ index, dataDirectory }, { nodes, parameters }) => [
-    ...[process.execPath, '--no-warnings', join(import.meta.dirname, 'node.ts'), dataDirectory, index],
-    parameters.defect!,
-    ...nodes.map(({ host, ports }) => `${host}:${ports.lines}`),
-  ],
-  async connect({ host, ports }) {
-    const client = await LinesClient.connect(host, ports.lines!);
-    return {
-      write: (key, value) => client.send('SET', key, value),
-      read: (key) => client.send<string | null>('GET', key),
-      readAll: () => client.send<Record<string, string>>('ALL'),
-      compareAndSet: (key, expected, value) => client.send<boolean>('CAS', key, expected, value),
-      writes: { again: (key, value) => client.send('SET', key, value) },
-      reads: { scan: async (key) => (await client.send<Record<string, string>>('ALL'))[key] },
-      transaction: (steps) => client.send<TransactionAnswers | 'aborted'>('TRANSACT', steps),
-      append: (name, message) => client.send('APPEND', name, message),
-      readLog: (name) => client.send<string[]>('LIST', name),
-      take: (name) => client.send<string | null>('TAKE', name),
-      role: () => client.send<string>('ROLE'),
-      operations: { promote: () => client.send('PROMOTE') },
-    };
-  },
-} satisfies System;
+const { ownCheckers: _ownCheckers, files: _files, ...plain } = lines;
+
+export default plain satisfies System;

@@ -1,5 +1,5 @@
 /**
- * A store that speaks no HTTP, for tests of `connect`: one line of JSON as a command, one as the answer. Node 0 starts as the
+ * A node of the store. It speaks no HTTP: one line of JSON as a command, one as the answer. Node 0 starts as the
  * leader. A leader acknowledges a change before it passes it on, and nobody ever steps down.
  * Arguments: its data directory, its index, its defect, and `host:port` of every node.
  */
@@ -7,7 +7,7 @@ import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { TransactionStep } from '../../../kit/connection.ts';
+import type { TransactionStep } from '../../kit/connection.ts';
 import { type Change, DEFECTS, type Defect, LinesStore } from './store.ts';
 
 const [directory, index, defect, ...addresses] = process.argv.slice(2) as [string, string, Defect, ...string[]];

@@ -1,5 +1,5 @@
 /** What a node of `lines` holds, and how it answers: correctly, or with one defect. Pure. */
-import type { TransactionStep } from '../../../kit/connection.ts';
+import type { TransactionStep } from '../../kit/connection.ts';
 
 /** The values of the parameter `defect`. Most strike every tenth time. */
 export const DEFECTS = [
@@ -93,7 +93,8 @@ export class LinesStore {
   }
 
   append(name: string, message: string): void {
-    if (this.strikes('lost-append', name)) return;
+    // Without its marker, Gameday would wait half a minute for the end of the log.
+    if (!message.startsWith('gameday-marker') && this.strikes('lost-append', name)) return;
     const { length } = this.#list(name);
     this.#change([
       'PUT',

@@ -1,0 +1,35 @@
+// @needs quiet-machine
+
+/** The drills on the store with planted defects. Their healthy runs judge no speed, so they are part of it. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import type { RunRecord } from '../../model/record.ts';
+import { Playground } from '../../testing/cli.ts';
+import type { DrillOutcome } from './outcome.ts';
+
+const ALERTS = [
+  'IsolationViolated',
+  'LogsDisagree',
+  'MessageLost',
+  'MessageReordered',
+  'MessageUnexpected',
+  'OwnCheckerFailed',
+  'TwoLeaders',
+];
+
+const playground = new Playground();
+afterAll(() => playground.remove());
+
+test('each alert fires for its defect alone, is silent without it, and has a true runbook', async () => {
+  const { code, stdout } = await playground.run('drill', ...ALERTS, '--json');
+  const { drills, directories } = JSON.parse(stdout) as { drills: DrillOutcome[]; directories: string[] };
+  const seen = drills.map(({ alert, result, healthy, reason }) => `${alert} ${result}, healthy ${healthy}: ${reason}`);
+  expect(seen.sort()).toEqual(ALERTS.map((alert) => expect.stringContaining(`${alert} pass, healthy pass`)));
+  for (const { runbook } of drills) expect(runbook?.steps).toMatchObject([{ result: 'pass' }, { result: 'pass' }]);
+  for (const directory of directories) {
+    const { verdict } = JSON.parse(readFileSync(join(directory, 'run.json'), 'utf8')) as RunRecord;
+    expect(verdict).toMatchObject({ result: 'pass', reasons: [] });
+  }
+  expect(code).toBe(0);
+}, 900_000);
