@@ -3,12 +3,12 @@
 // finds the pinned Node, and hands over to it.
 import { existsSync, readFileSync } from 'node:fs';
 import module from 'node:module';
-import { dirname, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const home = dirname(dirname(fileURLToPath(import.meta.url)));
-/** True in an installed package: it has no source. */
-export const isCompiled = !existsSync(join(home, 'orchestrator'));
+/** True in an installed package. It has no source, or a package manager has copied the source to where Node refuses to run it. */
+export const isCompiled = home.split(sep).includes('node_modules') || !existsSync(join(home, 'orchestrator'));
 /** The folder with `orchestrator/`, `services/` and the rest. */
 export const root = isCompiled ? join(home, 'dist') : home;
 
@@ -63,8 +63,7 @@ export async function sourceNode() {
  */
 export async function runUnderCurrentNode(entry, version = process.version) {
   refuseUnsupported(version);
-  if (!existsSync(root))
-    refuse('Gameday was installed from git without its build: install it again with --ignore-scripts=false.');
+  refuseBrokenInstallation();
   if (isCurrent(version)) {
     if (asksProxyForLoopback(process.env)) handOver(process.execPath, [...process.execArgv, ...process.argv.slice(1)]);
     else await importEntry(isCompiled ? entry.replace(/\.ts$/, '.js') : entry);
@@ -77,6 +76,27 @@ export async function runUnderCurrentNode(entry, version = process.version) {
       `${node} is Node ${version}, too old: GAMEDAY_NODE has to name Node ${REQUIRED.major}.${REQUIRED.minor} or later.`,
     );
   handOver(node, [...process.execArgv, ...process.argv.slice(1)]);
+}
+
+function refuseBrokenInstallation() {
+  if (!existsSync(root))
+    refuse(
+      'Gameday was installed without its build: run "npm pack --ignore-scripts=false" in a clone of Gameday, ' +
+        'and install the file that it writes.',
+    );
+  // k6, Prometheus and the nodes are other processes, which need real files.
+  if (process.versions.pnp && /\.zip\/|\/unplugged\//.test(home))
+    refuse(
+      'Gameday does not run under Yarn Plug\'n\'Play: run "yarn config set nodeLinker node-modules && yarn install".',
+    );
+}
+
+/** Installs what a clone needs, if one of its dependencies is missing: `npm install -g .` only links the clone. */
+export async function completeClone() {
+  if (isCompiled) return;
+  const { dependencies = {} } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'));
+  const isMissing = (name) => !existsSync(join(home, 'node_modules', name));
+  if (Object.keys(dependencies).some(isMissing)) await import('./install.mjs');
 }
 
 async function importEntry(entry) {

@@ -31,7 +31,7 @@ function writeInstalled(version: string): void {
 
 /** Runs install.mjs with an npm that does what `script` says. */
 function install(script = ''): { output: string; code: number | null; called: boolean } {
-  const npm = join(project, 'npm.js');
+  const npm = join(project, 'npm-cli.js');
   writeFileSync(npm, `console.error('npm called ' + process.argv.slice(2).join(' '));\n${script}`);
   const env = { ...process.env, npm_execpath: npm, npm_node_execpath: process.execPath };
   const result = spawnSync(process.execPath, [join(project, 'bin/install.mjs')], { env, encoding: 'utf8' });

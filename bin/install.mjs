@@ -1,5 +1,5 @@
-// Runs before `npm start`, `npm test` and `npm run check` in a clone: installs dependencies when they are missing or when
-// package-lock.json changed, and obtains the Node that runs the source. Done at once when all is there.
+// Runs before `npm start`, `npm test`, `npm run check` and `npm pack` in a clone: installs dependencies when they are missing or
+// when package-lock.json changed, and obtains the Node that runs the source. Done at once when all is there.
 import { spawn, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
@@ -14,7 +14,9 @@ const UNTRUSTED = /SELF_SIGNED_CERT|UNABLE_TO_GET_ISSUER_CERT|UNABLE_TO_VERIFY_L
 refuseUnsupported();
 const reason = reasonToInstall();
 if (reason) await install(reason);
-if (!isCurrent(process.version) && !(await sourceNode())) await installNode();
+// Any Node can build the package.
+const runsSource = process.env.npm_lifecycle_event !== 'prepack';
+if (runsSource && !isCurrent(process.version) && !(await sourceNode())) await installNode();
 
 /** Why dependencies must be installed, or undefined: compares the lock file with npm's record of what it installed. */
 function reasonToInstall() {
@@ -64,6 +66,8 @@ async function runNpm(describe) {
     '--include=dev',
     '--include=optional',
     '--ignore-scripts',
+    // npm hands its own flags down, as of `npm pack --dry-run`.
+    '--dry-run=false',
     '--no-audit',
     '--no-fund',
     '--loglevel=http',
@@ -100,10 +104,13 @@ async function runNpm(describe) {
   }
 }
 
-/** The npm that runs this script, on the Node it runs on: the one in node_modules is about to be replaced. */
+/**
+ * The npm that runs this script, on the Node it runs on: the one in node_modules is about to be replaced. pnpm and Yarn set
+ * the same variables, and cannot read package-lock.json.
+ */
 function npmCommand() {
   const { npm_execpath: npm, npm_node_execpath: node } = process.env;
-  return npm?.endsWith('.js') && node ? [node, npm] : ['npm'];
+  return npm?.endsWith('npm-cli.js') && node ? [node, npm] : ['npm'];
 }
 
 /** On a terminal one line that is drawn over, otherwise a line each time. */

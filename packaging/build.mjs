@@ -2,18 +2,23 @@
 // place. npm runs this before it packs; a clone runs from source and needs none of it. Plain JavaScript for any Node >= 20,
 // since npm runs it on the Node of whoever installs from git.
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, rmSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { linkReadmeToDist, restoreReadme } from './readme.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const target = join(root, 'dist');
 
 /** Folders and files that are copied, without tests and what only they use. */
 const COPIED = [
+  'ARCHITECTURE.md',
   'CHANGELOG.md',
+  'CONTRIBUTING.md',
   'README.md',
+  'SECURITY.md',
+  'STYLE.md',
   'alerts',
   'deploy/kubernetes',
   'docs',
@@ -33,16 +38,28 @@ const COPIED = [
   'services',
   'tools',
 ];
+/** Folders of which the package has the pages only. */
+const DESCRIBED = ['benchmarks', 'deploy', 'examples', 'grafana', 'simulator'];
 /** TypeScript that stays as it is: k6 runs it, or `gameday init` writes it into a home. */
 const KEPT_TYPESCRIPT = ['examples', 'loadtests', 'orchestrator/home/init/templates'];
-const LEFT_OUT = /(^|\/)(testing|testdata|tests|images|node_modules|browser)(\/|$)|\.test\.\w+$|tsconfig[\w.]*\.json$/;
+const LEFT_OUT =
+  /(^|\/)(testing|testdata|tests|\.gameday|node_modules|browser)(\/|$)|\.test\.\w+$|tsconfig[\w.]*\.json$/;
 
+const event = process.env.npm_lifecycle_event;
 // `npm ci --omit=dev` in a clone: it runs from source.
-if (process.env.npm_lifecycle_event === 'preprepare' && !existsSync(join(root, 'node_modules/typescript')))
-  process.exit();
+if (event === 'preprepare' && !existsSync(join(root, 'node_modules/typescript'))) process.exit();
+// `npm pack` in a fresh clone.
+if (event === 'prepack') await import('../bin/install.mjs');
+// An earlier `npm pack` may have been interrupted.
+restoreReadme();
 rmSync(target, { recursive: true, force: true });
 compile();
 for (const path of COPIED) cpSync(join(root, path), join(target, path), { recursive: true, filter: isWanted });
+for (const path of DESCRIBED) cpSync(join(root, path), join(target, path), { recursive: true, filter: leadsToPage });
+(await import('../dist/packaging/manual.js')).adaptManual(target);
+rmSync(join(target, 'packaging'), { recursive: true });
+// To install from git, npm packs a temporary clone without `prepack`, and sets this variable.
+if (event === 'prepack' || process.env._PACOTE_NO_PREPARE_) linkReadmeToDist();
 
 function compile() {
   const typescript = dirname(createRequire(import.meta.url).resolve('typescript/package.json'));
@@ -61,4 +78,8 @@ function isWanted(source) {
   const isTemplate = path.startsWith('orchestrator/home/init/templates');
   if (LEFT_OUT.test(path) && !isTemplate) return false;
   return !path.endsWith('.ts') || KEPT_TYPESCRIPT.some((folder) => path.startsWith(`${folder}/`));
+}
+
+function leadsToPage(source) {
+  return isWanted(source) && (source.endsWith('.md') || statSync(source).isDirectory());
 }

@@ -2,7 +2,9 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { IS_CLONE } from '../../../kit/installation.ts';
 import type { Elsewhere, ElsewhereTarget, SystemManifest } from '../../../kit/system.ts';
+import { PROJECT_ROOT } from '../../home/project.ts';
 import { GamedayError } from '../../model/error.ts';
 import { stopTimeoutMs } from '../../model/stop_timeout.ts';
 import { docker, stopContainer } from '../../programs/docker.ts';
@@ -36,6 +38,11 @@ interface ComposeService {
  * @throws COMPOSE
  */
 export async function inContainers(manifest: SystemManifest, home: string): Promise<SystemManifest> {
+  if (!IS_CLONE && home === PROJECT_ROOT)
+    throw new GamedayError(
+      'COMPOSE',
+      `the containers of ${manifest.name} are built from Gameday's source: run this in a clone of Gameday, or without --backend compose`,
+    );
   const compose = composeOf(manifest.name, home);
   const { services = {}, networks = {} } = JSON.parse(await compose(['config', '--format', 'json'])) as ComposeConfig;
   const labelled = (label: string) =>

@@ -129,7 +129,7 @@ function adopt(object: KubernetesObject, { namespace, mark, image, withChaosMesh
     if (image === undefined)
       throw new GamedayError(
         'USAGE',
-        'name the image with --image or GAMEDAY_IMAGE: build deploy/Dockerfile, and push it to a registry that the cluster can reach',
+        'name the image with --image or GAMEDAY_IMAGE: build deploy/Dockerfile in a clone of Gameday, and push it to a registry that the cluster can reach',
       );
     container.image = image;
   }
