@@ -36,7 +36,7 @@ async function build(options: Partial<AppOptions> = {}) {
     app,
     metrics,
     lines,
-    post: (payload: string, type = 'application/json') =>
+    post: (payload: string | Buffer, type = 'application/json') =>
       app.inject({ method: 'POST', url: '/things', payload, headers: { 'content-type': type } }),
   };
 }
@@ -79,6 +79,9 @@ describe('errors', () => {
     ['not JSON', '{"name":', 400, 'NOT_JSON', 'the body is not JSON'],
     ['empty', '', 400, 'VALIDATION', 'body = null: requires an object'],
     ['prototype poisoning', '{"__proto__":{}}', 400, 'NOT_JSON', 'without a field "__proto__"'],
+    ['in Latin-1', Buffer.from('{"name":"café"}', 'latin1'), 400, 'NOT_JSON', 'not valid UTF-8'],
+    ['cut within a character', Buffer.from('{"name":"\xf0\x9f\x98"}', 'latin1'), 400, 'NOT_JSON', 'not valid UTF-8'],
+    ['nested too deeply', `{"name":${'['.repeat(40)}${']'.repeat(40)}}`, 400, 'VALIDATION', 'at most 32 levels'],
     ['too large', JSON.stringify({ name: 'x'.repeat(1000) }), 413, 'BODY_TOO_LARGE', 'requires at most 1000 bytes'],
     ['wrong type', '{"name":5}', 400, 'VALIDATION', 'body.name = 5: requires a string'],
     ['no object', '[]', 400, 'VALIDATION', 'body = []: requires an object'],
@@ -98,12 +101,34 @@ describe('errors', () => {
     expect(response.json().error.message).toContain('Content-Type: application/json');
   });
 
+  test.each([
+    ['charset=ISO-8859-1', 'cafe', 200],
+    ['charset=ISO-8859-1', 'café', 415],
+    ['charset = "utf-16"', 'café', 415],
+    ['charset=UTF-8', 'café', 200],
+    ['charset= "utf8"; v=1', 'café', 200],
+  ])('with %s, the name %s gets %d', async (parameters, name, status) => {
+    const { post } = await build();
+    expect((await post(JSON.stringify({ name }), `application/json; ${parameters}`)).statusCode).toBe(status);
+  });
+
+  test.each(['/things/%E9', '/things/a?key=%E9', '/things/a?key=%ED%A0%80', '/things/a?key=5%', '/things/é'])(
+    'the address %s is not text in UTF-8',
+    async (url) => {
+      const { app } = await build();
+      expect(await exchange(app, `GET ${url} HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n`)).toMatch(
+        /^HTTP\/1.1 400/,
+      );
+    },
+  );
+
   test('numbers are read from the query, but only numbers and only once', async () => {
     const { app } = await build();
     const ask = (query: string) => app.inject({ method: 'POST', url: `/things?${query}`, payload: { name: 'a' } });
     expect((await ask('limit=3')).json().query).toEqual({ limit: 3 });
     expect((await ask('limit=x')).json().error.message).toBe('query.limit = "x": requires an integer');
     expect((await ask('limit=10')).json().error.message).toContain('requires a number <= 9');
+    expect((await ask('limit=Infinity')).json().error.message).toBe('query.limit = Infinity: requires a number <= 9');
     expect((await ask('limit=1&limit=2')).json().error.message).toContain('query.limit = ["1","2"]');
     expect((await ask('lmit=1')).json().error.message).toContain('did you mean "limit"?');
   });

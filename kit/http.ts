@@ -8,6 +8,7 @@ import { addJsonRoute, type JsonRoute } from './json_route.ts';
 import { type Logger, traceFields } from './logger.ts';
 import type { Metrics } from './metrics.ts';
 import { type RequestTrace, type RequestTracing, STATUS_CLIENT_GONE } from './request_spans.ts';
+import { readJsonBodies, urlRefusal } from './request_text.ts';
 import { RouteTable } from './route_table.ts';
 
 declare module 'fastify' {
@@ -76,7 +77,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   const headers: Record<string, string> = nodeId === undefined ? {} : { 'x-node-id': String(nodeId) };
   const errorOf = errorsOf(options.logger, bodyBytesMax);
   admitRequests(app, admission, headers);
-  acceptEmptyBodies(app);
+  readJsonBodies(app);
   validateStrictly(app, options.formats);
   answerErrors(app, errorOf);
   addVitalRoutes(app, options, admission);
@@ -100,8 +101,9 @@ function admitRequests(app: FastifyInstance, admission: Admission, headers: Read
     reply.raw.on('close', () => {
       admission.end(visit, reply.raw.writableEnded ? reply.raw.statusCode : STATUS_CLIENT_GONE);
     });
-    if (visit.refusal === null) done();
-    else done(visit.refusal);
+    const refusal = visit.refusal ?? urlRefusal(request.url);
+    if (refusal === null) done();
+    else done(refusal);
   });
   app.addHook('preClose', (done) => {
     admission.closing = true;
@@ -113,21 +115,13 @@ function admitRequests(app: FastifyInstance, admission: Admission, headers: Read
   });
 }
 
-/** Many clients send `Content-Type: application/json` with every request, also where there is no body; the schema says if one is needed. */
-function acceptEmptyBodies(app: FastifyInstance): void {
-  const parseJson = app.getDefaultJsonParser('error', 'error');
-  app.addContentTypeParser('application/json', { parseAs: 'string' }, (request, body, done) => {
-    if (body === '') return done(null, undefined);
-    return parseJson(request, body as string, done);
-  });
-}
-
 /** Bodies are taken literally: no coercion, no silent removal. Queries, paths and headers are texts, so numbers are read from them. */
 function validateStrictly(app: FastifyInstance, formats: AppOptions['formats']): void {
   // Compiling the schema of schemas would take a tenth of a node's start. Unknown keywords are refused without it.
   const common = { verbose: true, validateSchema: false, code: { optimize: false } };
   const literal = new Ajv({ ...common, formats });
-  const textual = new Ajv({ ...common, coerceTypes: true, useDefaults: true });
+  // Ajv reads the text `Infinity` as an integer. With strict numbers it would then skip `minimum` and `maximum`.
+  const textual = new Ajv({ ...common, coerceTypes: true, useDefaults: true, strictNumbers: false });
   app.setValidatorCompiler(({ schema, httpPart }) => (httpPart === 'body' ? literal : textual).compile(schema));
   app.setSchemaErrorFormatter((errors, part) => schemaError(errors, part));
 }

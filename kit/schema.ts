@@ -53,10 +53,11 @@ const VALUE_CHARACTERS_MAX = 60;
 
 /** A value as JSON, cut so that a message stays one line. */
 function abbreviate(value: unknown): string {
-  return abbreviateText(JSON.stringify(value) ?? String(value));
+  // JSON has no word for Infinity.
+  return abbreviateText((typeof value === 'number' ? undefined : JSON.stringify(value)) ?? String(value));
 }
 
-function abbreviateText(text: string): string {
+export function abbreviateText(text: string): string {
   return text.length <= VALUE_CHARACTERS_MAX ? text : `${text.slice(0, VALUE_CHARACTERS_MAX)}…`;
 }
 

@@ -1,7 +1,8 @@
 /** Finds the route of a plain request, and checks the request with the application's own parser and validators. */
 import { parse as parseQuery } from 'node:querystring';
-import type { FastifyInstance, FastifyRequest } from 'fastify';
+import type { FastifyInstance } from 'fastify';
 import type { JsonRequest, JsonRoute } from '../json_route.ts';
+import { jsonParserOf } from '../request_text.ts';
 import { patternOf } from '../route_table.ts';
 import type { PlainRequest } from './plain_request.ts';
 
@@ -70,14 +71,13 @@ function matcherOf(
 /** The parser gives undefined for a text that Fastify would refuse. */
 function bodyParserOf(app: FastifyInstance): (text: string) => unknown {
   const bytesMax = app.initialConfig.bodyLimit!;
-  const parseJson = app.getDefaultJsonParser('error', 'error');
+  const parse = jsonParserOf(app);
   return (text) => {
     if (text.length * BYTES_PER_CHARACTER_MAX > bytesMax && Buffer.byteLength(text) > bytesMax) return undefined;
-    let body: unknown;
-    // The parser calls back at once, and does not look at the request.
-    parseJson({} as FastifyRequest, text, (error, parsed) => {
-      if (error === null) body = parsed;
-    });
-    return body;
+    try {
+      return parse(text);
+    } catch {
+      return undefined;
+    }
   };
 }

@@ -77,9 +77,10 @@ test('what is no transaction at all, or larger than any batch, does not reach th
   expect(await post({ ...body, sequences: [-1] })).toMatchObject({ status: 400 });
   expect(await post({ ...body, payload: 'not base64!' })).toMatchObject({ status: 400 });
   expect(await post({ transactions: [] })).toMatchObject({ status: 400 });
+  expect(await post('{"sequences":[1e999]}')).toMatchObject({ status: 400 });
   expect(await post('{')).toMatchObject({ status: 400 });
   expect(await post({ ...body, payload: base64(2_000_000) })).toMatchObject({ status: 413 });
-  expect(refused).toEqual([...Array<string>(5).fill('malformed'), 'size']);
+  expect(refused).toEqual([...Array<string>(6).fill('malformed'), 'size']);
 });
 
 test('base64 may lack its padding, and has no characters but its own', async () => {

@@ -8,6 +8,7 @@ import type { Logger } from '../../kit/logger.ts';
 import type { Metrics } from '../../kit/metrics.ts';
 import { requestOptions } from '../../kit/request_options.ts';
 import type { RequestTracing } from '../../kit/request_spans.ts';
+import { BodyError } from '../../kit/request_text.ts';
 import type { AvalancheNodeApi, BatchItem, TransactionBody, TransactionView, WaitFor } from './api.ts';
 import type { AvalancheConfig } from './config.ts';
 import type { AvalancheFaults } from './faults/avalanche_faults.ts';
@@ -65,7 +66,8 @@ export async function createAvalancheApp({
       onError: (_request, _reply, error, done) => {
         const { code, validation } = error;
         if (code === 'FST_ERR_CTP_BODY_TOO_LARGE') node.refuse('size');
-        else if (validation !== undefined || code?.startsWith('FST_ERR_CTP')) node.refuse('malformed');
+        else if (validation !== undefined || code?.startsWith('FST_ERR_CTP') || error instanceof BodyError)
+          node.refuse('malformed');
         done();
       },
     },

@@ -138,14 +138,7 @@ function checkedProperties(properties: Content, mayRemove: boolean): Content {
   );
   if (wrong === undefined) return properties;
   const [name, value] = wrong;
-  const kind =
-    typeof value === 'number'
-      ? 'too large a number'
-      : value === null
-        ? 'null'
-        : Array.isArray(value)
-          ? 'a list with something else in it'
-          : 'an object';
+  const kind = value === null ? 'null' : Array.isArray(value) ? 'a list with something else in it' : 'an object';
   throw new ServiceError(
     'VALIDATION',
     `body: properties.${name.slice(0, 80)} is ${kind}: requires a string, a number, a boolean, or a list of these${mayRemove ? '; null removes it' : ''}`,

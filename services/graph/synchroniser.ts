@@ -4,7 +4,7 @@ import { Exchange, inMessages } from './core/exchange.ts';
 import { EMPTY_ROOT } from './core/hash_tree.ts';
 import { forgettable, mayBringBack } from './core/memory.ts';
 import { type Letter, type Message, readLetter } from './core/messages.ts';
-import { type Entry, type HashText, unseal } from './core/operation.ts';
+import { type Entry, type HashText, unsealReceived } from './core/operation.ts';
 import { Mesh } from './gun/mesh.ts';
 import { RelayLink } from './gun/relay_link.ts';
 import type { GraphMetrics } from './metrics.ts';
@@ -168,7 +168,7 @@ export class Synchroniser {
     const { hashText, metrics, logger, stored, decorators } = this.#options;
     const entries: Entry[] = [];
     for (const text of texts) {
-      const entry = unseal(text, hashText);
+      const entry = unsealReceived(text, hashText);
       const isPossible = entry !== null && entry.operation.time < Date.now() * 1000 + AHEAD_US_MAX;
       if (isPossible) entries.push(decorators?.copy(entry) ?? entry);
       else {

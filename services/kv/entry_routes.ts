@@ -1,5 +1,4 @@
 /** The routes below `/api/kv`. */
-import { ServiceError } from '../../kit/errors.ts';
 import type { JsonRequest, JsonRoute } from '../../kit/json_route.ts';
 import type { Consistency, KvNodeApi, ListQuery } from './api.ts';
 import * as schemas from './schemas.ts';
@@ -29,7 +28,6 @@ function writeRoutes(node: KvNodeApi): JsonRoute[] {
       status: 201,
       schema: { body: schemas.createBody, answer: schemas.entry },
       async handle({ body, options }: JsonRequest<unknown, unknown, Contents>) {
-        refuseHalfCharacters(body);
         const entry = await node.create(body, options);
         return { body: entry, headers: { location: `/api/kv/${entry.id}` } };
       },
@@ -40,7 +38,6 @@ function writeRoutes(node: KvNodeApi): JsonRoute[] {
       status: 200,
       schema: { params: schemas.entryPath, body: schemas.updateBody, answer: schemas.entry },
       async handle({ params, body, options }: JsonRequest<EntryPath, unknown, Partial<Contents>>) {
-        refuseHalfCharacters(body);
         return { body: await node.update(idOf(params), body, options) };
       },
     },
@@ -86,15 +83,6 @@ function readRoutes(node: KvNodeApi): JsonRoute[] {
 /** UUIDs are written in either case (RFC 9562) and stored in lower case. */
 function idOf(path: EntryPath): string {
   return path.id.toLowerCase();
-}
-
-/** JSON can hold half of a surrogate pair; UTF-8 cannot, so storing it would quietly change it. */
-function refuseHalfCharacters(body: { readonly key?: string; readonly value?: string }): void {
-  for (const name of ['key', 'value'] as const) {
-    if (body[name]?.isWellFormed() === false) {
-      throw new ServiceError('VALIDATION', `body.${name} holds half of a surrogate pair: requires valid Unicode`);
-    }
-  }
 }
 
 function nextPage(query: ListQuery, consistency: Consistency, after: string): string {

@@ -3,7 +3,7 @@ import { type ChangeRequest, propose } from '../../services/graph/core/author.ts
 import { Exchange, inMessages } from '../../services/graph/core/exchange.ts';
 import { type DiskChange, Ledger } from '../../services/graph/core/ledger.ts';
 import type { Letter, Message } from '../../services/graph/core/messages.ts';
-import { type Entry, unseal } from '../../services/graph/core/operation.ts';
+import { type Entry, unsealReceived } from '../../services/graph/core/operation.ts';
 import { SERVER } from '../star/driver.ts';
 import type { NodeNumber } from '../types.ts';
 import type { World } from '../world.ts';
@@ -120,7 +120,7 @@ export class SimulatedNode {
       this.#send(this.#exchange.receive(letter, this.#nowMs()));
       return;
     }
-    const entries = letter.texts.flatMap((text) => unseal(text, hashText) ?? []);
+    const entries = letter.texts.flatMap((text) => unsealReceived(text, hashText) ?? []);
     this.#ledger.take(entries);
     this.#send(
       this.#exchange.applied(

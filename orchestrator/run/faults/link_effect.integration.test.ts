@@ -158,9 +158,12 @@ test('what a partition drops is no evidence for the faults behind it', async () 
   const first = await inject('partition');
   const later = [await inject('partition'), await inject('bandwidth'), await command()('reset')];
   await sendIntoCut();
-  expect(await Promise.all(later.map((heal) => heal()))).toEqual([HIDDEN, HIDDEN, HIDDEN]);
-  expect(await first()).toEqual(DROPPED);
-  expect(await latency()).toEqual(HIDDEN);
+  const found = {
+    later: await Promise.all(later.map((heal) => heal())),
+    first: await first(),
+    latency: await latency(),
+  };
+  expect(found).toEqual({ later: [HIDDEN, HIDDEN, HIDDEN], first: DROPPED, latency: HIDDEN });
 });
 
 withSs('faults that overlap a partition have the evidence from before and after it', async () => {
@@ -169,16 +172,17 @@ withSs('faults that overlap a partition have the evidence from before and after 
   await echo(await used(link.port));
   const first = await inject('partition');
   const [second, after] = [await inject('partition'), await inject('latency')];
-  expect(await before()).toEqual(DELAYED);
+  const found: Record<string, Finding> = { before: await before() };
   // It still waits for the proxy's counts when the second partition ends.
   const firstFinding = first();
   await until(async () => (await api.proxies())['node_0-node_1']!.toxics.length === 4);
   await afterLook();
   await sendIntoCut();
-  expect(await second()).toEqual(DROPPED);
-  expect(await firstFinding).not.toHaveProperty('effect');
+  found.second = await second();
+  found.first = await firstFinding;
   await used(link.port);
-  expect(await after()).toEqual(DELAYED);
+  found.after = await after();
+  expect(found).toEqual({ before: DELAYED, first: { noEffect: expect.any(String) }, second: DROPPED, after: DELAYED });
 });
 
 withSs('a direct connection that is idle bypasses nothing', async () => {

@@ -72,16 +72,36 @@ export function seal(operation: Operation, hashText: HashText): Entry {
   return { hash: hashText(text), text, operation };
 }
 
-/** Reads an operation of another node; null if it is none, or has a later format. */
+/** Reads a stored operation; null if it is none, or has a later format. */
 export function unseal(text: string, hashText: HashText): Entry | null {
-  if (text.length > 2 * LIMITS.textCharacters) return null;
-  let operation: unknown;
-  try {
-    operation = JSON.parse(text);
-  } catch {
-    return null;
-  }
+  const operation = parsed(text);
   return isOperation(operation) ? { hash: hashText(text), text, operation } : null;
+}
+
+/**
+ * Reads an operation of another node. It is also null if this node could not store or show it as it is. What earlier
+ * releases have stored need not meet that.
+ */
+export function unsealReceived(text: string, hashText: HashText): Entry | null {
+  const operation = text.isWellFormed() ? parsed(text) : undefined;
+  return isPlain(operation) && isOperation(operation) ? { hash: hashText(text), text, operation } : null;
+}
+
+/** Undefined if the text is too long, or not JSON. */
+function parsed(text: string): unknown {
+  if (text.length > 2 * LIMITS.textCharacters) return undefined;
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether `written` is a number, and nothing is nested more deeply than a property, not even in an unknown field. */
+function isPlain(it: unknown): boolean {
+  if (!isRecord(it) || typeof it.written !== 'number') return false;
+  const isFlat = (value: unknown) => value === null || isPropertyValue(value);
+  return Object.values(it).every((value) => isFlat(value) || (isRecord(value) && Object.values(value).every(isFlat)));
 }
 
 function isOperation(it: unknown): it is Operation {

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { propose } from './author.ts';
 import type { Entry, Operation } from './operation.ts';
-import { seal, unseal } from './operation.ts';
+import { seal, unseal, unsealReceived } from './operation.ts';
 import { Replica } from './replica.ts';
 import { entries, hashText, resolved } from './testing/operations.ts';
 
@@ -211,4 +211,29 @@ test.each([
   '{"element":"node","id":"a","life":"","time":1,"written":0,"by":"n","action":"put","type":"t","properties":{"x":{"#":"soul"}}}',
 ])('%s is no operation', (text) => {
   expect(unseal(text, hashText)).toBeNull();
+  expect(unsealReceived(text, hashText)).toBeNull();
+});
+
+const removal = (fields: string) =>
+  `{"element":"node","id":"a","life":"","time":1,"by":"n","action":"remove",${fields}}`;
+const DEEP = '['.repeat(20_000) + ']'.repeat(20_000);
+
+test.each([
+  ['a time that is an object', '"written":{"toString":1,"valueOf":1}'],
+  ['a time that is a deep list', `"written":${DEEP}`],
+])('an operation of another node with %s is refused, and throws nothing', (_, fields) => {
+  expect(unsealReceived(removal(fields), hashText)).toBeNull();
+});
+
+test.each([
+  ['a time that is a text', '"written":"0"'],
+  ['a deep field', `"written":0,"more":${DEEP}`],
+  ['half of a surrogate pair that is not escaped', '"written":0,"more":"\ud800"'],
+])('an operation with %s is refused from another node, and opens if it was stored', (_, fields) => {
+  expect(unsealReceived(removal(fields), hashText)).toBeNull();
+  expect(unseal(removal(fields), hashText)).not.toBeNull();
+});
+
+test('another node may send a field that is unknown here, and half of a pair as earlier releases wrote it', () => {
+  expect(unsealReceived(removal('"written":0,"more":["\\ud800"]'), hashText)).not.toBeNull();
 });

@@ -1,0 +1,67 @@
+/** Reads the text of a request. What would arrive with other characters or numbers than were sent is refused. */
+import { isAscii, isUtf8 } from 'node:buffer';
+import type { FastifyInstance, FastifyRequest } from 'fastify';
+import { ServiceError } from './errors.ts';
+import { flawOf } from './exact_json.ts';
+
+/** A body that was refused before its route saw it. */
+export class BodyError extends ServiceError {}
+
+const OTHER_CHARSET = /;\s*charset\s*=\s*(?!\s|"?utf-?8"?\s*(?:;|$))/i;
+const NEEDS_DECODING = /[^ -$&-~]/;
+const NOT_ASCII = /[^ -~]/;
+
+/** Many clients send `Content-Type: application/json` with every request, also where there is no body; the schema says if one is needed. */
+export function readJsonBodies(app: FastifyInstance): void {
+  const parse = jsonParserOf(app);
+  app.addContentTypeParser<Buffer>('application/json', { parseAs: 'buffer' }, (request, bytes, done) => {
+    let body: unknown;
+    try {
+      if (bytes.length > 0) body = parse(decoded(bytes, request.headers['content-type'] ?? ''));
+    } catch (error) {
+      return done(error as Error);
+    }
+    done(null, body);
+  });
+}
+
+/** The parser of both paths. It throws Fastify's error for what is not JSON or has `__proto__`, and BodyError for a flaw. */
+export function jsonParserOf(app: FastifyInstance): (text: string) => unknown {
+  const parseJson = app.getDefaultJsonParser('error', 'error');
+  return (text) => {
+    let failure: Error | null = null;
+    let body: unknown;
+    // The parser calls back at once, and does not look at the request.
+    parseJson({} as FastifyRequest, text, (error, parsed) => {
+      failure = error;
+      body = parsed;
+    });
+    if (failure !== null) throw failure;
+    const flaw = flawOf(text, body);
+    if (flaw !== undefined) throw new BodyError('VALIDATION', flaw);
+    return body;
+  };
+}
+
+function decoded(bytes: Buffer, contentType: string): string {
+  // Some clients name Latin-1 for every body. It agrees with UTF-8 on ASCII.
+  if (OTHER_CHARSET.test(contentType) && !isAscii(bytes))
+    throw new BodyError('UNSUPPORTED_MEDIA_TYPE', 'header Content-Type names another charset: send the body in UTF-8');
+  if (!isUtf8(bytes)) throw new BodyError('NOT_JSON', 'the body is not valid UTF-8: send it in that encoding');
+  return bytes.toString('utf8');
+}
+
+/** Null if path and query decode to text. Fastify would take a query that does not as it stands, and Node reads bytes as Latin-1. */
+export function urlRefusal(url: string): ServiceError | null {
+  if (!NEEDS_DECODING.test(url) || (!NOT_ASCII.test(url) && isDecodable(url))) return null;
+  return new ServiceError('VALIDATION', 'path and query require percent-encoded UTF-8: %C3%A9 for é, and %25 for %');
+}
+
+function isDecodable(url: string): boolean {
+  try {
+    decodeURIComponent(url);
+    return true;
+  } catch {
+    return false;
+  }
+}
