@@ -17,7 +17,8 @@ let project: string;
 beforeEach(() => {
   project = mkdtempSync(join(tmpdir(), 'gameday-install-'));
   const bin = join(import.meta.dirname);
-  for (const file of ['install.mjs', 'handover.mjs']) cpSync(join(bin, file), join(project, 'bin', file));
+  for (const file of ['install.mjs', 'handover.mjs', 'gameday.mjs'])
+    cpSync(join(bin, file), join(project, 'bin', file));
   mkdirSync(join(project, 'orchestrator'));
   writeFileSync(join(project, 'package.json'), '{}');
   writeFileSync(join(project, 'package-lock.json'), lock('1.0.0'));
@@ -29,12 +30,12 @@ function writeInstalled(version: string): void {
   writeFileSync(join(project, 'node_modules/.package-lock.json'), lock(version));
 }
 
-/** Runs install.mjs with an npm that does what `script` says. */
-function install(script = ''): { output: string; code: number | null; called: boolean } {
+/** Runs a program of bin/ with an npm that does what `script` says. */
+function install(script = '', program = 'install.mjs'): { output: string; code: number | null; called: boolean } {
   const npm = join(project, 'npm-cli.js');
   writeFileSync(npm, `console.error('npm called ' + process.argv.slice(2).join(' '));\n${script}`);
-  const env = { ...process.env, npm_execpath: npm, npm_node_execpath: process.execPath };
-  const result = spawnSync(process.execPath, [join(project, 'bin/install.mjs')], { env, encoding: 'utf8' });
+  const env = { ...process.env, npm_execpath: npm, npm_node_execpath: process.execPath, npm_lifecycle_event: '' };
+  const result = spawnSync(process.execPath, [join(project, 'bin', program)], { env, encoding: 'utf8' });
   return { output: result.stderr, code: result.status, called: result.stderr.includes('Installing about') };
 }
 
@@ -72,4 +73,23 @@ test('a first attempt without an answer is shown at once', () => {
   const line = 'npm http fetch GET http://registry.invalid/a attempt 1 failed with ENOTFOUND';
   const { output } = install(`console.error(${JSON.stringify(line)}); process.exitCode = 1;`);
   expect(output).toContain(`the registry does not answer, npm tries again: ${line}`);
+});
+
+test('the command of a linked clone installs the dependencies that are missing, and then runs', () => {
+  writeFileSync(join(project, 'package.json'), '{ "type": "module", "dependencies": { "a": "1.0.0" } }');
+  mkdirSync(join(project, 'orchestrator/commands'));
+  writeFileSync(join(project, 'orchestrator/commands/main.ts'), "import 'a';");
+  const npm = `import { mkdirSync, writeFileSync } from 'node:fs';
+mkdirSync('node_modules/a', { recursive: true });
+writeFileSync('node_modules/a/index.js', 'console.error("a runs")');`;
+  expect(install(npm, 'gameday.mjs')).toMatchObject({ code: 0, called: true, output: expect.stringMatching('a runs') });
+  expect(install(npm, 'gameday.mjs')).toEqual({ code: 0, called: false, output: 'a runs\n' });
+});
+
+test('a clone that a package manager has copied says how to get a build', () => {
+  const copy = join(project, 'node_modules/gameday');
+  for (const folder of ['bin', 'orchestrator']) cpSync(join(project, folder), join(copy, folder), { recursive: true });
+  const { status, stderr } = spawnSync(process.execPath, [join(copy, 'bin/gameday.mjs')], { encoding: 'utf8' });
+  expect(stderr).toMatch(/^Gameday was installed without its build: run "npm pack.*\n$/);
+  expect(status).toBe(4);
 });

@@ -11,10 +11,10 @@ export const CLONE_NOTE =
   "> Commands on this page that run Gameday's npm scripts or benchmarks, or name a file of its repository, need a clone of Gameday.";
 
 const CLONE_COMMAND =
-  /\bnpm (?:test|run (?:node|check|test:))|^npm start\b|\bgameday bench\b|\bnpx (?:bombarder|\w+_node|graph_relay)\b|\s(?:\.\/)?(?:bin|ci|deploy|docs|examples|tests)\/|docker-compose\.scale-test/m;
+  /\bnpm (?:test|run (?:node|check|test:))|\bgameday bench\b|\bnpx (?:bombarder|\w+_node|graph_relay)\b|\s(?:\.\/)?(?:bin|ci|deploy|docs|examples|tests)\/|docker-compose\.scale-test/m;
 
 /** Whether the page shows a command that only a clone can run. */
-export function needsClone(markdown: string): boolean {
+function needsClone(markdown: string): boolean {
   let isFound = false;
   marked.walkTokens(marked.lexer(markdown), (token) => {
     const isShell = token.type === 'code' && /^(?:bash|sh|console)\b/.test(token.lang ?? '');

@@ -1,0 +1,28 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { adaptManual, CLONE_NOTE } from './manual.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'gameday-manual-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function adapted(text: string): string {
+  writeFileSync(join(folder, 'page.md'), text);
+  adaptManual(folder);
+  return readFileSync(join(folder, 'page.md'), 'utf8');
+}
+
+test('only links to missing files become text', () => {
+  const kept = '[here](page.md#a), [up](#a), [web](https://example.com/a.ts)';
+  expect(adapted(`${kept}, [\`a.ts\`](a.ts)`)).toBe(`${kept}, \`a.ts\``);
+});
+
+test.each([
+  ['`npm test -- kv`', true],
+  ['```sh\nnpx gameday run --system ./examples/etcd/system.ts\n```', true],
+  ['`gameday bench kv`', true],
+  ['`gameday run kv/smoke`, `npm start`, [a page](page.md)', false],
+])('a page with %j says that it needs a clone: %s', (text, says) => {
+  expect(adapted(`# Title\n\n${text}\n`).includes(CLONE_NOTE)).toBe(says);
+});
