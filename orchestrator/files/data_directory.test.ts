@@ -50,6 +50,11 @@ describe("data of Gameday's own systems", () => {
   });
 });
 
+test('a drill of `lines` that is repeated with --system writes nothing into the installation', () => {
+  const lines = join(import.meta.dirname, '../../services/lines/system.ts');
+  expect(near('project').ofManifest(lines).base).toBe(near('project').base);
+});
+
 describe('data of a system of your own', () => {
   test('are beside its manifest, wherever the command is typed', () => {
     expect(near('gameday').ofManifest(manifest('store')).base).toBe(join(top, 'project/tests/store/.gameday'));

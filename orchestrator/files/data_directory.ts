@@ -20,6 +20,7 @@ import { AFTER_SUDO, noteWritten, tidy } from './housekeeping.ts';
 import { replaceFile } from './replace_file.ts';
 
 export const DATA_FOLDER = '.gameday';
+const SERVICES = join(import.meta.dirname, '../../services');
 /** A folder with one of these is a project. */
 const MARKS = [DATA_FOLDER, 'package.json', '.git'];
 /** Lists the manifests that were used from this folder and keep their data elsewhere. */
@@ -88,9 +89,9 @@ export class DataDirectory {
     const { base, earlier } = this;
     const place = { earlier, isNamed: this.#isNamed, manifestFile, usedFrom: this.#usedFrom ?? this };
     const home = dirname(manifestFile);
-    // A manifest that Gameday has written into this folder keeps its data here.
-    const isWritten = manifestFile.startsWith(realPath(base) + sep);
-    if (!this.#isNamed) return new DataDirectory({ ...place, base: isWritten ? base : join(home, DATA_FOLDER) });
+    // A manifest that Gameday has written into this folder keeps its data here, and so does one that comes with Gameday.
+    const staysHere = [base, SERVICES].some((folder) => manifestFile.startsWith(realPath(folder) + sep));
+    if (!this.#isNamed) return new DataDirectory({ ...place, base: staysHere ? base : join(home, DATA_FOLDER) });
     const hash = createHash('sha256').update(manifestFile).digest('hex').slice(0, 8);
     return new DataDirectory({ ...place, base, own: join(base, 'homes', `${basename(home)}-${hash}`) });
   }
