@@ -107,6 +107,7 @@ x-k6: &k6
     K6_OUT: experimental-prometheus-rw
     K6_PROMETHEUS_RW_SERVER_URL: http://prometheus:9090/api/v1/write
     K6_PROMETHEUS_RW_TREND_AS_NATIVE_HISTOGRAM: "true"
+    K6_FEATURES: native-histograms # the same for k6 2.1 and later
     K6_PROMETHEUS_RW_STALE_MARKERS: "true"
     K6_PROMETHEUS_RW_PUSH_INTERVAL: 1s
     K6_NO_USAGE_REPORT: "true"

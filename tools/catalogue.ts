@@ -1,5 +1,9 @@
-/** The tools that Gameday runs, never ships: where each comes from and which versions will do. A further tool is one more row. */
+/**
+ * The tools that Gameday runs, never ships: where each comes from and which versions will do. A further tool is one more row.
+ * Only the pinned version is ever downloaded, and it is the one that the tests run.
+ */
 import type {
+  BinaryDistribution,
   GoDistribution,
   NpmDistribution,
   OptionalDistribution,
@@ -9,6 +13,7 @@ import type {
   ToolName,
 } from './distribution.ts';
 import { grafana } from './grafana.ts';
+import { flawOfK6 } from './k6/results.ts';
 import { kubernetesCatalogue } from './kubernetes_catalogue.ts';
 import { pinnedVersion } from './places.mjs';
 
@@ -17,17 +22,22 @@ export type { GoDistribution, NpmDistribution, Release, Tool, ToolName } from '.
 /** A program that is only taken as a binary: its release, or else the package of conda-forge. */
 export interface CondaDistribution extends Source<Tool> {
   readonly release: Release;
-  /** The package and its versions, as conda writes them. conda-forge may have another version than the pinned one. */
+  /** The package in the pinned version, as conda writes it. */
   readonly conda: string;
   /** URL of the page on how to install it. */
   readonly instructions: string;
 }
 
-export type ReleasedDistribution = (GoDistribution | CondaDistribution | OptionalDistribution) & {
+export type ReleasedDistribution = (GoDistribution | CondaDistribution | BinaryDistribution | OptionalDistribution) & {
   readonly release: Release;
 };
 
-export type Distribution = GoDistribution | CondaDistribution | OptionalDistribution | NpmDistribution;
+export type Distribution =
+  | GoDistribution
+  | CondaDistribution
+  | BinaryDistribution
+  | OptionalDistribution
+  | NpmDistribution;
 
 /** Prints the version of the package whose folder is the argument, if it can be loaded here. */
 const LOAD = `
@@ -44,21 +54,21 @@ try {
 export const catalogue: readonly Distribution[] = [
   {
     name: 'k6',
-    version: '2.2.0',
+    version: '1.2.3',
     accepts: '>=1.2.0 <3',
-    tools: { k6: { versionArguments: ['version'], versionPattern: /^k6(?:\.exe)? v(\S+)/ } },
+    tools: { k6: { versionArguments: ['version'], versionPattern: /^k6(?:\.exe)? v(\S+)/, selfTest: flawOfK6 } },
     release: {
-      path: 'grafana/k6/releases/download/v2.2.0',
-      checksums: 'k6-v2.2.0-checksums.txt',
+      path: 'grafana/k6/releases/download/v1.2.3',
+      checksums: 'k6-v1.2.3-checksums.txt',
       archives: {
-        'linux-x64': 'k6-v2.2.0-linux-amd64.tar.gz',
-        'linux-arm64': 'k6-v2.2.0-linux-arm64.tar.gz',
-        'darwin-x64': 'k6-v2.2.0-macos-amd64.zip',
-        'darwin-arm64': 'k6-v2.2.0-macos-arm64.zip',
+        'linux-x64': 'k6-v1.2.3-linux-amd64.tar.gz',
+        'linux-arm64': 'k6-v1.2.3-linux-arm64.tar.gz',
+        'darwin-x64': 'k6-v1.2.3-macos-amd64.zip',
+        'darwin-arm64': 'k6-v1.2.3-macos-arm64.zip',
       },
     },
     // k6 is under the AGPL, so it is run and never built.
-    conda: 'k6>=1.2,<3',
+    conda: 'k6==1.2.3',
     instructions: 'https://grafana.com/docs/k6/latest/set-up/install-k6/',
   },
   {
@@ -251,6 +261,23 @@ export const catalogue: readonly Distribution[] = [
   },
   grafana,
   {
+    name: 'micromamba',
+    version: '2.9.0',
+    accepts: '>=1.0.0',
+    tools: { micromamba: { versionArguments: ['--version'], versionPattern: /^(\d+\.\d+\.\d+)/ } },
+    // The tag ends in the number of conda-forge's build, from which the binaries are taken.
+    release: {
+      path: 'mamba-org/micromamba-releases/releases/download/2.9.0-0',
+      archives: {
+        'linux-x64': 'micromamba-linux-64',
+        'linux-arm64': 'micromamba-linux-aarch64',
+        'darwin-x64': 'micromamba-osx-64',
+        'darwin-arm64': 'micromamba-osx-arm64',
+      },
+    },
+    instructions: 'https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html',
+  },
+  {
     name: 'node',
     version: pinnedVersion('node'),
     accepts: `>=${pinnedVersion('node')}`,
@@ -282,6 +309,13 @@ export function isConda(distribution: Distribution): distribution is CondaDistri
 
 export function isOptional(distribution: Distribution): distribution is OptionalDistribution {
   return 'isOptional' in distribution;
+}
+
+/** Whether it has a page on how to install it, which all have that are neither built nor taken from npm. */
+export function hasInstructions(
+  distribution: Distribution,
+): distribution is Extract<Distribution, { instructions: string }> {
+  return 'instructions' in distribution;
 }
 
 export function isReleased(distribution: Distribution): distribution is ReleasedDistribution {

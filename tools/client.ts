@@ -1,4 +1,4 @@
-/** Runs a package manager or a compiler, and ends it with all its children when the run is interrupted. */
+/** Runs a package manager, a compiler or a tool's self-test, and ends it with all its children when the run is interrupted. */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Environment } from './distribution.ts';
@@ -7,6 +7,8 @@ export interface ClientOptions {
   readonly environment: Environment;
   readonly workingDirectory?: string;
   readonly signal: AbortSignal;
+  /** Its standard input; by default empty. */
+  readonly input?: string | undefined;
   /** Gets each line of the standard error as it comes. */
   readonly onErrorLine?: (line: string) => void;
 }
@@ -26,16 +28,17 @@ const GRACE_MS = 2000;
 export async function runClient(
   program: string,
   words: readonly string[],
-  { environment, workingDirectory, signal, onErrorLine }: ClientOptions,
+  { environment, workingDirectory, signal, input, onErrorLine }: ClientOptions,
 ): Promise<ClientResult> {
   signal.throwIfAborted();
   // The client's own children share its process group, so that an abort ends them all.
   const child = spawn(program, words, {
     cwd: workingDirectory,
     env: environment,
-    stdio: ['ignore', 'pipe', 'pipe'],
     detached: true,
   });
+  // A client that ends before it has read its input is noticed by its exit.
+  child.stdin.on('error', () => undefined).end(input);
   let killer: NodeJS.Timeout | undefined;
   const kill = () => {
     signalGroup(child.pid, 'SIGKILL');

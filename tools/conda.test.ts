@@ -15,7 +15,7 @@ import { globSync } from 'tinyglobby';
 import { obtain } from './obtain.ts';
 import { thisMachine } from './surroundings.ts';
 import { survey } from './survey.ts';
-import { fakeBinary } from './testing/release_server.ts';
+import { fakeBinary, serveMicromamba } from './testing/release_server.ts';
 
 let home: string;
 beforeEach(() => {
@@ -46,12 +46,12 @@ printf '#!/bin/sh\\necho k6 v${version}\\n' > "$2/bin/k6"
 chmod 755 "$2/bin/k6"
 `;
 
-test.each(['micromamba', 'mamba', 'conda'])('%s brings k6, which is cached under its own version', async (name) => {
+test.each(['micromamba', 'mamba', 'conda'])('%s brings the tested k6', async (name) => {
   executable(`bin/${name}`, client('1.2.3'));
   const path = join(home, '.cache/gameday/tools/k6/1.2.3/k6');
   const tools = await obtain(['k6'], { surroundings: machine() });
   expect(tools.get('k6')).toEqual({ name: 'k6', version: '1.2.3', path, source: 'conda-forge' });
-  expect(readFileSync(join(home, 'arguments'), 'utf8')).toMatch(/--override-channels -c conda-forge k6>=1\.2,<3\n$/);
+  expect(readFileSync(join(home, 'arguments'), 'utf8')).toMatch(/--override-channels -c conda-forge k6==1\.2\.3\n$/);
   expect(readdirSync(dirname(path))).toEqual(['k6']);
   expect((await survey(machine()))[0]?.found).toMatchObject({ version: '1.2.3', path, source: 'cache' });
 });
@@ -69,7 +69,7 @@ test('no Go module depends on k6 or on an extension of it', () => {
 });
 
 test.each([
-  ['a version out of range', client('0.57.0'), 'k6 is version 0.57.0, expected >=1.2.0 <3'],
+  ['another version', client('2.2.0'), 'k6 is version 2.2.0, expected 1.2.3'],
   ['a failure', '#!/bin/sh\necho "nothing provides k6" >&2; exit 1\n', 'conda failed: nothing provides k6'],
 ])('%s is told', async (_, script, reason) => {
   executable('bin/conda', script);
@@ -77,8 +77,28 @@ test.each([
 });
 
 test('a cached binary out of range is not taken, whatever its folder is called', async () => {
-  executable('.cache/gameday/tools/k6/2.2.0/k6', fakeBinary('k6 v0.57.0'));
+  executable('.cache/gameday/tools/k6/1.2.3/k6', fakeBinary('k6 v0.57.0'));
   const [k6] = await survey(machine());
   expect(k6?.found).toBeUndefined();
   expect(k6?.attempts.at(-1)?.reason).toMatch(/is version 0\.57\.0, not in the range/);
+});
+
+test('a k6 that an earlier release of Gameday has left in the cache is passed over', async () => {
+  executable('.cache/gameday/tools/k6/2.2.0/k6', fakeBinary('k6 v2.2.0'));
+  executable('bin/conda', client('1.2.3'));
+  const tools = await obtain(['k6'], { surroundings: machine() });
+  expect(tools.get('k6')).toMatchObject({ version: '1.2.3', source: 'conda-forge' });
+});
+
+test("without a client, micromamba comes from its release, and has its root in Gameday's cache", async () => {
+  const script = client('1.2.3').replace(
+    '\n',
+    '\n[ "$1" != --version ] || { echo 2.9.0; exit; }\necho "$MAMBA_ROOT_PREFIX" > "$HOME/root"\n',
+  );
+  await using server = await serveMicromamba(Buffer.from(script));
+  const environment = { ...machine().environment, GAMEDAY_MIRROR: server.url };
+  const tools = await obtain(['k6'], { surroundings: { ...machine(), platform: 'darwin-arm64', environment } });
+  expect(tools.get('k6')).toMatchObject({ version: '1.2.3', source: 'conda-forge' });
+  expect(server.requests.at(-1)).toBe('/mamba-org/micromamba-releases/releases/download/2.9.0-0/micromamba-osx-arm64');
+  expect(readFileSync(join(home, 'root'), 'utf8')).toBe(`${home}/.cache/gameday/tools/micromamba/root\n`);
 });

@@ -1,25 +1,41 @@
-/** Takes programs from conda-forge, with whichever client of conda is on the PATH. */
+/** Takes programs from conda-forge, with a client of conda. */
 import { copyFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type CondaDistribution, toolNames } from './catalogue.ts';
+import { type CondaDistribution, toolNames, variableOf } from './catalogue.ts';
 import { runClient } from './client.ts';
 import { findOnPath } from './locate.ts';
 import { Patience } from './patience.ts';
+import { cacheDirectory } from './places.mjs';
 import type { Surroundings } from './surroundings.ts';
 
 /** The quickest first. All take the same arguments. */
 const CLIENTS = ['micromamba', 'mamba', 'conda'];
 
-export const NO_CONDA = 'none of micromamba, mamba and conda is on the PATH';
+export interface CondaClient {
+  readonly path: string;
+  /** Variables on top of the user's. */
+  readonly variables: Readonly<Record<string, string>>;
+}
 
 interface CondaOptions {
   readonly surroundings: Surroundings;
   readonly signal: AbortSignal;
 }
 
+/** The user's client on the PATH; undefined if there is none, or if `GAMEDAY_MICROMAMBA` names another. */
 export async function findConda(surroundings: Surroundings): Promise<string | undefined> {
+  if (surroundings.environment[variableOf('micromamba')]) return undefined;
   const paths = await Promise.all(CLIENTS.map((client) => findOnPath(client, surroundings)));
   return paths.find((path) => path !== undefined);
+}
+
+/** A micromamba that is not on the PATH keeps its packages and its index in Gameday's cache, and not in the user's home. */
+export function micromambaClient({ path }: { readonly path: string }, { environment }: Surroundings): CondaClient {
+  const root = join(cacheDirectory(environment), 'micromamba', 'root');
+  return {
+    path,
+    variables: { MAMBA_ROOT_PREFIX: root, XDG_CACHE_HOME: join(root, 'cache'), CONDA_PKGS_DIRS: join(root, 'pkgs') },
+  };
 }
 
 /**
@@ -28,7 +44,7 @@ export async function findConda(surroundings: Surroundings): Promise<string | un
  * @param wanted the package and its versions, as conda writes them
  */
 export async function createEnvironment(
-  client: string,
+  { path: client, variables }: CondaClient,
   wanted: string,
   prefix: string,
   { surroundings, signal }: CondaOptions,
@@ -38,7 +54,7 @@ export async function createEnvironment(
   // With `--quiet`, micromamba would not say why it failed.
   const words = ['create', '--yes', '--prefix', prefix, '--override-channels', '-c', 'conda-forge', wanted];
   try {
-    const options = { environment: surroundings.environment, signal: patience.signal };
+    const options = { environment: { ...surroundings.environment, ...variables }, signal: patience.signal };
     const { code, output, errors } = await runClient(client, words, options);
     if (code === 0) return;
     const complaints = (errors.length > 0 ? errors : output).slice(-4);
@@ -50,7 +66,7 @@ export async function createEnvironment(
 
 /** Puts the distribution's binaries into `directory`. They are linked statically, so the environment that they come in is removed. */
 export async function installFromConda(
-  client: string,
+  client: CondaClient,
   distribution: CondaDistribution,
   directory: string,
   options: CondaOptions,

@@ -12,6 +12,7 @@ export type ToolName =
   | 'otelcol-contrib'
   | 'jaeger'
   | 'grafana'
+  | 'micromamba'
   | 'kubectl'
   | 'kube-apiserver'
   | 'kube-controller-manager'
@@ -42,6 +43,12 @@ export interface Tool {
   readonly packaged?: (environment: Environment) => string;
   /** The program to run instead of the one at `path`, which may be a package's wrapper. */
   readonly unwrap?: (path: string, environment: Environment) => Promise<string>;
+  /** Tries a binary of another version than the pinned one. Resolves with what it fails at; undefined if it will do. */
+  readonly selfTest?: (
+    binary: { readonly path: string; readonly version: string },
+    environment: Environment,
+    signal: AbortSignal,
+  ) => Promise<string | undefined>;
 }
 
 /** A set of tools that are obtained together. */
@@ -80,12 +87,16 @@ export interface Release {
   readonly tree?: string;
 }
 
-/** A large program that only people look at. It is taken from its release or not at all, and is not downloaded in CI. */
-export interface OptionalDistribution extends Source<Tool> {
-  readonly isOptional: true;
+/** A program that is taken from its release or not at all. */
+export interface BinaryDistribution extends Source<Tool> {
   readonly release: Release;
   /** URL of the page on how to install it. */
   readonly instructions: string;
+}
+
+/** A large program that only people look at. It is not downloaded in CI. */
+export interface OptionalDistribution extends BinaryDistribution {
+  readonly isOptional: true;
 }
 
 /** Programs written in Go: one release archive, or built from the module in `tools/<name>/`. */

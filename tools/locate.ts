@@ -1,10 +1,8 @@
 import { execFile } from 'node:child_process';
 import { accessSync, constants, existsSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
 import { delimiter, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { type Distribution, distributionOf, isConda, type ToolName, variableOf } from './catalogue.ts';
-import { cacheDirectory } from './places.mjs';
+import { type Distribution, distributionOf, type ToolName, variableOf } from './catalogue.ts';
 import { cachedPath, type Surroundings } from './surroundings.ts';
 
 export type Source = 'environment' | 'running' | 'path' | 'cache' | 'release' | 'conda-forge' | 'built' | 'npm';
@@ -14,8 +12,9 @@ export interface Attempt {
   /** `GAMEDAY_K6`, `PATH`, `cache`, `release`, `conda-forge`, `go build`, `npm`. */
   readonly way: string;
   readonly reason: string;
-  /** A binary is there, and its version is out of range. */
+  /** A binary is there, and its version is out of range or has failed the self-test. */
   readonly isPresent?: true;
+  readonly hasFailedSelfTest?: true;
 }
 
 export interface LocatedTool {
@@ -24,6 +23,8 @@ export interface LocatedTool {
   readonly path: string;
   readonly source: Source;
   readonly inRange: boolean;
+  /** It is not the pinned version, and has passed the tool's self-test. */
+  readonly isSelfTested?: true;
 }
 
 export interface Location {
@@ -69,7 +70,11 @@ export function isSwitchedOff(name: ToolName, { environment }: Pick<Surroundings
 }
 
 /** Looks for a tool without obtaining it: environment variable, PATH (version in range), cache. */
-export async function locate(name: ToolName, surroundings: Surroundings): Promise<Location> {
+export async function locate(
+  name: ToolName,
+  surroundings: Surroundings,
+  signal: AbortSignal = new AbortController().signal,
+): Promise<Location> {
   const distribution = distributionOf(name);
   const variable = variableOf(name);
   const named = surroundings.environment[variable];
@@ -79,7 +84,13 @@ export async function locate(name: ToolName, surroundings: Surroundings): Promis
     const found = await probe(distribution, name, path);
     if ('reason' in found) return { attempts: [{ way: variable, reason: found.reason }], final: true };
     const inRange = await isAccepted(found.version, distribution);
-    return { tool: { name, version: found.version, path, source: 'environment', inRange }, attempts: [], final: true };
+    const tool = await selfTested(
+      { name, ...found, path, source: 'environment', inRange },
+      variable,
+      surroundings,
+      signal,
+    );
+    return 'path' in tool ? { tool, attempts: [], final: true } : { attempts: [tool], final: true };
   }
   const attempts: Attempt[] = [{ way: variable, reason: 'not set' }];
 
@@ -89,7 +100,7 @@ export async function locate(name: ToolName, surroundings: Surroundings): Promis
   }
   // A package that Node loads is not on the PATH.
   if (!distribution.tools[name]?.folder) {
-    const onPath = await locateOnPath(name, distribution, surroundings);
+    const onPath = await selfTested(await locateOnPath(name, distribution, surroundings), 'PATH', surroundings, signal);
     if ('path' in onPath) return { tool: onPath, attempts, final: false };
     attempts.push(onPath);
   }
@@ -98,23 +109,30 @@ export async function locate(name: ToolName, surroundings: Surroundings): Promis
   return { attempts: [...attempts, cached], final: false };
 }
 
-/** The pinned version or, of what conda-forge supplies, the newest accepted one. The binary says which version it is, not its folder. */
+/** Only the pinned version's folder counts: another release of Gameday may have left others. */
 export async function locateInCache(
   name: ToolName,
   distribution: Distribution,
   surroundings: Surroundings,
 ): Promise<LocatedTool | Attempt> {
-  const inFolder = (version: string) =>
-    accept(name, distribution, cachedPath(distribution, name, surroundings, version), 'cache');
-  const pinned = await inFolder(distribution.version);
-  if ('path' in pinned || !isConda(distribution)) return pinned;
-  const { rsort, satisfies } = await import('semver');
-  const folders = await readdir(join(cacheDirectory(surroundings.environment), distribution.name)).catch(() => []);
-  for (const version of rsort(folders.filter((folder) => satisfies(folder, distribution.accepts)))) {
-    const other = await inFolder(version);
-    if ('path' in other) return other;
-  }
-  return pinned;
+  return accept(name, distribution, cachedPath(distribution, name, surroundings), 'cache');
+}
+
+/** The tool, unless it has a self-test for versions other than the pinned one, and fails it. */
+async function selfTested(
+  found: LocatedTool | Attempt,
+  way: string,
+  { environment }: Surroundings,
+  signal: AbortSignal,
+): Promise<LocatedTool | Attempt> {
+  if (!('path' in found)) return found;
+  const { tools, version } = distributionOf(found.name);
+  const selfTest = tools[found.name]?.selfTest;
+  if (selfTest === undefined || found.version === version) return found;
+  const flaw = await selfTest(found, environment, signal);
+  if (flaw === undefined) return { ...found, isSelfTested: true };
+  const reason = `${found.path} is version ${found.version}, and fails the self-test: ${flaw}`;
+  return { way, reason, isPresent: true, hasFailedSelfTest: true };
 }
 
 async function locateOnPath(

@@ -9,9 +9,9 @@ import type { Limits, Surroundings } from './surroundings.ts';
 import { survey } from './survey.ts';
 import { fakeBinary, type LocalServer, packArchive, serveProxy, serveRelease } from './testing/release_server.ts';
 
-const K6 = fakeBinary('k6 v2.2.0 (go1.26, linux/amd64)');
-const K6_LINUX = 'k6-v2.2.0-linux-amd64.tar.gz';
-const K6_MAC = 'k6-v2.2.0-macos-arm64.zip';
+const K6 = fakeBinary('k6 v1.2.3 (go1.26, linux/amd64)');
+const K6_LINUX = 'k6-v1.2.3-linux-amd64.tar.gz';
+const K6_MAC = 'k6-v1.2.3-macos-arm64.zip';
 const PROMETHEUS_LINUX = 'prometheus-3.15.0.linux-amd64.tar.gz';
 const TOXIPROXY_LINUX = 'toxiproxy-server-linux-amd64';
 
@@ -77,9 +77,9 @@ function reasonOf(error: ToolUnavailableError, way: string): string {
 
 describe('what the machine has', () => {
   test('an environment variable wins, whatever its version', async () => {
-    const path = await executable(join(home, 'mine'), fakeBinary('k6 v2.9.1 (go1.27)'));
-    const tools = await obtain(['k6'], { surroundings: machine({ GAMEDAY_K6: path }) });
-    expect(tools.get('k6')).toEqual({ name: 'k6', version: '2.9.1', path, source: 'environment' });
+    const path = await executable(join(home, 'mine'), fakeBinary('etcd Version: 3.9.1'));
+    const tools = await obtain(['etcd'], { surroundings: machine({ GAMEDAY_ETCD: path }) });
+    expect(tools.get('etcd')).toEqual({ name: 'etcd', version: '3.9.1', path, source: 'environment' });
   });
 
   test('an environment variable that does not work is an error, not replaced by something else', async () => {
@@ -90,9 +90,9 @@ describe('what the machine has', () => {
   });
 
   test('the PATH counts when its version is in range', async () => {
-    const path = await executable(join(home, 'bin/k6'), fakeBinary('k6 v2.3.0 (go1.26)'));
-    const tools = await obtain(['k6'], { surroundings: machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin` }) });
-    expect(tools.get('k6')).toEqual({ name: 'k6', version: '2.3.0', path, source: 'path' });
+    const path = await executable(join(home, 'bin/etcd'), fakeBinary('etcd Version: 3.6.1'));
+    const tools = await obtain(['etcd'], { surroundings: machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin` }) });
+    expect(tools.get('etcd')).toEqual({ name: 'etcd', version: '3.6.1', path, source: 'path' });
   });
 
   test('the PATH is passed over when its version is out of range', async () => {
@@ -132,10 +132,11 @@ describe('what the machine has', () => {
       'otelcol-contrib',
       'jaeger',
       'grafana',
+      'micromamba',
       'node',
       'rocksdb',
     ]);
-    expect(rows[0]?.found).toMatchObject({ path, version: '2.2.0', source: 'path', inRange: true });
+    expect(rows[0]?.found).toMatchObject({ path, version: '1.2.3', source: 'path', inRange: true });
     expect(rows[1]).toMatchObject({
       variable: 'GAMEDAY_PROMETHEUS',
       accepts: '>=3.15.0 <4',
@@ -178,11 +179,11 @@ describe('from a release', () => {
       onProgress: (line) => void progress.push(line),
     });
     expect([...tools.values()].map(({ name, version, source }) => [name, version, source])).toEqual([
-      ['k6', '2.2.0', 'release'],
+      ['k6', '1.2.3', 'release'],
       ['prometheus', '3.15.0', 'release'],
       ['promtool', '3.15.0', 'release'],
     ]);
-    expect(await cached()).toEqual(['k6/2.2.0/k6', 'prometheus/3.15.0/prometheus', 'prometheus/3.15.0/promtool']);
+    expect(await cached()).toEqual(['k6/1.2.3/k6', 'prometheus/3.15.0/prometheus', 'prometheus/3.15.0/promtool']);
     expect(server.requests).toContain(`/prometheus/prometheus/releases/download/v3.15.0/${PROMETHEUS_LINUX}`);
     const archives = server.requests.filter((path) => path.endsWith(PROMETHEUS_LINUX));
     expect(archives).toHaveLength(1);
@@ -201,11 +202,11 @@ describe('from a release', () => {
   });
 
   test('a cached binary that does not run is replaced', async () => {
-    await executable(join(home, '.cache/gameday/tools/k6/2.2.0/k6'), 'garbage');
+    await executable(join(home, '.cache/gameday/tools/k6/1.2.3/k6'), 'garbage');
     const server = await release(await goodFiles());
     const tools = await obtain(['k6'], { surroundings: machine({ GAMEDAY_MIRROR: server.url }) });
     expect(tools.get('k6')?.source).toBe('release');
-    expect(await cached()).toEqual(['k6/2.2.0/k6']);
+    expect(await cached()).toEqual(['k6/1.2.3/k6']);
   });
 
   test.each<[string, (path: string, response: ServerResponse) => void, RegExp]>([
@@ -219,7 +220,7 @@ describe('from a release', () => {
     [
       'a list without the archive',
       (path, response) => void (path.endsWith('checksums.txt') && response.writeHead(200).end('hello\n')),
-      /has no checksum for k6-v2\.2\.0-linux-amd64\.tar\.gz/,
+      /has no checksum for k6-v1\.2\.3-linux-amd64\.tar\.gz/,
     ],
     ['a missing release', (_, response) => void response.writeHead(404).end(), /checksums\.txt: HTTP 404 Not Found/],
     [
@@ -271,7 +272,7 @@ describe('from a release', () => {
     [
       'a tool that calls itself another version',
       { k6: fakeBinary('k6 v2.1.0') },
-      /is version 2\.1\.0, expected 2\.2\.0/,
+      /is version 2\.1\.0, expected 1\.2\.3/,
     ],
   ])('%s is refused', async (_, binaries, reason) => {
     const server = await release(new Map([[K6_LINUX, await packArchive(K6_LINUX, binaries)]]));
@@ -296,9 +297,9 @@ describe('from a release', () => {
         'cannot obtain k6:',
         '  GAMEDAY_K6   not set',
         '  PATH         no k6 on it',
-        `  cache        ${home}/.cache/gameday/tools/k6/2.2.0/k6 does not exist`,
+        `  cache        ${home}/.cache/gameday/tools/k6/1.2.3/k6 does not exist`,
         '  release      no release of k6 for freebsd-x64 (there are: linux-x64, linux-arm64, darwin-x64, darwin-arm64)',
-        '  conda-forge  none of micromamba, mamba and conda is on the PATH',
+        '  conda-forge  micromamba cannot be had: no release of micromamba for freebsd-x64 (there are: linux-x64, linux-arm64, darwin-x64, darwin-arm64)',
         'What to do: install k6 (https://grafana.com/docs/k6/latest/set-up/install-k6/), or give access to github.com (HTTPS_PROXY, or GAMEDAY_MIRROR=<base URL that mirrors https://github.com>), or put micromamba, mamba or conda on the PATH, or set GAMEDAY_K6 to a binary of version >=1.2.0 <3.',
         'cannot obtain promtool:',
         '  GAMEDAY_PROMTOOL  not set',
@@ -340,7 +341,8 @@ describe('behind a proxy', () => {
     const server = await release(await goodFiles());
     const proxy = open.use(await serveProxy(server));
     const error = await failure(['k6'], machine({ HTTPS_PROXY: proxy.url }));
-    expect(proxy.requests).toEqual(['github.com:443']);
+    // For k6, and then for micromamba.
+    expect(proxy.requests).toEqual(['github.com:443', 'github.com:443']);
     expect(reasonOf(error, 'release')).toMatch(/^https:\/\/github\.com\/.*(SSL|TLS)/i);
   });
 

@@ -8,6 +8,7 @@ import {
   type Distribution,
   distributionOf,
   type GoDistribution,
+  hasInstructions,
   isConda,
   isGo,
   isOptional,
@@ -17,7 +18,7 @@ import {
   type ToolName,
   variableOf,
 } from './catalogue.ts';
-import { findConda, installFromConda, NO_CONDA } from './conda.ts';
+import { type CondaClient, findConda, installFromConda, micromambaClient } from './conda.ts';
 import {
   type Attempt,
   findOnPath,
@@ -129,6 +130,19 @@ export async function obtainAvailable(
   return { tools, failures };
 }
 
+/** A client of conda: the user's own, or else the micromamba that Gameday obtains. */
+export async function obtainConda(options: ObtainOptions): Promise<CondaClient | ToolFailure> {
+  const { surroundings = thisMachine() } = options;
+  const own = await findConda(surroundings);
+  if (own !== undefined) return { path: own, variables: {} };
+  const { tools, failures } = await obtainAvailable(['micromamba'], options);
+  return failures[0] ?? micromambaClient(tools.get('micromamba')!, surroundings);
+}
+
+export function whyNoConda({ attempts }: ToolFailure): string {
+  return `micromamba cannot be had: ${attempts.at(-1)?.reason}`;
+}
+
 type Outcome = readonly ObtainedTool[] | ToolFailure;
 
 /** One way to fill a directory with a distribution. */
@@ -136,8 +150,6 @@ interface Way {
   /** As in an `Attempt`. */
   readonly name: string;
   readonly source: Source;
-  /** semver range of what it may bring; by default only the pinned version. */
-  readonly brings?: string;
   readonly take: (directory: string) => Promise<void>;
 }
 
@@ -166,9 +178,10 @@ class Obtainer {
     const label = names.join(' + ');
     const locationOf = async (name: ToolName) => {
       const ahead = await located?.get(name);
-      return ahead?.tool ? ahead : locate(name, this.#surroundings);
+      return ahead?.tool ? ahead : locate(name, this.#surroundings, this.#signal);
     };
     const locations = await Promise.all(names.map(locationOf));
+    this.#explainSelfTests(label, distribution, locations);
     const found = locations.flatMap(({ tool }) => (tool ? [withoutRange(tool)] : []));
     const missing = names.filter((_, index) => !locations[index]?.tool);
     const tried = locations.filter(({ tool }) => !tool).flatMap((location) => location.attempts);
@@ -185,6 +198,16 @@ class Obtainer {
     const detail = tools.map(({ name, version, source }) => `${name} ${version} (${source})`).join(', ');
     this.#onProgress({ label, step: 'ready', detail });
     return tools;
+  }
+
+  #explainSelfTests(label: string, { version }: Distribution, locations: readonly Location[]): void {
+    const attempts = locations.filter(({ final }) => !final).flatMap((location) => location.attempts);
+    for (const { reason } of attempts.filter(({ hasFailedSelfTest }) => hasFailedSelfTest))
+      this.#onProgress({
+        label,
+        step: 'explaining',
+        detail: `${reason}. Gameday takes the tested version ${version}.`,
+      });
   }
 
   /** An environment variable names a binary that does not work: asked for, so nothing else will do. */
@@ -205,16 +228,16 @@ class Obtainer {
       const meanwhile = await this.#fromCache(distribution, names);
       if (meanwhile) return meanwhile;
       for (const way of this.#waysTo(order)) {
-        const taken = await way.take(lock.workDirectory).then(
-          () => this.#verify(order, way, lock.workDirectory),
-          (error: Error) => ({ reason: error.message }),
+        const reason = await way.take(lock.workDirectory).then(
+          () => this.#verify(order, lock.workDirectory),
+          (error: Error) => error.message,
         );
         this.#signal.throwIfAborted();
-        if ('version' in taken) {
-          await lock.place(taken.version);
+        if (reason === undefined) {
+          await lock.place();
           return (await this.#fromCache(distribution, names, way.source)) ?? fail(distribution, names, tried);
         }
-        tried.push({ way: way.name, reason: taken.reason });
+        tried.push({ way: way.name, reason });
         await lock.clear();
       }
     } catch (error) {
@@ -234,20 +257,24 @@ class Obtainer {
     }
     if (isConda(distribution)) {
       const take = (directory: string) => this.#conda({ ...order, distribution }, directory);
-      ways.push({ name: 'conda-forge', source: 'conda-forge', brings: distribution.accepts, take });
+      ways.push({ name: 'conda-forge', source: 'conda-forge', take });
     } else if (isGo(distribution)) {
       const take = (directory: string) => this.#build({ ...order, distribution }, directory);
       ways.push({ name: 'go build', source: 'built', take });
-    } else if (!isOptional(distribution)) {
+    } else if (!isReleased(distribution)) {
       ways.push({ name: 'npm', source: 'npm', take: (directory) => this.#install(order, directory) });
     }
     return ways;
   }
 
   async #conda({ distribution, label }: Order<CondaDistribution>, directory: string): Promise<void> {
-    const client = await findConda(this.#surroundings);
-    if (!client) throw new Error(NO_CONDA);
-    this.#onProgress({ label, step: 'installing', detail: `from conda-forge with ${client}` });
+    const client = await obtainConda({
+      surroundings: this.#surroundings,
+      signal: this.#signal,
+      onProgress: this.#onProgress,
+    });
+    if ('remedy' in client) throw new Error(whyNoConda(client));
+    this.#onProgress({ label, step: 'installing', detail: `from conda-forge with ${client.path}` });
     await installFromConda(client, distribution, directory, { surroundings: this.#surroundings, signal: this.#signal });
   }
 
@@ -292,20 +319,15 @@ class Obtainer {
     await this.#builds.build(go, distribution, names, directory, { surroundings, signal: this.#signal, onStep });
   }
 
-  /** The version of what a way has brought, or the reason why it is not the one that it should be. */
-  async #verify(
-    { distribution, names }: Order,
-    { brings = distribution.version }: Way,
-    directory: string,
-  ): Promise<{ version: string } | { reason: string }> {
-    let { version } = distribution;
+  /** The reason why what a way has brought is not the pinned version; undefined if it is. */
+  async #verify({ distribution, names }: Order, directory: string): Promise<string | undefined> {
     for (const tool of names) {
       const result = await probe(distribution, tool, join(directory, placeOf(distribution, tool)));
-      if ('reason' in result) return result;
-      version = result.version;
-      if (!satisfies(version, brings)) return { reason: `${tool} is version ${version}, expected ${brings}` };
+      if ('reason' in result) return result.reason;
+      if (!satisfies(result.version, distribution.version))
+        return `${tool} is version ${result.version}, expected ${distribution.version}`;
     }
-    return { version };
+    return undefined;
   }
 
   async #fromCache(
@@ -339,6 +361,8 @@ function fail(distribution: Distribution, tools: readonly ToolName[], attempts: 
   if (attempts.some(({ reason }) => reason.startsWith(UNWRITABLE)))
     remedy = `make that directory writable, or set XDG_CACHE_HOME to one that is, or ${own}`;
   else if (attempts.some(({ reason }) => reason === NOT_IN_CI)) remedy = `install it, or unset CI, or ${own}`;
+  else if (!wasTried && attempts.some(({ hasFailedSelfTest }) => hasFailedSelfTest))
+    remedy = `unset ${variables}, and Gameday takes the tested version ${distribution.version}`;
   else if (!wasTried && attempts.some(({ way }) => way.startsWith('GAMEDAY_')))
     remedy = `correct or unset ${variables}`;
   return { tools, attempts, remedy };
@@ -348,10 +372,10 @@ function fail(distribution: Distribution, tools: readonly ToolName[], attempts: 
 function accessTo(distribution: Distribution): string {
   const { url, mirrorVariable } = siteOf(distribution);
   const site = `give access to ${new URL(url).host} (HTTPS_PROXY, or ${mirrorVariable}=<base URL that mirrors ${url}>)`;
-  if (isOptional(distribution)) return `install ${distribution.name} (${distribution.instructions}), or ${site}`;
   if (isConda(distribution)) {
     return `install ${distribution.name} (${distribution.instructions}), or ${site}, or put micromamba, mamba or conda on the PATH`;
   }
+  if (hasInstructions(distribution)) return `install ${distribution.name} (${distribution.instructions}), or ${site}`;
   if (!isGo(distribution)) return 'give npm access to its registry (HTTPS_PROXY, or "npm config set registry <URL>")';
   const go = 'install Go (https://go.dev/dl)';
   if (!isReleased(distribution)) return `put it on the PATH, or ${go}`;

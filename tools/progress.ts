@@ -56,7 +56,7 @@ function liveLine(stream: TextStream, now: () => number): ProgressRenderer {
   };
 }
 
-/** `k6: downloading k6-v2.2.0-linux-amd64.tar.gz, 12.3 of 45.6 MB (27 %)` */
+/** `k6: downloading k6-v1.2.3-linux-amd64.tar.gz, 12.3 of 45.6 MB (27 %)` */
 export function describeProgress({ label, step, detail, bytes, totalBytes }: ToolProgress): string {
   if (step === 'ready') return detail;
   if (step === 'explaining') return `${label}: ${detail}`;

@@ -32,13 +32,13 @@ export function thisMachine(): Surroundings {
   };
 }
 
-export function cachedPath(
-  distribution: Distribution,
-  tool: ToolName,
-  surroundings: Surroundings,
-  version = distribution.version,
-): string {
-  return join(cacheDirectory(surroundings.environment), distribution.name, version, placeOf(distribution, tool));
+export function cachedPath(distribution: Distribution, tool: ToolName, surroundings: Surroundings): string {
+  return join(
+    cacheDirectory(surroundings.environment),
+    distribution.name,
+    distribution.version,
+    placeOf(distribution, tool),
+  );
 }
 
 const GITHUB: Site = { url: 'https://github.com', mirrorVariable: 'GAMEDAY_MIRROR' };

@@ -2,9 +2,9 @@ import {
   catalogue,
   type Distribution,
   distributionOf,
+  hasInstructions,
   isConda,
   isGo,
-  isOptional,
   isReleased,
   type ToolName,
   toolNames,
@@ -18,6 +18,8 @@ import { isSkippedInCi, releaseUrl, type Surroundings, thisMachine } from './sur
 export interface SurveyRow {
   readonly name: ToolName;
   readonly variable: string;
+  /** The version that Gameday's tests run. */
+  readonly pinned: string;
   /** semver range that is accepted. */
   readonly accepts: string;
   readonly found?: LocatedTool;
@@ -48,7 +50,13 @@ export async function survey(surroundings: Surroundings = thisMachine()): Promis
     catalogue.flatMap(toolNames).map(async (name) => {
       const distribution = distributionOf(name);
       const { tool, attempts, final } = await locate(name, surroundings);
-      const row = { name, variable: variableOf(name), accepts: distribution.accepts, attempts };
+      const row = {
+        name,
+        variable: variableOf(name),
+        pinned: distribution.version,
+        accepts: distribution.accepts,
+        attempts,
+      };
       if (tool) return { ...row, found: tool, next: [], obtainable: true };
       if (final) return { ...row, next: [`unset ${row.variable}`], obtainable: false };
       const ways = waysTo(distribution, surroundings, clients);
@@ -68,11 +76,8 @@ function waysTo(distribution: Distribution, surroundings: Surroundings, clients:
 }
 
 function lastWayTo(distribution: Distribution, { go, npm, conda }: Clients): Way {
-  if (isOptional(distribution)) return { text: `install it (${distribution.instructions})`, isOpen: false };
-  if (isConda(distribution)) {
-    const text = conda ? `get it from conda-forge with ${conda}` : `install it (${distribution.instructions})`;
-    return { text, isOpen: conda !== undefined };
-  }
+  if (isConda(distribution) && conda) return { text: `get it from conda-forge with ${conda}`, isOpen: true };
+  if (hasInstructions(distribution)) return { text: `install it (${distribution.instructions})`, isOpen: false };
   if (isGo(distribution)) {
     const text = go ? `build it with ${go}, which takes minutes` : 'install Go (https://go.dev/dl) to build it';
     return { text, isOpen: go !== undefined };

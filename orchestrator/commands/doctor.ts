@@ -48,16 +48,21 @@ export async function doctorCommand(context: Context, flags: { readonly json: bo
 
 /** A tool that the first run can obtain is a `note`. One that cannot be obtained here is `missing`, unless no run needs it. */
 async function tools(): Promise<Finding[]> {
-  return (await survey()).map(({ name, found, attempts, next, variable, accepts, obtainable }): Finding => {
+  return (await survey()).map(({ name, found, attempts, next, variable, pinned, accepts, obtainable }): Finding => {
     if (isSwitchedOff(name, { environment: process.env }))
       return { subject: name, state: 'note', detail: `not used, since ${variable} is "off"` };
+    const unusable = attempts.filter(({ isPresent }) => isPresent).map(({ reason }) => reason);
     if (found === undefined) {
-      const unusable = attempts.filter(({ isPresent }) => isPresent).map(({ reason }) => reason);
       const state = unusable.length > 0 ? unusable.join('; ') : `not installed (needs ${accepts})`;
       const detail = `${state}; next: ${[...next, `set ${variable}`].join(', or ')}`;
-      return { subject: name, state: obtainable || isOptional(distributionOf(name)) ? 'note' : 'missing', detail };
+      const isNeeded = name !== 'micromamba' && !isOptional(distributionOf(name));
+      return { subject: name, state: obtainable || !isNeeded ? 'note' : 'missing', detail };
     }
     const detail = `${found.version} (${found.source}) ${found.path}`;
+    if (attempts.some(({ hasFailedSelfTest }) => hasFailedSelfTest))
+      return { subject: name, state: 'note', detail: `${detail}, since ${unusable.join('; ')}` };
+    if (found.isSelfTested && found.inRange)
+      return { subject: name, state: 'ok', detail: `${detail}: passes the self-test; the tested version is ${pinned}` };
     if (found.inRange) return { subject: name, state: 'ok', detail };
     return { subject: name, state: 'note', detail: `${detail}: not in the range ${accepts}` };
   });

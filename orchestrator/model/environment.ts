@@ -51,7 +51,8 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['GAMEDAY_K6'],
     group: 'tools',
-    meaning: 'The k6 binary to use, instead of one from the `PATH` or the cache.',
+    meaning:
+      'The k6 binary to use, instead of one from the `PATH` or the cache. If it is not the tested version and fails the self-test, the command ends.',
     help: { page: 'gameday', lines: ['k6 binary to use; also GAMEDAY_PROMETHEUS and others,', 'see "gameday doctor"'] },
   },
   {
@@ -65,6 +66,7 @@ export const VARIABLES: readonly Variable[] = [
       'GAMEDAY_AMTOOL',
       'GAMEDAY_OTELCOL_CONTRIB',
       'GAMEDAY_JAEGER',
+      'GAMEDAY_MICROMAMBA',
       'GAMEDAY_KUBECTL',
       'GAMEDAY_KUBE_APISERVER',
       'GAMEDAY_KUBE_CONTROLLER_MANAGER',
@@ -142,7 +144,8 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['NODE_EXTRA_CA_CERTS'],
     group: 'commands',
-    meaning: 'A file with certificates of your own authority. Gameday, k6 and Prometheus trust them.',
+    meaning:
+      'A file with certificates of your own authority. Gameday, k6 and Prometheus trust them. k6 and Prometheus also trust those of `SSL_CERT_FILE`.',
   },
   {
     names: ['NODE_USE_ENV_PROXY'],

@@ -2,11 +2,46 @@
  * Support for a user's own certificate authority. Node trusts the file `NODE_EXTRA_CA_CERTS` by itself, which covers
  * readiness checks, manifest hooks and the checkers' reads. Go programs need another variable.
  */
-import { resolve } from 'node:path';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 
-/** The variable that makes k6 and Prometheus trust the same file, in addition to the system's certificate folder. */
-export function trustForGo({ NODE_EXTRA_CA_CERTS: file }: NodeJS.ProcessEnv): Record<string, string> {
-  return file ? { SSL_CERT_FILE: resolve(file) } : {};
+const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+
+/**
+ * The variable that makes k6 and Prometheus trust that file too, in addition to the system's certificate folder. Go reads one
+ * file only, so the certificates of the shell's `SSL_CERT_FILE` are joined with it.
+ * @param directory returns the folder for the joined file, if one is needed
+ */
+export function trustForGo(shell: NodeJS.ProcessEnv, directory: () => string): Record<string, string> {
+  const files = new Set(
+    [shell.SSL_CERT_FILE, shell.NODE_EXTRA_CA_CERTS].flatMap((file) => (file ? resolve(file) : [])),
+  );
+  const [first] = files;
+  if (first === undefined) return {};
+  if (files.size === 1) return { SSL_CERT_FILE: first };
+  const joined = resolve(directory(), 'trusted-certificates.pem');
+  writeFileSync(joined, `${[...files].flatMap(certificatesIn).join('\n')}\n`);
+  return { SSL_CERT_FILE: joined };
+}
+
+/** Like `trustForGo`, for a program that has no folder of a run. */
+export function temporaryTrust(shell: NodeJS.ProcessEnv): { readonly variables: Record<string, string> } & Disposable {
+  let folder: string | undefined;
+  const variables = trustForGo(shell, () => {
+    folder = mkdtempSync(join(tmpdir(), 'gameday-trust-'));
+    return folder;
+  });
+  return { variables, [Symbol.dispose]: () => void (folder && rmSync(folder, { recursive: true, force: true })) };
+}
+
+/** Without the private key that the file may also hold. Node and Go pass over a file that they cannot read, too. */
+function certificatesIn(file: string): string[] {
+  try {
+    return readFileSync(file, 'utf8').match(CERTIFICATE) ?? [];
+  } catch {
+    return [];
+  }
 }
 
 /** Codes that Node and OpenSSL give to a certificate that is not trusted, and to a port that does not speak TLS. */

@@ -302,7 +302,7 @@ class LiveRun {
       mode: 'run',
       after: () => after,
       signal: this.#options.signal,
-      environment: { ...this.#registry.environment(), ...trustForGo(process.env) },
+      environment: { ...this.#registry.environment(), ...trustForGo(process.env, () => path) },
       onProcess: (pid) => this.#registry.add('prometheus', pid),
     });
   }

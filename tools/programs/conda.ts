@@ -1,32 +1,38 @@
 /** A program from conda-forge, with the whole environment that it needs. */
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { createEnvironment, findConda, NO_CONDA } from '../conda.ts';
+import { type CondaClient, createEnvironment } from '../conda.ts';
+import { obtainConda, type ToolProgress, whyNoConda } from '../obtain.ts';
 import type { CondaName } from './name.ts';
 import { Shelf } from './shelf.ts';
 import { type Errand, type Program, Unobtainable } from './types.ts';
 
 const STEP_INTERVAL_MS = 1000;
-const INSTALLATION = 'https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html';
 
 export async function fromConda(wanted: CondaName, errand: Errand): Promise<Program> {
   const shelf = new Shelf('conda', errand);
   const key = `${wanted.name}+${wanted.version ?? 'any'}`;
   const kept = await shelf.find(key);
   if (kept !== undefined) return kept;
-  const client = await findConda(errand.surroundings);
-  if (client === undefined) throw new Unobtainable(NO_CONDA, `install micromamba (${INSTALLATION})`);
+  const onProgress = ({ step, detail }: ToolProgress) => step === 'downloading' && errand.onStep(step, detail);
+  const client = await obtainConda({ ...errand, onProgress });
+  if ('remedy' in client) throw new Unobtainable(whyNoConda(client), client.remedy);
   return shelf.add(key, async (prefix) => {
     await install(client, wanted, prefix, errand);
     return installed(wanted.name, prefix);
   });
 }
 
-async function install(client: string, { name, version }: CondaName, prefix: string, errand: Errand): Promise<void> {
+async function install(
+  client: CondaClient,
+  { name, version }: CondaName,
+  prefix: string,
+  errand: Errand,
+): Promise<void> {
   const startedAt = Date.now();
   const show = () => {
     const seconds = Math.round((Date.now() - startedAt) / 1000);
-    errand.onStep('installing', `from conda-forge with ${basename(client)}, once (${seconds} s)`);
+    errand.onStep('installing', `from conda-forge with ${basename(client.path)}, once (${seconds} s)`);
   };
   show();
   const timer = setInterval(show, STEP_INTERVAL_MS);
@@ -34,7 +40,7 @@ async function install(client: string, { name, version }: CondaName, prefix: str
     // For conda, `=16.1` matches 16.1 and 16.1.2, but not 16.10.
     await createEnvironment(client, version === undefined ? name : `${name}=${version}`, prefix, errand);
   } catch (error) {
-    const search = `${basename(client)} search --override-channels -c conda-forge ${name}`;
+    const search = `${client.path} search --override-channels -c conda-forge ${name}`;
     throw new Unobtainable(
       (error as Error).message,
       `check the name, the version and the network: \`${search}\` lists the versions`,

@@ -108,7 +108,7 @@ describe('conda:', () => {
     [
       'a version that cannot be had',
       `${INSTALL}\necho "store =99 does not exist" >&2; exit 1`,
-      /store =99 does not exist\nWhat to do: .*`micromamba search .* store` lists the versions/,
+      /store =99 does not exist\nWhat to do: .*`.*\/micromamba search .* store` lists the versions/,
     ],
     ['a package without programs', `${INSTALL}\nrm -r "$2/bin"`, /the package store brought no program\nWhat to do/],
   ])('%s is told, and leaves nothing', async (_, script, message) => {
@@ -117,12 +117,12 @@ describe('conda:', () => {
     expect(cached()).toEqual([]);
   });
 
-  test('without a client, it says what to install', async () => {
+  test('if no client can be had, it says what to install', async () => {
     await expect(obtain(['conda:store@16'])).rejects.toMatchObject({
       code: 'TOOL_UNAVAILABLE',
-      message: expect.stringMatching(/none of micromamba, mamba and conda .*\nWhat to do: install micromamba/),
+      message: expect.stringMatching(/micromamba cannot be had: no release .*\nWhat to do: install micromamba/),
     });
-    expect(existsSync(join(home, '.cache'))).toBe(false);
+    expect(cached()).toEqual([]);
   });
 
   test('a cache that cannot be written is told', async () => {

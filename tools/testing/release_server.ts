@@ -35,6 +35,13 @@ export function serveRelease(files: ReadonlyMap<string, Buffer>, override?: Beha
   });
 }
 
+/** Serves this binary as micromamba's release does: once for each platform, beside a file with its checksum alone. */
+export function serveMicromamba(binary: Buffer): Promise<LocalServer> {
+  const sum = Buffer.from(createHash('sha256').update(binary).digest('hex'));
+  const names = ['linux-64', 'linux-aarch64', 'osx-64', 'osx-arm64'].map((platform) => `micromamba-${platform}`);
+  return serveRelease(new Map(names.flatMap((name) => [[name, binary] as const, [`${name}.sha256`, sum] as const])));
+}
+
 /** A forward proxy that tunnels every CONNECT to `target`, whatever host was asked for. */
 export async function serveProxy(target: LocalServer): Promise<LocalServer> {
   const requests: string[] = [];

@@ -50,6 +50,8 @@ spec:
         value: http://prometheus-operated.monitoring:9090/api/v1/write
       - name: K6_PROMETHEUS_RW_TREND_AS_NATIVE_HISTOGRAM
         value: "true"
+      - name: K6_FEATURES
+        value: native-histograms
       - name: K6_PROMETHEUS_RW_STALE_MARKERS
         value: "true"
       - name: K6_PROMETHEUS_RW_PUSH_INTERVAL

@@ -76,7 +76,9 @@ test.each(SYSTEMS)('Prometheus and k6 know all nodes of %s', (system) => {
 });
 
 test('the images have the versions of the tools', () => {
-  for (const { name, version } of catalogue.filter((each) => !['toxiproxy', 'etcd', 'rocksdb'].includes(each.name)))
+  for (const { name, version } of catalogue.filter(
+    (each) => !['toxiproxy', 'etcd', 'micromamba', 'rocksdb'].includes(each.name),
+  ))
     expect(read('.env')).toContain(`\n${name.toUpperCase()}_VERSION=${version}\n`);
 });
 

@@ -4,13 +4,13 @@ import { addAbortListener } from 'node:events';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
+import { FAILED_TEST, specifierOf } from '../../../tools/k6/interface.ts';
 import type { ProcessCluster } from '../../backends/processes/cluster.ts';
 import { toolPaths } from '../../home/manifest/systems.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
 import { scriptFile } from '../../home/scenario/script_file.ts';
 import type { Side } from '../../model/gate.ts';
 import { RUN_FILES } from '../../model/record.ts';
-import { specifierOf } from '../../programs/k6/entry.ts';
 import { type LoadInput, loadInput } from '../../programs/k6/environment.ts';
 import { K6, reportsFailedTest } from '../../programs/k6/k6.ts';
 import { blockingOptions } from '../../programs/k6/named_hosts.ts';
@@ -24,8 +24,6 @@ import { executorOf, type Shape } from './shapes.ts';
 import { Summary } from './summary.ts';
 import type { Workplace } from './workplace.ts';
 
-/** k6's exit code after `exec.test.fail()`. */
-const MARKED_AS_FAILED = 110;
 /** `loadtests/gate.ts` writes this to the console, followed by what setup() returned. */
 const SETUP = 'gate_setup ';
 /** Time beyond the load's own limit, after which a hanging k6 is stopped. k6 limits setup() and teardown() itself. */
@@ -77,7 +75,7 @@ export class Loader {
     const status = await this.#runK6(shape, order, files);
     const log = readLog(files.log);
     const tail = log.slice(-15).map(({ msg }) => msg);
-    if (reportsFailedTest(status, tail.join('\n')) && status.code === MARKED_AS_FAILED)
+    if (reportsFailedTest(status, tail.join('\n')) && status.code === FAILED_TEST.marked)
       throw new Error('the load script called the test failed');
     if (!this.#setups.has(cluster)) {
       const setup = readLog(files.console).find(({ msg }) => msg.startsWith(SETUP));
@@ -161,8 +159,8 @@ export class Loader {
       isLast,
     };
     return [
-      `import { inTurns } from ${specifierOf(join(this.#place.root, 'loadtests/gate.ts'), this.#script)};`,
-      `import * as script from ${specifierOf(this.#script, this.#script)};`,
+      `import { inTurns } from ${specifierOf(join(this.#place.root, 'loadtests/gate.ts'))};`,
+      `import * as script from ${specifierOf(this.#script)};`,
       `const load = inTurns(script, ${JSON.stringify(order)});`,
       `export const options = { ${['...load.options', ...blockingOptions(blocked)].join(', ')} };`,
       'export const setup = load.setup, teardown = load.teardown;',

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from '@jest/globals';
 import { entryFor } from './entry.ts';
 
@@ -21,8 +22,8 @@ test.each([
   "export const options = { systemTags: ['status'] }",
   "export const options = { hosts: { 'shop.test': '127.0.0.1' } }",
   "import { Httpx } from 'https://example.org/httpx.js'",
-])('a script that imports %s is run through an entry, which names no folder of it', (source) =>
-  expect(entryOf(source)).toContain('export * from "./load.js";'),
+])('a script that imports %s is run through an entry', (source) =>
+  expect(entryOf(source)).toContain(`export * from "${pathToFileURL(home)}/loadtests/load.js";`),
 );
 
 test("blocked hosts are added to the script's own", () => {

@@ -2,8 +2,8 @@
  * Generates a wrapper module that k6 runs in place of a user's script if the script's metrics would not show the
  * addresses of its requests, or if the run changes where or for how long it sends them.
  */
-import { realpathSync } from 'node:fs';
-import { basename, dirname, join, relative, sep } from 'node:path';
+import { join, sep } from 'node:path';
+import { specifierOf } from '../../../tools/k6/interface.ts';
 import { sourcesOf } from './imports.ts';
 import { blockingOptions } from './named_hosts.ts';
 
@@ -12,6 +12,9 @@ import { blockingOptions } from './named_hosts.ts';
  * inspected here and may do any of these.
  */
 const HIDES_ADDRESSES = /\bname\b|\bsystemTags\b|\bhosts\b|\bhttp\.url\b|\burl`|require\(|from\s*['"]https?:/;
+
+/** The default export of a CommonJS module is the object with all its exports. */
+const DEFAULT_EXPORT = "export default typeof script.default === 'object' ? script.default?.default : script.default;";
 
 /** What a run changes in a script, without editing it. */
 export interface ScriptChanges {
@@ -41,16 +44,16 @@ export function entryFor(
   if (script.startsWith(own + sep)) return undefined;
   const isChanged = Object.values(changes).some(Boolean);
   if (!isChanged && !sourcesOf(script).some((source) => HIDES_ADDRESSES.test(source))) return undefined;
-  const spreader = changes.isSpread ? `import ${specifierOf(join(own, 'spread.ts'), script)};\n` : '';
-  const tagger = specifierOf(join(own, 'addresses.ts'), script);
-  const itself = specifierOf(script, script);
+  const spreader = changes.isSpread ? `import ${specifierOf(join(own, 'spread.ts'))};\n` : '';
+  const tagger = specifierOf(join(own, 'addresses.ts'));
+  const itself = specifierOf(script);
   return `${spreader}import { keepOutcomeTags } from ${tagger};
 import * as script from ${itself};
 
 keepOutcomeTags(script.options);
 ${changedOptions(changes)}
 export * from ${itself};
-export default typeof script.default === 'object' ? script.default?.default : script.default;
+${DEFAULT_EXPORT}
 
 const placed = (path) => (/^(stdout$|stderr$|\\/)/.test(path) ? path : ${JSON.stringify(workingDirectory + sep)} + path);
 
@@ -58,6 +61,17 @@ export async function handleSummary(data) {
   const files = await script.handleSummary?.(data);
   return files && Object.fromEntries(Object.entries(files).map(([path, content]) => [placed(path), content]));
 }
+`;
+}
+
+/** The source of a wrapper that drops the option `vus` unless `duration`, `iterations` or `stages` go with it. */
+export function entryWithoutLoneUsers(script: string): string {
+  return `import * as script from ${specifierOf(script)};
+
+const own = script.options ?? {};
+export const options = own.duration || own.iterations || own.stages ? own : { ...own, vus: null };
+export * from ${specifierOf(script)};
+${DEFAULT_EXPORT}
 `;
 }
 
@@ -71,13 +85,4 @@ function changedOptions({ hosts, blocked, scenarios }: ScriptChanges): string {
       : []),
   ];
   return fields.length === 0 ? '' : `export const options = { ...script.options, ${fields.join(', ')} };\n`;
-}
-
-/**
- * The string literal with which the wrapper imports a file. k6 reads it as a URL, so it is relative: an absolute path
- * could include a folder with `%` in its name, as Jenkins creates them.
- */
-export function specifierOf(file: string, script: string): string {
-  const real = (path: string) => join(realpathSync(dirname(path)), basename(path));
-  return JSON.stringify(`./${relative(dirname(real(script)), real(file))}`);
 }

@@ -2,6 +2,7 @@
  * The environment of a load script. `GAMEDAY_LOAD` holds a `LoadInput` as JSON, and the other variables configure k6.
  * Scripts under `loadtests/` read it with `JSON.parse(__ENV.GAMEDAY_LOAD)`.
  */
+import { remoteWriteVariables } from '../../../tools/k6/interface.ts';
 import type { ClosedLoad, LoadPlan, Objective, Scenario } from '../../model/scenario.ts';
 
 export interface LoadInput {
@@ -94,13 +95,5 @@ function closedInput({ count, concurrency, burst }: ClosedLoad): NonNullable<Loa
 export function loadEnvironment(options: LoadEnvironmentOptions): Record<string, string> {
   const own = { GAMEDAY_LOAD: JSON.stringify(loadInput(options)), K6_NO_USAGE_REPORT: 'true' };
   if (options.prometheusUrl === undefined) return own;
-  return {
-    ...own,
-    K6_PROMETHEUS_RW_SERVER_URL: `${options.prometheusUrl}/api/v1/write`,
-    // The default turns trends into gauges, which cannot be aggregated over segments or nodes.
-    K6_PROMETHEUS_RW_TREND_AS_NATIVE_HISTOGRAM: 'true',
-    // Without stale markers the last sample of a finished test lives on for five minutes.
-    K6_PROMETHEUS_RW_STALE_MARKERS: 'true',
-    K6_PROMETHEUS_RW_PUSH_INTERVAL: '1s',
-  };
+  return { ...own, ...remoteWriteVariables(options.prometheusUrl) };
 }

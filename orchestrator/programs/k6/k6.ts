@@ -1,14 +1,17 @@
 /** Runs k6 on one load script and monitors it through its REST API. */
 
-import { realpathSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { CONFIG, FAILED_TEST, REMOTE_WRITE_URL, RESUME, runWords, STATUS } from '../../../tools/k6/interface.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { Child, ChildOptions } from '../process/child.ts';
 import type { ExitStatus } from '../process/exit_status.ts';
 import { tailOf } from '../process/log_cause.ts';
+import { trustForGo } from '../trust.ts';
 import { k6Environment } from './k6_environment.ts';
+import { sourceFor } from './source.ts';
 
 export interface LoadOptions {
   /** k6's binary. */
@@ -43,19 +46,6 @@ export interface LoadProgress {
   readonly failed: number;
 }
 
-/**
- * The exit codes (k6's `errext/exitcodes`) of a load that ran, but crossed a threshold or called `exec.test.fail()`.
- */
-const TEST_FAILED_EXIT_CODES = new Set([99, 110]);
-/** The variable that names the Prometheus for k6's metrics. Without it k6 writes only its summary. */
-const REMOTE_WRITE_URL = 'K6_PROMETHEUS_RW_SERVER_URL';
-/**
- * k6's default statistics, plus `count`, which reveals a metric without samples: its other values are 0, and its
- * thresholds are met.
- */
-const SUMMARY_STATISTICS = ['count', 'avg', 'min', 'med', 'max', 'p(90)', 'p(95)', 'p(99)'];
-/** k6's execution statuses. k6 itself limits setup() and teardown(), by `setupTimeout` and `teardownTimeout`. */
-const STATUS = { pausedBeforeRun: 4, setup: 6, running: 7, teardown: 8 } as const;
 /** The time allowed for the init code of the script and of all virtual users. */
 const INIT_TIMEOUT_MS = 300_000;
 const POLL_MS = 25;
@@ -67,7 +57,7 @@ const COLLECTION_TIMEOUT_MS = 30_000;
 /** Whether k6 ran the load and reported a failed test. Throws LOAD_FAILED if k6 itself failed. */
 export function reportsFailedTest(status: ExitStatus, logTail: string): boolean {
   if (status.code === 0) return false;
-  if (status.code !== null && TEST_FAILED_EXIT_CODES.has(status.code)) return true;
+  if (status.code === FAILED_TEST.threshold || status.code === FAILED_TEST.marked) return true;
   const how = status.signal ? `was ended by ${status.signal}` : `exited with code ${status.code}`;
   throw new GamedayError('LOAD_FAILED', `k6 ${how}; the end of its log:\n${logTail}`);
 }
@@ -89,41 +79,28 @@ export class K6 {
   }
 
   static async start(options: LoadOptions): Promise<K6> {
-    const address = `127.0.0.1:${options.apiPort}`;
-    // This file replaces the user's k6 configuration, which may turn thresholds off. The script's options override it.
-    const configFile = join(dirname(options.summaryFile), 'k6-config.json');
-    writeFileSync(configFile, `${JSON.stringify({ summaryTrendStats: SUMMARY_STATISTICS })}\n`);
-    const words = [
-      'run',
-      '--quiet',
-      '--no-color',
-      '--no-usage-report',
-      '--address',
-      address,
-      '--config',
+    const { entry, script, environment, logFile, binary, spawn } = options;
+    const directory = dirname(options.summaryFile);
+    const configFile = join(directory, 'k6-config.json');
+    writeFileSync(configFile, CONFIG);
+    // k6 looks for protocol files beside its script, or in the working directory if the script comes from stdin.
+    const workingDirectory = entry === undefined ? options.workingDirectory : dirname(script);
+    const source = await sourceFor({ binary, script, entry, environment, workingDirectory, configFile });
+    const words = runWords({
+      ...options,
       configFile,
-      ...(REMOTE_WRITE_URL in options.environment ? ['--out', 'experimental-prometheus-rw'] : []),
-      '--summary-export',
-      options.summaryFile,
-      ...(options.collectsFirst || options.after ? ['--paused'] : []),
-      ...(options.collectsFirst ? ['--profiling-enabled'] : []),
-      // Raw format, or k6 would wrap the console output in log lines. The cost is that k6's own log has no levels.
-      '--console-output',
-      options.historyFile,
-      '--log-format',
-      'raw',
-      options.entry === undefined ? options.script : '-',
-    ];
-    const { environment, workingDirectory, logFile, binary, spawn } = options;
+      writesRemotely: REMOTE_WRITE_URL in environment,
+      isPaused: Boolean(options.collectsFirst || options.after),
+      isProfiled: options.collectsFirst === true,
+    });
     const shell = options.collectsFirst ? { ...process.env, GOGC: process.env.GOGC || 'off' } : process.env;
     const child = await spawn({
       name: 'k6',
       command: binary,
-      arguments: words,
-      environment: k6Environment(shell, environment),
-      // k6 looks for protocol files beside its script, or in the working directory if the script comes from stdin.
-      workingDirectory: options.entry === undefined ? workingDirectory : realpathSync(dirname(options.script)),
-      input: options.entry,
+      arguments: [...words, source.word],
+      environment: { ...trustForGo(shell, () => directory), ...k6Environment(shell, environment), ...source.variables },
+      workingDirectory,
+      input: source.input,
       logFile,
     });
     return new K6(child, options.apiPort, logFile, options);
@@ -220,8 +197,7 @@ export class K6 {
     // Requesting this heap profile makes Go collect garbage.
     if (this.#start.collectsFirst) await this.#ask('/debug/pprof/heap?gc=1', { timeout: COLLECTION_TIMEOUT_MS });
     await this.#start.after;
-    const body = JSON.stringify({ data: { type: 'status', id: 'default', attributes: { paused: false } } });
-    return (await this.#ask('/v1/status', { method: 'PATCH', body })) !== undefined;
+    return (await this.#ask('/v1/status', { method: 'PATCH', body: RESUME })) !== undefined;
   }
 
   /** Calls the REST API; undefined if there is no JSON response. */

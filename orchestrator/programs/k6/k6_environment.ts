@@ -3,7 +3,6 @@
  * would replace the scenario's load, and `K6_NO_THRESHOLDS` would hide failures.
  */
 import { memoryLimitBytes } from '../../../kit/memory_limit.ts';
-import { trustForGo } from '../trust.ts';
 import type { LoadInput } from './environment.ts';
 
 /**
@@ -27,7 +26,6 @@ export function k6Environment(
 ): Record<string, string | undefined> {
   return {
     ...Object.fromEntries(ignoredOptions(shell).map((name) => [name, undefined])),
-    ...trustForGo(shell),
     ...rareCollections(shell),
     ...proxyBypass(shell, environment),
     ...environment,

@@ -1,11 +1,13 @@
 /** Reads the load that a script defines itself, and fits it to another length. */
 
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
+import { dirname } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { INSPECT } from '../../../tools/k6/interface.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
-import { k6Environment } from './k6_environment.ts';
+import { entryWithoutLoneUsers } from './entry.ts';
+import { type Reading, read } from './reading.ts';
 
 /** One of k6's `scenarios`. Only the fields that say how long it lasts are typed. */
 export interface Executor {
@@ -22,14 +24,14 @@ export interface Inspection {
   readonly scenarios: Readonly<Record<string, Executor>>;
   /** The longest that k6 lets the load last. */
   readonly totalDuration: string;
+  /** Whether k6 would run other executors, unless it is given these. */
+  readonly isOverridden?: boolean;
 }
 
 /** The load of a script that leaves it to k6's command line. */
 export const STAND_IN = { ratePerSecond: 10, durationMs: 30_000, users: 50 } as const;
 /** k6's default time for the last iterations to end. */
 const GRACEFUL_STOP_MS = 30_000;
-/** The script may fetch modules, and read large files. */
-const INSPECT_MS = 120_000;
 
 export interface InspectOptions {
   /** k6's binary. */
@@ -40,15 +42,22 @@ export interface InspectOptions {
 }
 
 /** Lets k6 run the top level of the script, which can send no request. Throws LOAD_FAILED with k6's reason. */
-export async function inspect({ binary, script, environment, workingDirectory }: InspectOptions): Promise<Inspection> {
-  const words = ['inspect', '--execution-requirements', '--include-system-env-vars', '--log-format', 'raw', script];
-  const env = { ...process.env, ...k6Environment(process.env, environment) };
+export async function inspect({ script, ...k6 }: InspectOptions): Promise<Inspection> {
+  const seen = await inspection({ ...k6, words: [...INSPECT, script] });
+  const { executor, vus, iterations } = seen.scenarios.default ?? {};
+  if (executor !== 'shared-iterations' || vus !== iterations) return seen;
+  // From 2.1 on, k6 takes a lone `vus: 10` for ten iterations, even beside `scenarios`. Earlier versions ignore it, and so does a run.
+  const input = entryWithoutLoneUsers(script);
+  const meant = await inspection({ ...k6, words: [...INSPECT, '-'], input, workingDirectory: dirname(script) });
+  return { ...meant, isOverridden: !isDeepStrictEqual(meant.scenarios, seen.scenarios) };
+}
+
+async function inspection(reading: Reading): Promise<Inspection> {
+  const output = String(await read(reading));
   try {
-    const { stdout } = await promisify(execFile)(binary, words, { env, cwd: workingDirectory, timeout: INSPECT_MS });
-    return JSON.parse(stdout, (_, value: unknown) => value ?? undefined) as Inspection;
+    return JSON.parse(output, (_, value: unknown) => value ?? undefined) as Inspection;
   } catch (error) {
-    const { stderr = '', message } = error as Error & { readonly stderr?: string };
-    throw new GamedayError('LOAD_FAILED', (stderr.trim() || message).split('\n').slice(-6).join('\n'));
+    throw new GamedayError('LOAD_FAILED', `\`k6 inspect\` printed no JSON: ${(error as Error).message}`);
   }
 }
 
@@ -57,7 +66,7 @@ export async function inspect({ binary, script, environment, workingDirectory }:
  * @param wantedMs the scenario's `duration`, already scaled; 0 without one
  */
 export function fittedLoad(
-  { scenarios, totalDuration }: Inspection,
+  { scenarios, totalDuration, isOverridden }: Inspection,
   wantedMs: number,
   timeScale: number,
 ): Pick<LoadPlan, 'durationMs' | 'ratePerSecond' | 'own'> {
@@ -73,7 +82,8 @@ export function fittedLoad(
   }
   const ownMs = Math.max(...executors.map(endMs));
   const durationMs = wantedMs || Math.round(ownMs * timeScale);
-  if (durationMs === ownMs) return { durationMs, ratePerSecond: 0, own: { limitMs: msOf(totalDuration) } };
+  if (durationMs === ownMs)
+    return { durationMs, ratePerSecond: 0, own: { limitMs: msOf(totalDuration), ...(isOverridden && { scenarios }) } };
   return replaced(durationMs, (executor) =>
     ownMs === 0 ? lasting(executor, durationMs) : scaled(executor, durationMs / ownMs),
   );

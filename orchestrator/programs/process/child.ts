@@ -22,7 +22,7 @@ export interface ChildOptions {
   /** The file to which the output is appended. */
   readonly logFile: string;
   /** The text for its standard input; by default it has none. */
-  readonly input?: string;
+  readonly input?: string | Uint8Array;
   /** See `mark.ts`. A marked child stays in the registry when it ends, since its descendants may still run. */
   readonly mark?: string;
 }
@@ -168,7 +168,7 @@ export function signalGroup(pid: number, signal: NodeJS.Signals): void {
  * The child's environment, with `NO_PROXY` extended. A proxy is only for downloading tools, not for loopback or for the
  * nodes in `added.NO_PROXY`.
  */
-function childEnvironment(own: NodeJS.ProcessEnv, added: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+export function childEnvironment(own: NodeJS.ProcessEnv, added: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const loopback = '127.0.0.1,localhost,::1';
   const noProxy = [own.NO_PROXY ?? own.no_proxy, loopback, added.NO_PROXY].filter(Boolean).join(',');
   return { ...own, ...added, NO_PROXY: noProxy, no_proxy: noProxy };

@@ -51,7 +51,7 @@ export class WayOut implements Disposable {
 
   readonly #receive = (message: ToInside, socket: unknown): void => {
     if (message.type === 'event') this.#show(message.event);
-    else if (socket) relayTo(message.port, socket as Socket);
+    else if (message.type === 'connection' && socket) relayTo(message.port, socket as Socket);
   };
 }
 

@@ -1,7 +1,7 @@
 /**
  * For each run that needs namespaces, the command starts itself again inside them, with the same words and the same terminal.
- * The first process stays outside. It obtains the tools, passes signals on, and opens the servers of the run on the
- * machine's loopback.
+ * The first process stays outside. It obtains the tools, passes signals on, lets k6 fetch the modules of a script, and
+ * opens the servers of the run on the machine's loopback.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -10,6 +10,7 @@ import type { Socket } from 'node:net';
 import type { ToolName } from '../../../../tools/catalogue.ts';
 import { GamedayError } from '../../../model/error.ts';
 import type { ExitCode } from '../../../model/exit_code.ts';
+import { answerReading, type ReadingRequest } from '../../../programs/k6/reading.ts';
 import { inOwn } from '../../../programs/namespaces/own.ts';
 import type { Endpoint } from '../../../programs/prometheus/endpoint.ts';
 import { type Entrance, openEntrance } from '../../../programs/relay.ts';
@@ -56,7 +57,7 @@ export async function runEnclosed<Result>(
     serialization: 'advanced',
     env: { ...environment, [LAUNCHER_VARIABLE]: String(process.pid), [SCENARIO_VARIABLE]: loaded.file },
   });
-  using wayIn = new WayIn(child, namespaces.includes('network'), options);
+  using wayIn = new WayIn(child, namespaces.includes('network'), options, signals.signal);
   // The last message may come after the event `exit`, but not after `close`.
   const [code, signal] = await signals.passOn((received) => child.kill(received), once(child, 'close'));
   if (wayIn.result !== undefined) return { result: wayIn.result as Result };
@@ -77,10 +78,16 @@ class WayIn implements Disposable {
   readonly #observer: EnclosureOptions['observer'];
   readonly #forwarder: Server | undefined;
   readonly #entrances: Entrance[] = [];
+  readonly #closed = new AbortController();
   /** Events are taken one after the other. */
   #taken = Promise.resolve();
 
-  constructor(child: ChildProcess, hasOwnNetwork: boolean, { observer, remoteWrite }: EnclosureOptions) {
+  constructor(
+    child: ChildProcess,
+    hasOwnNetwork: boolean,
+    { observer, remoteWrite }: EnclosureOptions,
+    signal: AbortSignal,
+  ) {
     this.#child = child;
     this.#hasOwnNetwork = hasOwnNetwork;
     this.#observer = observer;
@@ -88,12 +95,18 @@ class WayIn implements Disposable {
     child.on('message', (message: ToOutside, socket) => {
       if (message.type === 'event') this.#taken = this.#taken.then(() => this.#take(message.event));
       else if (message.type === 'result') this.result = message.result;
+      else if (message.type === 'reading') void this.#read(message, signal);
       else if (socket) this.#forwarder?.emit('connection', socket);
     });
   }
 
   [Symbol.dispose](): void {
+    this.#closed.abort();
     for (const entrance of this.#entrances) entrance.close();
+  }
+
+  async #read(request: ReadingRequest, interrupted: AbortSignal): Promise<void> {
+    this.#send(await answerReading(request, AbortSignal.any([interrupted, this.#closed.signal])));
   }
 
   async #take(event: RunEvent): Promise<void> {

@@ -1,0 +1,85 @@
+/**
+ * Lets k6 read a script without running its load: `k6 inspect` and `k6 archive`. They run only the script's top level, which can send
+ * no request, but k6 fetches the modules that it imports by URL. A run in a network namespace has no way to those, so it asks the
+ * process that has stayed outside.
+ */
+import { execFile } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { promisify } from 'node:util';
+import { inputVariables } from '../../../tools/k6/interface.ts';
+import { GamedayError } from '../../model/error.ts';
+import { isInOwn } from '../namespaces/own.ts';
+import { childEnvironment } from '../process/child.ts';
+import { temporaryTrust } from '../trust.ts';
+import { k6Environment } from './k6_environment.ts';
+
+export interface Reading {
+  /** k6's binary. */
+  readonly binary: string;
+  readonly words: readonly string[];
+  /** The script, if the last word is `-`. */
+  readonly input?: string | undefined;
+  /** Variables for the script. */
+  readonly environment: Readonly<Record<string, string>>;
+  readonly workingDirectory: string;
+}
+
+export interface ReadingRequest {
+  readonly type: 'reading';
+  readonly id: string;
+  readonly reading: Reading;
+}
+
+type Outcome = { readonly output: Buffer } | { readonly failure: string };
+export type ReadingAnswer = { readonly type: 'read'; readonly id: string } & Outcome;
+
+/** The script may fetch modules, and read large files. */
+const LIMIT_MS = 120_000;
+
+/** Whether this process is in a network namespace, and can ask one outside of it. */
+export function readsOutside(): boolean {
+  return isInOwn('network') && process.send !== undefined;
+}
+
+/** Resolves with what k6 prints. Throws LOAD_FAILED with k6's reason. */
+export async function read(reading: Reading): Promise<Buffer> {
+  const outcome = await (readsOutside() ? askOutside(reading) : readHere(reading));
+  if ('failure' in outcome) throw new GamedayError('LOAD_FAILED', outcome.failure);
+  return outcome.output;
+}
+
+/** The part of the process outside. It does not reject. */
+export async function answerReading({ id, reading }: ReadingRequest, signal: AbortSignal): Promise<ReadingAnswer> {
+  return { type: 'read', id, ...(await readHere(reading, signal)) };
+}
+
+async function readHere(reading: Reading, signal?: AbortSignal): Promise<Outcome> {
+  const { binary, words, input, environment, workingDirectory: cwd } = reading;
+  try {
+    using trust = temporaryTrust(process.env);
+    const added = { ...trust.variables, ...k6Environment(process.env, environment), ...inputVariables(input) };
+    const env = childEnvironment(process.env, added);
+    const options = { env, cwd, signal, timeout: LIMIT_MS, maxBuffer: Number.POSITIVE_INFINITY };
+    const ended = promisify(execFile)(binary, words, { ...options, encoding: 'buffer' });
+    // A k6 that ends before it has read its input is noticed by its exit.
+    ended.child.stdin!.on('error', () => undefined).end(input);
+    return { output: (await ended).stdout };
+  } catch (error) {
+    const { stderr = '', message } = error as Error & { readonly stderr?: Buffer };
+    return { failure: (String(stderr).trim() || message).split('\n').slice(-6).join('\n') };
+  }
+}
+
+function askOutside(reading: Reading): Promise<Outcome> {
+  const request: ReadingRequest = { type: 'reading', id: randomUUID(), reading };
+  return new Promise((resolve) => {
+    const end = (outcome: Outcome) => {
+      process.off('message', receive).off('disconnect', lose);
+      resolve(outcome);
+    };
+    const receive = (message: ReadingAnswer) => message.id === request.id && end(message);
+    const lose = () => end({ failure: 'the process outside of the network namespace has ended' });
+    process.on('message', receive).on('disconnect', lose);
+    process.send!(request, undefined, {}, (error) => error && lose());
+  });
+}

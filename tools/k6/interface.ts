@@ -1,0 +1,88 @@
+/** How Gameday drives k6. Runs and the self-test both take it from here, so the self-test tries what a run does. */
+import { pathToFileURL } from 'node:url';
+
+/** k6's execution statuses. k6 itself limits setup() and teardown(), by `setupTimeout` and `teardownTimeout`. */
+export const STATUS = { pausedBeforeRun: 4, setup: 6, running: 7, teardown: 8 } as const;
+/** The body of the request to `/v1/status` that starts a paused k6. */
+export const RESUME = JSON.stringify({ data: { type: 'status', id: 'default', attributes: { paused: false } } });
+/** The exit codes (k6's `errext/exitcodes`) of a load that ran, but crossed a threshold or called `exec.test.fail()`. */
+export const FAILED_TEST = { threshold: 99, marked: 110 } as const;
+/** The variable that names the Prometheus for k6's metrics. Without it k6 writes only its summary. */
+export const REMOTE_WRITE_URL = 'K6_PROMETHEUS_RW_SERVER_URL';
+/**
+ * Replaces the user's k6 configuration, which may turn thresholds off. The script's options override it. The statistics are k6's
+ * defaults plus `count`, which reveals a metric without samples: its other values are 0, and its thresholds are met.
+ */
+export const CONFIG = `${JSON.stringify({ summaryTrendStats: ['count', 'avg', 'min', 'med', 'max', 'p(90)', 'p(95)', 'p(99)'] })}\n`;
+/** Followed by the script. k6 then prints the script's options, with its executors and their length. */
+export const INSPECT = ['inspect', '--execution-requirements', '--include-system-env-vars', '--log-format', 'raw'];
+
+export interface RunSettings {
+  /** A free port for k6's REST API. */
+  readonly apiPort: number;
+  /** A file with `CONFIG`. */
+  readonly configFile: string;
+  readonly summaryFile: string;
+  /** The file for the script's console output, which is the history of all operations. */
+  readonly historyFile: string;
+  readonly writesRemotely: boolean;
+  readonly isPaused: boolean;
+  readonly isProfiled: boolean;
+}
+
+/** The arguments of a load, without the script. */
+export function runWords(settings: RunSettings): string[] {
+  return [
+    'run',
+    '--quiet',
+    '--no-color',
+    '--no-usage-report',
+    '--address',
+    `127.0.0.1:${settings.apiPort}`,
+    '--config',
+    settings.configFile,
+    ...(settings.writesRemotely ? ['--out', 'experimental-prometheus-rw'] : []),
+    '--summary-export',
+    settings.summaryFile,
+    ...(settings.isPaused ? ['--paused'] : []),
+    ...(settings.isProfiled ? ['--profiling-enabled'] : []),
+    // Raw format, or k6 would wrap the console output in log lines. The cost is that k6's own log has no levels.
+    '--console-output',
+    settings.historyFile,
+    '--log-format',
+    'raw',
+  ];
+}
+
+/** The variables with which k6 sends its metrics to the Prometheus at this base URL. */
+export function remoteWriteVariables(prometheusUrl: string): Record<string, string> {
+  return {
+    [REMOTE_WRITE_URL]: `${prometheusUrl}/api/v1/write`,
+    // The default turns trends into gauges, which cannot be aggregated over segments or nodes. k6 knows only the first
+    // variable before 2.1, and from then on calls it deprecated.
+    K6_PROMETHEUS_RW_TREND_AS_NATIVE_HISTOGRAM: 'true',
+    K6_FEATURES: 'native-histograms',
+    // Without stale markers the last sample of a finished test lives on for five minutes.
+    K6_PROMETHEUS_RW_STALE_MARKERS: 'true',
+    K6_PROMETHEUS_RW_PUSH_INTERVAL: '1s',
+  };
+}
+
+/** Matches a path that means something else when it is read as a URL. */
+const NEEDS_ESCAPES = /[%#?\\\p{Cc}]/u;
+
+/**
+ * The string literal with which a script on k6's standard input imports a file. It is absolute, since k6 resolves a relative
+ * one against its working directory before 1.4, and against `/` from then on.
+ */
+export function specifierOf(file: string): string {
+  return JSON.stringify(NEEDS_ESCAPES.test(file) ? pathToFileURL(file).href : file);
+}
+
+/**
+ * The variables that k6 needs to read this script from its standard input. Before 1.4, its search for extensions takes a
+ * file URL for a path, and ends k6 because there is no such file.
+ */
+export function inputVariables(source: string | undefined): Record<string, string> {
+  return source?.includes(' "file://') ? { K6_AUTO_EXTENSION_RESOLUTION: 'false' } : {};
+}

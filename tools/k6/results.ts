@@ -1,0 +1,58 @@
+/** Remembers in the tool cache how each k6 did in the self-test. */
+import { createHash } from 'node:crypto';
+import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { lockCache } from '../cache.mjs';
+import type { Environment } from '../distribution.ts';
+import { cacheDirectory } from '../places.mjs';
+import { FILES } from './self_test_script.ts';
+
+const FOLDER = 'k6/self-tests';
+const FAILURE_KEPT_MS = 24 * 3_600_000;
+
+interface Result {
+  readonly path: string;
+  /** Epoch milliseconds. */
+  readonly at: number;
+  /** Absent after a pass. */
+  readonly flaw?: string | undefined;
+}
+
+/**
+ * What this k6 does otherwise than Gameday needs it; undefined if it passes the self-test. Where the cache cannot be written, each
+ * call makes the test.
+ */
+export async function flawOfK6(
+  { path, version }: { readonly path: string; readonly version: string },
+  environment: Environment,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const file = join(cacheDirectory(environment), FOLDER, `${encodeURIComponent(version)}-${fingerprint(path)}.json`);
+  const known = remembered(file, environment);
+  if (known) return known.flaw;
+  await using _ = await lockCache({ name: FOLDER, version }, environment, signal, () => {}).catch(() => undefined);
+  const meanwhile = remembered(file, environment);
+  if (meanwhile) return meanwhile.flaw;
+  const { selfTest } = await import('./self_test.ts');
+  const result: Result = { path, at: Date.now(), flaw: await selfTest(path, environment, signal) };
+  await writeFile(file, JSON.stringify(result)).catch(() => undefined);
+  return result.flaw;
+}
+
+/** A failure may be the machine's fault. So it is forgotten after a while, and at once if the user asks for this k6. */
+function remembered(file: string, { GAMEDAY_K6 }: Environment): Result | undefined {
+  try {
+    const result = JSON.parse(readFileSync(file, 'utf8')) as Result;
+    return result.flaw === undefined || (!GAMEDAY_K6 && Date.now() - result.at < FAILURE_KEPT_MS) ? result : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Tells two builds of one version apart, such as a confined package and a release, and one self-test from the next. */
+function fingerprint(path: string): string {
+  const { size, mtimeMs } = statSync(path);
+  const facts = JSON.stringify([realpathSync(path), size, mtimeMs, FILES]);
+  return createHash('sha256').update(facts).digest('hex').slice(0, 12);
+}

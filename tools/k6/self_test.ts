@@ -1,0 +1,243 @@
+/** Tries, in one short load on loopback, whether a k6 does what runs rely on. */
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer, request, type Server, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { buffer, json } from 'node:stream/consumers';
+import { setTimeout as delay } from 'node:timers/promises';
+import { uncompress } from 'snappyjs';
+import { type ClientResult, runClient } from '../client.ts';
+import type { Environment } from '../distribution.ts';
+import {
+  CONFIG,
+  FAILED_TEST,
+  INSPECT,
+  inputVariables,
+  RESUME,
+  remoteWriteVariables,
+  runWords,
+  STATUS,
+} from './interface.ts';
+import { CONSOLE_LINE, FILES, HANDLED_SUMMARY, TAG, wrapperIn } from './self_test_script.ts';
+
+/** A sound k6 needs a second. The rest is for a busy machine. */
+const LIMIT_MS = 30_000;
+const POLL_MS = 20;
+/** Names that alert rules read, as k6 must send them. The duration has this name only as a native histogram. */
+const SERIES = ['k6_operations_total', 'k6_http_reqs_total', 'k6_http_req_duration_seconds'];
+
+/** A thing that k6 does otherwise. The message continues the sentence "it fails the self-test: …". */
+class Flaw extends Error {}
+
+/** The folder, the server and the variables of one self-test. */
+interface Bench {
+  readonly folder: string;
+  readonly server: Peer;
+  readonly k6: (words: readonly string[], input?: string) => Promise<ClientResult>;
+  readonly signal: AbortSignal;
+}
+
+/** Resolves with the first thing that this k6 does not do as Gameday needs it; undefined if there is none. */
+export async function selfTest(binary: string, shell: Environment, signal: AbortSignal): Promise<string | undefined> {
+  using scratch = temporaryFolder();
+  const { folder } = scratch;
+  for (const [name, text] of Object.entries({ ...FILES, 'config.json': CONFIG }))
+    writeFileSync(join(folder, name), text);
+  await using server = await Peer.listen();
+  const environment = {
+    ...Object.fromEntries(Object.entries(shell).filter(([name]) => !name.startsWith('K6_'))),
+    ...inputVariables(wrapperIn(folder)),
+    ...remoteWriteVariables(server.url),
+    SERVER: server.url,
+    NO_SERVER: `http://127.0.0.1:${await freePort()}`,
+  };
+  const over = new AbortController();
+  const late = AbortSignal.timeout(LIMIT_MS);
+  const limited = AbortSignal.any([signal, late, over.signal]);
+  const started: Promise<unknown>[] = [];
+  const k6: Bench['k6'] = (words, input) => {
+    const ended = runClient(binary, words, { environment, workingDirectory: folder, signal: limited, input });
+    started.push(ended);
+    return ended;
+  };
+  try {
+    const bench = { folder, server, k6, signal: limited };
+    await Promise.all([tryLoad(bench), tryInspection(bench)]);
+    return undefined;
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof Flaw) return error.message;
+    if (late.aborted) return `it has not ended a load of two iterations after ${LIMIT_MS / 1000} s`;
+    throw error;
+  } finally {
+    over.abort();
+    await Promise.allSettled(started);
+  }
+}
+
+function temporaryFolder(): { readonly folder: string } & Disposable {
+  const folder = mkdtempSync(join(tmpdir(), 'gameday-k6-'));
+  return { folder, [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }) };
+}
+
+function demand(isMet: boolean, flaw: string): void {
+  if (!isMet) throw new Flaw(flaw);
+}
+
+async function tryInspection({ folder, k6 }: Bench): Promise<void> {
+  const { output } = await k6([...INSPECT, join(folder, 'script.ts')]);
+  const options = parsed(output.join('\n'));
+  demand(
+    valueAt(options, 'scenarios', 'only', 'iterations') === 2 && valueAt(options, 'totalDuration') === '1m30s',
+    "`k6 inspect` does not tell a script's executors and their length",
+  );
+}
+
+async function tryLoad(bench: Bench): Promise<void> {
+  const { folder, k6, server } = bench;
+  const settings = {
+    apiPort: await freePort(),
+    configFile: join(folder, 'config.json'),
+    summaryFile: join(folder, 'summary.json'),
+    historyFile: join(folder, 'console.txt'),
+    writesRemotely: true,
+    isPaused: true,
+    isProfiled: true,
+  };
+  const ended = k6([...runWords(settings), '-'], wrapperIn(folder));
+  const early = await Promise.race([ended, steer(bench, settings.apiPort)]);
+  if (early) throw new Flaw(`it does not run Gameday's wrapper of a script: ${complaintOf(early)}`);
+  server.release();
+  const { code } = await ended;
+  demand(
+    code === FAILED_TEST.threshold,
+    `it exits with ${code}, not ${FAILED_TEST.threshold}, after a crossed threshold`,
+  );
+  const printed = textOf(settings.historyFile).trim();
+  demand(printed === CONSOLE_LINE, `its console output is ${printed || 'empty'}, not ${CONSOLE_LINE}`);
+  const metrics = valueAt(parsed(textOf(settings.summaryFile)), 'metrics');
+  demand(
+    valueAt(metrics, 'http_req_duration', 'count') === 2 &&
+      valueAt(metrics, 'operations', 'thresholds', 'count<1') === true,
+    'the file of `--summary-export` lacks its counts or its crossed threshold',
+  );
+  demand(textOf(join(folder, HANDLED_SUMMARY)) === '2', 'handleSummary() gets other data, or its file is not written');
+  for (const name of SERIES) demand(server.hasReceived(name), `its remote write has no series ${name}`);
+  demand(server.hasReceived(TAG), 'its remote write lacks the tag that the wrapper gives to requests');
+}
+
+/** Starts the paused k6 through its REST API, and follows it into its second iteration. */
+async function steer({ server, signal }: Bench, apiPort: number): Promise<undefined> {
+  const ask = (path: string, body?: string) => askApi(`http://127.0.0.1:${apiPort}${path}`, body, signal);
+  const status = async () => valueAt(await ask('/v1/status'), 'status');
+  const waitFor = async (isMet: () => Promise<boolean> | boolean, flaw: string) => {
+    while (!(await isMet())) {
+      demand(!signal.aborted, `${flaw} within ${LIMIT_MS / 1000} s`);
+      await delay(POLL_MS);
+    }
+  };
+  const isPaused = async () => (await status()) === STATUS.pausedBeforeRun;
+  await waitFor(async () => server.isHolding || (await isPaused()), 'its REST API does not say that it is paused');
+  demand(!server.isHolding, 'it does not wait with `--paused`');
+  await ask('/v1/status', RESUME);
+  await waitFor(() => server.isHolding, 'its REST API does not start a paused load');
+  demand((await status()) === STATUS.running, 'its REST API does not say that the load is running');
+  // k6 counts in batches.
+  const iterations = async () => valueAt(await ask('/v1/metrics/iterations'), 'sample', 'count');
+  await waitFor(async () => (await iterations()) === 1, 'its REST API does not count an iteration');
+}
+
+/** The attributes in an answer of k6's REST API; undefined without one. A body makes it a PATCH. */
+async function askApi(url: string, body: string | undefined, signal: AbortSignal): Promise<unknown> {
+  const asked = request(url, { method: body === undefined ? 'GET' : 'PATCH', agent: false, signal }).on(
+    'error',
+    () => {},
+  );
+  try {
+    const [response] = await once(asked.end(body), 'response');
+    return valueAt(await json(response), 'data', 'attributes');
+  } catch {
+    return undefined;
+  }
+}
+
+/** Plays the node that the load goes to, and Prometheus. */
+class Peer implements AsyncDisposable {
+  readonly #server: Server;
+  readonly #written: Buffer[] = [];
+  #held: ServerResponse | undefined;
+
+  private constructor() {
+    this.#server = createServer(async (asked, response) => {
+      if (asked.url === '/held') {
+        this.#held = response;
+        return;
+      }
+      try {
+        this.#written.push(Buffer.from(uncompress(await buffer(asked))));
+        response.writeHead(204).end();
+      } catch {
+        response.writeHead(400).end();
+      }
+    });
+  }
+
+  static async listen(): Promise<Peer> {
+    const peer = new Peer();
+    await once(peer.#server.listen(0, '127.0.0.1'), 'listening');
+    return peer;
+  }
+
+  get url(): string {
+    return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
+  }
+
+  get isHolding(): boolean {
+    return this.#held !== undefined;
+  }
+
+  release(): void {
+    this.#held?.end();
+  }
+
+  /** Whether a series had a label with exactly this value. In protobuf, its length stands before it. */
+  hasReceived(value: string): boolean {
+    return this.#written.some((message) => message.includes(String.fromCharCode(value.length) + value));
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#server.close().closeAllConnections();
+    await once(this.#server, 'close');
+  }
+}
+
+async function freePort(): Promise<number> {
+  await using peer = await Peer.listen();
+  return Number(new URL(peer.url).port);
+}
+
+function complaintOf({ code, errors, output }: ClientResult): string {
+  return [...errors, ...output].slice(-2).join(' ').slice(0, 300) || `it exits with ${code}`;
+}
+
+function valueAt(value: unknown, ...path: readonly string[]): unknown {
+  return path.reduce((inner, key) => (inner as Record<string, unknown> | null | undefined)?.[key], value);
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+function textOf(file: string): string {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    return '';
+  }
+}

@@ -1,0 +1,56 @@
+/** The scripts of k6's self-test. They do what Gameday's wrappers and its library do. */
+import { specifierOf } from './interface.ts';
+
+/** The value of the tag that the wrapper adds to requests. */
+export const TAG = 'tag-of-the-wrapper';
+/** What the script writes to the console: its import and its file, the wrapper's variable, and the code of a refused connection. */
+export const CONSOLE_LINE = '{"imported":"module","opened":"text","variable":"set","refused":1212}';
+export const HANDLED_SUMMARY = 'handled.txt';
+
+/** By name. The second iteration waits for the answer to `/held`, and the threshold is crossed. */
+export const FILES = {
+  'data.txt': 'text',
+  'module.ts': "export const imported: string = 'module';\n",
+  'script.ts': `
+import http from 'k6/http';
+import { Counter } from 'k6/metrics';
+import { imported } from './module.ts';
+
+const opened: string = open('./data.txt');
+const operations = new Counter('operations');
+
+export const options = {
+  scenarios: { only: { executor: 'shared-iterations', vus: 1, iterations: 2, maxDuration: '90s', gracefulStop: '0s' } },
+  thresholds: { operations: ['count<1'] },
+};
+
+export default function () {
+  operations.add(1);
+  if (__ITER > 0) return void http.get(__ENV.SERVER + '/held');
+  const refused = http.get(__ENV.NO_SERVER).error_code;
+  console.log(JSON.stringify({ imported, opened, variable: __ENV.OF_WRAPPER, refused }));
+}
+
+export const handleSummary = (data) => ({ '${HANDLED_SUMMARY}': String(data.metrics.operations.values.count) });
+`,
+  'changes.js': `
+import http from 'k6/http';
+
+const get = http.get;
+http.get = (url) => get(url, { tags: { gameday_address: '${TAG}' } });
+
+let variables = { ...__ENV, OF_WRAPPER: 'set' };
+Object.defineProperty(globalThis, '__ENV', {
+  get: () => variables,
+  set: (given) => {
+    variables = { ...given, OF_WRAPPER: 'set' };
+  },
+});
+`,
+};
+
+/** The script for k6's standard input. @param folder has `FILES` */
+export function wrapperIn(folder: string): string {
+  const script = specifierOf(`${folder}/script.ts`);
+  return `import ${specifierOf(`${folder}/changes.js`)};\nexport * from ${script};\nexport { default } from ${script};\n`;
+}
