@@ -5,8 +5,8 @@ export interface CacheLock extends AsyncDisposable {
   readonly workDirectory: string;
   /** Empties the work directory. */
   clear(): Promise<void>;
-  /** Moves each entry of the work directory to `<cache>/<name>/<version>`, in place of an entry of that name. By default the pinned version. */
-  place(version?: string): Promise<void>;
+  /** Moves each entry of the work directory to `<cache>/<name>/<version>`, in place of an entry of that name. */
+  place(): Promise<void>;
 }
 
 export function lockCache(

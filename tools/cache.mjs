@@ -14,7 +14,7 @@ const TEMPORARY = '.tmp-';
  * operating system releases it when its holder dies; what that one left half done is removed here.
  * @type {typeof import('./cache.d.mts').lockCache}
  */
-export async function lockCache({ name, version: pinned }, environment, signal, onWait) {
+export async function lockCache({ name, version }, environment, signal, onWait) {
   // Imported here: where a clone's dependencies are not installed yet, the rest of this file still works.
   const { tryLock } = await import('fs-native-extensions');
   const home = join(cacheDirectory(environment), name);
@@ -35,7 +35,7 @@ export async function lockCache({ name, version: pinned }, environment, signal, 
         await rm(workDirectory, { recursive: true });
         await mkdir(workDirectory);
       },
-      place: async (version = pinned) => {
+      place: async () => {
         await mkdir(join(home, version), { recursive: true });
         for (const entry of await readdir(workDirectory))
           await replace(join(workDirectory, entry), join(home, version, entry));

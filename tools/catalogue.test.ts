@@ -34,11 +34,11 @@ const MODULES: Readonly<Record<string, (tag: string) => string>> = {
   jaeger: (tag) => `github.com/jaegertracing/jaeger ${tag}`,
 };
 
-test.each(named(allDistributions.filter(isGo).filter(isReleased)))(
+test.each(named(allDistributions.filter(isGo).filter(({ release }) => release)))(
   '%s is built from the source of its release',
   (name, { build, release }) => {
     const required = read(`tools/${build.module}/go.mod`).replaceAll(/^require |^\t| \/\/ indirect$/gm, '');
-    expect(required.split('\n')).toContain(MODULES[name]!(release.path.split('/').at(-1)!));
+    expect(required.split('\n')).toContain(MODULES[name]!(release!.path.split('/').at(-1)!));
   },
 );
 

@@ -7,8 +7,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
-import { testWith } from '../../kit/testing/needs.ts';
-import { hasConda } from '../../tools/testing/has_conda.ts';
 import { type Block, blocksOf, missingLine, Reader } from '../testing/reader.ts';
 
 /** From this heading on, a guide runs a program of conda-forge. */
@@ -67,5 +65,5 @@ describe.each(['your-own-system.md', 'template.md'])('%s', (page) => {
   const [plain = '', withConda] = guide.split(PART_WITH_CONDA);
   test('does what it says', () => carryOut(reader, blocksOf(plain)), GUIDE_MS);
   if (withConda !== undefined)
-    testWith('conda', hasConda)('does what it says of a server', () => carryOut(reader, blocksOf(withConda)), GUIDE_MS);
+    test('does what it says of a server', () => carryOut(reader, blocksOf(withConda)), GUIDE_MS);
 });

@@ -7,13 +7,11 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect } from '@jest/globals';
 import { globSync } from 'tinyglobby';
-import { describeWith } from '../../kit/testing/needs.ts';
 import { until } from '../../kit/until.ts';
 import { testWithDisks } from '../../orchestrator/programs/disk/testing/needs.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
-import { hasConda } from '../../tools/testing/has_conda.ts';
 
 const root = join(import.meta.dirname, '../..');
 const RUN_MS = 600_000;
@@ -81,7 +79,7 @@ beforeEach(() => {
 });
 afterEach(() => playground.remove());
 
-describeWith('conda', hasConda).each([
+describe.each([
   ['redis', 'wait=1', readRedis],
   ['postgres', 'sync=on', readPostgres],
   ['nats', 'sync_interval=always', readNats],

@@ -2,11 +2,9 @@
 
 /** The scenarios that `gameday search` has shrunk for `docs/known-bugs.md`: each shows its bug, and passes on what mends it. */
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect } from '@jest/globals';
-import { describeWith } from '../../kit/testing/needs.ts';
+import { afterEach, beforeEach, describe, expect } from '@jest/globals';
 import { testWithDisks } from '../../orchestrator/programs/disk/testing/needs.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
-import { hasConda } from '../../tools/testing/has_conda.ts';
 
 /** The bugs are races. One that shows in half of the runs is missed by all of these once in a thousand times. */
 const RUNS_MAX = 10;
@@ -18,7 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => playground.remove());
 
-describeWith('conda', hasConda).each([
+describe.each([
   ['etcd-skipped-write', 'etcd', 'NotConverged', 'version=3.5.5'],
   ['etcd-lost-write', 'etcd', 'AcknowledgedWriteLost', 'version=3.5.5'],
   ['nats-power-failure', 'nats', 'AcknowledgedWriteLost', 'sync_interval=always'],
