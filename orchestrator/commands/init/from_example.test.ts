@@ -1,4 +1,13 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
@@ -52,6 +61,16 @@ test("a project's package.json and README.md stay, and the next step adds the dr
   const { code, stdout } = await init('--from', 'postgres');
   expect([code, read('package.json'), read('README.md')]).toEqual([0, '{}', 'ours']);
   expect(stdout).toContain('npm install --save-dev pg@8\n');
+});
+
+test.each([
+  ['pnpm-lock.yaml', 'pnpm add --dir cache --save-dev redis@6\n'],
+  ['yarn.lock', 'yarn --cwd cache add --dev redis@6\n'],
+])('in a project with %s, its package manager adds the driver', async (lockFile, command) => {
+  mkdirSync(join(folder, 'cache'));
+  writeFileSync(join(folder, 'cache/package.json'), '{}');
+  writeFileSync(join(folder, lockFile), '');
+  expect((await init('cache', '--from', 'redis')).stdout).toContain(command);
 });
 
 test('an unknown example, and a second copy, are refused', async () => {

@@ -1,7 +1,7 @@
 /** The mode of `init` that copies an example, such as Redis with Sentinel. */
 
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { writeHomeLibrary } from '../../files/home_library.ts';
 import { exampleFiles, exampleNames, examplePackages, PACKAGE_FILE } from '../../home/init/examples.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -11,6 +11,26 @@ import { shellWord } from '../../model/shell_word.ts';
 import { type Context, pathWord } from '../cli/context.ts';
 import { checkedName, type Destination, type InitFlags } from './options.ts';
 import { printNextSteps, writeFiles } from './writing.ts';
+
+const NPM = {
+  lockFile: 'package-lock.json',
+  program: 'npm',
+  verb: 'install',
+  folderFlag: '--prefix',
+  devFlag: '--save-dev',
+};
+const INSTALLERS = [
+  NPM,
+  { lockFile: 'pnpm-lock.yaml', program: 'pnpm', verb: 'add', folderFlag: '--dir', devFlag: '--save-dev' },
+  { lockFile: 'yarn.lock', program: 'yarn', verb: 'add', folderFlag: '--cwd', devFlag: '--dev' },
+];
+
+/** The package manager of the project around the folder. npm would damage what another one has installed. */
+function installerFor(folder: string): typeof NPM {
+  const found = INSTALLERS.find(({ lockFile }) => existsSync(join(folder, lockFile)));
+  const isTop = existsSync(join(folder, '.git')) || dirname(folder) === folder;
+  return found ?? (isTop ? NPM : installerFor(dirname(folder)));
+}
 
 export function initFromExample(
   context: Context,
@@ -27,10 +47,13 @@ export function initFromExample(
   const files = exampleFiles(example, name).filter(({ path }) => !(hasPackageFile && path === PACKAGE_FILE));
   writeFiles(context, destination, name, files);
   writeHomeLibrary(directory);
+  const installer = hasPackageFile ? installerFor(directory) : NPM;
+  const place = directory === context.workingDirectory ? [] : [installer.folderFlag, pathWord(context, directory)];
   const install = [
-    'npm install',
-    ...(directory === context.workingDirectory ? [] : ['--prefix', pathWord(context, directory)]),
-    ...(hasPackageFile ? ['--save-dev', ...examplePackages(example).map(shellWord)] : []),
+    installer.program,
+    // Yarn takes the folder only before the verb.
+    ...(installer.program === 'yarn' ? [...place, installer.verb] : [installer.verb, ...place]),
+    ...(hasPackageFile ? [installer.devFlag, ...examplePackages(example).map(shellWord)] : []),
   ];
   printNextSteps(context, destination, ['run'], install.join(' '));
   return EXIT.pass;
