@@ -11,6 +11,7 @@ import {
 import { obtainPrograms, programFolders } from '../../../tools/programs/obtain.ts';
 import { createProgressRenderer } from '../../../tools/progress.ts';
 import { programsOf } from '../../home/manifest/programs.ts';
+import { isEnclosed } from '../../programs/namespaces/own.ts';
 import type { Context } from './context.ts';
 
 /** Shows progress on stderr when a tool has to be downloaded or built. */
@@ -38,7 +39,8 @@ async function withProgress<T>(
   work: (options: ObtainOptions) => Promise<T>,
 ): Promise<T> {
   const progress = createProgressRenderer(terminal.stderr);
-  const onProgress = (line: ToolProgress) => line.step === 'ready' || progress.onProgress(line);
+  // The process outside of the namespaces has obtained the same tools, and has said what there is to say.
+  const onProgress = (line: ToolProgress) => line.step === 'ready' || isEnclosed() || progress.onProgress(line);
   try {
     return await work({ signal: signals.signal, onProgress });
   } finally {
