@@ -90,6 +90,7 @@ function isKept(digits: string): boolean {
   if (digits.length <= EXACT_CHARACTERS_MAX && !/[eE]/.test(digits)) return true;
   const number = Number(digits);
   if (!Number.isFinite(number)) return false;
+  if (String(number) === digits) return true;
   const sent = normalised(digits);
   if (sent === normalised(String(number))) return true;
   return !/^\d+$/.test(digits) && sent === normalised(number.toPrecision(DOUBLE_DIGITS));
