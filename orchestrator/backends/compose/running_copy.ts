@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Elsewhere } from '../../../kit/system.ts';
 import { GamedayError } from '../../model/error.ts';
+import { withoutSecrets } from '../../model/secret.ts';
 import { docker, dockerError, stopContainer } from '../../programs/docker.ts';
 import { Child } from '../../programs/process/child.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';
@@ -100,14 +101,13 @@ export class RunningCopy {
 
   /** The end of an error message: the cause found in the container's log, and the log's path. */
   async causeOf(service: string): Promise<string> {
-    const words = ['logs', '--tail', String(LOG_LINES), this.containerOf(service)];
-    const cause = causeIn(await docker(words, { withStderr: true }));
+    const cause = causeIn(await logTail(this.containerOf(service), LOG_LINES));
     return `${cause === undefined ? '' : `: ${cause}`}\n  log: ${this.#logFile(service)}`;
   }
 
   async saveLogs(): Promise<void> {
     const saved = (await this.states()).map(async ({ service, id }) =>
-      writeFileSync(this.#logFile(service), await docker(['logs', '--tail', '100000', id], { withStderr: true })),
+      writeFileSync(this.#logFile(service), await logTail(id, 100_000)),
     );
     await Promise.all(saved);
   }
@@ -140,4 +140,8 @@ export class RunningCopy {
   #logFile(service: string): string {
     return join(this.#options.logDirectory, `container-${service}.log`);
   }
+}
+
+async function logTail(container: string, lines: number): Promise<string> {
+  return withoutSecrets(await docker(['logs', '--tail', String(lines), container], { withStderr: true }));
 }
