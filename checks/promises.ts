@@ -28,7 +28,11 @@ export const PROMISES: readonly ReadmePromise[] = [
     guards: long('tests/systems/game_day', 'the missing node was noticed', 'every query', 'the reports are there'),
   },
   { quotes: ['npm test'], guards: long('checks/run') },
-  { quotes: ['npm install -g .', 'You need Node 20.18.1 or later'], guards: long('packaging/install') },
+  {
+    quotes: ['npm install -g .', 'You need Node 20.18.1 or later'],
+    guards: long('packaging/install', 'packing', 'tests a cluster', 'every link', 'drills an alert', 'npm install -g'),
+  },
+  { quotes: ['npm, pnpm or Yarn'], guards: long('packaging/install', 'pnpm.mjs installs it', 'under Yarn 4') },
   {
     quotes: [
       'gameday init my-redis --from redis',
@@ -82,7 +86,10 @@ export const PROMISES: readonly ReadmePromise[] = [
   { quotes: ['gameday fault inject'], guards: long('orchestrator/commands/fault/command', 'faults are listed') },
   { quotes: ['gameday history check'], guards: long('orchestrator/commands/history/command') },
   { quotes: ['gameday simulate kv'], guards: long('orchestrator/commands/simulate/command', 'pass with 0') },
-  { quotes: ['gameday scale --ci'], guards: long('docs/generators/json_schema_of_runs', 'scale') },
+  {
+    quotes: ['gameday scale --ci'],
+    guards: long('orchestrator/commands/avalanche/scale/command', 'the quick catalogue'),
+  },
   {
     // Only `npm run test:kubernetes` has a real cluster, which takes 20 minutes to build.
     quotes: ['gameday run kv/leader-kill --backend kubernetes'],
@@ -99,13 +106,19 @@ export const PROMISES: readonly ReadmePromise[] = [
   { quotes: ['gameday rules export'], guards: long('orchestrator/commands/rules/export') },
   { quotes: ['gameday dashboards export'], guards: [{ path: 'orchestrator/commands/dashboards/command.test.ts' }] },
   { quotes: ['gameday gate --base main'], guards: long('orchestrator/commands/gate/scripts', 'each scenario runs') },
-  { quotes: ['gameday doctor'], guards: long('orchestrator/commands/program') },
+  { quotes: ['gameday doctor'], guards: long('orchestrator/commands/doctor') },
   { quotes: ['A pass needs [evidence]'], guards: long('tests/runs/sabotage', 'checks.js') },
   {
     quotes: ['Faults from outside need Linux'],
-    guards: [...long('tests/runs/namespaces', 'cuts UDP broadcasts'), ...long('tests/runs/disk', 'power_failure')],
+    guards: [
+      ...long('tests/runs/namespaces', 'cuts UDP broadcasts'),
+      ...long('tests/runs/disk', 'power_failure: all says'),
+    ],
   },
-  { quotes: ['The first run obtains k6 and Prometheus'], guards: long('tools/obtain') },
+  {
+    quotes: ['The first run obtains k6 and Prometheus'],
+    guards: [...long('tools/obtain'), ...long('tools/k6/self_test')],
+  },
   {
     quotes: ['Four systems come with it'],
     guards: [...long('tests/systems/counter'), ...long('tests/systems/graph'), ...long('tests/systems/avalanche')],

@@ -57,7 +57,7 @@ jobs:
 
   newest-k6:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
         with: { persist-credentials: false }
@@ -66,7 +66,9 @@ jobs:
       # Gameday never replaces the k6 that this variable names, so the job fails if that k6 does not work.
       - run: echo "GAMEDAY_K6=$(command -v k6)" >>"$GITHUB_ENV"
       - run: node bin/gameday.mjs doctor
-      - run: npm test -- --strict tests/runs/smoke.integration.test.ts tests/runs/sabotage.long.test.ts docs/guides orchestrator/programs/k6
+      - run: npm test -- --strict orchestrator/programs/k6 orchestrator/commands/run/enclosure/remote_modules.long.test.ts
+      - if: ${{ !cancelled() }}
+        run: npm test -- --strict tests/runs/smoke.integration.test.ts tests/runs/sabotage.long.test.ts docs/guides
 
   gate:
     runs-on: ubuntu-latest

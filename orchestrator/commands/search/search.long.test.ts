@@ -25,6 +25,9 @@ test(
   async () => {
     const { code, stdout, stderr } = await playground.run(
       ...SEARCH,
+      // In a register, a lost write may show first as a history that is not linearizable.
+      '--workloads',
+      'set',
       '--set',
       'defect=lost-write',
       '--shrink-minutes',
