@@ -27,9 +27,13 @@ test('a test that was asked for must not be skipped', () => {
 });
 
 test('a group that lacks a need fails, unless --without names the need', () => {
-  const statuses = { 'in containers [needs docker]': 'pending' };
+  const statuses = { 'in containers [all of its tests] [needs docker]': 'pending' };
   expect(judge(statuses, ['loss']).ok).toBe(false);
   expect(judge(statuses, ['loss'], ['docker']).ok).toBe(true);
+});
+
+test('a single test that lacks a need does not hide a lost title', () => {
+  expect(judge({ 'a disk fills [needs root]': 'pending' }, ['loss'], ['root']).ok).toBe(false);
 });
 
 test('a failed test fails, and so does a report without tests', () => {

@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { judgeSkips, missingNeed, type SkipPolicy } from './skips.ts';
+import { judgeSkips, missingNeed, SKIPPED_GROUP, type SkipPolicy } from './skips.ts';
 import { describeTally, type StageContext, type StageResult } from './stage.ts';
 
 export interface JestRun {
@@ -78,7 +78,8 @@ export function judgeReport(report: JestReport, { root, titles, skipPolicy }: Ju
   const skipped = tests.filter(({ status }) => status !== 'passed' && status !== 'failed');
   const skips = judgeSkips(skipped, skipPolicy);
   const absent = (titles ?? []).filter((text) => !tests.some(({ title }) => contains(title, text)));
-  const lost = skipped.length > 0 ? [] : absent.map((text) => `no test has "${text}" in its title`);
+  const isGroupSkipped = skipped.some(({ title }) => title.includes(SKIPPED_GROUP));
+  const lost = isGroupSkipped ? [] : absent.map((text) => `no test has "${text}" in its title`);
   const count = (wanted: string) => tests.filter(({ status }) => status === wanted).length;
   const failed = count('failed') + report.numRuntimeErrorTestSuites;
   return {

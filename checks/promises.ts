@@ -25,7 +25,13 @@ const SMOKE: Guard = { path: 'tests/runs/smoke.integration.test.ts' };
 export const PROMISES: readonly ReadmePromise[] = [
   {
     quotes: ['npm start', 'Alert rules decide whether the run passed'],
-    guards: long('tests/systems/game_day', 'the missing node was noticed', 'every query', 'the reports are there'),
+    guards: long(
+      'tests/systems/game_day',
+      'it passes',
+      'the missing node was noticed',
+      'every query',
+      'the reports are there',
+    ),
   },
   { quotes: ['npm test'], guards: long('checks/run') },
   {

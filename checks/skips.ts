@@ -1,5 +1,8 @@
 /** Decides whether a skipped test is an error. */
 
+/** Stands in the title of the one skipped test that `describeWith` leaves of a group. */
+export const SKIPPED_GROUP = '[all of its tests]';
+
 export interface Skip {
   readonly file: string;
   /** The full title. `kit/testing/needs.ts` ends it with `[needs NAME]`. */

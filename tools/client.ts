@@ -8,7 +8,7 @@ export interface ClientOptions {
   readonly workingDirectory?: string;
   readonly signal: AbortSignal;
   /** Its standard input; by default empty. */
-  readonly input?: string | undefined;
+  readonly input?: string | Uint8Array | undefined;
   /** Gets each line of the standard error as it comes. */
   readonly onErrorLine?: (line: string) => void;
 }

@@ -8,13 +8,13 @@ export function testWith(need: string, isMet: boolean): typeof test {
 
 /** Like `testWith`, for `describe`. A skipped group counts as one test. */
 export function describeWith(need: string, isMet: boolean): typeof describe {
-  return isMet ? describe : (skipFor(need) as unknown as typeof describe);
+  return isMet ? describe : (skipFor(need, ' [all of its tests]') as unknown as typeof describe);
 }
 
 export const testOnLinux = testWith('linux', process.platform === 'linux');
 export const describeOnLinux = describeWith('linux', process.platform === 'linux');
 
-function skipFor(need: string) {
-  const skip = (title: string) => test.skip(`${title} [needs ${need}]`, () => {});
+function skipFor(need: string, extent = '') {
+  const skip = (title: string) => test.skip(`${title}${extent} [needs ${need}]`, () => {});
   return Object.assign(skip, { each: () => skip });
 }

@@ -27,9 +27,12 @@ test('the missing node was noticed, and nothing else was wrong', () => {
   expect(criteria.length).toBeGreaterThanOrEqual(20);
 });
 
-test('passes within two minutes, of which judging takes seconds, and says so in a table', () => {
+test('it passes, and says so', () => {
   expect(ended.stdout).toContain('PASS  kv-leader-kill');
   expect(ended.code).toBe(0);
+});
+
+test('it ends within two minutes, of which judging takes seconds', () => {
   const { startedAt, verdict, phases } = playground.record();
   expect(verdict!.judgedAt - startedAt).toBeLessThan(120_000);
   const { from, to } = phases.find(({ name }) => name === 'judging')!;

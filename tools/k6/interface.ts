@@ -17,6 +17,18 @@ export const CONFIG = `${JSON.stringify({ summaryTrendStats: ['count', 'avg', 'm
 /** Followed by the script. k6 then prints the script's options, with its executors and their length. */
 export const INSPECT = ['inspect', '--execution-requirements', '--include-system-env-vars', '--log-format', 'raw'];
 
+/**
+ * The arguments that pack a script with its modules, without the script. An archive fixes the options, so it needs the
+ * configuration. The variables stay out of it: the load gets its own.
+ */
+export function archiveWords(configFile: string, archiveFile: string): string[] {
+  const variables = ['--include-system-env-vars', '--exclude-env-vars'];
+  return ['archive', '--config', configFile, ...variables, '--log-format', 'raw', '--archive-out', archiveFile];
+}
+
+/** For an archive on the standard input. Before 1.4, the search for extensions takes all input for JavaScript. */
+export const ARCHIVE_VARIABLES = { K6_AUTO_EXTENSION_RESOLUTION: 'false' } as const;
+
 export interface RunSettings {
   /** A free port for k6's REST API. */
   readonly apiPort: number;

@@ -2,13 +2,14 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { extname, join } from 'node:path';
 import { lockCache } from '../cache.mjs';
 import type { Environment } from '../distribution.ts';
 import { cacheDirectory } from '../places.mjs';
-import { FILES } from './self_test_script.ts';
 
 const FOLDER = 'k6/self-tests';
+/** The modules of this folder that decide what the self-test tries. */
+const SOURCES = ['interface', 'self_test', 'self_test_script'];
 const FAILURE_KEPT_MS = 24 * 3_600_000;
 
 interface Result {
@@ -53,6 +54,9 @@ function remembered(file: string, { GAMEDAY_K6 }: Environment): Result | undefin
 /** Tells two builds of one version apart, such as a confined package and a release, and one self-test from the next. */
 function fingerprint(path: string): string {
   const { size, mtimeMs } = statSync(path);
-  const facts = JSON.stringify([realpathSync(path), size, mtimeMs, FILES]);
+  const sources = SOURCES.map((name) =>
+    readFileSync(join(import.meta.dirname, name + extname(import.meta.filename)), 'utf8'),
+  );
+  const facts = JSON.stringify([realpathSync(path), size, mtimeMs, sources]);
   return createHash('sha256').update(facts).digest('hex').slice(0, 12);
 }

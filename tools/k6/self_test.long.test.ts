@@ -99,6 +99,7 @@ test.each([
     'K6_PROMETHEUS_RW_TREND_AS_NATIVE_HISTOGRAM=false',
     /no series k6_http_req_duration_seconds/,
   ],
+  ['packs otherwise', replacingFlag('--exclude-env-vars', '--gone'), /`k6 archive` does not pack/],
   ['inspects otherwise', replacingFlag('--execution-requirements'), /`k6 inspect` does not tell/],
 ])('a k6 that %s fails', async (_, defect, flaw) =>
   expect(await selfTest(newer(defect), process.env, new AbortController().signal)).toMatch(flaw),

@@ -1,6 +1,6 @@
 /** Tries, in one short load on loopback, whether a k6 does what runs rely on. */
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, request, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -11,6 +11,8 @@ import { uncompress } from 'snappyjs';
 import { type ClientResult, runClient } from '../client.ts';
 import type { Environment } from '../distribution.ts';
 import {
+  ARCHIVE_VARIABLES,
+  archiveWords,
   CONFIG,
   FAILED_TEST,
   INSPECT,
@@ -35,7 +37,11 @@ class Flaw extends Error {}
 interface Bench {
   readonly folder: string;
   readonly server: Peer;
-  readonly k6: (words: readonly string[], input?: string) => Promise<ClientResult>;
+  readonly k6: (
+    words: readonly string[],
+    input?: string | Uint8Array,
+    variables?: Environment,
+  ) => Promise<ClientResult>;
   readonly signal: AbortSignal;
 }
 
@@ -57,14 +63,16 @@ export async function selfTest(binary: string, shell: Environment, signal: Abort
   const late = AbortSignal.timeout(LIMIT_MS);
   const limited = AbortSignal.any([signal, late, over.signal]);
   const started: Promise<unknown>[] = [];
-  const k6: Bench['k6'] = (words, input) => {
-    const ended = runClient(binary, words, { environment, workingDirectory: folder, signal: limited, input });
+  const k6: Bench['k6'] = (words, input, variables) => {
+    const options = { environment: { ...environment, ...variables }, workingDirectory: folder, signal: limited, input };
+    const ended = runClient(binary, words, options);
     started.push(ended);
     return ended;
   };
   try {
     const bench = { folder, server, k6, signal: limited };
     await Promise.all([tryLoad(bench), tryInspection(bench)]);
+    await tryArchive(bench);
     return undefined;
   } catch (error) {
     signal.throwIfAborted();
@@ -93,6 +101,15 @@ async function tryInspection({ folder, k6 }: Bench): Promise<void> {
     valueAt(options, 'scenarios', 'only', 'iterations') === 2 && valueAt(options, 'totalDuration') === '1m30s',
     "`k6 inspect` does not tell a script's executors and their length",
   );
+}
+
+/** A run in a network namespace gets its script as an archive. */
+async function tryArchive({ folder, k6 }: Bench): Promise<void> {
+  const file = join(folder, 'archive.tar');
+  const packed = await k6([...archiveWords(join(folder, 'config.json'), file), '-'], wrapperIn(folder));
+  demand(packed.code === 0 && existsSync(file), `\`k6 archive\` does not pack a script: ${complaintOf(packed)}`);
+  const read = await k6([...INSPECT, '-'], readFileSync(file), ARCHIVE_VARIABLES);
+  demand(read.code === 0, `it does not read an archive from its standard input: ${complaintOf(read)}`);
 }
 
 async function tryLoad(bench: Bench): Promise<void> {

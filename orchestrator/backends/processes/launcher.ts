@@ -1,6 +1,6 @@
 /** Starts the commands of one node: its server, its set-up and its sidecars. */
 
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, closeSync, constants, fchmodSync, openSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import type { ClusterPlan, NodeCommand, NodePlace } from '../../../kit/system.ts';
 import { giveTree } from '../../files/owned_tree.ts';
@@ -62,7 +62,7 @@ export function launcher({
     };
     const [program, ...words] = file === undefined ? own : wrap(restricted(file));
     // A server may log its settings.
-    if (holdsSecret(command)) appendFileSync(logFile, '', { mode: 0o600 });
+    if (holdsSecret(command)) makePrivate(logFile);
     // A program that logs to /dev/stdout opens the file again.
     if (account) handOver(logFile, account);
     return Child.start(
@@ -75,6 +75,16 @@ export function launcher({
 function pathWith(folders: readonly string[], { environment }: NodeCommand): { readonly PATH?: string } {
   if (folders.length === 0) return {};
   return { PATH: [...folders, environment.PATH ?? process.env.PATH].filter(Boolean).join(delimiter) };
+}
+
+/** The log of a standing cluster may exist already. */
+function makePrivate(logFile: string): void {
+  const descriptor = openSync(logFile, constants.O_WRONLY | constants.O_CREAT | constants.O_NOFOLLOW, 0o600);
+  try {
+    fchmodSync(descriptor, 0o600);
+  } finally {
+    closeSync(descriptor);
+  }
 }
 
 function handOver(logFile: string, account: Account): void {

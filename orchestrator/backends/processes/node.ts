@@ -11,6 +11,7 @@ import type {
   SystemManifest,
 } from '../../../kit/system.ts';
 import type { GamedayError } from '../../model/error.ts';
+import { hasSecret } from '../../model/secret.ts';
 import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';
 import { Disk } from '../../programs/disk/disk.ts';
 import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted.ts';
@@ -112,7 +113,11 @@ export class ProcessNode implements ClusterNode {
     this.#client = new NodeClient(manifest, this.url, this.bridgeUrl);
     const { network, registry, logFile, onUnexpectedExit } = options;
     this.#launch = launcher({ ...options, wrap: network && ((words) => network.wrap(this.index, words)) });
-    this.#data = new NodeData(place.dataDirectory);
+    const servers = [...options.plan.nodes, ...(options.plan.backing ?? [])];
+    this.#data = new NodeData(
+      place.dataDirectory,
+      servers.map(({ dataDirectory }) => dataDirectory),
+    );
     this.#sidecars = new Sidecars({
       node: this.name,
       names: Object.keys(manifest.sidecars ?? {}),
@@ -224,13 +229,20 @@ export class ProcessNode implements ClusterNode {
   async #prepare({ server, setUp, sidecars }: Commands, interruption?: AbortSignal): Promise<void> {
     const data = this.#data;
     if (this.#isSetUp) return;
-    if (!data.isBlank) return data.reclaim(server.user);
+    const lasting = [server, ...sidecars.values()];
+    const storesSecret =
+      setUp.some(holdsSecret) || lasting.some(({ files = {} }) => Object.values(files).some(hasSecret));
+    if (!data.isBlank) {
+      if (storesSecret) data.requireSecret();
+      data.reclaim(server.user);
+      if (lasting.some(holdsSecret)) data.makePrivate();
+      return;
+    }
     const { manifest, registry, logFile } = this.#options;
     const stopper = new AbortController();
     const signal = AbortSignal.any([stopper.signal, ...(interruption ? [interruption] : [])]);
     const withinSeconds = manifest.setUpWithinSeconds;
     data.begin(server.user);
-    const lasting = [server, ...sidecars.values()];
     if (setUp.length > 0 || lasting.some(holdsSecret)) data.makePrivate();
     const done = runSetUp(setUp, {
       name: this.name,
@@ -249,6 +261,7 @@ export class ProcessNode implements ClusterNode {
       this.#stopSetUp = undefined;
     });
     for (const command of lasting) data.writeFiles(command);
+    if (storesSecret) data.markSecret();
     data.finish();
     this.#hasPreparedData = setUp.length > 0 || lasting.some(({ files }) => files !== undefined);
   }

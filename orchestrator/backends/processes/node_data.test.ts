@@ -15,7 +15,7 @@ beforeEach(() => {
   top = mkdtempSync(join(tmpdir(), 'gameday-node-data-'));
   mkdirSync(path('outside'));
   writeFileSync(path('outside/conf'), 'theirs');
-  data = new NodeData(path('node_0'));
+  data = new NodeData(path('node_0'), [path('node_0')]);
   data.begin(undefined);
 });
 afterEach(() => rmSync(top, { recursive: true }));

@@ -26,9 +26,14 @@ export class NodeData {
   readonly #directory: string;
   /** Exists while the directory is being prepared. It lies outside, since `initdb` wants an empty directory. */
   readonly #unfinishedMark: string;
+  readonly #secretMark: string;
+  readonly #allDirectories: readonly string[];
 
-  constructor(directory: string) {
+  /** @param allDirectories the data directories of all servers of the cluster, each of which may have another `user` */
+  constructor(directory: string, allDirectories: readonly string[]) {
     this.#directory = directory;
+    this.#allDirectories = allDirectories;
+    this.#secretMark = `${directory}.has-secret`;
     this.#unfinishedMark = `${directory}.unfinished`;
   }
 
@@ -47,31 +52,54 @@ export class NodeData {
     this.markUnfinished();
     for (const name of remains) rmSync(join(this.#directory, name), { recursive: true, force: true });
     if (account === undefined) return;
-    this.reclaim(user);
     lchownSync(this.#directory, account.uid, account.gid);
     this.#share(account);
   }
 
-  /** Gives kept data back to `user`. While a cluster is down they belong to the user of sudo, who may also have started it last. */
+  /**
+   * Gives kept data to `user`. While a cluster is down they belong to the user of sudo, and they are root's if the manifest
+   * had no `user` when they were written.
+   */
   reclaim(user: string | undefined): void {
-    if (user === undefined || process.getuid?.() !== 0) return;
-    const shared = dirname(this.#directory);
-    const keeper = statSync(shared).uid;
-    const account = keeper === 0 ? undefined : accountOf(user);
+    const account = accountOf(user);
     if (account === undefined) return;
     this.#refuseLink();
-    const secret = lstatSync(join(shared, SECRET_FILE), { throwIfNoEntry: false });
-    giveTree(shared, account, ({ stats, depth }) => {
-      if (depth === 0) return 'enter';
-      return stats.uid === keeper && stats.ino !== secret?.ino ? 'give' : 'leave';
-    });
+    const keeper = lstatSync(this.#directory).uid;
+    if (keeper !== account.uid)
+      giveTree(this.#directory, account, ({ stats }) => (stats.uid === keeper ? 'give' : 'leave'));
     this.#share(account);
   }
 
-  /** `plan.sharedDirectory` is root's: it has the images of disks, which root mounts. */
-  #share({ gid }: Account): void {
+  /** Notes that the set-up or the files have put the cluster's secret into the data. */
+  markSecret(): void {
+    rmSync(this.#secretMark, { force: true });
+    writeFileSync(this.#secretMark, '', { flag: 'wx' });
+  }
+
+  /** Kept data get no new set-up and no new files, so their server would go on without the password. */
+  requireSecret(): void {
+    if (existsSync(this.#secretMark)) return;
+    throw new GamedayError('PROCESS_START', `${this.#directory} was set up before the manifest used \`plan.secret\``, {
+      hint: 'remove the data with `gameday down --delete-data`, and start the cluster again',
+    });
+  }
+
+  /**
+   * `plan.sharedDirectory` is root's: it has the images of disks, which root mounts. What the nodes had shared in it goes back
+   * from the user of sudo to the account.
+   */
+  #share(account: Account): void {
     const shared = dirname(this.#directory);
-    chownSync(shared, 0, gid);
+    const keeper = statSync(shared).uid;
+    if (keeper !== 0) {
+      const kept = [join(shared, SECRET_FILE), ...this.#allDirectories];
+      const inodes = kept.map((path) => lstatSync(path, { throwIfNoEntry: false })?.ino);
+      giveTree(shared, account, ({ stats, depth }) => {
+        if (depth === 0) return 'enter';
+        return stats.uid === keeper && !inodes.includes(stats.ino) ? 'give' : 'leave';
+      });
+    }
+    chownSync(shared, 0, account.gid);
     chmodSync(shared, statSync(shared).mode | SHARED_BITS);
   }
 

@@ -1,7 +1,7 @@
 /** `setUp`, `files` and `user`, with real processes. */
 
 import { execFileSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import type { NodePlace, System } from '../../../kit/system.ts';
 import { describeWith } from '../../../kit/testing/needs.ts';
@@ -115,6 +115,31 @@ test('every command gets the folders of the programs, and the wrapper of the net
   expect(clusters.read('seen').trim().split('\n').sort()).toEqual(['set-up 0', 'sidecar 0', 'start 0']);
 });
 
+test('data that were set up without the secret are refused once the files hold it', async () => {
+  const withFile = (text: (secret: string) => string): Partial<System> => ({
+    start: ({ ports }, { secret }) => ({ command: server(ports.http), files: { conf: text(secret!) } }),
+  });
+  await (await clusters.start(withFile(() => 'no password'))).stop(0);
+  await expect(clusters.start(withFile((secret) => secret))).rejects.toMatchObject({
+    message: expect.stringContaining('was set up before the manifest used `plan.secret`'),
+    hint: expect.stringContaining('--delete-data'),
+  });
+  rmSync(clusters.path('nodes'), { recursive: true });
+  await (await clusters.start(withFile((secret) => secret))).stop(0);
+  await expect(clusters.start(withFile((secret) => secret))).resolves.toMatchObject({ running: true });
+});
+
+test('a kept log and kept data become private when the server first gets the secret', async () => {
+  await (await clusters.start({ start: ({ ports }) => ({ command: server(ports.http), files: { data: '' } }) })).stop(
+    0,
+  );
+  await clusters.start({
+    start: ({ ports }, { secret }) => ({ command: server(ports.http), environment: { PASSWORD: secret! } }),
+  });
+  const modes = ['logs/node_0.log', 'nodes/node_0'].map((name) => statSync(clusters.path(name)).mode & 0o777);
+  expect(modes).toEqual([0o600, 0o700]);
+});
+
 describeWith('root', process.platform === 'linux' && process.getuid?.() === 0)('a user', () => {
   test('owns its data, and runs programs below a folder that stays closed', async () => {
     const program = clusters.path('program');
@@ -188,6 +213,24 @@ describeWith('root', process.platform === 'linux' && process.getuid?.() === 0)('
     await clusters.start(system);
     const names = ['nodes', 'nodes/shared', 'nodes/node_0', 'nodes/node_0/data'];
     expect(names.map((name) => statSync(clusters.path(name)).uid)).toEqual([0, uid, uid, uid]);
+  });
+
+  test('gets the data that root wrote before the manifest had a `user`', async () => {
+    await (await clusters.start(script('touch data'))).stop(0);
+    await clusters.start({ user: 'nobody', ...script('touch data') });
+    expect(statSync(clusters.path('nodes/node_0/data')).uid).toBe(accountOf('nobody')!.uid);
+  });
+
+  test('does not get the data of a node with another account', async () => {
+    const users = ['nobody', 'daemon'];
+    const system: Partial<System> = {
+      start: ({ index, ports }) => ({ command: server(ports.http), user: users[index], files: { data: '' } }),
+    };
+    await (await clusters.start(system, { count: 2 })).stop(0);
+    execFileSync('chown', ['-R', '4711', clusters.path('nodes')]);
+    await clusters.start(system, { count: 2 });
+    const owners = [0, 1].map((index) => statSync(clusters.path(`nodes/node_${index}/data`)).uid);
+    expect(owners).toEqual(users.map((user) => accountOf(user)!.uid));
   });
 
   test("writes to the shared directory, but cannot replace root's files there", async () => {

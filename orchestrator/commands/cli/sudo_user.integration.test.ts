@@ -15,6 +15,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { describeWith } from '../../../kit/testing/needs.ts';
+import { until } from '../../../kit/until.ts';
 import { giveTree } from '../../files/owned_tree.ts';
 import { identify } from '../../programs/process/identity.ts';
 import { SudoUser } from './sudo_user.ts';
@@ -112,6 +113,16 @@ describeWith('root', process.platform === 'linux' && process.getuid?.() === 0)('
       'home/go/pkg/mod/file': USER,
       'home/.cache/other': ROOT,
     });
+  });
+
+  test("what root had in the folder of a package manager before the command stays root's", async () => {
+    write('home/.conda/envs/private');
+    const since = lstatSync(at('home/.conda/envs/private')).birthtimeMs + 50;
+    await until(() => Date.now() > since);
+    write('home/.cache/gameday/tools/k6');
+    write('home/.conda/pkgs/new');
+    new SudoUser(OWNER, since).giveCaches({ HOME: at('home') });
+    expectOwners({ 'home/.conda/envs/private': ROOT, 'home/.conda/pkgs/new': USER });
   });
 
   test("root's own cache stays root's", () => {

@@ -55,6 +55,9 @@ function outermost(paths: ReadonlySet<string>): string[] {
   return [...paths].filter((path) => !isInside(path));
 }
 
+/** All of a tree, only its top, or only what this command has created in it. */
+type Extent = 'tree' | 'top' | 'new';
+
 export class SudoUser {
   readonly #owner: Owner;
   readonly #since: number;
@@ -66,12 +69,14 @@ export class SudoUser {
   }
 
   /** Gives away a file or a tree, if it lies where the user could have made it. @returns the number of changed entries */
-  give(path: string, isAlone = false): number {
+  give(path: string, extent: Extent = 'tree'): number {
     let count = 0;
     tidy(`give ${path} to the user of sudo`, () => {
       count = giveTree(path, this.#owner, (entry) => {
         const choice = this.#choose(entry);
-        return isAlone && choice !== 'leave' ? 'alone' : choice;
+        if (choice === 'leave' || extent === 'tree') return choice;
+        if (extent === 'top') return 'alone';
+        return this.#isNew(entry.stats) ? choice : 'enter';
       });
     });
     return count;
@@ -80,15 +85,15 @@ export class SudoUser {
   /** The caches are the user's if sudo has kept `HOME`, as it does on macOS. */
   giveCaches(environment: NodeJS.ProcessEnv): void {
     const { HOME: home = sep } = environment;
-    const giveWithWay = (path: string) => {
+    const giveWithWay = (path: string, extent: Extent) => {
       const way = [];
       for (let folder = dirname(path); folder.startsWith(home + sep); folder = dirname(folder)) way.unshift(folder);
-      for (const folder of way) this.give(folder, true);
-      return this.give(path);
+      for (const folder of way) this.give(folder, 'top');
+      return this.give(path, extent);
     };
-    const hasObtained = giveWithWay(dirname(cacheDirectory(environment))) > 0;
+    const hasObtained = giveWithWay(dirname(cacheDirectory(environment)), 'tree') > 0;
     if (!hasObtained) return;
-    for (const folder of CLIENT_FOLDERS.map((name) => join(home, name)).filter(existsSync)) giveWithWay(folder);
+    for (const folder of CLIENT_FOLDERS.map((name) => join(home, name)).filter(existsSync)) giveWithWay(folder, 'new');
   }
 
   #choose({ path, stats, parent, depth }: Entry): Choice {
@@ -103,10 +108,14 @@ export class SudoUser {
   }
 
   /** In a folder that the user shares with others, such as `/tmp`, only what this command has created counts. */
-  #couldHaveMade({ birthtimeMs }: Stats, { uid, gid, mode }: Stats): boolean {
+  #couldHaveMade(stats: Stats, { uid, gid, mode }: Stats): boolean {
     if (uid === this.#owner.uid) return true;
-    if (birthtimeMs < this.#since - CLOCK_SLACK_MS) return false;
+    if (!this.#isNew(stats)) return false;
     return (mode & 0o002) !== 0 || ((mode & 0o020) !== 0 && this.#groups().includes(gid));
+  }
+
+  #isNew({ birthtimeMs }: Stats): boolean {
+    return birthtimeMs >= this.#since - CLOCK_SLACK_MS;
   }
 
   #groups(): number[] {

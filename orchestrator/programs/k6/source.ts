@@ -1,5 +1,5 @@
 /** Hands a script to `k6 run`: by its path, through a wrapper on the standard input, or as an archive with the modules of its URLs. */
-import { inputVariables } from '../../../tools/k6/interface.ts';
+import { ARCHIVE_VARIABLES, archiveWords, inputVariables } from '../../../tools/k6/interface.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { sourcesOf } from './imports.ts';
 import { type Reading, read, readsOutside } from './reading.ts';
@@ -26,12 +26,9 @@ export async function sourceFor({ script, entry: input, configFile, ...k6 }: Scr
   const word = input === undefined ? script : '-';
   if (!readsOutside() || !sourcesOf(script).some((source) => MAY_FETCH.test(source)))
     return { word, input, variables: inputVariables(input) };
-  // The archive fixes the options, so it needs the configuration. The variables stay out of it: the load gets its own.
-  const flags = ['--config', configFile, '--include-system-env-vars', '--exclude-env-vars', '--log-format', 'raw'];
   try {
-    const archive = await read({ ...k6, words: ['archive', ...flags, '--archive-out', '-', word], input });
-    // Before 1.4, the search for extensions takes all input for JavaScript. It could not download one in a namespace anyway.
-    return { word: '-', input: archive, variables: { K6_AUTO_EXTENSION_RESOLUTION: 'false' } };
+    const archive = await read({ ...k6, words: [...archiveWords(configFile, '-'), word], input });
+    return { word: '-', input: archive, variables: ARCHIVE_VARIABLES };
   } catch (error) {
     if (!hasCode(error, 'LOAD_FAILED')) throw error;
     throw new GamedayError('LOAD_FAILED', `k6 cannot load ${script}: ${error.message}`);

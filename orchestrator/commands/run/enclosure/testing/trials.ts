@@ -4,6 +4,7 @@
  * Usage: trials.ts --system <name or path> [--set name=value] [--times N] <file…>
  */
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
 import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { scenarioLoader } from '../../../../home/project.ts';
@@ -42,6 +43,8 @@ async function trials(called: Context, files: readonly string[], flags: Flags): 
       const phasesMs = Object.fromEntries(phases.map(({ name, from, to = from }) => [name, to - from]));
       const overheadMs = Math.round(result.seconds * 1000) - loaded.scenario.load.durationMs;
       if (!flags.keep) rmSync(result.directory, { recursive: true });
+      // Node closes the handle of a child that has just ended at the end of this turn of the event loop.
+      await delay(0);
       print(context, JSON.stringify({ ...result, phasesMs, overheadMs, processorMs: { own, children }, held: held() }));
     }
   }
