@@ -1,4 +1,4 @@
-// @needs quiet-machine
+// @needs fast-machine
 
 /**
  * The guides, carried out: every file is written, every change made and every command run in the order in which a guide has them, and
