@@ -60,3 +60,8 @@ test('the cause is found in a coloured log, and has no colours', () => {
   expect(causeIn('\u001b[31mERROR\u001b[0m no disk\n\u001b[2mbye\u001b[0m')).toBe('ERROR no disk');
   expect(causeIn(JSON.stringify({ level: 50, msg: '\u001b[31mno disk\u001b[0m' }))).toBe('no disk');
 });
+
+test('a module that Node cannot find is the cause, and not the list of those that required it', () => {
+  const log = "Error: Cannot find module 'pg'\nRequire stack:\n- /app/server.js\n    at Module._load (node:internal)";
+  expect(causeIn(log)).toBe("Error: Cannot find module 'pg'");
+});

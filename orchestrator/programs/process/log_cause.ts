@@ -6,7 +6,7 @@ import { withoutSecrets } from '../../model/secret.ts';
 const SERIOUS =
   /\b(error|exception|panic|fatal|cannot|could not|failed|refused|denied|in use|requires?|invalid|unknown)\b/i;
 /** Lines of a stack trace, and the fields of an error that Node prints after it. */
-const STACK = /^\s*(at |\^|throw |Emitted 'error' event |\}|\w+: (\[|'|undefined))/;
+const STACK = /^\s*(at |\^|throw |Require stack:|Emitted 'error' event |\}|\w+: (\[|'|undefined))/;
 /** The number of last lines to show if no line looks like an error. */
 const LINES_MAX = 3;
 /** The lowest level of pino and bunyan that is an error. */

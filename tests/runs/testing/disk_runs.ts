@@ -40,7 +40,7 @@ export class DiskRuns implements AsyncDisposable {
   async expectOnlyData(): Promise<void> {
     const nodes = join(this.playground.runDirectory, 'nodes');
     expect(this.playground.processes()).toEqual([]);
-    expect(readdirSync(nodes)).toEqual(['node_0', 'node_1']);
+    expect(readdirSync(nodes)).toEqual(['.gameday-secret', 'node_0', 'node_1']);
     for (const name of ['node_0', 'node_1']) {
       expect(readdirSync(join(nodes, name))).toEqual(['identity', 'log']);
       expect(readFileSync(join(nodes, name, 'identity'), 'utf8')).toBe('a bare node');
