@@ -42,8 +42,8 @@ export async function runJest({ paths, flags, titles }: JestRun, context: StageC
   };
   try {
     const { code, output } = await processes.run(process.execPath, words, onLine, variables);
-    // With --json jest prints the report on stdout as well: one line that nobody reads.
-    const shown = output.replace(/^\{"num.*$/m, '');
+    // With --json jest prints the report on stdout as well: one line that nobody reads. The files that passed would hide a failure.
+    const shown = output.replaceAll(/^(\{"num|PASS ).*\n?/gm, '');
     const report = readReport(reportFile);
     if (!report) {
       return { ok: false, summary: 'jest did not finish', output: shown, tally: { passed: 0, failed: 1, skipped: 0 } };

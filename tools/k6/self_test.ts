@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { buffer, json } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { uncompress } from 'snappyjs';
+import { withTimeLimit } from '../../kit/time_limit.ts';
 import { type ClientResult, runClient } from '../client.ts';
 import type { Environment } from '../distribution.ts';
 import {
@@ -60,7 +61,7 @@ export async function selfTest(binary: string, shell: Environment, signal: Abort
     NO_SERVER: `http://127.0.0.1:${await freePort()}`,
   };
   const over = new AbortController();
-  const late = AbortSignal.timeout(LIMIT_MS);
+  const late = withTimeLimit(undefined, LIMIT_MS);
   const limited = AbortSignal.any([signal, late, over.signal]);
   const started: Promise<unknown>[] = [];
   const k6: Bench['k6'] = (words, input, variables) => {

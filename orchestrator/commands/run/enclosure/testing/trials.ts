@@ -4,8 +4,8 @@
  * Usage: trials.ts --system <name or path> [--set name=value] [--times N] <file…>
  */
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
-import { setTimeout as delay } from 'node:timers/promises';
 import { resolve } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { Command } from 'commander';
 import { scenarioLoader } from '../../../../home/project.ts';
 import { EXIT, type ExitCode } from '../../../../model/exit_code.ts';
