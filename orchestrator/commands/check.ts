@@ -10,8 +10,9 @@ import { KeptResults, keptFolder } from '../files/kept_results.ts';
 import { limitsOfSystem, scenarioLoader } from '../home/project.ts';
 import { HomeRules } from '../home/rules/home_rules.ts';
 import { type ScenarioCheck, scenarioFinder } from '../home/rules/links.ts';
-import type { CatalogueEntry } from '../home/scenario/catalogue.ts';
+import { type CatalogueEntry, ScenarioCatalogue } from '../home/scenario/catalogue.ts';
 import type { LoadedScenario } from '../home/scenario/load.ts';
+import { LINES_HOME } from '../model/drill.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { formatProblem, type Problem } from '../model/problems.ts';
@@ -65,7 +66,13 @@ export async function checkCommand(called: Context, named: readonly string[], gi
   }
   // The problems of the rules are asked for last, since promtool has been working on them meanwhile.
   const lostScenario = scenarioFinder(context.systems.home, catalogue);
-  const ruleProblems = (await Promise.all(manifests.map((manifest) => rules.problems(manifest, lostScenario)))).flat();
+  const lostOnLines = scenarioFinder(context.root, new ScenarioCatalogue(join(context.root, LINES_HOME)));
+  const isOnLines = (name: string) => context.systems.manifestFile === undefined && lostOnLines(name) === undefined;
+  const lostDrill = (name: string) => {
+    const mistake = lostScenario(name);
+    return mistake === undefined || isOnLines(name) ? undefined : mistake;
+  };
+  const ruleProblems = (await Promise.all(manifests.map((manifest) => rules.problems(manifest, lostDrill)))).flat();
   const manifestProblems =
     words.length === 0 ? manifests.flatMap((manifest) => missingDefaultScenario(context, manifest, lostScenario)) : [];
   const found = new Map(

@@ -1,6 +1,6 @@
 /** The project's folders as the scenario loader sees them. */
 import { readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import type { SystemManifest } from '../../kit/system.ts';
 import { SCRAPE_MS, scrapeTimes } from '../model/scrape_times.ts';
 import { loadScripts, ruleFilesOfRun, type Systems } from './manifest/systems.ts';
@@ -13,8 +13,7 @@ import { type JudgedRule, limitsOf } from './scenario/limits.ts';
 import { type LoadedScenario, ScenarioLoader } from './scenario/load.ts';
 import { readScript } from './scenario/script_load.ts';
 
-/** Two folders above this file. */
-export const PROJECT_ROOT = resolve(import.meta.dirname, '../..');
+export { PROJECT_ROOT } from '../../kit/installation.ts';
 
 /** The directory of a home's runbooks, unless its manifest names another. */
 export const RUNBOOKS = 'docs/runbooks';

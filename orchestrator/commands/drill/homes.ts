@@ -9,10 +9,9 @@ import { Systems } from '../../home/manifest/systems.ts';
 import { scenarioLoader } from '../../home/project.ts';
 import { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
 import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { LINES_HOME } from '../../model/drill.ts';
 import type { Context } from '../cli/context.ts';
 import type { SetFlags } from '../cli/flags.ts';
-
-const LINES_HOME = 'services/lines';
 
 /** A scenario, with the context in which it runs. */
 export interface HomeScenario {
