@@ -21,7 +21,7 @@ test.each(['node', 'k6', 'prometheus', 'kubectl'] as const)('the Dockerfile has 
 test("the Dockerfile and the tests' image hold the same source and set the same variables", () => {
   const allowed = read('.dockerignore').split('\n');
   for (const folder of SOURCE_FOLDERS) expect(kubernetesTarget).toContain(`\nCOPY ${folder}/ ${folder}/\n`);
-  expect(kubernetesTarget.match(/^COPY (\w+)\/ \1\/$/gm)).toHaveLength([...SOURCE_FOLDERS, 'tools'].length);
+  expect(kubernetesTarget.match(/^COPY (\w+)\/ \1\/$/gm)).toHaveLength(SOURCE_FOLDERS.length);
   for (const path of [...SOURCE_FOLDERS.map((folder) => `${folder}/`), ...SOURCE_FILES])
     expect(allowed).toContain(`!${path.replace(/\/.*/, '/')}`);
   for (const setting of ENVIRONMENT) expect(kubernetesTarget).toContain(setting);

@@ -36,6 +36,7 @@ const SHELL_PROGRAMS = [
 const PATH = 'PATH=/usr/local/bin:/usr/bin:/bin';
 
 export const SOURCE_FOLDERS = [
+  'tools',
   'kit',
   'services',
   'orchestrator',
@@ -45,7 +46,7 @@ export const SOURCE_FOLDERS = [
   'prometheus',
   'scenarios',
 ];
-export const SOURCE_FILES = ['package.json', 'tools/*.ts', 'tools/*.mjs', 'tools/*/package.json'];
+export const SOURCE_FILES = ['package.json'];
 const LEFT_OUT = /\.test\.\w+$|(^|\/)(testing|testdata|tests|node_modules)(\/|$)/;
 
 export const ENVIRONMENT = [
