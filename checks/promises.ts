@@ -94,7 +94,7 @@ export const PROMISES: readonly ReadmePromise[] = [
   { quotes: ['gameday simulate kv'], guards: long('orchestrator/commands/simulate/command', 'pass with 0') },
   {
     quotes: ['gameday scale --ci'],
-    guards: long('orchestrator/commands/avalanche/scale/command', 'the quick catalogue'),
+    guards: long('orchestrator/commands/avalanche/scale/command', 'one run of the catalogue'),
   },
   {
     // Only `npm run test:kubernetes` has a real cluster, which takes 20 minutes to build.

@@ -36,7 +36,7 @@ function showProgress(): void {
   }
 }
 
-async function runStage(stage: Stage, context: Omit<StageContext, 'onStep'>): Promise<Outcome> {
+async function runStage(stage: Stage, context: Omit<StageContext, 'onStep' | 'onLine'>): Promise<Outcome> {
   const started = performance.now();
   const seconds = () => (performance.now() - started) / 1000;
   let step = '';
@@ -46,7 +46,7 @@ async function runStage(stage: Stage, context: Omit<StageContext, 'onStep'>): Pr
   running.set(stage, () => `${stage.name} ${seconds().toFixed(0)} s ${step}`);
   if (!process.stdout.isTTY) print(`  ${stage.name} …`);
   try {
-    const result = await stage.run({ ...context, onStep });
+    const result = await stage.run({ ...context, onStep, onLine: (text) => print(`  ${text}`) });
     return { ...result, name: stage.name, seconds: seconds() };
   } catch (error) {
     const output = (error as Error).stack ?? String(error);

@@ -29,6 +29,8 @@ export interface StageContext {
   readonly signal: AbortSignal;
   /** Says how far a stage is. */
   readonly onStep: (step: string) => void;
+  /** Prints a line at once. */
+  readonly onLine: (text: string) => void;
   /** Added to the environment of its tests. */
   readonly variables?: Readonly<Record<string, string>>;
 }

@@ -98,7 +98,11 @@ export function alone(name: string, files: readonly TestFile[]): Stage {
         context.signal.throwIfAborted();
         context.onStep(`${results.length} of ${files.length} files, running ${path}`);
         const run = { paths: [path], titles, flags: ['--runInBand', '--maxConcurrency=1'] };
-        results.push(await runJest(run, { ...context, onStep: () => {} }));
+        const started = performance.now();
+        const result = await runJest(run, { ...context, onStep: () => {} });
+        const seconds = ((performance.now() - started) / 1000).toFixed(0);
+        context.onLine(`${result.ok ? '✓' : '✗'} ${path}: ${result.summary} in ${seconds} s`);
+        results.push(result);
       }
       const tally = addTallies(results.map((result) => result.tally));
       return {

@@ -19,6 +19,11 @@ async function scale(...flags: string[]) {
   return { code, ...(JSON.parse(stdout) as Printed) };
 }
 
+test('one run of the catalogue passes with 1,000 nodes', async () => {
+  const { code, reasons, runs } = await scale('--only', 'CT-004');
+  expect({ code, reasons, runs }).toMatchObject({ code: 0, reasons: [], runs: [{ result: 'pass' }] });
+});
+
 test('the quick catalogue passes and has its pictures; any number of workers gives the same traces', async () => {
   const { code, reasons, runs, directory } = await scale('--workers', '2');
   expect({ code, reasons }).toEqual({ code: 0, reasons: [] });
