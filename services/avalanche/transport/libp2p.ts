@@ -44,7 +44,7 @@ export async function openLibp2pTransport(options: TransportOptions): Promise<Tr
   await node.handle(`/${PROTOCOL}`, async (stream, connection) => {
     for (const link of links.values())
       if ((await link.identity()) === connection.remotePeer.toString()) return link.read(stream);
-    connection.abort(new Error('it is no process of this cluster'));
+    abort(connection, new Error('it is no process of this cluster'));
   });
   // A new key at each start; the others learn it from the directory that they share.
   await mkdir(directory, { recursive: true });
@@ -152,13 +152,13 @@ class Link {
     const connection = await this.#node.dial(multiaddr(`${await addressOf(hostname, Number(port))}/p2p/${identity}`), {
       force: true,
     });
-    this.#hangUp = (error) => connection.abort(error);
+    this.#hangUp = (error) => abort(connection, error);
     if (connection.remotePeer.toString() !== identity) throw new Error('another peer answers at its address');
     const stream = await connection.newStream(`/${PROTOCOL}`);
     stream.addEventListener(
       'close',
       ({ error = new Error('it closed the connection') }) => {
-        connection.abort(error);
+        abort(connection, error);
         this.#outgoing = null;
         this.peer.lost(error.message);
       },
@@ -167,6 +167,15 @@ class Link {
     stream.addEventListener('message', () => this.peer.heard());
     this.#outgoing = stream;
     this.send(NOTHING);
+  }
+}
+
+function abort(connection: { abort(error: Error): void }, error: Error): void {
+  try {
+    connection.abort(error);
+  } catch (failure) {
+    // Yamux first says goodbye to the peer, and throws if the connection has closed meanwhile.
+    if ((failure as Error).name !== 'StreamStateError') throw failure;
   }
 }
 
