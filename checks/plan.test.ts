@@ -9,8 +9,14 @@ const stagesOf = (...words: string[]) =>
     .map((lane) => lane.map(({ name }) => name))
     .filter((lane) => lane.length > 0);
 
-test('`npm test` runs three lanes at once, and no long test', () => {
-  expect(stagesOf('test')).toEqual([['types', 'lint', 'rules'], ['tools', 'unit'], ['integration']]);
+test('`npm test` runs three lanes at once, then the runs, and no long test', () => {
+  expect(stagesOf('test')).toEqual([['types', 'lint', 'rules'], ['tools', 'unit'], ['integration'], ['runs']]);
+});
+
+test('nothing works beside the smoke run', () => {
+  const phase = plan(root, ['test']).phases.find((lanes) => lanes.flat().some(({ name }) => name === 'runs'));
+  expect(phase).toHaveLength(1);
+  expect(stagesOf('test', join(root, 'tests/runs/smoke.integration.test.ts'))).toEqual([['tools'], ['runs']]);
 });
 
 test('`npm run check` obtains no program', () => {
@@ -22,7 +28,7 @@ test('a file that needs no program gets none', () => {
 });
 
 test('a test that needs a quiet machine runs alone, after all others', () => {
-  expect(stagesOf('ci').at(-1)).toEqual(['long', 'alone']);
+  expect(stagesOf('ci').at(-1)).toEqual(['runs', 'long', 'alone']);
   expect(stagesOf('test', join(root, 'tests/runs/sabotage.long.test.ts'))).toEqual([['tools'], ['alone']]);
 });
 

@@ -62,8 +62,9 @@ export function plan(root: string, parameters: readonly string[]): Plan {
   return { phases, files, selection, skipPolicy: { strict, without }, notes };
 }
 
-function stageName({ kind, machine, titles }: TestFile): string {
+function stageName({ kind, machine, programs, titles }: TestFile): string {
   if (machine === 'kubernetes') return 'kubernetes';
+  if (kind === 'integration' && programs.includes('k6')) return 'runs';
   const isAlone = machine === 'quiet-machine' || machine === 'fast-machine' || titles !== undefined;
   return isAlone ? 'alone' : kind;
 }
@@ -82,12 +83,14 @@ function arrange(files: readonly TestFile[], checks: Mode['checks']): Phase[] {
     [...(programs.length > 0 ? [tools(programs)] : []), ...tests('unit', (own) => together('unit', own, cores))],
     tests('integration', (own) => together('integration', own, 4)),
   ];
-  const long: Lane = [
+  // A run that waits for the processors is inconclusive, so runs begin when the builds and the unit tests have ended.
+  const later: Lane = [
+    ...tests('runs', (own) => together('runs', own, 2)),
     ...tests('long', (own) => together('long', own, 4)),
     ...tests('alone', (own) => alone('alone', own)),
     ...tests('kubernetes', kubernetes),
   ];
-  return [short, [long]];
+  return [short, [later]];
 }
 
 function parse(parameters: readonly string[]) {

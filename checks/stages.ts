@@ -33,7 +33,7 @@ export const lint: Stage = {
   },
 };
 
-/** Obtains programs ahead of the tests that need them. Those of a run come first, since runs are the longest tests. */
+/** Obtains programs ahead of the tests that need them. Those of a run come first, since most tests wait for them. */
 export function tools(programs: readonly ToolName[]): Stage {
   const first = programs.filter((name) => PROGRAMS_OF_A_RUN.includes(name));
   const others = programs.filter((name) => !first.includes(name));
