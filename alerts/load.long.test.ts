@@ -121,7 +121,7 @@ async function run(
 
 /** The checkers' stage on what the load has left, its results scraped like those of a run. */
 async function check(load: Load) {
-  const scenario = { id: 'x', system: 'kv', load: {}, objectives: {}, faults: [] } as unknown as Scenario;
+  const scenario = { id: 'x', system: 'kv', load: {}, objectives: {}, criteria: [], faults: [] } as unknown as Scenario;
   const metrics = createRunMetrics({
     runId: 'r',
     version: '1',
