@@ -1,3 +1,4 @@
+import { BEGINNING } from '../../services/avalanche/core/chain.ts';
 import { heightOf } from '../../services/avalanche/core/statements.ts';
 import type {
   Certificate,
@@ -5,12 +6,12 @@ import type {
   Evidence,
   Height,
   Id,
+  Limits,
   Report,
   Restored,
   Statement,
   Vertex,
 } from '../../services/avalanche/core/types.ts';
-import { VERTEX_HEIGHTS_MAX } from '../../services/avalanche/core/types.ts';
 
 /** Certificates in one answer to somebody who is behind. */
 const CERTIFICATES_MAX = 8;
@@ -25,10 +26,9 @@ export type Entry =
   | { readonly kind: 'evidence'; readonly evidence: Evidence }
   | { readonly kind: 'snapshot'; readonly chain: ChainSnapshot };
 
-const BEGINNING: ChainSnapshot = { height: 0, last: '', accounts: [], settled: [], contested: [] };
-
 /** A node's durable state. It answers like the product's archive, but uses no files. */
 export class Archive {
+  readonly #limits: Limits;
   readonly #vertices = new Map<Id, Vertex>();
   readonly #reports = new Map<Id, Report>();
   readonly #certificates = new Map<Height, Certificate>();
@@ -36,6 +36,10 @@ export class Archive {
   /** Whether two certificates that contradict each other are kept here. */
   provesFork = false;
   #chain: ChainSnapshot | null = null;
+
+  constructor(limits: Limits) {
+    this.#limits = limits;
+  }
 
   put(entry: Entry): void {
     switch (entry.kind) {
@@ -57,7 +61,7 @@ export class Archive {
       case 'snapshot':
         this.#chain = entry.chain;
         this.#binding = this.#binding.filter(
-          (statement) => heightOf(statement) >= entry.chain.height - VERTEX_HEIGHTS_MAX,
+          (statement) => heightOf(statement) >= entry.chain.height - this.#limits.vertexHeights,
         );
     }
   }
@@ -97,7 +101,9 @@ export class Archive {
     const chain = this.#chain ?? BEGINNING;
     const settled = new Map(chain.settled);
     const stored = [...this.#vertices.values()];
-    const open = stored.filter(({ id, height }) => height > chain.height - VERTEX_HEIGHTS_MAX && !settled.has(id));
+    const open = stored.filter(
+      ({ id, height }) => height > chain.height - this.#limits.vertexHeights && !settled.has(id),
+    );
     const ids = new Set(open.map(({ id }) => id));
     const pastParents = open.flatMap(({ parents }) => parents.filter((id) => this.has(id) && !ids.has(id)));
     return { chain, vertices: open, pastParents: restoresParents ? pastParents : [], statements: this.#binding };

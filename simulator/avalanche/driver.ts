@@ -1,6 +1,6 @@
 import { Consensus } from '../../services/avalanche/core/consensus.ts';
 import { consensusRules, type Rules } from '../../services/avalanche/core/rules.ts';
-import { type NodeIndex, type Output, RECENT_HEIGHTS_MAX } from '../../services/avalanche/core/types.ts';
+import type { NodeIndex, Output } from '../../services/avalanche/core/types.ts';
 import { type Driver, type Micros, NO_NODE, type NodeNumber, type NodeRole } from '../types.ts';
 import type { World } from '../world.ts';
 import { Clients, PATIENCE } from './clients.ts';
@@ -158,11 +158,12 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
 
   /** Whoever is far ahead of the other branch has no longer the certificates at hand to compare with those from there. */
   #whyNotDetected(): typeof REST {
+    const { recentHeights } = this.#plan.setup.core.limits;
     const blind = this.#honest.filter(
       (node) =>
         !node.archive.provesFork &&
         this.#honest.some(
-          (other) => other.core.height > node.core.height - RECENT_HEIGHTS_MAX && areOnTwoBranches(node, other),
+          (other) => other.core.height > node.core.height - recentHeights && areOnTwoBranches(node, other),
         ),
     );
     if (blind.length === 0) return REST;

@@ -57,7 +57,7 @@ export class SimulatedNode {
   /** The first of `nodes`. */
   readonly index: NodeIndex;
   readonly number: NodeNumber;
-  readonly archive = new Archive();
+  readonly archive: Archive;
   /** `orphaned`: steps with a checkpoint after which it had an orphan. `resumedOrphans`: starts with one. */
   readonly counts = { jointMessages: 0, jointStatements: 0, orphaned: 0, resumedOrphans: 0, heldSnapshots: 0 };
   readonly #world: World<Letter>;
@@ -81,6 +81,7 @@ export class SimulatedNode {
     this.nodes = nodes;
     this.index = nodes[0]!;
     this.number = number;
+    this.archive = new Archive(parts.setup.core.limits);
     this.#world = world;
     this.#parts = parts;
   }

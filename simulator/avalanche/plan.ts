@@ -1,4 +1,5 @@
 import { Prng } from '../../kit/prng.ts';
+import { LIMITS } from '../../services/avalanche/core/limits.ts';
 import { HOSTILE_SHARE_MAX, pollParameters } from '../../services/avalanche/core/parameters.ts';
 import type { NodeIndex } from '../../services/avalanche/core/types.ts';
 import { reduce } from '../reduction.ts';
@@ -153,6 +154,7 @@ function generateSetup(random: Prng, kind: Kind, nodes: number, adversary: Adver
   return {
     core: {
       stakes,
+      limits: LIMITS,
       ...pollParameters(stake, isTight ? share : HOSTILE_SHARE_MAX),
       pollsMax: random.pick([1, 4]),
       pollTimeoutTicks: random.pick([5, 20]),

@@ -1,7 +1,7 @@
 import { Prng } from '../../kit/prng.ts';
 import { Consensus } from '../../services/avalanche/core/consensus.ts';
 import { replay } from '../../services/avalanche/core/replay.ts';
-import { type ConsensusConfig, RECENT_HEIGHTS_MAX, type Restored } from '../../services/avalanche/core/types.ts';
+import type { ConsensusConfig, Restored } from '../../services/avalanche/core/types.ts';
 import type { Archive } from './archive.ts';
 import { simulatedDigest } from './digest.ts';
 import type { AvalancheVariation } from './types.ts';
@@ -24,7 +24,7 @@ export function recover(
       return {
         ...restored,
         chain: node.snapshot(),
-        certificates: archive.certificates(Math.max(1, node.height - RECENT_HEIGHTS_MAX + 1)),
+        certificates: archive.certificates(Math.max(1, node.height - config.limits.recentHeights + 1)),
       };
     const steps = replay(node, certificates, 2 * config.repeatTicks);
     for (let step = steps.next(); !step.done; ) step = steps.next(archive.find(step.value));

@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { Agreement, Electorate } from './agreement.ts';
+import { LIMITS } from './limits.ts';
 import { consensusRules } from './rules.ts';
 import { digest } from './testing/content.ts';
 import type { Ballot, NodeIndex } from './types.ts';
@@ -13,7 +14,7 @@ function ballot(voter: NodeIndex, kind: Ballot['kind'], view: number, checkpoint
 
 /** @param cast kind, view and checkpoint, by nodes 0, 1 and 2 */
 function agreement(...cast: [kind: Ballot['kind'], view: number, checkpoint?: string][]): Agreement {
-  const made = new Agreement(electorate);
+  const made = new Agreement(LIMITS, electorate);
   for (const [kind, view, checkpoint] of cast)
     for (const voter of [0, 1, 2]) made.record(ballot(voter, kind, view, checkpoint), 0);
   return made;
@@ -21,7 +22,7 @@ function agreement(...cast: [kind: Ballot['kind'], view: number, checkpoint?: st
 
 describe('Agreement', () => {
   test('needs more than two thirds of the stake', () => {
-    const made = new Agreement(electorate);
+    const made = new Agreement(LIMITS, electorate);
     made.record(ballot(0, 'finalize', 0, 'a'), 0);
     made.record(ballot(1, 'finalize', 0, 'a'), 0);
     made.record(ballot(1, 'finalize', 0, 'a'), 0);

@@ -2,12 +2,7 @@ import { hash64 } from '../../../kit/hash.ts';
 import type { Rules } from './rules.ts';
 import { Signed } from './signed.ts';
 import { signersOf } from './statements.ts';
-import type { Ballot, Certificate, Evidence, Height, Id, NodeIndex } from './types.ts';
-
-/** Different ballots that one node may cast with one vote before the rest is ignored: two are evidence, more are no use. */
-const VARIANTS_MAX = 4;
-/** Views beyond that of this node of which ballots and proposals are kept. */
-export const VIEWS_AHEAD_MAX = 16;
+import type { Ballot, Certificate, Evidence, Height, Id, Limits, NodeIndex } from './types.ts';
 
 /** Ballots for the same thing. The stake of each voter counts once. */
 interface Tally {
@@ -86,11 +81,13 @@ export class Electorate {
 
 /** The ballots of one height, and what they decide; see README.md, "Agreement". */
 export class Agreement {
+  readonly #limits: Limits;
   readonly #electorate: Electorate;
   readonly #views: View[] = [];
   #finalized: { readonly view: number; readonly checkpoint: Id } | null = null;
 
-  constructor(electorate: Electorate) {
+  constructor(limits: Limits, electorate: Electorate) {
+    this.#limits = limits;
     this.#electorate = electorate;
   }
 
@@ -129,12 +126,15 @@ export class Agreement {
 
   /** Counts a ballot of this height. @param view that this node is in @returns what no honest node signs, if this shows it */
   record(ballot: Ballot, view: number): Evidence | null {
-    if (ballot.view > view + VIEWS_AHEAD_MAX) return null;
+    if (ballot.view > view + this.#limits.viewsAhead) return null;
     const ofView = this.#views[ballot.view] ?? this.#addView(ballot.view);
     let evidence: Evidence | null = null;
     const stake = ofView.cast.add(ballot, (earlier, culprit) => {
       const variants = earlier.filter(({ kind }) => kind === ballot.kind);
-      if (variants.length >= VARIANTS_MAX || variants.some(({ checkpoint }) => checkpoint === ballot.checkpoint))
+      if (
+        variants.length >= this.#limits.variants ||
+        variants.some(({ checkpoint }) => checkpoint === ballot.checkpoint)
+      )
         return false;
       const contradiction = earlier.find((other) => contradict(other, ballot));
       if (contradiction !== undefined) evidence ??= { type: 'ballots', culprit, pair: [contradiction, ballot] };

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../../kit/prng.ts';
-import { Chain } from './chain.ts';
+import { BEGINNING } from './chain.ts';
 import { Consensus } from './consensus.ts';
 import { authorsOf, ballotBy, reportBy, UNSIGNED } from './statements.ts';
 import { digest } from './testing/content.ts';
@@ -16,7 +16,7 @@ const ballot = (nodes: number[], kind: Ballot['kind'], checkpoint = '') =>
 /** Starts a core that had signed these. @returns a function that steps it, and tells who states what */
 function start(...statements: Statement[]): (...inputs: Input[]) => string[] {
   const config = new Network(4, { repeatTicks: 1000 }, 3).config(0);
-  const core = new Consensus(config, digest, new Prng(1), { chain: new Chain().snapshot(), vertices: [], statements });
+  const core = new Consensus(config, digest, new Prng(1), { chain: BEGINNING, vertices: [], statements });
   return (...inputs) =>
     inputs
       .flatMap((input) => core.step(input).statements)

@@ -1,12 +1,5 @@
 import { fail } from '../../../kit/assert.ts';
-import {
-  type ChainSnapshot,
-  type Height,
-  type Id,
-  SEQUENCE_WINDOW,
-  type Spending,
-  VERTEX_HEIGHTS_MAX,
-} from './types.ts';
+import type { ChainSnapshot, Height, Id, Limits, Spending, Vertex } from './types.ts';
 
 /** The changes that a checkpoint makes. They are the same at every node; see `resolve.ts`. */
 export interface Resolution {
@@ -17,18 +10,23 @@ export interface Resolution {
   readonly settled: readonly Id[];
 }
 
+/** The state before the first checkpoint. */
+export const BEGINNING: ChainSnapshot = { height: 0, last: '', accounts: [], settled: [], contested: [] };
+
 /** The state that all nodes share after a checkpoint. */
 export class Chain {
+  readonly #limits: Limits;
   #height: Height;
   #last: Id;
   #contested: readonly Spending[];
   /** By account: all sequences below this one are spent. */
   readonly #bases = new Map<Id, number>();
-  /** Spent sequences above the base, for the few accounts that have any; fewer than `SEQUENCE_WINDOW` each. */
+  /** Spent sequences above the base, for the few accounts that have any; fewer than `sequenceWindow` each. */
   readonly #above = new Map<Id, Set<number>>();
   readonly #settled: Map<Id, Height>;
 
-  constructor(snapshot: ChainSnapshot = { height: 0, last: '', accounts: [], settled: [], contested: [] }) {
+  constructor(limits: Limits, snapshot = BEGINNING) {
+    this.#limits = limits;
     this.#height = snapshot.height;
     this.#last = snapshot.last;
     this.#contested = snapshot.contested;
@@ -58,10 +56,15 @@ export class Chain {
     const base = this.#bases.get(account) ?? 0;
     const above = this.#above.get(account);
     for (const sequence of sequences) if (sequence < base || above?.has(sequence)) return 'spent';
-    return sequences.at(-1)! < base + SEQUENCE_WINDOW ? 'open' : 'premature';
+    return sequences.at(-1)! < base + this.#limits.sequenceWindow ? 'open' : 'premature';
   }
 
-  /** Whether all its transactions were decided at one of the last `VERTEX_HEIGHTS_MAX` checkpoints. */
+  /** Whether a vertex has expired for the next checkpoint. The transactions of such a vertex must be issued again. */
+  isVoid({ height }: Vertex): boolean {
+    return height <= this.#height + 1 - this.#limits.vertexHeights;
+  }
+
+  /** Whether all its transactions were decided at one of the last `vertexHeights` checkpoints. */
   isSettled(vertex: Id): boolean {
     return this.#settled.has(vertex);
   }
@@ -91,7 +94,7 @@ export class Chain {
     for (const vertex of settled) this.#settled.set(vertex, this.#height);
     for (const [vertex, height] of this.#settled) {
       // They were added in the order of heights.
-      if (height > this.#height - VERTEX_HEIGHTS_MAX) break;
+      if (height > this.#height - this.#limits.vertexHeights) break;
       this.#settled.delete(vertex);
     }
   }

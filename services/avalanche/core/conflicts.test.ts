@@ -1,8 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 import { Conflicts } from './conflicts.ts';
+import { LIMITS } from './limits.ts';
 import { transaction } from './testing/content.ts';
 
-const thresholds = { alphaPreference: 11, alphaConfidence: 15, beta: 3 };
+const thresholds = { alphaPreference: 11, alphaConfidence: 15, beta: 3, limits: LIMITS };
 const preferred = (conflicts: Conflicts) =>
   [...conflicts.values()].filter(({ isPreferred }) => isPreferred).map(({ transaction: { id } }) => id);
 

@@ -1,18 +1,12 @@
 import { fail } from '../../../kit/assert.ts';
-import {
-  type Height,
-  type Id,
-  type Spending,
-  type Transaction,
-  type TransactionPlace,
-  VERTEX_HEIGHTS_MAX,
-} from './types.ts';
+import type { Height, Id, Limits, Spending, Transaction, TransactionPlace } from './types.ts';
 
 /** The thresholds of Snowflake+, in units of stake; see `ConsensusConfig`. */
 export interface Thresholds {
   readonly alphaPreference: number;
   readonly alphaConfidence: number;
   readonly beta: number;
+  readonly limits?: Limits;
 }
 
 /** A transaction that is not final yet, as one node sees it. */
@@ -111,7 +105,7 @@ export class Conflicts {
   /** A vertex was stored and its transactions were not added: after a restart they could come before those that are preferred from here on. */
   leftOut(): void {
     // It may be so many heights ahead, and then lasts as many.
-    this.#doubtful = 2 * VERTEX_HEIGHTS_MAX;
+    this.#doubtful = 2 * this.#thresholds.limits!.vertexHeights;
   }
 
   /**

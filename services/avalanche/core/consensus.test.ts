@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { Electorate } from './agreement.ts';
-import { CROWDED } from './round.ts';
+import { LIMITS } from './limits.ts';
 import { consensusRules } from './rules.ts';
 import { report, transaction, vertex } from './testing/content.ts';
 import { Network } from './testing/network.ts';
@@ -252,8 +252,8 @@ test('a leader that is only late is not skipped at once, but it is waited for on
 });
 
 test.each([
-  [CROWDED.transactions - 1, 0],
-  [CROWDED.transactions, 1],
+  [LIMITS.crowd - 1, 0],
+  [LIMITS.crowd, 1],
 ])('with %i undecided transactions, %i checkpoints come before the pause is over', (count, height) => {
   const network = new Network(4, { checkpointTicks: 1000, pollTicks: 1000 });
   for (let number = 0; number < count; number++) network.submit(number % 4, transaction(`t${number}`, `a${number}`, 0));

@@ -2,8 +2,9 @@ import type { Prng } from '../../../kit/prng.ts';
 import { Electorate } from './agreement.ts';
 import { Chain } from './chain.ts';
 import { Conflicts } from './conflicts.ts';
-import { Graph, VERTICES_OF_ISSUER_MAX } from './graph.ts';
+import { Graph } from './graph.ts';
 import { Issuer } from './issuer.ts';
+import { assertLimits } from './limits.ts';
 import { Outbox, Requests } from './outbox.ts';
 import { Polls } from './polls.ts';
 import { Queries } from './queries.ts';
@@ -21,6 +22,7 @@ import type {
   Height,
   Id,
   Input,
+  Limits,
   Message,
   NodeIndex,
   Output,
@@ -29,7 +31,6 @@ import type {
   Statement,
   Vertex,
 } from './types.ts';
-import { RECENT_HEIGHTS_MAX, VERTEX_HEIGHTS_MAX } from './types.ts';
 
 /** Nodes that are told now and then how far this one is. */
 export const TOLD = 2;
@@ -37,10 +38,6 @@ export const TOLD = 2;
 const ASKED_AGAIN = 8;
 /** Spacing of the random first poll numbers, which keeps the polls of two starts apart. */
 const POLL_NUMBERS = 2 ** 20;
-/** Maximum number of statements kept per node for the next height. Dropped statements are sent again. */
-const EARLY_MAX = 8;
-/** At this many orphans a node ignores old vertices that it has not asked for, as they could create more orphans. */
-const ORPHANS_MAX = 4096;
 
 /** A transaction that was stored before the last start, and is undecided. */
 export interface Resumed {
@@ -53,6 +50,7 @@ export interface Resumed {
 /** The nodes of one process of QR-Avalanche, or a single node; see README.md. */
 export class Consensus implements ConsensusNode {
   readonly #config: ConsensusConfig;
+  readonly #limits: Limits;
   readonly #nodes: readonly NodeIndex[];
   readonly #random: Prng;
   readonly #chain: Chain;
@@ -91,14 +89,17 @@ export class Consensus implements ConsensusNode {
     rules: Partial<Rules> = {},
     resolver = new Resolver(),
   ) {
+    const { limits } = config;
+    assertLimits(limits);
+    this.#limits = limits;
     this.#resolver = resolver;
     this.#config = config;
     this.#nodes = nodesOf(config);
     this.#random = random;
     const allRules = { ...consensusRules, ...rules };
-    this.#chain = new Chain(restored?.chain);
+    this.#chain = new Chain(limits, restored?.chain);
     this.#conflicts = new Conflicts(config);
-    this.#graph = new Graph(this.#chain, this.#conflicts);
+    this.#graph = new Graph(limits, this.#chain, this.#conflicts);
     const electorate = new Electorate(config.stakes, allRules);
     const others = config.stakes.slice();
     for (const node of this.#nodes) others[node] = 0;
@@ -110,7 +111,7 @@ export class Consensus implements ConsensusNode {
       firstNumber: random.nextUint32() * POLL_NUMBERS,
     });
     this.#requests = new Requests(config.repeatTicks);
-    this.#queries = new Queries(this.#graph, this.#requests, this.#nodes.length);
+    this.#queries = new Queries(limits, this.#graph, this.#requests, this.#nodes.length);
     const state = { chain: this.#chain, conflicts: this.#conflicts, graph: this.#graph };
     this.#issuer = new Issuer({ config, digest, random, ...state });
     this.#parts = { config, digest, rules: allRules, electorate, ...state };
@@ -178,6 +179,11 @@ export class Consensus implements ConsensusNode {
     return this.#conflicts.get(transaction)?.isPreferred === true;
   }
 
+  /** What a query about the vertex would be answered now: one bit for each of its transactions. */
+  votesOn(vertex: Id): number {
+    return this.#queries.votesOn(vertex);
+  }
+
   step(input: Input): Output {
     const outbox = new Outbox(this.#requests, this.#tick);
     switch (input.type) {
@@ -228,7 +234,7 @@ export class Consensus implements ConsensusNode {
         resumed.push({ transaction: id, vertex: vertex.id, isOwn });
         if (!this.#parts.rules.adoptsOrphans) continue;
         if (isOwn) this.#issuer.submit(transaction);
-        if (isOrphan) this.#issuer.adopt(transaction, vertex.height + VERTEX_HEIGHTS_MAX - 1, this.#tick);
+        if (isOrphan) this.#issuer.adopt(transaction, vertex.height + this.#limits.vertexHeights - 1, this.#tick);
         else if (isOwn) this.#watch(id);
       }
     }
@@ -313,7 +319,7 @@ export class Consensus implements ConsensusNode {
   #keepEarly(statement: Statement): void {
     const author = authorOf(statement);
     const early = this.#early.get(author) ?? [];
-    if (early.length < EARLY_MAX) this.#early.set(author, [...early, statement]);
+    if (early.length < this.#limits.earlyStatements) this.#early.set(author, [...early, statement]);
   }
 
   /**
@@ -324,8 +330,8 @@ export class Consensus implements ConsensusNode {
     const from = this.#requests.take(vertex.id);
     const isWelcome =
       from === null
-        ? this.#graph.countOf(vertex.issuer) < VERTICES_OF_ISSUER_MAX &&
-          (this.#graph.isRecent(vertex) || this.#issuer.orphans < ORPHANS_MAX)
+        ? this.#graph.countOf(vertex.issuer) < this.#limits.verticesOfIssuer &&
+          (this.#graph.isRecent(vertex) || this.#issuer.orphans < this.#limits.orphans)
         : !this.#graph.isCrowdedBy(vertex.issuer) || this.#isAgreeing();
     if (isWelcome) this.#addVertex(vertex, from ?? vertex.issuer, outbox);
     else this.#conflicts.leftOut();
@@ -341,7 +347,7 @@ export class Consensus implements ConsensusNode {
    * @param isVoted see `Graph.add`
    */
   #addVertex(vertex: Vertex, from: NodeIndex, outbox: Outbox, isVoted = false): void {
-    const isFar = vertex.height > this.#chain.height + VERTEX_HEIGHTS_MAX;
+    const isFar = vertex.height > this.#chain.height + this.#limits.vertexHeights;
     if (isFar) this.#conflicts.leftOut();
     if (isFar || this.#graph.get(vertex.id) !== undefined || this.#chain.isSettled(vertex.id)) return;
     this.#attached(this.#graph.add(vertex, isVoted), outbox);
@@ -391,7 +397,7 @@ export class Consensus implements ConsensusNode {
     if (height > this.height) outbox.fallBehind(this.height + 1, from);
     // A node with a shorter chain may have a different one.
     else if (last !== (height === this.height ? this.last : (this.#recent.get(height)?.checkpoint.id ?? last)))
-      outbox.fallBehind(Math.max(1, height - RECENT_HEIGHTS_MAX + 1), from);
+      outbox.fallBehind(Math.max(1, height - this.#limits.recentHeights + 1), from);
     else if (isBehind) outbox.send([from], { type: 'progress', height: this.height, view: this.view, last: this.last });
     else if (view < this.view) outbox.send([from], { type: 'ballots', ballots: this.#round.admission(view) });
   }
@@ -424,7 +430,7 @@ export class Consensus implements ConsensusNode {
     // The chain that others certified is not this one: their earlier certificates show where they part.
     if (checkpoint.previous !== this.last) {
       this.#ahead.delete(checkpoint.height);
-      outbox.fallBehind(Math.max(1, this.height - RECENT_HEIGHTS_MAX + 1), this.#random.pick(ballots).voter);
+      outbox.fallBehind(Math.max(1, this.height - this.#limits.recentHeights + 1), this.#random.pick(ballots).voter);
       return false;
     }
     const reports = this.#round.reportsOf(checkpoint);
@@ -479,6 +485,6 @@ export class Consensus implements ConsensusNode {
     const { height } = certificate.checkpoint;
     this.#ahead.delete(height);
     this.#recent.set(height, certificate);
-    this.#recent.delete(height - RECENT_HEIGHTS_MAX);
+    this.#recent.delete(height - this.#limits.recentHeights);
   }
 }

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, test } from '@jest/globals';
 import { Chain } from './chain.ts';
 import { Conflicts } from './conflicts.ts';
 import { Graph } from './graph.ts';
+import { LIMITS } from './limits.ts';
 import { report, transaction, vertex } from './testing/content.ts';
 import type { Vertex } from './types.ts';
 
@@ -11,9 +12,9 @@ let graph: Graph;
 const ids = (vertices: readonly Vertex[]) => vertices.map(({ id }) => id);
 
 beforeEach(() => {
-  chain = new Chain();
-  conflicts = new Conflicts({ alphaPreference: 2, alphaConfidence: 3, beta: 2 });
-  graph = new Graph(chain, conflicts);
+  chain = new Chain(LIMITS);
+  conflicts = new Conflicts({ alphaPreference: 2, alphaConfidence: 3, beta: 2, limits: LIMITS });
+  graph = new Graph(LIMITS, chain, conflicts);
 });
 
 describe('Graph', () => {

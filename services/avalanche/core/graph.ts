@@ -1,19 +1,7 @@
 import type { Prng } from '../../../kit/prng.ts';
 import type { Chain } from './chain.ts';
 import type { Candidate, Conflicts } from './conflicts.ts';
-import { isVoid } from './resolve.ts';
-import {
-  type Height,
-  type Id,
-  type NodeIndex,
-  PARENTS_MAX,
-  type Report,
-  type Transaction,
-  type TransactionPlace,
-  VERTEX_HEIGHTS_MAX,
-  type Vertex,
-  VOTING_HEIGHTS_MAX,
-} from './types.ts';
+import type { Height, Id, Limits, NodeIndex, Report, Transaction, TransactionPlace, Vertex } from './types.ts';
 
 /** Vertices of one issuer that wait to be decided; an honest one has no more. Further ones are ignored until a report shows them. */
 export const VERTICES_OF_ISSUER_MAX = 512;
@@ -35,12 +23,13 @@ interface Attached {
 
 /** The vertices under way: those that are attached, parents first, and those that wait for their parents. */
 export class Graph {
+  readonly #limits: Limits;
   readonly #chain: Chain;
   readonly #conflicts: Conflicts;
   readonly #attached = new Map<Id, Attached>();
   readonly #waiting = new Map<Id, Vertex>();
   /**
-   * Vertices beyond `VERTICES_VOTED_MAX`, which are here only because reports of others show them. This node neither votes on them nor shows them.
+   * Vertices beyond `verticesVoted`, which are here only because reports of others show them. This node neither votes on them nor shows them.
    * Otherwise an issuer with different vertices for each node could make reports of honest nodes grow without end.
    */
   readonly #guests = new Set<Id>();
@@ -55,7 +44,8 @@ export class Graph {
   /** `Conflicts.changes` when virtue was last looked at. */
   #seen = 0;
 
-  constructor(chain: Chain, conflicts: Conflicts) {
+  constructor(limits: Limits, chain: Chain, conflicts: Conflicts) {
+    this.#limits = limits;
     this.#chain = chain;
     this.#conflicts = conflicts;
   }
@@ -116,7 +106,7 @@ export class Graph {
 
   /** Whether further vertices of this issuer are guests until a checkpoint speaks of them. */
   isCrowdedBy(issuer: NodeIndex): boolean {
-    return this.countOf(issuer) >= VERTICES_VOTED_MAX;
+    return this.countOf(issuer) >= this.#limits.verticesVoted;
   }
 
   /** Whether this vertex and all below it have come here. */
@@ -148,13 +138,13 @@ export class Graph {
     if (!isVoted && this.isCrowdedBy(vertex.issuer)) {
       this.#guests.add(vertex.id);
       this.#conflicts.leftOut();
-    } else if (!isVoid(vertex, this.#chain.height + 1)) this.#count(vertex);
+    } else if (!this.#chain.isVoid(vertex)) this.#count(vertex);
     const attached: Vertex[] = [];
     const ahead = [vertex.id];
     for (let id = ahead.pop(); id !== undefined; id = ahead.pop()) {
       const next = this.#waiting.get(id);
       if (next === undefined) continue;
-      if (isVoid(next, this.#chain.height + 1)) {
+      if (this.#chain.isVoid(next)) {
         this.#waiting.delete(id);
         this.#void.set(id, this.#chain.height);
       } else if (this.#attach(next)) attached.push(next);
@@ -165,14 +155,14 @@ export class Graph {
     return attached;
   }
 
-  /** Up to `PARENTS_MAX` of the virtuous frontier. */
+  /** Vertices of the virtuous frontier, as many as a vertex may have as parents. */
   parents(random: Prng): Id[] {
     const tips = this.tips();
-    for (let i = 0; i < Math.min(PARENTS_MAX, tips.length - 1); i++) {
+    for (let i = 0; i < Math.min(this.#limits.parents, tips.length - 1); i++) {
       const j = random.integer(i, tips.length);
       [tips[i], tips[j]] = [tips[j]!, tips[i]!];
     }
-    return tips.slice(0, PARENTS_MAX);
+    return tips.slice(0, this.#limits.parents);
   }
 
   /** The virtuous frontier: everything in these vertices and below them is preferred. */
@@ -207,10 +197,10 @@ export class Graph {
    */
   settle(reports: readonly Report[]): { readonly attached: Vertex[]; readonly orphans: Transaction[] } {
     const { height } = this.#chain;
-    for (const [id, since] of this.#void) if (since <= height - VERTEX_HEIGHTS_MAX) this.#void.delete(id);
+    for (const [id, since] of this.#void) if (since <= height - this.#limits.vertexHeights) this.#void.delete(id);
     for (const { vertex } of this.#attached.values())
       if (this.#chain.isSettled(vertex.id)) this.#attached.delete(vertex.id);
-      else if (isVoid(vertex, height + 1)) {
+      else if (this.#chain.isVoid(vertex)) {
         this.#attached.delete(vertex.id);
         this.#void.set(vertex.id, height);
       }
@@ -290,7 +280,7 @@ export class Graph {
 
   /** Whether votes on it count, and others may build on it. */
   isRecent({ height }: Vertex): boolean {
-    return height > this.#chain.height - VOTING_HEIGHTS_MAX;
+    return height > this.#chain.height - this.#limits.votingHeights;
   }
 
   /** Looks at the virtue of all, if a preference has changed. */

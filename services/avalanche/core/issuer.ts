@@ -1,18 +1,10 @@
 import type { Prng } from '../../../kit/prng.ts';
 import type { Chain } from './chain.ts';
 import { type Conflicts, inputsOf } from './conflicts.ts';
-import { type Graph, VERTICES_OF_ISSUER_MAX } from './graph.ts';
+import type { Graph } from './graph.ts';
 import type { Outbox } from './outbox.ts';
 import { nodesOf, UNSIGNED } from './statements.ts';
-import {
-  type ConsensusConfig,
-  type Digest,
-  type Height,
-  type Id,
-  type NodeIndex,
-  TRANSACTIONS_MAX,
-  type Transaction,
-} from './types.ts';
+import type { ConsensusConfig, Digest, Height, Id, NodeIndex, Transaction } from './types.ts';
 
 export interface IssuerParts {
   readonly config: ConsensusConfig;
@@ -133,16 +125,16 @@ export class Issuer {
   #chooseIssuer(): NodeIndex | undefined {
     // With a margin for vertices that are still being signed, or that others have not seen settled.
     const hasRoom = (share: number) => (node: NodeIndex) =>
-      this.#parts.graph.countOf(node) < share * VERTICES_OF_ISSUER_MAX;
+      this.#parts.graph.countOf(node) < share * this.#parts.config.limits.verticesOfIssuer;
     return this.#nodes.find(hasRoom(1 / 8)) ?? this.#nodes.find(hasRoom(1));
   }
 
-  /** Up to `TRANSACTIONS_MAX` without rivals among each other; the others wait for the next vertex. */
+  /** As many as a vertex holds, without rivals among each other; the others wait for the next vertex. */
   #take(tick: number): Transaction[] {
     const taken: Transaction[] = [];
     const inputs = new Set<string>();
     for (const [id, transaction] of this.#pendingInOrder()) {
-      if (taken.length === TRANSACTIONS_MAX) break;
+      if (taken.length === this.#parts.config.limits.transactions) break;
       const own = inputsOf(transaction);
       if (own.some((input) => inputs.has(input))) continue;
       this.#pending.delete(id);

@@ -12,9 +12,6 @@ import type {
   TransactionEvent,
 } from './types.ts';
 
-/** Asked of one node because of its own questions: as many vertices as it names in two polls. It may have made them up. */
-const NAMED_MAX = 256;
-
 interface Asked {
   readonly tick: number;
   readonly from: NodeIndex;
@@ -38,13 +35,13 @@ export class Requests {
     if (last !== undefined && tick < last.tick + wait) return false;
     this.take(id);
     this.#asked.set(id, { tick, from });
-    this.#askedOf.set(from, (this.#askedOf.get(from) ?? 0) + 1);
+    this.#askedOf.set(from, this.countOf(from) + 1);
     return true;
   }
 
-  /** How many vertices more a node may name in its questions that are not here. */
-  roomFor(from: NodeIndex): number {
-    return Math.max(0, NAMED_MAX - (this.#askedOf.get(from) ?? 0));
+  /** The number of open requests to a node. */
+  countOf(from: NodeIndex): number {
+    return this.#askedOf.get(from) ?? 0;
   }
 
   /** Removes a request. @returns the node that was asked last; null if none was */

@@ -1,11 +1,13 @@
 import { beforeEach, expect, test } from '@jest/globals';
 import { Conflicts } from './conflicts.ts';
+import { LIMITS } from './limits.ts';
 import { Outbox, Requests } from './outbox.ts';
-import { Polls, VERTICES_MAX } from './polls.ts';
+import { Polls } from './polls.ts';
 import { transaction, vertex } from './testing/content.ts';
 import type { ConsensusConfig, Output, Vertex } from './types.ts';
 
 const config: ConsensusConfig = {
+  limits: LIMITS,
   index: 0,
   stakes: [1, 1, 1, 0, 2],
   sampleSize: 5,
@@ -98,10 +100,10 @@ test('what is accepted or decided is asked about no longer, and what is decided 
 });
 
 test('where there are more vertices than a query holds, all get their turn', () => {
-  for (let i = 0; i <= VERTICES_MAX; i++) {
+  for (let i = 0; i <= LIMITS.verticesInQuery; i++) {
     add(vertex(`${i}`, [transaction(`of ${i}`, `${i}`, 0)]));
     polls.watch(conflicts.get(`of ${i}`)!);
   }
   const [first, second] = [1, 4].flatMap(queriesAt).map((query) => (query.type === 'query' ? query.vertices : []));
-  expect([first!.length, second![0]]).toEqual([VERTICES_MAX, `${VERTICES_MAX}`]);
+  expect([first!.length, second![0]]).toEqual([LIMITS.verticesInQuery, `${LIMITS.verticesInQuery}`]);
 });

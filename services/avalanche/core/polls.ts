@@ -2,9 +2,6 @@ import type { Candidate, Conflicts, Thresholds } from './conflicts.ts';
 import type { Outbox } from './outbox.ts';
 import type { ConsensusConfig, Id, NodeIndex, TransactionPlace, Vertex } from './types.ts';
 
-/** Vertices in one query; where there are more, all get their turn. */
-export const VERTICES_MAX = 128;
-
 /** A transaction in a poll, and where the answers have it. */
 interface Question {
   readonly candidate: Candidate;
@@ -113,7 +110,7 @@ export class Polls {
       const { place, isOpen, isAccepted } = candidate;
       if (!isOpen || isAccepted) this.#watched.delete(candidate);
       else if (dueTick <= tick && place !== null) {
-        if (vertices.add(place.vertex).size > VERTICES_MAX) break;
+        if (vertices.add(place.vertex).size > this.#parts.config.limits.verticesInQuery) break;
         places.set(candidate, place);
         isRepeat ||= wasAsked;
       }

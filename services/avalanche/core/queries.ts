@@ -1,9 +1,6 @@
 import type { Graph } from './graph.ts';
 import type { Outbox, Requests } from './outbox.ts';
-import type { Id, Message, NodeIndex } from './types.ts';
-
-/** Queries of one process that may wait for their vertex. It may have made them up. */
-const HELD_MAX = 256;
+import type { Id, Limits, Message, NodeIndex } from './types.ts';
 
 interface Held {
   readonly from: NodeIndex;
@@ -16,6 +13,7 @@ interface Held {
  * a moment earlier than this node, or a preference may be on its way to the disk. A "no" would cost its clients a further poll.
  */
 export class Queries {
+  readonly #limits: Limits;
   readonly #graph: Graph;
   readonly #requests: Requests;
   readonly #held = new Map<Id, Held[]>();
@@ -29,7 +27,8 @@ export class Queries {
    */
   isDivided = false;
 
-  constructor(graph: Graph, requests: Requests, hostNodes: number) {
+  constructor(limits: Limits, graph: Graph, requests: Requests, hostNodes: number) {
+    this.#limits = limits;
     this.#hostNodes = hostNodes;
     this.#graph = graph;
     this.#requests = requests;
@@ -38,14 +37,19 @@ export class Queries {
   take(from: NodeIndex, { poll, vertices }: Message & { type: 'query' }, tick: number, outbox: Outbox): void {
     const graph = this.#graph;
     const missing = vertices.filter((id) => graph.isMissing(id));
-    outbox.want(missing.slice(0, this.#requests.roomFor(from)), from);
+    const room = Math.max(0, this.#limits.namedVertices - this.#requests.countOf(from));
+    outbox.want(missing.slice(0, room), from);
     const [id] = vertices;
     const isEarly = vertices.length === 1 && (!graph.isKnown(id!) || graph.isStoring(id!));
-    if (isEarly && this.#count(from, 0) < HELD_MAX) {
+    if (isEarly && this.#count(from, 0) < this.#limits.heldQueries) {
       if (!this.#held.get(id!)?.push({ from, poll, tick })) this.#held.set(id!, [{ from, poll, tick }]);
       this.#count(from, 1);
       if (graph.isKnown(id!)) this.#storing.add(id!);
-    } else outbox.send([from], { type: 'votes', poll, preferred: vertices.map((each) => this.#votes(each)) });
+    } else outbox.send([from], { type: 'votes', poll, preferred: vertices.map((each) => this.votesOn(each)) });
+  }
+
+  votesOn(id: Id): number {
+    return this.isDivided ? 0 : this.#graph.votes(id);
   }
 
   /** The vertex is here, with all below it. */
@@ -54,7 +58,7 @@ export class Queries {
     if (this.#graph.isStoring(id)) this.#storing.add(id);
     else
       for (const { from, poll } of this.#release(id))
-        outbox.send([from], { type: 'votes', poll, preferred: [this.#votes(id)] });
+        outbox.send([from], { type: 'votes', poll, preferred: [this.votesOn(id)] });
   }
 
   /** A preference is durable. They become so in their order, so only the first vertices are looked at. */
@@ -76,10 +80,6 @@ export class Queries {
     this.#storing.delete(id);
     for (const { from } of held) this.#count(from, -1);
     return held;
-  }
-
-  #votes(id: Id): number {
-    return this.isDivided ? 0 : this.#graph.votes(id);
   }
 
   /** @returns the count of the node's process */

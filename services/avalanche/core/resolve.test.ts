@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { Chain } from './chain.ts';
+import { LIMITS } from './limits.ts';
 import { resolve } from './resolve.ts';
 import { report, transaction, vertex } from './testing/content.ts';
 import type { Report, Vertex } from './types.ts';
@@ -7,7 +8,7 @@ import type { Report, Vertex } from './types.ts';
 const stakes = [1, 1, 1, 1, 1, 1, 1];
 const ids = (transactions: readonly { readonly id: string }[]) => transactions.map(({ id }) => id).sort();
 
-function run(vertices: readonly Vertex[], reports: readonly Report[], chain = new Chain()) {
+function run(vertices: readonly Vertex[], reports: readonly Report[], chain = new Chain(LIMITS)) {
   const byId = new Map(vertices.map((each) => [each.id, each]));
   const resolution = resolve(reports, chain, stakes, (id) => byId.get(id));
   chain.advance(`checkpoint ${chain.height + 1}`, resolution);
@@ -36,7 +37,7 @@ describe('resolve', () => {
       vertex('v3', [transaction('c', 'x', 0)]),
     ];
     const tips = ['v1', 'v1', 'v2', 'v2', 'v3'];
-    const chain = new Chain();
+    const chain = new Chain(LIMITS);
     const first = run(
       vertices,
       tips.map((tip, node) => report(node, [tip])),
@@ -67,7 +68,7 @@ describe('resolve', () => {
   });
 
   test('what is spent, too far ahead or void has no part in it', () => {
-    const chain = new Chain({
+    const chain = new Chain(LIMITS, {
       height: 8,
       last: 'c',
       settled: [],

@@ -1,7 +1,7 @@
 import type { Chain, Resolution } from './chain.ts';
 import { inputsOf } from './conflicts.ts';
 import { signersOf } from './statements.ts';
-import { type Height, type Id, type Report, type Transaction, VERTEX_HEIGHTS_MAX, type Vertex } from './types.ts';
+import type { Id, Report, Transaction, Vertex } from './types.ts';
 
 /** Reporters by their bits: bit i is the i-th report. */
 type Reporters = bigint;
@@ -10,11 +10,6 @@ type Reporters = bigint;
 interface Shown {
   readonly transaction: Transaction;
   by: Reporters;
-}
-
-/** Whether a vertex has expired at a height. The transactions of such a vertex must be issued again. */
-export function isVoid(vertex: Vertex, height: Height): boolean {
-  return vertex.height <= height - VERTEX_HEIGHTS_MAX;
 }
 
 /**
@@ -86,7 +81,7 @@ function verticesBelow(
   while (ahead.length > 0) {
     const id = ahead.at(-1)!;
     const vertex = chain.isSettled(id) || below.has(id) ? undefined : vertexOf(id);
-    if (vertex === undefined || isVoid(vertex, chain.height + 1)) ahead.pop();
+    if (vertex === undefined || chain.isVoid(vertex)) ahead.pop();
     else if (entered.has(id)) {
       below.set(id, vertex);
       ahead.pop();

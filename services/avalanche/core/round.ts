@@ -1,4 +1,4 @@
-import { Agreement, type Electorate, VIEWS_AHEAD_MAX } from './agreement.ts';
+import { Agreement, type Electorate } from './agreement.ts';
 import { Casts, without } from './casts.ts';
 import type { Chain } from './chain.ts';
 import type { Conflicts } from './conflicts.ts';
@@ -16,20 +16,17 @@ import type {
   Digest,
   Height,
   Id,
+  Limits,
   NodeIndex,
   Proposal,
   Report,
   Statement,
 } from './types.ts';
 
-/** Different reports of one node for one height before the rest is ignored. */
-const VARIANTS_MAX = 4;
-/** A view waits at most this number of times as long as the first one. */
-const PATIENCE_MAX = 32;
 /** A leader that has not even reported gets this share of its view; but half of a short one, or so many ticks. */
 const ABSENT = { share: 1 / 8, ticksMin: 50 };
-/** With so many undecided transactions the pause before a checkpoint ends after so few ticks, which are slow in a busy process. */
-export const CROWDED = { transactions: 4096, ticks: 3 };
+/** With many undecided transactions the pause before a checkpoint ends after so few ticks, which are slow in a busy process. */
+const CROWDED_TICKS = 3;
 
 /** The dependencies that a round gets from its node. */
 export interface RoundParts {
@@ -70,6 +67,7 @@ interface View {
 export class Round {
   readonly height: Height;
   readonly #parts: RoundParts;
+  readonly #limits: Limits;
   readonly #agreement: Agreement;
   /** By reporter; more than one are evidence. */
   readonly #reported: Signed<Report>;
@@ -102,7 +100,8 @@ export class Round {
   constructor(parts: RoundParts, tick: number) {
     this.#parts = parts;
     this.height = parts.chain.height + 1;
-    this.#agreement = new Agreement(parts.electorate);
+    this.#limits = parts.config.limits;
+    this.#agreement = new Agreement(this.#limits, parts.electorate);
     this.#reported = new Signed(parts.config.stakes);
     this.#reports = new Reports(parts.graph);
     this.#nodes = this.#unreported = nodesOf(parts.config);
@@ -157,8 +156,8 @@ export class Round {
     if (this.#unasked.size > 0) this.#askForLate(outbox);
     if (!this.#hasReported) {
       // It follows the others, or an issuer could crowd all but the leader and have it skipped.
-      const isCrowded = this.#parts.conflicts.size >= CROWDED.transactions;
-      if (tick >= this.#firstTick + CROWDED.ticks && (isCrowded || this.#othersReport()))
+      const isCrowded = this.#parts.conflicts.size >= this.#limits.crowd;
+      if (tick >= this.#firstTick + CROWDED_TICKS && (isCrowded || this.#othersReport()))
         this.#beginTick = Math.min(this.#beginTick, tick);
       if (tick >= this.#beginTick && (this.#parts.conflicts.size > 0 || this.#othersReport())) {
         this.#report(outbox);
@@ -221,7 +220,7 @@ export class Round {
     if (!this.#hasReported) {
       const reportStake = Math.floor(total / 3) + 1 - stake;
       const tick = isDue ? 0 : this.#beginTick;
-      return { tick, transactions: CROWDED.transactions, reportStake, reports: [], ballotStake };
+      return { tick, transactions: this.#limits.crowd, reportStake, reports: [], ballotStake };
     }
     const { isOwn, casts, proposals } = this.#viewAt(this.#view);
     const absentTick = this.#isLeaderSilent() ? this.#waitingTick + this.#absentTicks : never;
@@ -304,7 +303,7 @@ export class Round {
   }
 
   #enter(view: number, tick: number): void {
-    const ticks = Math.ceil(this.#parts.config.viewTicks * Math.min(PATIENCE_MAX, 1.5 ** view));
+    const ticks = Math.ceil(this.#parts.config.viewTicks * Math.min(this.#limits.patience, 1.5 ** view));
     this.#view = view;
     this.#viewEndTick = tick + ticks;
     this.#absentTicks = Math.max(ABSENT.share * ticks, Math.min(ticks / 2, ABSENT.ticksMin));
@@ -411,7 +410,7 @@ export class Round {
 
   #receiveReport(report: Report, outbox: Outbox): void {
     const stake = this.#reported.add(report, (earlier, culprit) => {
-      if (earlier.length >= VARIANTS_MAX || earlier.some(({ id }) => id === report.id)) return false;
+      if (earlier.length >= this.#limits.variants || earlier.some(({ id }) => id === report.id)) return false;
       outbox.accuse({ type: 'reports', culprit, pair: [earlier[0]!, report] });
       return true;
     });
@@ -424,10 +423,10 @@ export class Round {
   #receiveProposal(proposal: Proposal, outbox: Outbox): void {
     const { electorate, chain } = this.#parts;
     const { leader, view, checkpoint } = proposal;
-    if (view > this.#view + VIEWS_AHEAD_MAX || checkpoint.reports.length > electorate.stakes.length) return;
+    if (view > this.#view + this.#limits.viewsAhead || checkpoint.reports.length > electorate.stakes.length) return;
     if (leader !== this.#viewAt(view).leader || checkpoint.previous !== chain.last) return;
     const variants = this.#viewAt(view).proposals;
-    if (variants.length >= VARIANTS_MAX || variants.some(({ id }) => id === proposal.id)) return;
+    if (variants.length >= this.#limits.variants || variants.some(({ id }) => id === proposal.id)) return;
     if (this.#nodes.includes(leader)) this.#own.set(proposal.id, { type: 'proposal', proposal });
     variants.push(proposal);
     this.#checkpoints.set(checkpoint.id, checkpoint);

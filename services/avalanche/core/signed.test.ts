@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { Agreement, Electorate } from './agreement.ts';
+import { LIMITS } from './limits.ts';
 import { consensusRules } from './rules.ts';
 import { UNSIGNED } from './statements.ts';
 import type { Ballot } from './types.ts';
@@ -16,7 +17,7 @@ function ballot(signers: number[], checkpoint = 'a'): Ballot {
 
 test('a node in several joint ballots counts once, and is accused if they differ', () => {
   const electorate = new Electorate([1, 1, 1, 1, 1, 1], consensusRules);
-  const agreement = new Agreement(electorate);
+  const agreement = new Agreement(LIMITS, electorate);
   const ballots = [ballot([0, 1, 2]), ballot([1, 2, 3]), ballot([2])];
   for (const each of ballots) expect(agreement.record(each, 0)).toBeNull();
   expect(agreement.finalized).toBeNull();
@@ -30,7 +31,7 @@ test('a node in several joint ballots counts once, and is accused if they differ
 
 test('a view is split when no proposal can be notarized any more, which less than a third cannot bring about', () => {
   const isSplitBy = (...votes: [number[], string][]) => {
-    const agreement = new Agreement(new Electorate([1, 1, 1, 1, 1, 1, 1], consensusRules));
+    const agreement = new Agreement(LIMITS, new Electorate([1, 1, 1, 1, 1, 1, 1], consensusRules));
     for (const [signers, checkpoint] of votes)
       agreement.record({ ...ballot(signers, checkpoint), kind: 'notarize' }, 0);
     return agreement.isSplit(0);

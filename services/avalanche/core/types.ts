@@ -243,7 +243,46 @@ export interface Digest {
   ballot(content: Omit<Ballot, 'id' | 'signature'>): Id;
 }
 
+/**
+ * Every bound on what a core keeps, takes and waits for. Real processes use `LIMITS`. The simulator draws them, so that
+ * a run reaches each. Each is at least 1.
+ */
+export interface Limits {
+  /** See `VOTING_HEIGHTS_MAX`. */
+  readonly votingHeights: number;
+  /** See `VERTEX_HEIGHTS_MAX`. At least `votingHeights` + 2. */
+  readonly vertexHeights: number;
+  readonly recentHeights: number;
+  readonly sequenceWindow: number;
+  /** In a vertex that this core issues. */
+  readonly parents: number;
+  readonly transactions: number;
+  /** See `VERTICES_OF_ISSUER_MAX`. */
+  readonly verticesOfIssuer: number;
+  /** See `VERTICES_VOTED_MAX`. At least `verticesOfIssuer`. */
+  readonly verticesVoted: number;
+  /** With this many orphans a node ignores old vertices that it has not asked for, as they could create more. */
+  readonly orphans: number;
+  /** With this many undecided transactions the pause before a checkpoint ends early. */
+  readonly crowd: number;
+  /** Vertices in one query. Where there are more, all get their turn. */
+  readonly verticesInQuery: number;
+  /** Queries of one process that may wait for their vertex. It may have made them up. */
+  readonly heldQueries: number;
+  /** Vertices that are asked of one node because its queries name them. It may have made them up. */
+  readonly namedVertices: number;
+  /** Statements of one node that are kept for the next height. Dropped ones are sent again. */
+  readonly earlyStatements: number;
+  /** Different reports, proposals or ballots of one node that count where one is allowed. Two are evidence. */
+  readonly variants: number;
+  /** Views beyond that of this node of which ballots and proposals are kept. */
+  readonly viewsAhead: number;
+  /** A view waits at most this number of times as long as the first one. */
+  readonly patience: number;
+}
+
 export interface ConsensusConfig {
+  readonly limits: Limits;
   /** This node. */
   readonly index: NodeIndex;
   /** The nodes for which this core does the work, ascending from `index`; only that one if absent. */

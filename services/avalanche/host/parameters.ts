@@ -1,3 +1,4 @@
+import { LIMITS } from '../core/limits.ts';
 import { pollParameters } from '../core/parameters.ts';
 import type { ConsensusConfig } from '../core/types.ts';
 import { PACE_MIN } from './pacer.ts';
@@ -37,6 +38,7 @@ export function parametersFor({ stakes, own }: Size): Parameters {
   const pollTicks = ticksOf(TICKS.poll);
   return {
     ...pollParameters(stakes.reduce((sum, stake) => sum + stake, 0)),
+    limits: LIMITS,
     checkpointTicks: Math.max(pollTicks, Math.min(TICKS.checkpoint.most, ticksOf(TICKS.checkpoint))),
     viewTicks: ticksOf(TICKS.view),
     pollTicks,

@@ -1,19 +1,13 @@
 import type { Logger } from '../../../kit/logger.ts';
 import { Prng } from '../../../kit/prng.ts';
+import { BEGINNING } from '../core/chain.ts';
 import { Consensus } from '../core/consensus.ts';
 import { replay } from '../core/replay.ts';
-import {
-  type ChainSnapshot,
-  type ConsensusConfig,
-  type Height,
-  RECENT_HEIGHTS_MAX,
-  type Restored,
-} from '../core/types.ts';
+import { type ConsensusConfig, type Height, RECENT_HEIGHTS_MAX, type Restored } from '../core/types.ts';
 import type { Archive } from '../storage/archive.ts';
 import { digest } from '../wire/digest.ts';
 
 const CERTIFICATES_MAX = 16;
-const BEGINNING: ChainSnapshot = { height: 0, last: '', accounts: [], settled: [], contested: [] };
 
 export interface Recovered extends Restored {
   readonly snapshotHeight: Height;

@@ -1,5 +1,4 @@
 import { VERTICES_VOTED_MAX } from '../core/graph.ts';
-import { isVoid } from '../core/resolve.ts';
 import {
   type Height,
   type Id,
@@ -127,7 +126,7 @@ export class Vertices {
     if (isKnown()) return;
     if (height > this.#height + VERTEX_HEIGHTS_MAX) return this.#leave(vertex);
     // Anybody can send an old vertex again, which must not count against its issuer.
-    if (isVoid(vertex, this.#height) && !this.#parts.peerRequests.isRequested(id)) return;
+    if (height <= this.#height - VERTEX_HEIGHTS_MAX && !this.#parts.peerRequests.isRequested(id)) return;
     // Wait for parents that are being verified, so that they are not requested. Do not wait for their syncs: a chain shares one.
     const checked = Promise.all([checks.vertex(vertex), ...parents.map((parent) => this.#checking.get(parent))]).then(
       ([isValid]) => isValid,

@@ -1,5 +1,7 @@
 import { Prng } from '../../../../kit/prng.ts';
+import { BEGINNING } from '../chain.ts';
 import { Consensus } from '../consensus.ts';
+import { LIMITS } from '../limits.ts';
 import { pollParameters } from '../parameters.ts';
 import type {
   Certificate,
@@ -25,8 +27,6 @@ export interface Stored {
   readonly statements: Statement[];
   readonly certificates: Certificate[];
 }
-
-const BEGINNING: ChainSnapshot = { height: 0, last: '', accounts: [], settled: [], contested: [] };
 
 /**
  * Cores that hear of each other at the next tick, for tests that need a certain order of events; chance is the simulator's. `node` is the place
@@ -120,6 +120,7 @@ export class Network {
       stakes,
       ...(nodes.length > 1 && { nodes }),
       ...pollParameters(stakes.length),
+      limits: LIMITS,
       pollsMax: 2,
       pollTicks: 5,
       pollTimeoutTicks: 10,

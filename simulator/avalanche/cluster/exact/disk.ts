@@ -1,4 +1,5 @@
 import { inputsOf } from '../../../../services/avalanche/core/conflicts.ts';
+import { LIMITS } from '../../../../services/avalanche/core/limits.ts';
 import type { Id } from '../../../../services/avalanche/core/types.ts';
 import type { Machines } from '../../../cluster/machines.ts';
 import type { Entry as LedgerEntry } from '../../../cluster/types.ts';
@@ -7,7 +8,7 @@ import { Archive, type Entry } from '../../archive.ts';
 
 /** The archive of a process. A crash loses the writes that are not durable. */
 export class Disk {
-  readonly archive = new Archive();
+  readonly archive = new Archive(LIMITS);
   readonly final = new Set<Id>();
   readonly #machines: Machines;
   readonly #index: number;

@@ -1,6 +1,7 @@
 import { assert } from '../../../../kit/assert.ts';
 import { Chain } from '../../../../services/avalanche/core/chain.ts';
 import { inputsOf } from '../../../../services/avalanche/core/conflicts.ts';
+import { LIMITS } from '../../../../services/avalanche/core/limits.ts';
 import { resolve } from '../../../../services/avalanche/core/resolve.ts';
 import { UNSIGNED } from '../../../../services/avalanche/core/statements.ts';
 import type {
@@ -40,7 +41,7 @@ export interface Decision {
 /** The chain that all processes come to, computed once by the core's `resolve`. Each process knows it up to its own height. */
 export class Ledger {
   readonly #stakes: readonly number[];
-  readonly #chain = new Chain();
+  readonly #chain = new Chain(LIMITS);
   readonly #decisions: Decision[] = [];
   /** By input: the transaction that has spent it. */
   readonly #spent = new Map<string, { readonly id: Id; readonly height: Height }>();

@@ -1,5 +1,5 @@
 import { lyingVotes } from '../../../../services/avalanche/core/byzantine/votes.ts';
-import { isDecided, VERTICES_MAX } from '../../../../services/avalanche/core/polls.ts';
+import { isDecided } from '../../../../services/avalanche/core/polls.ts';
 import type { Micros } from '../../../types.ts';
 import { BYTES } from '../costs.ts';
 import { QUERY, VOTES } from './events.ts';
@@ -113,10 +113,10 @@ export class Polls {
 
   #regular(): void {
     const { machines, index, costs, tick, network, batches } = this.#process;
-    const { pollTicks, pollsMax } = network.shared.parameters;
+    const { limits, pollTicks, pollsMax } = network.shared.parameters;
     if (this.#open.filter(({ isRepeat }) => isRepeat).length >= pollsMax) return;
     const vertices: SharedVertex[] = [];
-    while (vertices.length < VERTICES_MAX && (this.#watched[0]?.dueTick ?? tick + 1) <= tick) {
+    while (vertices.length < limits.verticesInQuery && (this.#watched[0]?.dueTick ?? tick + 1) <= tick) {
       const { vertex } = this.#watched.shift()!;
       if (this.#questions(vertex).length > 0) vertices.push(vertex);
     }
