@@ -179,6 +179,12 @@ const LAYERS: readonly Layer[] = [
     why: 'simulated machines know no system',
   },
   {
+    files: 'simulator/exhaustive/',
+    may: [...CORE_BASICS, 'simulator/types.ts', 'simulator/systems.ts'],
+    packages: /^node:(module|worker_threads)$/,
+    why: 'the exhaustive search knows a system through the registry only',
+  },
+  {
     files: 'simulator/<name>/cluster/',
     may: ['kit/', 'simulator/', 'services/<name>/', 'loadtests/lib/operation.ts'],
     packages: /^$/,
@@ -234,6 +240,8 @@ const ONE_PLACE: readonly { readonly specifier: string; readonly place: string }
 const IMPURE_FILES: Readonly<Record<string, string>> = {
   'simulator/fleet.ts': 'runs seeds on all cores; what a seed does does not depend on it',
   'simulator/seed_worker.ts': 'the thread that the fleet starts',
+  'simulator/exhaustive/search.ts': 'runs searches on all cores; what a search finds does not depend on it',
+  'simulator/exhaustive/worker.ts': 'the thread that a search starts',
   'simulator/kv/measure.ts': 'measures the simulator by the clock',
 };
 

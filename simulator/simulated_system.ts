@@ -1,4 +1,5 @@
 import type { Describer } from './describe.ts';
+import type { Space } from './exhaustive/space.ts';
 import type { Outcome, Plan, RunOptions } from './types.ts';
 
 /** A system that can be simulated: what the command, the fleet and the shrinker know of it. */
@@ -10,4 +11,6 @@ export interface SimulatedSystem {
   plan(seed: number): Plan;
   /** @param plan one of this system's. `bug`: name of a planted one, or null */
   run(plan: Plan, options: RunOptions & { readonly bug: string | null }): Outcome;
+  /** What `--exhaustive` searches, if the system has anything. @param bug name of a planted one, or null */
+  spaces?(bug: string | null): readonly Space[];
 }

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { LIMITS } from '../../services/avalanche/core/limits.ts';
 import { pollParameters } from '../../services/avalanche/core/parameters.ts';
 import { CALMS, reduce } from '../reduction.ts';
 import { generateAvalanchePlan, steerer } from './plan.ts';
@@ -19,6 +20,7 @@ function doubleSpend(seed: number, percent: number, hostNodes: number): Avalanch
   const core = {
     ...plan.setup.core,
     stakes,
+    limits: LIMITS,
     ...pollParameters(NODES),
     vertexTicks: 1,
     checkpointTicks: 20,

@@ -19,8 +19,8 @@ interface Request {
 }
 
 /**
- * The simulated clients. Each asks one process, and asks another only if the first has gone down without having
- * reported `processing`. In every other case a process must not lose a transaction that it took.
+ * The simulated clients. Each asks one process, and asks another only if the first has refused, or has gone down
+ * without having reported `processing`. In every other case a process must not lose a transaction that it took.
  */
 export class Clients {
   readonly #world: World<Letter>;
@@ -39,9 +39,11 @@ export class Clients {
     this.#nodes = nodes;
   }
 
-  /** Transactions of which nobody knows yet what becomes of them. */
+  /** Transactions of which nobody knows yet what becomes of them, and that a process would take. */
   get open(): readonly Transaction[] {
-    return [...this.#open].map(({ transaction }) => transaction).filter((each) => !this.#invariants.isDecided(each));
+    return [...this.#open]
+      .map(({ transaction }) => transaction)
+      .filter((each) => !this.#invariants.isDecided(each) && this.#nodes.some((node) => takes(node, each)));
   }
 
   /** @returns the process that was asked, if any is up */
@@ -72,7 +74,8 @@ export class Clients {
 
   #ask(request: Request): void {
     const up = this.#nodes.filter(({ isUp }) => isUp);
-    const node = up[(request.nth + request.attempts) % Math.max(1, up.length)] ?? null;
+    const asked = up[(request.nth + request.attempts) % Math.max(1, up.length)];
+    const node = asked !== undefined && takes(asked, request.transaction) ? asked : null;
     request.attempts += 1;
     request.node = node;
     request.life = node?.life ?? 0;
@@ -83,4 +86,9 @@ export class Clients {
   #wait(request: Request): void {
     this.#world.timer(NO_NODE, this.#setup.patienceUs, PATIENCE, request);
   }
+}
+
+/** A process refuses a transaction whose sequences are too far ahead. */
+function takes({ core }: SimulatedNode, transaction: Transaction): boolean {
+  return core.stateOf(transaction) !== 'premature';
 }

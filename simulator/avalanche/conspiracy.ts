@@ -146,6 +146,7 @@ export class Conspiracy {
       this.#adversary.nodes.toSorted((a, b) => a - b),
       this.#insight,
       this.#electorate,
+      this.#setup.core.limits,
       this.#random.fork(`hostile ${node.life}/${index}`),
     );
   }
@@ -210,6 +211,7 @@ export class Conspiracy {
 
   healed(nodes: readonly SimulatedNode[]): void {
     this.#isHealed = true;
+    this.#insight.isHealed = true;
     if (!this.#adversary.repents) return;
     for (const node of nodes) {
       if (!node.isUp) continue;

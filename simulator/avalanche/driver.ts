@@ -1,6 +1,6 @@
 import { Consensus } from '../../services/avalanche/core/consensus.ts';
 import { consensusRules, type Rules } from '../../services/avalanche/core/rules.ts';
-import type { NodeIndex, Output } from '../../services/avalanche/core/types.ts';
+import type { Input, NodeIndex, Output } from '../../services/avalanche/core/types.ts';
 import { type Driver, type Micros, NO_NODE, type NodeNumber, type NodeRole } from '../types.ts';
 import type { World } from '../world.ts';
 import { Clients, PATIENCE } from './clients.ts';
@@ -45,7 +45,10 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
       firsts: this.#firsts,
       makeCore: (node) => this.#makeCore(node),
       send: (from, to, letter) => this.#send(from, to, letter, world.now, this.#conspiracy.delay(from, to, letter)),
-      stepped: (node, output) => this.#stepped(node, output),
+      stepped: (node, input, output) => this.#stepped(node, input, output),
+      stored: (node) => {
+        if (this.#honest.includes(node)) this.#invariants.stored(node);
+      },
     };
     this.#nodes = [
       ...processes.map((nodes) => new SimulatedNode(nodes, nodes[0]! + 1, world, parts)),
@@ -91,9 +94,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
   }
 
   crash(number: NodeNumber): void {
-    const node = this.#node(number);
-    if (this.#honest.includes(node)) this.#invariants.crashes(node);
-    node.crash();
+    this.#node(number).crash();
   }
 
   start(number: NodeNumber): void {
@@ -191,7 +192,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     return this.#byNumber[number]!;
   }
 
-  #stepped(node: SimulatedNode, output: Output): void {
+  #stepped(node: SimulatedNode, input: Input, output: Output): void {
     for (const { statement } of output.statements) {
       if (statement.type === 'vertex') for (const each of statement.vertex.transactions) this.#invariants.know(each);
       this.#conspiracy.sees(node, statement);
@@ -204,7 +205,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
     if (this.#conspiracy.ownsAll(node.nodes)) return;
     this.#conspiracy.steering?.sees(node, output.messages);
     this.#conspiracy.hears(output.events);
-    this.#invariants.stepped(node, output);
+    this.#invariants.stepped(node, input, output);
   }
 
   #makeCore(node: SimulatedNode): ReturnType<NodeParts['makeCore']> {

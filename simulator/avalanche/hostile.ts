@@ -7,6 +7,7 @@ import type {
   ConsensusNode,
   Id,
   Input,
+  Limits,
   NodeIndex,
   Output,
   Proposal,
@@ -48,6 +49,7 @@ export class Hostile implements ConsensusNode {
     accomplices: readonly NodeIndex[],
     insight: Insight,
     electorate: Electorate,
+    limits: Limits,
     random: Prng,
   ) {
     this.#node = node;
@@ -55,7 +57,7 @@ export class Hostile implements ConsensusNode {
     this.#names = accomplices.length > 1 && accomplices[0] === index ? [undefined, accomplices] : [undefined];
     this.#insight = insight;
     this.#electorate = electorate;
-    this.#vertexAttacks = new VertexAttacks(index, insight, random);
+    this.#vertexAttacks = new VertexAttacks(index, insight, limits, random);
   }
 
   step(input: Input): Output {

@@ -34,6 +34,7 @@ interface Seen {
 /** The adversary's view of the network, which is complete. */
 export class Insight {
   honest: readonly SimulatedNode[] = [];
+  isHealed = false;
   /** The signed vertices, in order of arrival. */
   readonly #said: Vertex[] = [];
   readonly #asked: Transaction[] = [];

@@ -8,12 +8,14 @@ import type {
   Evidence,
   Height,
   Id,
+  Input,
   NodeIndex,
   Output,
   Transaction,
   TransactionEvent,
 } from '../../services/avalanche/core/types.ts';
 import { InvariantError } from '../types.ts';
+import { Argument } from './argument.ts';
 import type { SimulatedNode } from './node.ts';
 import { Promises } from './promises.ts';
 import { isProof } from './proof.ts';
@@ -21,16 +23,6 @@ import type { AvalancheSetup, AvalancheVariation } from './types.ts';
 
 function violated(invariant: string, message: string): never {
   throw new InvariantError('safety', invariant, message);
-}
-
-/** Asks a core about all that its process has stored. */
-function votedFor({ core, archive, index }: SimulatedNode): Transaction[] {
-  const stored = [...archive.vertices];
-  // A query about one vertex might wait.
-  const vertices = [...stored.map(({ id }) => id), 'none', 'none'];
-  const { messages } = core.step({ type: 'message', from: index, message: { type: 'query', poll: 0, vertices } });
-  const preferred = messages.flatMap(({ message }) => (message.type === 'votes' ? message.preferred : []));
-  return stored.flatMap(({ transactions }, place) => transactions.filter((_, bit) => (preferred[place]! >>> bit) & 1));
 }
 
 /** A final transaction, and the honest node that finalized it first. */
@@ -61,20 +53,18 @@ export class Invariants {
   readonly #checkpoints = new Map<Height, { readonly id: Id; readonly by: NodeIndex }>();
   /** The hash of the chain's state after each checkpoint. */
   readonly #states = new Map<Height, string>();
-  /** For each crashed process, the transactions that it would have voted for just before the crash. */
-  readonly #votes = new Map<SimulatedNode, readonly Transaction[]>();
+  /** Null if a planted bug is to be found by its consequences. */
+  readonly #argument: Argument | null;
   readonly #heights = new Map<NodeIndex, Height>();
   /** With more than a third of the stake the adversary can finalize contradictions, and nobody promises that the others go on. */
   readonly mayFork: boolean;
   /** With a third it can prevent every certificate, until it repents. */
   readonly #mustHalt: boolean;
   isHealed = false;
-  readonly counts = {
+  readonly #counts = {
     'checked.accepted': 0,
     /** Among them those that must stay, although they have a rival. */
     'checked.acceptedAmongRivals': 0,
-    /** Votes that were compared with the preferences after a start. */
-    'checked.votes': 0,
     'checked.final': 0,
     'checked.rejected': 0,
     'checked.reversed': 0,
@@ -99,6 +89,7 @@ export class Invariants {
 
   constructor(setup: AvalancheSetup, overlooks: AvalancheVariation['overlooks']) {
     this.#overlooks = overlooks;
+    this.#argument = overlooks === 'argument' ? null : new Argument(setup);
     const { core, adversary } = setup;
     const corrupt = adversary?.nodes ?? [];
     this.#corrupt = new Set(corrupt);
@@ -108,6 +99,10 @@ export class Invariants {
     const isOverThird = 3 * stake > this.#electorate.total;
     this.mayFork = isOverThird && adversary?.checkpoints === 'twins';
     this.#mustHalt = !this.mayFork && adversary?.repents === true;
+  }
+
+  get counts(): Readonly<Record<string, number>> {
+    return { ...this.#counts, ...this.#argument?.counts };
   }
 
   /** A transaction that nodes may speak of. */
@@ -122,29 +117,28 @@ export class Invariants {
     return inputsOf(transaction).some((input) => this.#finals.has(input));
   }
 
-  /** A process is about to lose its memory. */
-  crashes(node: SimulatedNode): void {
-    this.#votes.set(node, node.mayVote && this.#overlooks !== 'votes' ? votedFor(node) : []);
-  }
-
   started(node: SimulatedNode): void {
     this.#heights.set(node.index, node.core.height);
     this.promises.started(node);
-    for (const transaction of this.#votes.get(node) ?? []) {
-      this.counts['checked.votes'] += 1;
-      if (node.core.isPreferred(transaction.id)) continue;
-      violated('votes', `node ${node.index} voted for ${transaction.id}, and does not prefer it after its start`);
-    }
+    this.#argument?.started(node);
   }
 
-  stepped(node: SimulatedNode, { certificates, events, evidence }: Output): void {
+  /** A certificate has become durable. */
+  stored(node: SimulatedNode): void {
+    this.#argument?.stored(node);
+  }
+
+  stepped(node: SimulatedNode, input: Input, output: Output): void {
+    const { certificates, events, evidence } = output;
     for (const certificate of certificates) this.#certified(node, certificate);
+    this.#argument?.stepped(node, input, output);
     for (const event of events) this.#happened(node, event);
     for (const each of evidence) this.#accused(node, each);
     const { height } = node.core;
     if (height === this.#heights.get(node.index)) return;
     this.#heights.set(node.index, height);
     this.#compareState(node, height);
+    this.#argument?.reached(node);
   }
 
   #certified({ index }: SimulatedNode, { checkpoint: { height, id }, ballots }: Certificate): void {
@@ -153,12 +147,12 @@ export class Invariants {
     const known = this.#checkpoints.get(height);
     if (known === undefined) {
       this.#checkpoints.set(height, { id, by: index });
-      this.counts['checked.checkpoints'] += 1;
+      this.#counts['checked.checkpoints'] += 1;
       const { view } = ballots[0]!;
-      if (view > 0) this.counts['rare.laterView'] += 1;
-      if (this.#corrupt.has(this.#electorate.leaderOf(height, view))) this.counts['rare.hostileLeader'] += 1;
+      if (view > 0) this.#counts['rare.laterView'] += 1;
+      if (this.#corrupt.has(this.#electorate.leaderOf(height, view))) this.#counts['rare.hostileLeader'] += 1;
     } else if (known.id !== id) {
-      this.counts['rare.fork'] += 1;
+      this.#counts['rare.fork'] += 1;
       if (!this.mayFork)
         violated('agreement', `checkpoint ${height} is ${known.id} at node ${known.by}, and ${id} at node ${index}`);
     }
@@ -172,7 +166,7 @@ export class Invariants {
     if (event.type === 'accepted') this.#isAccepted(index, transaction);
     else if (event.type === 'final') this.#isFinal(index, transaction);
     else {
-      this.counts['checked.rejected'] += 1;
+      this.#counts['checked.rejected'] += 1;
       this.#rejected.set(transaction.id, index);
     }
     for (const input of inputsOf(transaction)) {
@@ -188,10 +182,11 @@ export class Invariants {
   #isAccepted(index: NodeIndex, transaction: Transaction): void {
     const { id } = transaction;
     const inputs = inputsOf(transaction);
-    this.counts['checked.accepted'] += 1;
+    this.#counts['checked.accepted'] += 1;
+    if (this.#isAcceptanceSafe) this.#argument?.accepted(index, transaction);
     if (this.#isAcceptanceSafe && inputs.some((input) => this.#spenders.get(input)! > 1))
-      this.counts['checked.acceptedAmongRivals'] += 1;
-    if (this.#mustHalt && !this.isHealed) this.counts['rare.acceptedInHalt'] += 1;
+      this.#counts['checked.acceptedAmongRivals'] += 1;
+    if (this.#mustHalt && !this.isHealed) this.#counts['rare.acceptedInHalt'] += 1;
     if (!this.#accepted.has(id)) this.#accepted.set(id, index);
     for (const input of inputs) {
       const first = this.#acceptedSpenders.get(input) ?? id;
@@ -201,7 +196,7 @@ export class Invariants {
   }
 
   #isReversed(id: Id, how: string): void {
-    this.counts['checked.reversed'] = this.#reversed.add(id).size;
+    this.#counts['checked.reversed'] = this.#reversed.add(id).size;
     this.#promiseBroken(id, how);
   }
 
@@ -212,7 +207,8 @@ export class Invariants {
 
   #isFinal(index: NodeIndex, transaction: Transaction): void {
     const { id } = transaction;
-    this.counts['checked.final'] += 1;
+    this.#counts['checked.final'] += 1;
+    this.#argument?.final(transaction);
     for (const input of inputsOf(transaction)) {
       const known = this.#finals.get(input);
       if (known === undefined) this.#finals.set(input, { transaction: id, by: index });
@@ -225,7 +221,7 @@ export class Invariants {
   }
 
   #accused({ index }: SimulatedNode, evidence: Evidence): void {
-    this.counts[`evidence.${evidence.type}`] += 1;
+    this.#counts[`evidence.${evidence.type}`] += 1;
     if (!isProof(evidence, this.#electorate))
       violated('evidence', `node ${index} shows two ${evidence.type} that do not contradict each other`);
     if (evidence.type === 'certificates') {
@@ -240,8 +236,8 @@ export class Invariants {
     const known = this.#states.get(height);
     if (known === undefined) {
       this.#states.set(height, state);
-      if (snapshot.contested.length > 0) this.counts['rare.contested'] += 1;
-      if (snapshot.contested.some(({ id }) => this.#accepted.has(id))) this.counts['rare.acceptedContested'] += 1;
+      if (snapshot.contested.length > 0) this.#counts['rare.contested'] += 1;
+      if (snapshot.contested.some(({ id }) => this.#accepted.has(id))) this.#counts['rare.acceptedContested'] += 1;
     } else if (known !== state && !this.mayFork)
       violated('equal-states', `node ${node.index} has another state after checkpoint ${height} than others`);
   }

@@ -3,6 +3,7 @@ import type { Consensus } from '../../services/avalanche/core/consensus.ts';
 import { authorsOf, isSigned, withSignature } from '../../services/avalanche/core/statements.ts';
 import type {
   ChainSnapshot,
+  Height,
   Id,
   Input,
   NodeIndex,
@@ -42,7 +43,9 @@ export interface NodeParts {
   makeCore(node: SimulatedNode): { readonly core: Consensus; readonly stepped: Stepped };
   /** @param to the first node of a process */
   send(from: SimulatedNode, to: NodeIndex, letter: Letter): void;
-  stepped(node: SimulatedNode, output: Output): void;
+  stepped(node: SimulatedNode, input: Input, output: Output): void;
+  /** A certificate has become durable. */
+  stored(node: SimulatedNode): void;
 }
 
 interface Waiting {
@@ -72,8 +75,8 @@ export class SimulatedNode {
   #snapshotHeight = 0;
   /** A snapshot that is taken, and may not be stored yet. */
   #snapshot: ChainSnapshot | null = null;
-  /** Certificates that are not durable yet. */
-  #unstored = 0;
+  /** The last checkpoint whose certificate is durable. */
+  #storedHeight: Height = 0;
   /** Transactions that clients wait for here, without having submitted them. */
   readonly #watched = new Set<Id>();
 
@@ -90,9 +93,9 @@ export class SimulatedNode {
     return this.#waiting.length === 0 && this.#writing.length === 0;
   }
 
-  /** Whether votes are sent at once. */
-  get mayVote(): boolean {
-    return this.#unstored === 0 || this.#parts.variation.votesEarly === true;
+  /** Votes that were cast at this checkpoint or an earlier one are sent. Later ones wait for the disk. */
+  get votingHeight(): Height {
+    return this.#parts.variation.votesEarly === true ? this.core.height : this.#storedHeight;
   }
 
   start(): void {
@@ -102,6 +105,7 @@ export class SimulatedNode {
     this.core = core;
     this.#stepped = stepped;
     this.#snapshotHeight = core.height;
+    this.#storedHeight = core.height;
     if (this.#hasOrphans) this.counts.resumedOrphans += 1;
     this.#world.timer(this.number, this.#parts.setup.tickUs, TICK);
   }
@@ -113,7 +117,6 @@ export class SimulatedNode {
     this.#writing = [];
     this.#waiting = [];
     this.#snapshot = null;
-    this.#unstored = 0;
   }
 
   /** From now on another one is stepped: the node has changed sides. */
@@ -196,16 +199,15 @@ export class SimulatedNode {
 
   #step(input: Input): void {
     const output = this.#stepped.step(input);
-    this.#parts.stepped(this, output);
+    this.#parts.stepped(this, input, output);
     for (const stated of output.statements) this.#state(stated);
-    for (const certificate of output.certificates) {
-      this.#unstored += 1;
+    for (const certificate of output.certificates)
       this.#write({ kind: 'certificate', certificate }, () => {
-        this.#unstored -= 1;
+        this.#storedHeight = certificate.checkpoint.height;
+        this.#parts.stored(this);
       });
-    }
     for (const sent of output.messages)
-      if (sent.message.type !== 'votes' || this.mayVote) this.#say(sent);
+      if (sent.message.type !== 'votes' || this.votingHeight === this.core.height) this.#say(sent);
       else this.#write(BARRIER, () => this.#say(sent));
     for (const { ids, from } of output.wanted) this.#send(from, { type: 'want', from: this.index, ids });
     if (output.behind !== null)

@@ -5,6 +5,7 @@ import type { NodeIndex } from '../../services/avalanche/core/types.ts';
 import { reduce } from '../reduction.ts';
 import type { Fault, Micros, Target } from '../types.ts';
 import { generateWeather } from '../weather.ts';
+import { drawAvalancheLimits } from './limits.ts';
 import type { Adversary, AvalancheOperation, AvalanchePlan, AvalancheSetup } from './types.ts';
 
 const MS = 1000;
@@ -151,10 +152,12 @@ function generateSetup(random: Prng, kind: Kind, nodes: number, adversary: Adver
   const share = owned.reduce((sum, index) => sum + stakes[index]!, 0) / stake;
   // Often the threshold tolerates this adversary, and not one unit more.
   const isTight = 3 * share < 1 && kind !== 'sybils' && random.integer(0, 2) === 0;
+  const limits = drawAvalancheLimits(random.fork('limits'));
   return {
     core: {
       stakes,
-      limits: LIMITS,
+      // An absence needs a load that goes on while checkpoints are made.
+      limits: kind === 'absence' ? { ...limits, sequenceWindow: LIMITS.sequenceWindow } : limits,
       ...pollParameters(stake, isTight ? share : HOSTILE_SHARE_MAX),
       pollsMax: random.pick([1, 4]),
       pollTimeoutTicks: random.pick([5, 20]),
@@ -228,7 +231,7 @@ function generateFaults(random: Prng, kind: Kind): Fault<never>[] {
 }
 
 /**
- * Nobody hears a process from the moment at which its vertex is durable, for more than `VERTEX_HEIGHTS_MAX` checkpoints. It is killed then, or
+ * Nobody hears a process from the moment at which its vertex is durable, for more than `vertexHeights` checkpoints. It is killed then, or
  * meanwhile, and again while it catches up.
  */
 function generateAbsence(random: Prng): Fault<never>[] {

@@ -32,7 +32,7 @@ export const askingASample: Bug = {
   mistake: 'a poll asks a sample of the stake',
   caughtBy: ['acceptance'],
   seedsMax: 50,
-  variation: { rules: { weightsInPoll: weightsOfSample } },
+  variation: { rules: { weightsInPoll: weightsOfSample }, overlooks: 'argument' },
 };
 
 export const thresholdTooLow: Bug = {
@@ -40,7 +40,7 @@ export const thresholdTooLow: Bug = {
   mistake: 'a poll accepts with one unit of stake less',
   caughtBy: ['acceptance'],
   seedsMax: 200,
-  variation: { votesMissing: 1 },
+  variation: { votesMissing: 1, overlooks: 'argument' },
 };
 
 export const plantedAvalancheBugs: readonly Bug[] = [
@@ -64,12 +64,12 @@ export const plantedAvalancheBugs: readonly Bug[] = [
     mistake: 'a node that starts again does not know what it had signed',
     caughtBy: ['evidence'],
     seedsMax: 50,
-    variation: { remembers: false, overlooks: 'votes' },
+    variation: { remembers: false, overlooks: 'argument' },
   },
   {
     name: 'sampling-by-identity',
     mistake: 'polls ask names, not stake',
-    caughtBy: ['acceptance'],
+    caughtBy: ['strong'],
     seedsMax: 200,
     variation: { rules: { weightsInPoll: weightsOfNames } },
   },

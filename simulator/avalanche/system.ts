@@ -6,6 +6,7 @@ import type { Outcome, RunOptions, Scheduled } from '../types.ts';
 import { AvalancheDriver } from './driver.ts';
 import { generateAvalanchePlan } from './plan.ts';
 import { plantedAvalancheBugs } from './planted.ts';
+import { avalancheSpaces } from './search/spaces.ts';
 import type { AvalancheOperation, AvalanchePlan, AvalancheVariation, Letter } from './types.ts';
 
 const format: MessageFormat<Letter> = {
@@ -67,12 +68,16 @@ export function runAvalanche(
   );
 }
 
+function variationOf(bug: string | null): AvalancheVariation {
+  return plantedAvalancheBugs.find(({ name }) => name === bug)?.variation ?? {};
+}
+
 export const avalancheSystem: SimulatedSystem = {
   name: 'avalanche',
   bugs: plantedAvalancheBugs,
   plan: generateAvalanchePlan,
-  run: (plan, { bug, ...options }) =>
-    runAvalanche(plan as AvalanchePlan, options, plantedAvalancheBugs.find(({ name }) => name === bug)?.variation),
+  run: (plan, { bug, ...options }) => runAvalanche(plan as AvalanchePlan, options, variationOf(bug)),
+  spaces: (bug) => avalancheSpaces(variationOf(bug)),
   describer: {
     operation: (operation: Scheduled) => {
       const { account, sequences, payload, nth, watchers } = operation as AvalancheOperation;

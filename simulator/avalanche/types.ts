@@ -111,5 +111,5 @@ export interface AvalancheVariation {
   /** Whether a start reads the void parents of vertices. */
   readonly restoresParents?: boolean;
   /** An invariant that would notice the mistake before it does any harm. */
-  readonly overlooks?: 'evidence' | 'quorum' | 'votes';
+  readonly overlooks?: 'evidence' | 'quorum' | 'argument';
 }

@@ -1,14 +1,7 @@
 import type { Prng } from '../../kit/prng.ts';
 import { UNSIGNED } from '../../services/avalanche/core/statements.ts';
-import {
-  type Id,
-  type NodeIndex,
-  type Output,
-  type Transaction,
-  VERTEX_HEIGHTS_MAX,
-  type Vertex,
-} from '../../services/avalanche/core/types.ts';
-import { simulatedDigest } from './digest.ts';
+import type { Id, Limits, NodeIndex, Output, Transaction, Vertex } from '../../services/avalanche/core/types.ts';
+import { simulatedDigest, transactionOf } from './digest.ts';
 import type { Insight } from './insight.ts';
 
 type Stated = Output['statements'][number];
@@ -18,17 +11,21 @@ const NOTHING: Trouble = { statements: [], messages: [] };
 /** One tick in so many. */
 const RARITY = 6;
 const CHAIN_MAX = 12;
+const BURST_MAX = 5;
+/** The adversary's own accounts begin here. */
+const OWN_ACCOUNT = 500_000;
 
 /**
- * The adversary's attacks with vertices, until the faults are healed. They cost honest nodes time, and may cost clients
- * their transactions.
+ * The adversary's attacks with vertices. They cost honest nodes time, and may cost clients their transactions.
  */
 export class VertexAttacks {
   readonly #index: NodeIndex;
   readonly #insight: Insight;
+  readonly #limits: Limits;
   readonly #random: Prng;
 
-  constructor(index: NodeIndex, insight: Insight, random: Prng) {
+  constructor(index: NodeIndex, insight: Insight, limits: Limits, random: Prng) {
+    this.#limits = limits;
     this.#index = index;
     this.#insight = insight;
     this.#random = random;
@@ -37,7 +34,7 @@ export class VertexAttacks {
   tick(): Trouble {
     const transaction = this.#insight.someTransaction(this.#random);
     if (transaction === null || this.#random.integer(0, RARITY) > 0) return NOTHING;
-    switch (this.#random.integer(0, 5)) {
+    switch (this.#random.integer(0, 7)) {
       case 0:
         return { ...NOTHING, statements: [this.#misdate(transaction)] };
       case 1:
@@ -46,14 +43,48 @@ export class VertexAttacks {
         return this.#askForMissing();
       case 3:
         return { ...NOTHING, statements: this.#buildOnVoid(transaction) };
-      default:
+      case 4:
         return this.#replay();
+      default:
+        return this.#burst(transaction);
     }
+  }
+
+  /** A few vertices that are drawn at random from all that it can sign. Each is sent, or named so that nodes ask for it. */
+  #burst(ofClient: Transaction): Trouble {
+    const random = this.#random;
+    const transactions = [ofClient, ...this.#ownRivals()];
+    const to = random.integer(0, 2) === 0 ? this.#insight.honest.map(({ index }) => index) : this.#some();
+    const vertices: Vertex[] = [];
+    const statements: Stated[] = [];
+    const messages: Trouble['messages'][number][] = [];
+    for (let count = random.integer(1, BURST_MAX + 1); count > 0; count--) {
+      const parents = vertices.length > 0 && random.integer(0, 4) === 0 ? [random.pick(vertices).id] : [];
+      const vertex = this.#vertex(this.#someHeight(), parents, random.pick(transactions));
+      const isNamed = random.integer(0, 2) === 0;
+      vertices.push(vertex);
+      statements.push({ statement: { type: 'vertex', vertex }, to: isNamed ? [] : to });
+      if (isNamed) messages.push({ to, message: { type: 'query', poll: count, vertices: [vertex.id] } });
+    }
+    return { statements, messages };
+  }
+
+  /** Two rivals that no client has asked for, new ones at each height. There are none once the faults are healed. */
+  #ownRivals(): Transaction[] {
+    const { height, isHealed } = this.#insight;
+    return isHealed ? [] : [0, 1].map((payload) => transactionOf(OWN_ACCOUNT + height, [0], payload));
+  }
+
+  /** Mostly a height at which something changes: that of the chain, or one at the edge of a limit. */
+  #someHeight(): number {
+    const { vertexHeights, votingHeights } = this.#limits;
+    const edge = this.#random.pick([0, 0, 0, 1, 1 - votingHeights, 2 - vertexHeights, vertexHeights]);
+    return Math.max(0, this.#insight.height + edge + this.#random.pick([-1, 0, 0, 0, 1]));
   }
 
   /** A client's transaction in a vertex that will soon be void, or that comes from the future. */
   #misdate(transaction: Transaction): Stated {
-    const height = Math.max(0, this.#insight.height + this.#random.integer(-VERTEX_HEIGHTS_MAX, 3));
+    const height = Math.max(0, this.#insight.height + this.#random.integer(-this.#limits.vertexHeights, 3));
     return { statement: { type: 'vertex', vertex: this.#vertex(height, [], transaction) }, ...this.#audience() };
   }
 

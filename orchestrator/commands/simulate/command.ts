@@ -5,7 +5,7 @@ import { setImmediate } from 'node:timers/promises';
 import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { describePlan, milliseconds } from '../../../simulator/describe.ts';
 import { EMPTY_TALLY, type Found, runFleet, type Tally } from '../../../simulator/fleet.ts';
-import { type Calm, type Reduction, reduce } from '../../../simulator/reduction.ts';
+import { type Reduction, reduce } from '../../../simulator/reduction.ts';
 import { formatRepetition } from '../../../simulator/repetition.ts';
 import { type Shrunk, shrink } from '../../../simulator/shrink.ts';
 import { type SimulatedSystem, simulatedSystem, simulatedSystemNames } from '../../../simulator/systems.ts';
@@ -16,27 +16,9 @@ import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { interruptedBy } from '../../model/interruption.ts';
 import { suggestion } from '../../model/problems.ts';
 import { type Context, note, print, printJson, withProgramNames } from '../cli/context.ts';
+import { searchExhaustively } from './exhaustive.ts';
+import type { SimulateFlags } from './flags.ts';
 import { SimulationProgress } from './progress.ts';
-
-export interface SimulateFlags {
-  readonly seeds: number;
-  readonly from: number;
-  /** Milliseconds. */
-  readonly duration?: number;
-  readonly seed?: number;
-  readonly bug?: string;
-  readonly workers?: number;
-  readonly keepGoing: boolean;
-  readonly shrink: boolean;
-  readonly trace: boolean;
-  readonly json: boolean;
-  // These flags reduce the plan that the seed generates.
-  readonly onlyFaults?: readonly number[];
-  readonly onlyOperations?: readonly number[];
-  readonly calm?: readonly Calm[];
-  readonly nodes?: number;
-  readonly healAt?: number;
-}
 
 /** The maximum number of runs for shrinking one failure. */
 const SHRINK_RUNS_MAX = 400;
@@ -46,6 +28,7 @@ const TRACE_LINES = 40;
 export async function simulateCommand(context: Context, system: string, flags: SimulateFlags): Promise<ExitCode> {
   if (!simulatedSystemNames.includes(system)) throw unknownSystem(system, simulatedSystemNames);
   const simulation = new Simulation(context, simulatedSystem(system), flags);
+  if (flags.exhaustive !== undefined) return searchExhaustively(context, simulatedSystem(system), flags);
   return flags.seed === undefined ? simulation.many() : simulation.one(flags.seed);
 }
 

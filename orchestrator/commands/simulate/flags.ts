@@ -7,7 +7,28 @@ import { duration, integerFrom } from '../../backends/flag_values.ts';
 import type { Cli } from '../cli/cli.ts';
 import { JSON_ONLY } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
-import type { SimulateFlags } from './command.ts';
+
+export interface SimulateFlags {
+  readonly seeds: number;
+  readonly from: number;
+  /** Milliseconds. */
+  readonly duration?: number;
+  readonly seed?: number;
+  readonly bug?: string;
+  /** Names of searches, separated by commas; true for all. */
+  readonly exhaustive?: string | true;
+  readonly workers?: number;
+  readonly keepGoing: boolean;
+  readonly shrink: boolean;
+  readonly trace: boolean;
+  readonly json: boolean;
+  // These flags reduce the plan that the seed generates.
+  readonly onlyFaults?: readonly number[];
+  readonly onlyOperations?: readonly number[];
+  readonly calm?: readonly Calm[];
+  readonly nodes?: number;
+  readonly healAt?: number;
+}
 
 export function declareSimulate(command: Command, cli: Cli): void {
   command
@@ -19,6 +40,13 @@ export function declareSimulate(command: Command, cli: Cli): void {
     .option('--keep-going', 'Go on after a seed has failed', false)
     .option('--no-shrink', 'Show a failing run as it is, without reducing it')
     .option('--bug <name>', 'Plant a known bug, which must be found; a wrong name lists them')
+    .addOption(
+      new Option('--exhaustive [searches]', 'Visit every state within small bounds, instead of seeds').conflicts([
+        'seeds',
+        'from',
+        'seed',
+      ]),
+    )
     .option('--json', JSON_ONLY, false)
     .optionsGroup('Run one seed:')
     .addOption(
@@ -35,12 +63,13 @@ export function declareSimulate(command: Command, cli: Cli): void {
     .addHelpText(
       'after',
       [
-        section('Exit codes', ['0 all seeds passed, 1 a seed failed, 2 wrong usage,', '129, 130 or 143 interrupted']),
+        section('Exit codes', ['0 all seeds passed, 1 a seed failed, 2 wrong usage, 3 not finished in time,', '129, 130 or 143 interrupted']),
         examples(
           'gameday simulate kv',
           'gameday simulate kv --duration 10m --from 1000000',
           'gameday simulate kv --seed 4711 --trace',
           'gameday simulate kv --bug stale-read',
+          'gameday simulate avalanche --exhaustive',
         ),
       ].join('\n'),
     )

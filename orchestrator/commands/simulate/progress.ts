@@ -1,5 +1,6 @@
 /** Shows the progress of a simulation: one live line on a terminal, else a plain line now and then. */
 import { CLEAR_LINE } from '../../../kit/text_stream.ts';
+import type { Explored } from '../../../simulator/exhaustive/space.ts';
 import type { Tally } from '../../../simulator/fleet.ts';
 import { shorten, type Terminal, widthOf } from '../cli/terminal.ts';
 
@@ -27,6 +28,12 @@ export class SimulationProgress {
     const failed = tally.failures.length === 0 ? '' : `, ${tally.failures.length} failed`;
     const rate = `${Math.round(tally.seeds / seconds)} seeds/s, ${Math.round(tally.messages / seconds)} messages/s`;
     this.#line(`simulate   ${tally.seeds}${of} seeds${failed}, ${rate}`);
+  }
+
+  searching(sofar: readonly Explored[], spaces: number): void {
+    const states = sofar.reduce((sum, each) => sum + each.states, 0);
+    const finished = sofar.filter(({ isComplete, counterexample }) => isComplete || counterexample !== null).length;
+    this.#line(`search     ${finished} of ${spaces} finished, ${states} states`);
   }
 
   shrinking({

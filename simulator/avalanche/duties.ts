@@ -1,0 +1,182 @@
+import { Chain } from '../../services/avalanche/core/chain.ts';
+import { inputsOf } from '../../services/avalanche/core/conflicts.ts';
+import type { Consensus } from '../../services/avalanche/core/consensus.ts';
+import { resolve } from '../../services/avalanche/core/resolve.ts';
+import type {
+  ConsensusConfig,
+  Height,
+  Id,
+  Input,
+  Output,
+  Report,
+  Spending,
+  Transaction,
+  Vertex,
+} from '../../services/avalanche/core/types.ts';
+import type { Archive } from './archive.ts';
+
+/** A yes that a process gives, or would give if it were asked, for a transaction in one vertex. */
+export interface Vote {
+  readonly vertex: Vertex;
+  readonly transaction: Transaction;
+}
+
+interface Cast extends Vote {
+  /** The checkpoint that must be durable before the vote is sent; null once it is. */
+  waitsFor: Height | null;
+}
+
+/** A report that the process has made, and the transactions for which a checkpoint counts it. */
+interface Reported {
+  readonly id: Id;
+  readonly height: Height;
+  readonly shown: readonly Spending[];
+}
+
+/** An honest process, as its duties see it. */
+export interface Voter {
+  readonly core: Consensus;
+  readonly archive: Archive;
+}
+
+/** Called with the name of a duty that a process has broken, and with how it did. */
+export type OnBreach = (duty: 'votes' | 'reports', message: string) => void;
+
+type Config = Pick<ConsensusConfig, 'limits' | 'stakes'>;
+
+/**
+ * What one honest process must do for "accepted" to hold, whatever all others do. These are the duties of
+ * `services/avalanche/core/parameters.md`. Every vote that a query could get counts, whether or not anybody asks.
+ */
+export class Duties {
+  readonly #config: Config;
+  readonly #onBreach: OnBreach;
+  /** The votes that still bind, by vertex and transaction. */
+  readonly #votes = new Map<string, Cast>();
+  #reports: readonly Reported[] = [];
+
+  constructor(config: Config, onBreach: OnBreach) {
+    this.#config = config;
+    this.#onBreach = onBreach;
+  }
+
+  /** The number of votes that still bind. */
+  get size(): number {
+    return this.#votes.size;
+  }
+
+  /** The process has started. Votes and reports that it never sent do not bind it. */
+  started(voter: Voter): void {
+    for (const [key, { waitsFor }] of this.#votes) if (waitsFor !== null) this.#votes.delete(key);
+    this.#reports = this.#reports.filter(({ id }) => voter.archive.find([id]).reports.length > 0);
+    this.#checkPreferences(voter, 'after its start');
+    this.#findVotes(voter);
+  }
+
+  /** @param output without the lies of hostile nodes in the same process */
+  stepped(voter: Voter, input: Input, output: Pick<Output, 'statements' | 'certificates' | 'events'>): void {
+    for (const { statement } of output.statements)
+      if (statement.type === 'report' && statement.report.signature.length === 0)
+        this.#checkReport(voter, statement.report);
+    // TEMPORARY: a poll may turn its node.
+    const accepted = output.events.filter(({ type }) => type === 'accepted').map(({ transaction }) => transaction);
+    if (accepted.length > 0)
+      for (const each of [...voter.archive.vertices].flatMap(({ transactions }) => transactions))
+        if (accepted.includes(each.id))
+          for (const [key, vote] of this.#votes) if (areRivals(vote.transaction, each)) this.#votes.delete(key);
+    this.#checkPreferences(voter, 'any more');
+    if (output.certificates.length > 0 || mayBringVotes(input)) this.#findVotes(voter);
+  }
+
+  /** The certificates up to a height are durable. @returns the votes that can be sent from now on */
+  stored({ core }: Voter, height: Height): Vote[] {
+    const sent: Vote[] = [];
+    for (const [key, vote] of this.#votes) {
+      if (vote.waitsFor !== null && vote.waitsFor <= height) {
+        vote.waitsFor = null;
+        sent.push(vote);
+      }
+      // Until then a crash can take the process back to a checkpoint at which the vote still binds.
+      if (height === core.height && !this.#binds(core, vote)) this.#votes.delete(key);
+    }
+    if (this.#reports.length > 0) this.#reports = this.#reports.filter((report) => report.height > height);
+    return sent;
+  }
+
+  #binds(core: Consensus, { vertex, transaction }: Vote): boolean {
+    return core.stateOf(transaction) !== 'spent' && !this.#isVoid(core, vertex);
+  }
+
+  #isVoid({ height }: Consensus, vertex: Vertex): boolean {
+    return vertex.height + this.#config.limits.vertexHeights <= height + 1;
+  }
+
+  /** Duty 1: a process prefers what it has voted for until that is decided, or the vertex is void. */
+  #checkPreferences({ core }: Voter, when: string): void {
+    for (const vote of this.#votes.values())
+      if (!core.isPreferred(vote.transaction.id) && this.#binds(core, vote))
+        this.#onBreach('votes', `${describe(vote)}, and does not prefer it ${when}`);
+  }
+
+  /** Duty 2: a report shows everything that its process has voted for. */
+  #checkReport({ core, archive }: Voter, report: Report): void {
+    // The checkpoint became final in the step that made the report.
+    if (report.height <= core.height) return;
+    const chain = new Chain(this.#config.limits, { ...core.snapshot(), contested: [] });
+    const vertexOf = (id: Id) =>
+      archive.find([id]).vertices.find((vertex) => !chain.isVoid(vertex) && !chain.isSettled(id));
+    // A checkpoint of this report alone makes final exactly what the report shows.
+    const shown = resolve([report], chain, this.#config.stakes, vertexOf).final;
+    this.#reports = [...this.#reports, { id: report.id, height: report.height, shown }];
+    for (const vote of this.#votes.values())
+      if (this.#binds(core, vote) && !shown.some(({ id }) => id === vote.transaction.id))
+        this.#onBreach('reports', `${describe(vote)}, and its report for checkpoint ${report.height} does not show it`);
+  }
+
+  #findVotes({ core, archive }: Voter): void {
+    for (const vertex of archive.vertices) {
+      const bits = core.votesOn(vertex.id);
+      if (bits === 0) continue;
+      for (const [bit, transaction] of vertex.transactions.entries()) {
+        const key = `${vertex.id}/${transaction.id}`;
+        if (((bits >>> bit) & 1) === 0 || this.#votes.has(key)) continue;
+        const vote = { vertex, transaction, waitsFor: core.height };
+        this.#checkVote(core, vote);
+        this.#votes.set(key, vote);
+      }
+    }
+  }
+
+  /** Duties 3 and 4: a vote fits the report that its process has made before, and comes in time. */
+  #checkVote(core: Consensus, vote: Vote): void {
+    const { vertex, transaction } = vote;
+    if (core.height >= vertex.height + this.#config.limits.votingHeights)
+      this.#onBreach('votes', `${describe(vote)} as late as checkpoint ${core.height}`);
+    for (const { height, shown } of this.#reports) {
+      if (height !== core.height + 1 || shown.some(({ id }) => id === transaction.id)) continue;
+      const rival = shown.find((other) => areRivals(other, transaction));
+      if (rival !== undefined)
+        this.#onBreach('reports', `${describe(vote)} after it reported the rival ${rival.id} for checkpoint ${height}`);
+      if (core.snapshot().contested.some((other) => shareInput(other, transaction)))
+        this.#onBreach('reports', `${describe(vote)} on a contested input, and its report did not show it`);
+    }
+  }
+}
+
+/** Without a new checkpoint, only vertices and stored preferences lead to new votes. */
+function mayBringVotes(input: Input): boolean {
+  if (input.type !== 'statement') return input.type === 'found';
+  return input.statement.type === 'vertex' || input.statement.type === 'preference';
+}
+
+function describe({ vertex, transaction }: Vote): string {
+  return `voted for ${transaction.id} in vertex ${vertex.id}`;
+}
+
+function shareInput(a: Spending, b: Spending): boolean {
+  return inputsOf(a).some((input) => inputsOf(b).includes(input));
+}
+
+export function areRivals(a: Spending, b: Spending): boolean {
+  return a.id !== b.id && shareInput(a, b);
+}
