@@ -206,7 +206,7 @@ const LAYERS: readonly Layer[] = [
     files: 'simulator/',
     may: CORE_BASICS,
     mayNot: ['simulator/<name>/'],
-    packages: /^node:worker_threads$/,
+    packages: /^node:(worker_threads|inspector\/promises)$/,
     why: 'the engine of the simulator knows no system',
   },
   {

@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads';
+import { addReached, type Reached } from './coverage.ts';
 import type { Failure } from './types.ts';
 
 /** Beside this file, with the same ending. */
@@ -22,6 +23,8 @@ export interface Tally {
   readonly stats: Readonly<Record<string, number>>;
   /** Ascending by seed. */
   readonly failures: readonly Found[];
+  /** Only with `coverage`. */
+  readonly reached?: Reached;
 }
 
 export const EMPTY_TALLY: Tally = { seeds: 0, messages: 0, events: 0, simulatedUs: 0, stats: {}, failures: [] };
@@ -39,6 +42,8 @@ export interface Assignment {
   readonly bug: string | null;
   /** Whether a batch goes on after a failure. */
   readonly keepGoing: boolean;
+  /** Whether the tally says which parts of the core have run. */
+  readonly coverage?: boolean;
 }
 
 export interface FleetOptions extends Assignment {
@@ -61,7 +66,7 @@ const BATCH_SEEDS = 4;
  * those under way are finished, so that the failure reported is that of the lowest seed, however many workers there are.
  */
 export async function runFleet(options: FleetOptions): Promise<Tally> {
-  const { system, bug, keepGoing, signal } = options;
+  const { system, bug, keepGoing, coverage, signal } = options;
   let tally = EMPTY_TALLY;
   let next = options.from;
   const end = options.from + options.count;
@@ -77,7 +82,7 @@ export async function runFleet(options: FleetOptions): Promise<Tally> {
     options.onProgress?.(tally);
   };
   const workersMax = Math.max(1, Math.min(options.workers, Math.ceil(options.count / BATCH_SEEDS)));
-  const assignment: Assignment = { system, bug, keepGoing };
+  const assignment: Assignment = { system, bug, keepGoing, coverage };
   const all = Array.from({ length: workersMax }, () => work(assignment, takeBatch, report, signal));
   await Promise.all(all);
   return keepGoing ? tally : { ...tally, failures: tally.failures.slice(0, 1) };
@@ -90,7 +95,9 @@ async function work(
   report: (tally: Tally) => void,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  const worker = new Worker(WORKER, { workerData: assignment });
+  // Code from Node's compile cache has no counters for its blocks.
+  const env = assignment.coverage ? { NODE_DISABLE_COMPILE_CACHE: '1' } : undefined;
+  const worker = new Worker(WORKER, { workerData: assignment, env });
   try {
     await new Promise<void>((resolve, reject) => {
       const ask = () => {
@@ -121,5 +128,6 @@ export function addTallies(a: Tally, b: Tally): Tally {
     simulatedUs: a.simulatedUs + b.simulatedUs,
     stats,
     failures: [...a.failures, ...b.failures].sort((x, y) => x.seed - y.seed),
+    reached: b.reached === undefined ? a.reached : addReached(a.reached ?? {}, b.reached),
   };
 }

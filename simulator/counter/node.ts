@@ -168,12 +168,13 @@ export class SimulatedNode {
   }
 
   #begin(): void {
-    this.replica = new Replica(this.#keysMax());
+    this.replica = new Replica(this.#keysMax(), this.#setup.unhashedMax);
     this.#inbox = new Inbox(0);
     this.#author = new Author({
       node: this.number,
       life: `${this.number}.${++this.#lives}`,
       replica: this.replica,
+      limits: this.#setup.delta,
       settle: (operation, outcome) => operation.answer(outcome),
     });
     const isKnown = this.#variation.knowsJournal !== false;
@@ -194,7 +195,8 @@ export class SimulatedNode {
   /** Only once the stream was read to its end is it known what stands last on the node's subject, and which of its operations were counted. */
   #flush(): void {
     if (!this.isReady) return;
-    const publication = this.#author!.next();
+    const { messageBytes } = this.#setup;
+    const publication = this.#author!.next(messageBytes[this.#ticket % messageBytes.length]);
     if (publication === null) return;
     this.#sent = publication;
     this.#sentAt = this.#world.now;

@@ -1,4 +1,7 @@
 import type { Prng } from '../../kit/prng.ts';
+import { DELTA_LIMITS } from '../../services/counter/core/author.ts';
+import { UNHASHED_MAX } from '../../services/counter/core/replica.ts';
+import { drawLimits } from '../limits.ts';
 import { generateStarPlan, START_US } from '../star/plan.ts';
 import type { Fault, Micros, Target } from '../types.ts';
 import type { CounterAction, CounterOperation, CounterPlan, CounterSetup } from './types.ts';
@@ -8,6 +11,8 @@ const SPAN_US = 6_000 * MS;
 /** The number of base-4 digits that a double holds exactly. */
 const DIGITS = 26;
 const COUNTERS_MAX = 12;
+/** What a NATS server takes by default, and the least that holds any one operation. */
+const MESSAGE_BYTES = { usual: 1024 * 1024, least: 210 };
 
 export function generateCounterPlan(seed: number): CounterPlan {
   return generateStarPlan(seed, {
@@ -21,9 +26,13 @@ export function generateCounterPlan(seed: number): CounterPlan {
 }
 
 function generateSetup(random: Prng): CounterSetup {
-  return {
+  const limits = random.fork('limits');
+  const setup: CounterSetup = {
     durability: random.pick(['stream', 'stream', 'journal'] as const),
     keysMax: 1024,
+    delta: drawLimits(limits, DELTA_LIMITS, { operations: [1, 2], counters: [1, 2] }),
+    unhashedMax: UNHASHED_MAX,
+    messageBytes: [MESSAGE_BYTES.usual],
     snapshotMessages: random.pick([5, 20, 100]),
     duplicateWindowUs: random.pick([100 * MS, 120_000 * MS]),
     patienceUs: random.pick([50 * MS, 200 * MS]),
@@ -32,6 +41,13 @@ function generateSetup(random: Prng): CounterSetup {
     unreadable: random.pick([0, 0, 0, 0.01]),
     rejected: random.pick([0, 0, 0.05]),
   };
+  const { usual, least } = MESSAGE_BYTES;
+  return drawLimits(limits, setup, {
+    unhashedMax: [1, 2],
+    snapshotMessages: [1, 2],
+    // Servers of one cluster may have different limits.
+    messageBytes: [[least], [usual, usual, least]],
+  });
 }
 
 function generateOperations(random: Prng): CounterOperation[] {

@@ -1,4 +1,4 @@
-import type { Reply } from '../../services/counter/core/author.ts';
+import type { DeltaLimits, Reply } from '../../services/counter/core/author.ts';
 import type { Micros, NodeNumber, Plan, Scheduled, Target } from '../types.ts';
 
 /** The same for all nodes. */
@@ -7,6 +7,11 @@ export interface CounterSetup {
   readonly durability: 'stream' | 'journal';
   /** Idempotency keys that the replicated table keeps. */
   readonly keysMax: number;
+  readonly delta: DeltaLimits;
+  /** Counters that may wait for their hash. */
+  readonly unhashedMax: number;
+  /** The server's limit on a message. A node asks for it at each message, and gets one of these in turn. */
+  readonly messageBytes: readonly number[];
   /** A snapshot is stored, and what is older than the one before deleted, after so many messages. */
   readonly snapshotMessages: number;
   /** The server knows the ids of messages for so long. */

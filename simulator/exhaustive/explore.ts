@@ -29,8 +29,10 @@ export function explore<State extends object, Move>(
       assert(fingerprints.of(replayed) === fingerprint, `${space.name}: a copied state differs from its replay`);
       onProgress({ ...sofar(), isComplete: false, counterexample: null });
     }
-    for (const move of space.moves(state)) {
-      const next = copyState(state);
+    const offered = space.moves(state);
+    for (const move of offered) {
+      // Nothing needs the state after its last move.
+      const next = move === offered.at(-1) ? state : copyState(state);
       moves += 1;
       path.push(move);
       if (space.apply(next, move)) visit(next);

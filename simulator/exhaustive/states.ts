@@ -46,7 +46,7 @@ function copy(value: unknown, copies: Map<object, object>): unknown {
 }
 
 /** What follows in the stream of numbers that a fingerprint is made of. */
-const TAG = { atom: 1, seen: 2, array: 3, map: 4, set: 5, object: 6, end: 7 } as const;
+const TAG = { atom: 1, seen: 2, array: 3, map: 4, set: 5, integer: 6, end: 7 } as const;
 
 /** Gives equal states the same number of 53 bits. Among ten million states, two share one by chance once in 200 searches. */
 export class Fingerprints {
@@ -75,6 +75,10 @@ export class Fingerprints {
   #walk(value: unknown): void {
     // Each core makes its own closures, over things that are constant.
     if (typeof value === 'function') return;
+    if (typeof value === 'number' && value === (value & 0xffffff)) {
+      this.#add(TAG.integer, value);
+      return;
+    }
     if (typeof value !== 'object' || value === null || isConstant(value)) {
       this.#add(TAG.atom, this.#atomOf(value));
       return;
@@ -102,11 +106,8 @@ export class Fingerprints {
   }
 
   #walkFields(object: Fields): void {
-    for (const name in object) {
-      if (this.#ignored.has(name)) continue;
-      this.#add(TAG.object, this.#atomOf(name));
-      this.#walk(object[name]);
-    }
+    // The place of an object and its values say what it is, so the names of its fields do not count.
+    for (const name in object) if (!this.#ignored.has(name)) this.#walk(object[name]);
     this.#add(TAG.end, 0);
   }
 

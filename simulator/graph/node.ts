@@ -83,9 +83,9 @@ export class SimulatedNode {
       this.#watcher.knows(entry);
       if (this.#variation.remembers === false && entry.operation.action === 'remove')
         this.replica.prune(entry.operation.time, true);
-    });
+    }, this.#setup.limits);
     this.#ledger.load(this.#disk.values());
-    this.#exchange = new Exchange(`n${this.number}`, this.replica.operations);
+    this.#exchange = new Exchange(`n${this.number}`, this.replica.operations, this.#setup.limits);
     this.timer();
   }
 
@@ -137,7 +137,12 @@ export class SimulatedNode {
     this.#store(writing);
     const entries = writing.own.flatMap((each) => each.entries);
     this.#ledger.committed(entries);
-    this.#send(inMessages(entries.map(({ text }) => text)));
+    this.#send(
+      inMessages(
+        entries.map(({ text }) => text),
+        this.#setup.limits,
+      ),
+    );
     if (this.#variation.acknowledges !== 'begun') this.#answer(writing);
     this.#write();
   }

@@ -1,4 +1,6 @@
 import type { Prng } from '../../kit/prng.ts';
+import { CORE_LIMITS, type CoreLimits } from '../../services/graph/core/limits.ts';
+import { drawLimits, type SmallLimits } from '../limits.ts';
 import { generateStarPlan, START_US } from '../star/plan.ts';
 import type { Fault, Micros, Target } from '../types.ts';
 import type { GraphOperation, GraphPlan, GraphSetup } from './types.ts';
@@ -9,6 +11,17 @@ const HOUR_US = 3_600_000 * MS;
 const OPERATIONS = 240;
 const SESSIONS = 6;
 const SHARED = 10;
+const SMALL_LIMITS: SmallLimits<CoreLimits> = {
+  listedHashes: [1, 2],
+  messageCharacters: [1, 500],
+  sentCharacters: [1, 500],
+  wantedOperations: [1, 2, 8],
+  patienceMs: [200, 500],
+  goneMs: [1500, 2500],
+  latestOperations: [1, 2],
+  bucketIds: [1, 2],
+  pageCharacters: [1, 100],
+};
 
 export function generateGraphPlan(seed: number): GraphPlan {
   return generateStarPlan(seed, {
@@ -23,6 +36,7 @@ export function generateGraphPlan(seed: number): GraphPlan {
 
 function generateSetup(random: Prng): GraphSetup {
   return {
+    limits: drawLimits(random.fork('limits'), CORE_LIMITS, SMALL_LIMITS),
     skewUs: random.pick([0, 0, 500 * MS, HOUR_US]),
     helloUs: random.pick([100 * MS, 1000 * MS]),
     attemptUs: random.pick([300 * MS, 1000 * MS]),

@@ -1,4 +1,5 @@
-import { compare, type Entry, type PropertyValue } from '../../services/graph/core/operation.ts';
+import type { Filter } from '../../services/graph/core/element_index.ts';
+import { compare, type ElementKind, type Entry, type PropertyValue } from '../../services/graph/core/operation.ts';
 import type { Replica } from '../../services/graph/core/replica.ts';
 import { InvariantError, type NodeNumber } from '../types.ts';
 
@@ -88,11 +89,39 @@ export class Reference {
       if (shown !== expected)
         throw new InvariantError('safety', 'resolution', `node ${node} shows ${shown} for ${name}, not ${expected}`);
     }
+    for (const kind of ['node', 'edge'] as const) this.#checkLists(node, replica, kind);
     for (const [name, value] of this.#sessions) {
       const [element, id] = name.split(' ') as ['node' | 'edge', string];
       const shown = replica.get(element, id)?.properties.value;
       if (value !== null && shown !== value)
         throw new InvariantError('safety', 'session-order', `${name} is ${shown}, and its client wrote ${value} last`);
     }
+  }
+
+  /** Pages and counts show exactly the elements that are there, with every filter that one of them matches. */
+  #checkLists(node: NodeNumber, replica: Replica, kind: ElementKind): void {
+    const ids = [...this.#known.keys()].filter((name) => name.startsWith(kind)).map((name) => name.split(' ')[1]!);
+    const there = ids.filter((id) => replica.get(kind, id) !== null).sort();
+    const filters = there.flatMap((id): Filter[] => {
+      const { type, from, to } = replica.get(kind, id)!;
+      return from === undefined ? [{ type }] : [{ from }, { type, to }, { from, to }, { from, type: 'other' }];
+    });
+    for (const filter of [{}, ...filters]) {
+      const fields = Object.entries(filter) as [keyof Filter, string][];
+      const expected = there.filter((id) => fields.every(([field, value]) => replica.get(kind, id)![field] === value));
+      const listed = listAll(replica, kind, filter);
+      if (listed.join() === expected.join() && replica.count(kind, filter) === expected.length) continue;
+      const message = `node ${node} lists [${listed}] for ${JSON.stringify(filter)}, not [${expected}]`;
+      throw new InvariantError('safety', 'resolution', message);
+    }
+  }
+}
+
+function listAll(replica: Replica, kind: ElementKind, filter: Filter): string[] {
+  const ids: string[] = [];
+  for (;;) {
+    const { elements, isCut } = replica.list(kind, { ...filter, limit: 3, after: ids.at(-1) });
+    ids.push(...elements.map(({ id }) => id));
+    if (!isCut) return ids;
   }
 }

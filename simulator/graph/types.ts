@@ -1,7 +1,9 @@
+import type { CoreLimits } from '../../services/graph/core/limits.ts';
 import type { Letter } from '../../services/graph/core/messages.ts';
 import type { Micros, NodeNumber, Plan, Scheduled, Target } from '../types.ts';
 
 export interface GraphSetup {
+  readonly limits: CoreLimits;
   /** By which the nodes' clocks differ, beside what the weather says: in turn none, so much ahead, and so much behind. */
   readonly skewUs: Micros;
   /** The interval at which a node announces its state to the others. */

@@ -31,7 +31,7 @@ const PROBE_REGISTER = 0xffff;
 export class KvDriver implements Driver<Message, KvOperation, KvAction>, NodeWatcher {
   readonly nodes = new Map<NodeId, SimulatedNode>();
   readonly invariants: Invariants;
-  readonly reference = new Reference();
+  readonly reference: Reference;
   readonly clients: Clients;
   readonly operator: Operator;
   readonly coverage: Coverage;
@@ -44,6 +44,7 @@ export class KvDriver implements Driver<Message, KvOperation, KvAction>, NodeWat
   constructor(world: World<Message>, plan: KvPlan, variation: KvVariation) {
     this.#world = world;
     this.#plan = plan;
+    this.reference = new Reference(plan.setup.rememberedMax);
     this.#variation = variation;
     const { setup } = plan;
     this.coverage = new Coverage(world, this.nodes);
@@ -60,7 +61,7 @@ export class KvDriver implements Driver<Message, KvOperation, KvAction>, NodeWat
   }
 
   #nodeParts(setup: KvSetup): NodeParts {
-    const options = { rememberedMax: setup.rememberedMax };
+    const options = { rememberedMax: setup.rememberedMax, limits: setup.store };
     return {
       setup,
       variation: this.#variation,

@@ -151,13 +151,16 @@ export class SimulatedNode {
     const prefix = `${this.id}.${this.incarnation}`;
     this.#entriesSinceSnapshot = 0;
     this.#snapshotUnderWay = null;
-    const commit = new GroupCommit({
-      persisted: (number, messages) => {
-        engine.send(messages);
-        engine.input({ type: 'persisted', number });
+    const commit = new GroupCommit(
+      {
+        persisted: (number, messages) => {
+          engine.send(messages);
+          engine.input({ type: 'persisted', number });
+        },
+        synced: () => {},
       },
-      synced: () => {},
-    });
+      this.#parts.setup.groupBytes,
+    );
     this.#logFile = new LogFile(this.#world, this.id, this.stored, this.#parts.variation.release ?? 'synced', commit);
     const leaderKnown = () => this.leader !== null;
     this.#writes = new Writes(
@@ -360,7 +363,7 @@ export class SimulatedNode {
     if (this.appliedIndex <= (this.stored.snapshot?.meta.index ?? 0)) return;
     const meta = this.engine.snapshotMeta(this.appliedIndex);
     if (meta === null) return;
-    const data = Buffer.concat([...this.store.snapshot()]);
+    const data = Buffer.concat([...this.store.snapshot(this.#parts.setup.storeChunkBytes)]);
     this.#snapshotUnderWay = { meta: { ...meta, size: data.length }, data };
     this.#world.write(this.id, SNAPSHOT_FILE);
   }

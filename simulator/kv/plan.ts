@@ -1,4 +1,7 @@
 import { Prng } from '../../kit/prng.ts';
+import { STORE_LIMITS } from '../../services/kv/core/store/limits.ts';
+import { GROUP_BYTES_MAX } from '../../services/kv/driver/group_commit.ts';
+import { drawLimits } from '../limits.ts';
 import type { Micros, Target } from '../types.ts';
 import { generateWeather } from '../weather.ts';
 import { generateFaults } from './fault_schedules.ts';
@@ -20,7 +23,7 @@ const RECOVER_WITHIN_US = 20_000_000;
 export function generateKvPlan(seed: number, options: KvPlanOptions = {}): KvPlan {
   const random = new Prng(seed).fork('kv plan');
   const nodes = random.pick([3, 3, 3, 4, 5, 5]);
-  const setup = generateSetup(random.fork('setup'));
+  const setup = withSmallLimits(random.fork('limits'), generateSetup(random.fork('setup')));
   const spanUs = options.spanUs ?? 8_000_000;
   const healAtUs = START_US + spanUs;
   return {
@@ -53,9 +56,37 @@ function generateSetup(random: Prng): KvSetup {
     snapshotEntries: random.pick([8, 20, 100]),
     segmentRecords: random.pick([3, 10, 50]),
     rememberedMax: 100_000,
+    store: STORE_LIMITS,
+    groupBytes: GROUP_BYTES_MAX,
+    storeChunkBytes: 256 * 1024,
     attemptUs: random.pick([300_000, 700_000, 2_000_000]),
     answerLoss: random.pick([0, 0.02]),
     connectionsBreak: random.integer(0, 2) === 0,
+  };
+}
+
+function withSmallLimits(random: Prng, setup: KvSetup): KvSetup {
+  const small = {
+    snapshotEntries: [1, 2],
+    segmentRecords: [1, 2],
+    rememberedMax: [1, 2, 8],
+    groupBytes: [1, 150],
+    storeChunkBytes: [1, 150],
+  };
+  return {
+    ...drawLimits(random, setup, small),
+    raft: drawLimits(random, setup.raft, {
+      appendBytesMax: [1],
+      appendsInflightMax: [1, 2],
+      uncommittedBytesMax: [1, 300],
+      entriesKeptAfterSnapshot: [0, 1],
+    }),
+    store: drawLimits(random, setup.store, {
+      segmentBytesMin: [1, 200],
+      segmentBytesMax: [1, 300],
+      blockEntries: [1, 2],
+      pageBytes: [1, 150],
+    }),
   };
 }
 

@@ -10,6 +10,8 @@ export interface Tracked {
   /** Everything up to here was answered before the request began. */
   readonly after: LogIndex;
   index: LogIndex;
+  /** Its idempotency key was forgotten, and it has taken effect again. */
+  isRepeated?: true;
 }
 
 /** An attempt at a request, by the id in its command. */
@@ -43,11 +45,12 @@ const NEVER: readonly Version[] = [{ index: 0, value: null }];
  * the order after everything that was answered before it began.
  */
 export class Reference {
+  readonly #rememberedMax: number;
   readonly #attempts = new Map<string, Attempt>();
   /** By log index; null where there is no command. */
   readonly #expected: (Expected | null)[] = [null];
   readonly #versions = new Map<string, Version[]>();
-  /** The result recorded for each idempotency key. */
+  /** The result recorded for each idempotency key, oldest first. */
   readonly #remembered = new Map<string, Expected>();
   readonly #hashes: (string | undefined)[] = [];
   /** Up to here the order is fixed by answers that clients have. */
@@ -55,6 +58,11 @@ export class Reference {
   reads = 0;
   writes = 0;
   replays = 0;
+
+  /** @param rememberedMax idempotency keys that the store keeps */
+  constructor(rememberedMax = Number.POSITIVE_INFINITY) {
+    this.#rememberedMax = rememberedMax;
+  }
 
   /** A request begins. */
   track(name: string, idempotencyKey: string | undefined): Tracked {
@@ -86,7 +94,8 @@ export class Reference {
     if (attempt.isRefused) violated('exactly-once', `${name}: committed at ${index}, but was refused`);
     const known = idempotencyKey === undefined ? undefined : this.#remembered.get(idempotencyKey);
     if (known !== undefined) return { ...known, requestId, replayed: true, attempt };
-    if (attempt.index > 0)
+    if (idempotencyKey !== undefined && attempt.request.index > 0) attempt.request.isRepeated = true;
+    else if (attempt.index > 0)
       violated(
         'exactly-once',
         `${name}: committed at ${attempt.index} and again at ${index}, without an idempotency key`,
@@ -95,6 +104,7 @@ export class Reference {
     attempt.request.index = index;
     const expected = { requestId, ...this.#change(index, command), replayed: false, attempt };
     if (idempotencyKey !== undefined) this.#remembered.set(idempotencyKey, expected);
+    if (this.#remembered.size > this.#rememberedMax) this.#remembered.delete(this.#remembered.keys().next().value!);
     return expected;
   }
 
@@ -142,6 +152,8 @@ export class Reference {
     const { name, index, after } = request;
     this.writes += 1;
     if (index === 0) violated('durability', `${name} was acknowledged, but never committed`);
+    // The answer may be that of any of its effects. Each was checked when it was applied.
+    if (request.isRepeated) return;
     const expected = this.#expected[index]!;
     if (result.replayed) this.replays += 1;
     if (result.outcome !== expected.outcome || (result.entry?.value ?? null) !== expected.value)

@@ -1,6 +1,7 @@
 import type { Prng } from '../../kit/prng.ts';
 import type { Rules } from '../../services/kv/core/raft/rules.ts';
 import type { NodeId, RaftConfig, Restored } from '../../services/kv/core/raft/types.ts';
+import type { StoreLimits } from '../../services/kv/core/store/limits.ts';
 import type { KvStore, StoreOptions } from '../../services/kv/core/store/store.ts';
 import type { Core } from '../../services/kv/driver/engine.ts';
 import type { Micros, Plan, Scheduled, Target } from '../types.ts';
@@ -18,6 +19,11 @@ export interface KvSetup {
   readonly segmentRecords: number;
   /** Idempotency keys that the replicated table keeps. */
   readonly rememberedMax: number;
+  readonly store: StoreLimits;
+  /** Bytes of entries in one group commit. */
+  readonly groupBytes: number;
+  /** Bytes in one chunk of a snapshot that the store writes. */
+  readonly storeChunkBytes: number;
   /** A client gives up waiting for a node after this long, and asks another one if the request has an idempotency key. */
   readonly attemptUs: Micros;
   /** Share of the nodes' answers that never reach the client. */

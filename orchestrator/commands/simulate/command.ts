@@ -19,6 +19,7 @@ import { type Context, note, print, printJson, withProgramNames } from '../cli/c
 import { searchExhaustively } from './exhaustive.ts';
 import type { SimulateFlags } from './flags.ts';
 import { SimulationProgress } from './progress.ts';
+import { describeUnreached, unreachedBranches } from './unreached.ts';
 
 /** The maximum number of runs for shrinking one failure. */
 const SHRINK_RUNS_MAX = 400;
@@ -101,7 +102,7 @@ class Simulation {
   }
 
   async many(): Promise<ExitCode> {
-    const { seeds, from, duration, workers, keepGoing } = this.#flags;
+    const { seeds, from, duration, workers, keepGoing, coverage } = this.#flags;
     const progress = new SimulationProgress(this.#context.terminal, duration === undefined ? seeds : null);
     const startedAt = performance.now();
     const { signal } = this.#context.signals;
@@ -113,6 +114,7 @@ class Simulation {
         bug: this.#bug,
         from,
         keepGoing,
+        coverage,
         count: duration === undefined ? seeds : Infinity,
         workers: workers ?? availableParallelism(),
         signal: until,
@@ -131,11 +133,13 @@ class Simulation {
     for (const found of tally.failures) findings.push({ found, shrunk: await this.#shrink(found) });
     const concluded = findings.length > 0 ? EXIT.fail : tally.seeds === 0 ? EXIT.inconclusive : EXIT.pass;
     const exitCode = interruption ? EXIT[interruption] : concluded;
+    const unreached = tally.reached && unreachedBranches(tally.reached);
     if (this.#flags.json) {
-      printJson(this.#context, { exitCode, ...this.#document(tally, elapsedMs, findings, outcome) });
+      printJson(this.#context, { exitCode, ...this.#document(tally, elapsedMs, findings, outcome), unreached });
       return exitCode;
     }
     for (const finding of findings) this.#show(finding);
+    if (unreached !== undefined) print(this.#context, describeUnreached(unreached));
     print(this.#context, this.#summary(tally, elapsedMs, outcome));
     return exitCode;
   }

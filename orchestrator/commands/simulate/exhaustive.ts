@@ -40,7 +40,14 @@ export async function searchExhaustively(
   const concluded = broken.length > 0 ? EXIT.fail : complete < spaces.length ? EXIT.inconclusive : EXIT.pass;
   const exitCode = interruption ? EXIT[interruption] : concluded;
   if (flags.json) {
-    printJson(context, { exitCode, system: system.name, bug, seconds, interrupted: interruption ?? null, spaces: explored });
+    printJson(context, {
+      exitCode,
+      system: system.name,
+      bug,
+      seconds,
+      interrupted: interruption ?? null,
+      spaces: explored,
+    });
     return exitCode;
   }
   const { outColors: colors } = context.terminal;
@@ -74,7 +81,10 @@ function chooseSpaces(system: SimulatedSystem, chosen: SimulateFlags['exhaustive
   const wanted = [...new Set(chosen.split(','))];
   const unknown = wanted.find((name) => !names.includes(name));
   if (unknown === undefined) return wanted;
-  throw new GamedayError('USAGE', `unknown search "${unknown}": expected ${names.join(', ')}${suggestion(unknown, names)}`);
+  throw new GamedayError(
+    'USAGE',
+    `unknown search "${unknown}": expected ${names.join(', ')}${suggestion(unknown, names)}`,
+  );
 }
 
 function describeSpace({ name, bounds, states, moves, isComplete, counterexample }: Explored, width: number): string {

@@ -19,6 +19,7 @@ export interface SimulateFlags {
   readonly exhaustive?: string | true;
   readonly workers?: number;
   readonly keepGoing: boolean;
+  readonly coverage: boolean;
   readonly shrink: boolean;
   readonly trace: boolean;
   readonly json: boolean;
@@ -38,6 +39,7 @@ export function declareSimulate(command: Command, cli: Cli): void {
     .option('--duration <duration>', 'Run seeds for this time instead, e.g. 90s or 10m', duration)
     .option('--workers <count>', 'Number of threads (default: one per core)', integerFrom(1))
     .option('--keep-going', 'Go on after a seed has failed', false)
+    .option('--coverage', 'List the branches of the core that no seed reaches', false)
     .option('--no-shrink', 'Show a failing run as it is, without reducing it')
     .option('--bug <name>', 'Plant a known bug, which must be found; a wrong name lists them')
     .addOption(
@@ -45,6 +47,7 @@ export function declareSimulate(command: Command, cli: Cli): void {
         'seeds',
         'from',
         'seed',
+        'coverage',
       ]),
     )
     .option('--json', JSON_ONLY, false)
@@ -52,7 +55,7 @@ export function declareSimulate(command: Command, cli: Cli): void {
     .addOption(
       new Option('--seed <seed>', 'Run only this seed')
         .argParser(integerFrom(0))
-        .conflicts(['seeds', 'from', 'duration', 'workers', 'keepGoing']),
+        .conflicts(['seeds', 'from', 'duration', 'workers', 'keepGoing', 'coverage']),
     )
     .option('--trace', 'Print every event', false)
     .option('--only-faults <positions>', 'Keep only these faults, e.g. 3,7,12-18 or none', positions)
@@ -63,7 +66,10 @@ export function declareSimulate(command: Command, cli: Cli): void {
     .addHelpText(
       'after',
       [
-        section('Exit codes', ['0 all seeds passed, 1 a seed failed, 2 wrong usage, 3 not finished in time,', '129, 130 or 143 interrupted']),
+        section('Exit codes', [
+          '0 all seeds passed, 1 a seed failed, 2 wrong usage, 3 not finished in time,',
+          '129, 130 or 143 interrupted',
+        ]),
         examples(
           'gameday simulate kv',
           'gameday simulate kv --duration 10m --from 1000000',

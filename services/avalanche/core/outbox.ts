@@ -49,7 +49,9 @@ export class Requests {
     const last = this.#asked.get(id);
     if (last === undefined) return null;
     this.#asked.delete(id);
-    this.#askedOf.set(last.from, this.#askedOf.get(last.from)! - 1);
+    const left = this.countOf(last.from) - 1;
+    if (left === 0) this.#askedOf.delete(last.from);
+    else this.#askedOf.set(last.from, left);
     return last.from;
   }
 

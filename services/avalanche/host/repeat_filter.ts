@@ -1,4 +1,4 @@
-import { VIEWS_AHEAD_MAX as VIEWS_KEPT } from '../core/agreement.ts';
+import { LIMITS } from '../core/limits.ts';
 import { authorOf, heightOf, idOf, type SignedStatement } from '../core/statements.ts';
 import type { Height, Id, NodeIndex } from '../core/types.ts';
 
@@ -50,7 +50,7 @@ export class RepeatFilter {
     const known = this.#entryOf(height, statement);
     if (known.isTaken) return false;
     // The core keeps only some statements for the height after its next one, and none for views far ahead, so these may be passed to it again.
-    known.isTaken = ahead === 1 && viewOf(statement) <= this.#standing.view + VIEWS_KEPT;
+    known.isTaken = ahead === 1 && viewOf(statement) <= this.#standing.view + LIMITS.viewsAhead;
     return true;
   }
 

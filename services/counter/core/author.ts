@@ -46,11 +46,17 @@ export interface AuthorOptions<O extends Operation> {
   readonly replica: Replica;
   /** Called while a message is applied: the counters are those at its place in the stream. */
   readonly settle: (operation: O, outcome: Outcome) => void;
+  readonly limits?: DeltaLimits;
 }
 
-/** Bounds of one delta. With names of full length it has less than the megabyte that a NATS server takes by default. */
-const OPERATIONS_MAX = 10_000;
-const CHANGES_MAX = 2_000;
+/** Bounds of one delta. */
+export interface DeltaLimits {
+  readonly operations: number;
+  readonly counters: number;
+}
+
+/** With names of full length such a delta has less than the megabyte that a NATS server takes by default. */
+export const DELTA_LIMITS: DeltaLimits = { operations: 10_000, counters: 2_000 };
 /** Bytes that a delta needs at most: for itself, for each counter beside its name, and for each idempotency key. */
 const DELTA_BYTES = 128;
 const CHANGE_BYTES = 40;
@@ -331,7 +337,7 @@ export class Author<O extends Operation> {
 
   /** @param chosen in the place of what waits; the delta then has an id of its own */
   #composeDelta({ chosen, bytesMax = 0 }: { readonly chosen?: readonly O[]; readonly bytesMax?: number }): Flight<O> {
-    const { node } = this.#options;
+    const { node, limits = DELTA_LIMITS } = this.#options;
     const { index, last } = this.#member();
     const changes = new Map<
       string,
@@ -351,7 +357,7 @@ export class Author<O extends Operation> {
       bytes += (change === undefined ? name.length + CHANGE_BYTES : 0) + (key === undefined ? 0 : KEY_BYTES);
       if (taken > 0 && bytes > bytesMax) break;
       if (change === undefined) {
-        if (changes.size === CHANGES_MAX) break;
+        if (changes.size === limits.counters) break;
         const counter = this.#replica.counters.get(name) ?? EMPTY;
         const added = counter.at(index!, 1);
         const subtracted = counter.at(index!, -1);
@@ -362,7 +368,7 @@ export class Author<O extends Operation> {
       else change.subtracted.add(-amount);
       if (key !== undefined) keyed.push({ key, change: change.place, amount });
       journal = operation.journal ?? journal;
-      if (++taken === OPERATIONS_MAX) break;
+      if (++taken === limits.operations) break;
     }
     const operations = candidates.slice(0, taken);
     if (chosen === undefined) this.#queue = this.#queue.slice(taken);

@@ -2,9 +2,6 @@
  * Puts messages into the order of the stream. Repeated ones are left out, and early ones wait for those before them.
  */
 
-/** With more than this waiting, what is missing will not come by itself. */
-const EARLY_MAX = 10_000;
-
 export class Inbox<M> {
   #next: number;
   readonly #early = new Map<number, M>();
@@ -17,10 +14,6 @@ export class Inbox<M> {
   /** Sequence of the first message that is missing while later ones are there; null when none is. */
   get missing(): number | null {
     return this.#early.size === 0 ? null : this.#next;
-  }
-
-  get isHopeless(): boolean {
-    return this.#early.size > EARLY_MAX;
   }
 
   /** @returns the messages whose turn it is now */

@@ -38,7 +38,7 @@ export const BASE = 0;
 export const KEYS_MAX = 2 ** 20;
 
 /** A counter that changes again and again is hashed only when the state is, unless so many wait. */
-const UNHASHED_MAX = 100;
+export const UNHASHED_MAX = 100;
 
 const NONE: ReadonlySet<number> = new Set();
 
@@ -56,9 +56,11 @@ export class Replica {
   /** Indices of departed actors, to be used again. */
   readonly #free: number[] = [];
   #indices = BASE + 1;
+  readonly #unhashedMax: number;
   readonly keys: KeyTable;
 
-  constructor(keysMax = KEYS_MAX) {
+  constructor(keysMax = KEYS_MAX, unhashedMax = UNHASHED_MAX) {
+    this.#unhashedMax = unhashedMax;
     this.keys = new KeyTable(keysMax);
   }
 
@@ -170,7 +172,7 @@ export class Replica {
 
   #changed(name: string, counter: PnCounter): void {
     this.#unhashed.set(name, counter);
-    if (this.#unhashed.size >= UNHASHED_MAX) this.#hashChanged();
+    if (this.#unhashed.size >= this.#unhashedMax) this.#hashChanged();
   }
 
   #hashChanged(): void {

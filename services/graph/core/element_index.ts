@@ -1,3 +1,4 @@
+import type { CoreLimits } from './limits.ts';
 import type { PutAction } from './operation.ts';
 import { SortedIds } from './sorted_ids.ts';
 
@@ -13,12 +14,18 @@ const NONE = new SortedIds();
 
 /** The sorted ids of the existing elements, with an index for each field of `Filter`. */
 export class ElementIndex {
-  readonly #all = new SortedIds();
+  readonly #limits: CoreLimits;
+  readonly #all: SortedIds;
   readonly #by = {
     type: new Map<string, SortedIds>(),
     from: new Map<string, SortedIds>(),
     to: new Map<string, SortedIds>(),
   };
+
+  constructor(limits: CoreLimits) {
+    this.#limits = limits;
+    this.#all = new SortedIds(limits);
+  }
 
   get size(): number {
     return this.#all.size;
@@ -31,7 +38,7 @@ export class ElementIndex {
       if (value === undefined) continue;
       let ids = this.#by[field].get(value);
       if (ids === undefined) {
-        ids = new SortedIds();
+        ids = new SortedIds(this.#limits);
         this.#by[field].set(value, ids);
       }
       ids.add(id);

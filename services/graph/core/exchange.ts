@@ -1,19 +1,8 @@
 import { childrenOf, type HashTree, isLeaf, isPrefix } from './hash_tree.ts';
+import { CORE_LIMITS, type CoreLimits } from './limits.ts';
 import type { Memory } from './memory.ts';
 import type { Letter, Message } from './messages.ts';
 
-/** Up to this number hashes are listed. For more of them, sums are compared first. */
-const LISTED_MAX = 64;
-/** Characters of one answer, and of the operations in one message. */
-const CHARACTERS_MAX = 131_072;
-/** Characters of operations that are sent for one request: the rest is asked for again, when these have arrived. */
-const SENT_MAX = 2_000_000;
-/** Maximum number of operations that are requested at once. */
-const WANTED_MAX = 2000;
-/** A request that is not answered within this time is repeated. */
-const PATIENCE_MS = 2000;
-/** A peer that is silent for this long counts as gone, with the operations that only it has. */
-const GONE_MS = 5000;
 const HASH_DIGITS = 32;
 const SUM_DIGITS = 16;
 
@@ -42,6 +31,7 @@ interface Peer {
 export class Exchange {
   readonly #name: string;
   readonly #operations: HashTree;
+  readonly #limits: CoreLimits;
   /** Peers that did not send what they were asked for come last. */
   readonly #peers = new Map<string, Peer>();
   /** Requested hashes, with the peer that was asked, and when. */
@@ -50,14 +40,15 @@ export class Exchange {
   completeMs: number | null = null;
 
   /** @param name tells the nodes of a graph apart */
-  constructor(name: string, operations: HashTree) {
+  constructor(name: string, operations: HashTree, limits = CORE_LIMITS) {
+    this.#limits = limits;
     this.#name = name;
     this.#operations = operations;
   }
 
   /** Other nodes that sent something lately. */
   peers(nowMs: number): readonly string[] {
-    return [...this.#peers].filter(([, { heardMs }]) => nowMs - heardMs < GONE_MS).map(([name]) => name);
+    return [...this.#peers].filter(([, { heardMs }]) => nowMs - heardMs < this.#limits.goneMs).map(([name]) => name);
   }
 
   /** Operations that others are known to have, and since when the first of them has been missing. */
@@ -108,7 +99,8 @@ export class Exchange {
     for (const hash of hashes) this.#wanted.delete(hash);
     const { size } = this.#wanted;
     // The next ones are asked for while the last ones are under way; some never come, since the peer has something later by now.
-    return size === 0 || (size <= WANTED_MAX / 2 && before > WANTED_MAX / 2) ? this.#want(nowMs) : [];
+    const half = this.#limits.wantedOperations / 2;
+    return size === 0 || (size <= half && before > half) ? this.#want(nowMs) : [];
   }
 
   #peer(name: string): Peer {
@@ -131,7 +123,7 @@ export class Exchange {
       return [];
     }
     // A large graph takes many answers. What got lost is asked for again, not everything.
-    if (peer.comparison !== null && nowMs - peer.comparison.heardMs < PATIENCE_MS) return [];
+    if (peer.comparison !== null && nowMs - peer.comparison.heardMs < this.#limits.patienceMs) return [];
     peer.comparison ??= { since: nowMs, heardMs: nowMs, open: new Set(['']), lacking: new Map() };
     peer.comparison.heardMs = nowMs;
     return [{ kind: 'ask', to: from, prefixes: [...peer.comparison.open] }];
@@ -142,13 +134,13 @@ export class Exchange {
     let [sums, hashes, characters]: [Record<string, string>, Record<string, string>, number] = [{}, {}, 0];
     for (const prefix of new Set(prefixes)) {
       if (!isPrefix(prefix)) continue;
-      const isListed = isLeaf(prefix) || this.#operations.count(prefix) <= LISTED_MAX;
+      const isListed = isLeaf(prefix) || this.#operations.count(prefix) <= this.#limits.listedHashes;
       const content = isListed
         ? this.#operations.hashes(prefix).join('')
         : childrenOf(prefix)
             .map((child) => this.#operations.sum(child))
             .join('');
-      if (characters > 0 && characters + content.length > CHARACTERS_MAX) {
+      if (characters > 0 && characters + content.length > this.#limits.messageCharacters) {
         answers.push({ kind: 'answer', to, sums, hashes });
         [sums, hashes, characters] = [{}, {}, 0];
       }
@@ -165,14 +157,14 @@ export class Exchange {
     for (const hash of hashes) {
       const text = this.#operations.get(hash)?.text;
       if (text === undefined) gone.push(hash);
-      else if (characters > SENT_MAX) left.push(hash);
+      else if (characters > this.#limits.sentCharacters) left.push(hash);
       else {
         texts.push(text);
         characters += text.length;
       }
     }
     const isAll = left.length === 0 && gone.length === 0;
-    return [...inMessages(texts), ...(isAll ? [] : [{ kind: 'unsent', to, left, gone } as const])];
+    return [...inMessages(texts, this.#limits), ...(isAll ? [] : [{ kind: 'unsent', to, left, gone } as const])];
   }
 
   #compare({ from, sums, hashes }: Extract<Letter, { kind: 'answer' }>, nowMs: number): readonly Message[] {
@@ -203,16 +195,16 @@ export class Exchange {
   /** Asks for missing operations, except those that were requested a moment ago. */
   #want(nowMs: number): readonly Message[] {
     for (const [hash, { of, askedMs }] of this.#wanted) {
-      if (nowMs - askedMs < PATIENCE_MS) continue;
+      if (nowMs - askedMs < this.#limits.patienceMs) continue;
       this.#wanted.delete(hash);
       this.#putLast(of);
     }
     const messages: Message[] = [];
     for (const [to, { lacking, comparedMs, heardMs }] of this.#peers) {
-      if (nowMs - heardMs >= GONE_MS) continue;
+      if (nowMs - heardMs >= this.#limits.goneMs) continue;
       const hashes: string[] = [];
       for (const hash of lacking.keys()) {
-        if (this.#wanted.size >= WANTED_MAX) break;
+        if (this.#wanted.size >= this.#limits.wantedOperations) break;
         if (this.#operations.get(hash) !== undefined) lacking.delete(hash);
         else if (!this.#wanted.has(hash)) {
           this.#wanted.set(hash, { of: to, askedMs: nowMs });
@@ -234,11 +226,11 @@ export class Exchange {
 }
 
 /** Operations for everybody, in messages of bounded size. */
-export function inMessages(texts: readonly string[]): readonly Message[] {
+export function inMessages(texts: readonly string[], { messageCharacters } = CORE_LIMITS): readonly Message[] {
   const messages: Message[] = [];
   let [part, characters]: [string[], number] = [[], 0];
   for (const text of texts) {
-    if (part.length > 0 && characters + text.length > CHARACTERS_MAX) {
+    if (part.length > 0 && characters + text.length > messageCharacters) {
       messages.push({ kind: 'operations', texts: part });
       [part, characters] = [[], 0];
     }

@@ -1,4 +1,5 @@
 import { type Hash64, HashSum, hashToHex } from '../../../kit/hash.ts';
+import { CORE_LIMITS } from './limits.ts';
 import type { Entry } from './operation.ts';
 
 /** Digits by which a level of the tree divides what is under it: 256 children. */
@@ -6,8 +7,6 @@ const STEP = 2;
 const DEPTH = 2 * STEP;
 /** `HashTree.root` of a node that has nothing. */
 export const EMPTY_ROOT = hashToHex({ hi: 0, lo: 0 });
-/** `includes` tries every choice of this number of operations. */
-const LATEST_MAX = 6;
 
 interface Branch {
   readonly sum: HashSum;
@@ -26,6 +25,11 @@ export class HashTree {
   readonly #branches = new Map<string, Branch>();
   /** Hashes of the operations that were added last. Some may be deleted since. */
   readonly #latest: string[] = [];
+  readonly #latestMax: number;
+
+  constructor({ latestOperations } = CORE_LIMITS) {
+    this.#latestMax = latestOperations;
+  }
 
   get size(): number {
     return this.#entries.size;
@@ -62,7 +66,7 @@ export class HashTree {
     const { hash } = entry;
     if (this.#entries.has(hash)) return;
     this.#entries.set(hash, entry);
-    if (this.#latest.push(hash) > LATEST_MAX) this.#latest.shift();
+    if (this.#latest.push(hash) > this.#latestMax) this.#latest.shift();
     const words = wordsOf(hash);
     for (let digits = DEPTH, child = hash; digits >= 0; digits -= STEP) {
       const prefix = hash.slice(0, digits);

@@ -1,3 +1,4 @@
+import { CORE_LIMITS } from './limits.ts';
 import type { Entry } from './operation.ts';
 import { type Effect, Replica } from './replica.ts';
 
@@ -19,12 +20,13 @@ export type OnEffect = (entry: Entry, outcome: 'applied' | 'superseded') => void
  * are in one change, and changes are written one after the other.
  */
 export class Ledger {
-  readonly replica = new Replica();
+  readonly replica: Replica;
   readonly #onEffect: OnEffect;
   #toAdd = new Map<string, Entry>();
   #toRemove: string[] = [];
 
-  constructor(onEffect: OnEffect) {
+  constructor(onEffect: OnEffect, limits = CORE_LIMITS) {
+    this.replica = new Replica(limits);
     this.#onEffect = onEffect;
   }
 

@@ -3,6 +3,7 @@ import { HybridClock } from './clock.ts';
 import { Element, type ElementState } from './element.ts';
 import { ElementIndex, type Filter } from './element_index.ts';
 import { HashTree } from './hash_tree.ts';
+import { CORE_LIMITS, type CoreLimits } from './limits.ts';
 import type { ElementKind, Entry, PutAction } from './operation.ts';
 
 /** The effect of applying an operation to this replica. */
@@ -25,23 +26,28 @@ export interface Page {
   readonly isCut: boolean;
 }
 
-/** A page ends after this number of characters, even if it has few elements. */
-const PAGE_CHARACTERS_MAX = 8_000_000;
 const KNOWN: Effect = { outcome: 'known', dropped: [] };
 
 /** The graph as this node knows it: it depends only on the set of operations that the node has received. */
 export class Replica {
   readonly clock = new HybridClock();
   /** Every operation that still matters. */
-  readonly operations = new HashTree();
+  readonly operations: HashTree;
+  readonly #limits: CoreLimits;
   readonly #elements = { node: new Map<string, Element>(), edge: new Map<string, Element>() };
-  readonly #index = { node: new ElementIndex(), edge: new ElementIndex() };
+  readonly #index: Record<ElementKind, ElementIndex>;
   /** Ends of edges that are not there. */
   #endsMissing = 0;
   /** Elements of which a removal is remembered. */
   readonly #removed = new Set<string>();
   /** Removals up to this time are forgotten; 0 while none was. */
   prunedUntil = 0;
+
+  constructor(limits = CORE_LIMITS) {
+    this.#limits = limits;
+    this.operations = new HashTree(limits);
+    this.#index = { node: new ElementIndex(limits), edge: new ElementIndex(limits) };
+  }
 
   apply(entry: Entry): Effect {
     const { hash, operation } = entry;
@@ -109,7 +115,7 @@ export class Replica {
     for (const id of this.#index[kind].candidates(filter, after)) {
       const state = this.get(kind, id)!;
       if (!matches(state, filter)) continue;
-      if (elements.length === limit || characters > PAGE_CHARACTERS_MAX) return { elements, isCut: true };
+      if (elements.length === limit || characters > this.#limits.pageCharacters) return { elements, isCut: true };
       elements.push({ id, state });
       characters += state.characters;
     }

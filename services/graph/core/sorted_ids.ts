@@ -1,10 +1,15 @@
-const BUCKET_MAX = 512;
+import { CORE_LIMITS } from './limits.ts';
 
 /** Texts in their order, in buckets of bounded size: an insertion moves a few hundred, however many there are. */
 export class SortedIds {
   /** None is empty. */
   readonly #buckets: string[][] = [];
+  readonly #bucketMax: number;
   size = 0;
+
+  constructor({ bucketIds } = CORE_LIMITS) {
+    this.#bucketMax = bucketIds;
+  }
 
   /** An id that is there already is left alone. */
   add(id: string): void {
@@ -18,8 +23,8 @@ export class SortedIds {
     if (bucket[place] === id) return;
     bucket.splice(place, 0, id);
     this.size += 1;
-    if (bucket.length > BUCKET_MAX) {
-      const half = bucket.splice(BUCKET_MAX >> 1);
+    if (bucket.length > this.#bucketMax) {
+      const half = bucket.splice(bucket.length >> 1);
       this.#buckets.splice(this.#buckets.indexOf(bucket) + 1, 0, half);
     }
   }

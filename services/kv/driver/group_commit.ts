@@ -14,7 +14,7 @@ export interface GroupCommitEvents {
 }
 
 /** Bytes of entries in one group commit; the rest waits for the next. */
-const GROUP_BYTES_MAX = 8 * 1024 * 1024;
+export const GROUP_BYTES_MAX = 8 * 1024 * 1024;
 
 /**
  * Turns what Raft wants persisted into writes, in order. While one fdatasync runs, the records that come in are gathered, and the next one
@@ -22,11 +22,13 @@ const GROUP_BYTES_MAX = 8 * 1024 * 1024;
  */
 export class GroupCommit {
   readonly #events: GroupCommitEvents;
+  readonly #bytesMax: number;
   readonly #queue: Persist[] = [];
   readonly #writes = this.#inOrder();
 
-  constructor(events: GroupCommitEvents) {
+  constructor(events: GroupCommitEvents, bytesMax = GROUP_BYTES_MAX) {
     this.#events = events;
+    this.#bytesMax = bytesMax;
   }
 
   get waiting(): number {
@@ -54,7 +56,7 @@ export class GroupCommit {
   #takeGroup(): Persist[] {
     let count = 0;
     let bytes = 0;
-    while (count < this.#queue.length && this.#queue[count]!.snapshotWrite === null && bytes < GROUP_BYTES_MAX) {
+    while (count < this.#queue.length && this.#queue[count]!.snapshotWrite === null && bytes < this.#bytesMax) {
       for (const entry of this.#queue[count]!.entries) bytes += entry.data.length;
       count += 1;
     }

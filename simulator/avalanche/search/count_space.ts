@@ -38,7 +38,8 @@ type Move =
  */
 export class CountSpace implements Space<State, Move> {
   readonly name = 'count';
-  readonly bounds = `${NODES[0]} to ${NODES.at(-1)} nodes, 3 transactions, ${LIMITS.votingHeights + 1} checkpoints, every quorum of reports`;
+  readonly bounds =
+    `${NODES[0]} to ${NODES.at(-1)} nodes, 3 transactions, ${LIMITS.votingHeights + 1} checkpoints, every quorum of reports`;
   readonly cacheFields = [];
   readonly #votersMissing: number;
 
@@ -54,7 +55,9 @@ export class CountSpace implements Space<State, Move> {
   moves(state: State): Move[] {
     const { nodes, chain } = state;
     if (nodes === 0)
-      return NODES.flatMap((count) => [false, true].map((isReversed) => ({ type: 'network', nodes: count, isReversed })));
+      return NODES.flatMap((count) =>
+        [false, true].map((isReversed) => ({ type: 'network', nodes: count, isReversed })),
+      );
     const [strong] = transactionsOf(state);
     if (new Chain(LIMITS, chain).stateOf(strong) === 'spent') return [];
     const voters = Math.floor((2 * nodes) / 3) + 1 - this.#votersMissing;

@@ -1,7 +1,15 @@
 import { Prng } from '../../../kit/prng.ts';
 import { Consensus } from '../../../services/avalanche/core/consensus.ts';
 import { contentOf, isSigned, withSignature } from '../../../services/avalanche/core/statements.ts';
-import type { ConsensusConfig, Height, Input, Output, Statement, TransactionEvent, Vertex } from '../../../services/avalanche/core/types.ts';
+import type {
+  ConsensusConfig,
+  Height,
+  Input,
+  Output,
+  Statement,
+  TransactionEvent,
+  Vertex,
+} from '../../../services/avalanche/core/types.ts';
 import { Archive, type Entry } from '../archive.ts';
 import { simulatedDigest } from '../digest.ts';
 import { Duties, type OnBreach, type Vote } from '../duties.ts';

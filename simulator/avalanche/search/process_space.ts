@@ -1,5 +1,14 @@
 import { pollParameters } from '../../../services/avalanche/core/parameters.ts';
-import type { Certificate, ConsensusConfig, Height, Id, NodeIndex, Report, Transaction, Vertex } from '../../../services/avalanche/core/types.ts';
+import type {
+  Certificate,
+  ConsensusConfig,
+  Height,
+  Id,
+  NodeIndex,
+  Report,
+  Transaction,
+  Vertex,
+} from '../../../services/avalanche/core/types.ts';
 import type { Space } from '../../exhaustive/space.ts';
 import { InvariantError } from '../../types.ts';
 import { areRivals } from '../duties.ts';
@@ -18,6 +27,8 @@ interface State {
   readonly process: Process;
   ticks: number;
   crashes: number;
+  /** The vertices that the core has not taken since its start. They may come again. */
+  leftOut: readonly Vertex[];
   /** The checkpoint that is certified, and not durable at the process. After a crash no other can come. */
   unstored: CheckpointMove | null;
   /** With `others: alike`, the transactions that clients may have heard accepted. */
@@ -48,7 +59,7 @@ export class ProcessSpace implements Space<State, Move> {
   }
 
   start(): State {
-    return { process: new Process(this.#surroundings), ticks: 0, crashes: 0, unstored: null, accepted: [] };
+    return { process: new Process(this.#surroundings), ticks: 0, crashes: 0, leftOut: [], unstored: null, accepted: [] };
   }
 
   describe(move: Move): string {
@@ -66,8 +77,8 @@ export class ProcessSpace implements Space<State, Move> {
     }
     if (scope.transactions.every((transaction) => core.stateOf(transaction) === 'spent')) return [];
     return [
-      ...this.#vertexMoves(process),
-      ...(ticks < scope.ticks ? [{ type: 'tick' } as const] : []),
+      ...this.#vertexMoves(state),
+      ...(ticks < scope.ticks && !(scope.others === 'alike' && ownReport(process)) ? [{ type: 'tick' } as const] : []),
       ...(core.height < scope.checkpoints ? this.#checkpointMoves(state) : []),
       ...(mayCrash ? [{ type: 'crash', written: 0, writing } as const] : []),
     ];
@@ -75,7 +86,7 @@ export class ProcessSpace implements Space<State, Move> {
 
   apply(state: State, move: Move): boolean {
     const { process } = state;
-    if (move.type === 'vertex') this.#send(process, move.vertex, move.isAsked);
+    if (move.type === 'vertex') this.#send(state, move.vertex, move.isAsked);
     else if (move.type === 'sync') process.sync();
     else if (move.type === 'tick') {
       state.ticks += 1;
@@ -84,6 +95,7 @@ export class ProcessSpace implements Space<State, Move> {
       process.step({ type: 'tick' });
     } else if (move.type === 'crash') {
       state.crashes += 1;
+      state.leftOut = [];
       process.crash(move.written);
     } else if (!this.#certify(state, move)) return false;
     this.#observe(state);
@@ -106,17 +118,18 @@ export class ProcessSpace implements Space<State, Move> {
     state.accepted = this.#scope.transactions.filter(isAccepted);
   }
 
-  #vertexMoves({ archive }: Process): Move[] {
+  #vertexMoves({ process: { archive }, leftOut }: State): Move[] {
     const { transactions, vertices, vertexHeightMax, hasParents, limits } = this.#scope;
     const stored = [...archive.vertices].filter(({ issuer }) => issuer === HOSTILE);
     const heights = Array.from({ length: vertexHeightMax + 1 }, (_, height) => height);
     const withParents = (parents: readonly Id[]) =>
       transactions.flatMap((transaction) => heights.map((height) => this.#vertex(transaction, height, parents)));
-    let offered = stored;
+    let offered = leftOut;
     if (stored.length < vertices) {
       const roots = withParents([]);
       const parents = hasParents ? new Set([...roots, ...stored].map(({ id }) => id)) : [];
-      offered = [...roots, ...[...parents].flatMap((parent) => withParents([parent]))];
+      const all = [...roots, ...[...parents].flatMap((parent) => withParents([parent]))];
+      offered = [...leftOut, ...all.filter(({ id }) => !archive.has(id))];
     }
     // Two plain rivals can swap their names, so one of them may as well come first.
     if (stored.length === 0 && transactions.length === 2)
@@ -136,10 +149,7 @@ export class ProcessSpace implements Space<State, Move> {
         majority,
         minorities,
       });
-    if (this.#scope.others === 'alike') {
-      if (ownReport(process) === undefined) return [];
-      return [move('as the process'), ...ids.map((id) => move('as the process', id))];
-    }
+    if (this.#scope.others === 'alike') return ownReport(process) === undefined ? [] : [move('as the process')];
     return [
       move([]),
       ...ids.map((id) => move([id])),
@@ -148,11 +158,15 @@ export class ProcessSpace implements Space<State, Move> {
     ];
   }
 
-  #send(process: Process, vertex: Vertex, isAsked: boolean): void {
+  #send(state: State, vertex: Vertex, isAsked: boolean): void {
+    const { process } = state;
+    const before = process.core.underWay.vertices;
     // A query about two vertices is answered at once, and leaves nothing behind but the request.
     const query = { type: 'query', poll: 0, vertices: [vertex.id, vertex.id] } as const;
     if (isAsked) process.step({ type: 'message', from: HOSTILE, message: query });
     process.take(vertex);
+    state.leftOut = state.leftOut.filter((other) => other !== vertex);
+    if (process.core.underWay.vertices === before) state.leftOut = [...state.leftOut, vertex];
   }
 
   /** @returns false if the reports show a vertex that the process cannot have at this height: nobody would certify that */
@@ -169,14 +183,22 @@ export class ProcessSpace implements Space<State, Move> {
     for (const { type, transaction: id } of events) {
       const final = type === 'final' && this.#scope.transactions.find((each) => each.id === id);
       const lost = final && state.accepted.find((each) => areRivals(each, final));
-      if (lost) throw new InvariantError('safety', 'acceptance', `${lost.id} was accepted, and its rival ${id} is final`);
+      if (lost)
+        throw new InvariantError('safety', 'acceptance', `${lost.id} was accepted, and its rival ${id} is final`);
     }
     return process.core.height === height;
   }
 
   #vertex(transaction: Transaction, height: Height, parents: readonly Id[]): Vertex {
     const id = [`${transaction.id}${height}`, ...parents].join('>');
-    return this.#intern(id, { id, issuer: HOSTILE, height, parents, transactions: [transaction], signature: SIGNATURE });
+    return this.#intern(id, {
+      id,
+      issuer: HOSTILE,
+      height,
+      parents,
+      transactions: [transaction],
+      signature: SIGNATURE,
+    });
   }
 
   /** Ids of reports and checkpoints do not depend on their content, so that states which differ only in their past are equal. */
@@ -190,7 +212,16 @@ export class ProcessSpace implements Space<State, Move> {
     const id = `checkpoint ${height}`;
     const previous = height === 1 ? '' : `checkpoint ${height - 1}`;
     const signers = reports.map(({ reporter }) => reporter);
-    const ballot = { id, voter: 1, signers, kind: 'finalize', height, view: 0, checkpoint: id, signature: SIGNATURE } as const;
+    const ballot = {
+      id,
+      voter: 1,
+      signers,
+      kind: 'finalize',
+      height,
+      view: 0,
+      checkpoint: id,
+      signature: SIGNATURE,
+    } as const;
     const checkpoint = { id, height, previous, reports: reports.map((report) => report.id) };
     return this.#intern(id, { checkpoint, ballots: [ballot] });
   }

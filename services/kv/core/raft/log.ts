@@ -7,9 +7,6 @@ interface Run {
   readonly first: LogIndex;
 }
 
-/** Slots of compacted entries are given back in one go once they are at least this many and half of the array. */
-const FREE_SLOTS_MIN = 1024;
-
 /**
  * The log in memory: the entries after `baseIndex`, of which only the term is known (0 at the start, else the last one compacted).
  *
@@ -110,7 +107,8 @@ export class Log {
     this.#head += dropped;
     this.#baseIndex = index;
     while (this.#runs.length > 1 && this.#runs[1]!.first <= index) this.#runs.shift();
-    if (this.#head >= FREE_SLOTS_MIN && this.#head * 2 >= this.#entries.length) {
+    // Slots of compacted entries are given back in one go once they are half of the array.
+    if (this.#head * 2 >= this.#entries.length) {
       this.#entries = this.#entries.slice(this.#head);
       this.#head = 0;
     }

@@ -1,6 +1,7 @@
 import type { Entries } from './entries.ts';
 import { HashTable } from './hash_table.ts';
 import type { KeyedHash } from './keyed_hash.ts';
+import type { StoreLimits } from './limits.ts';
 import { OrderedEntries } from './ordered_entries.ts';
 import type { RowHeap } from './row_heap.ts';
 import { KEY_AT } from './rows.ts';
@@ -13,13 +14,15 @@ export class KeyIndex {
   readonly #entries: Entries;
   readonly #rows: RowHeap;
   readonly #hash: KeyedHash;
+  readonly #limits: StoreLimits;
   /** By hash of the key: the number of its entry, or −1 − the place of a set. */
   readonly #table = new HashTable();
   readonly #sets: (OrderedEntries | null)[] = [];
   readonly #setsFree: number[] = [];
 
   /** @param hash clients choose the keys, so they must not know which ones collide */
-  constructor(entries: Entries, rows: RowHeap, hash: KeyedHash) {
+  constructor(entries: Entries, rows: RowHeap, hash: KeyedHash, limits: StoreLimits) {
+    this.#limits = limits;
     this.#entries = entries;
     this.#rows = rows;
     this.#hash = hash;
@@ -77,7 +80,7 @@ export class KeyIndex {
   }
 
   #newSet(first: number, second: number): number {
-    const several = new OrderedEntries(this.#entries);
+    const several = new OrderedEntries(this.#entries, this.#limits);
     several.add(first);
     several.add(second);
     const at = this.#setsFree.pop() ?? this.#sets.length;

@@ -1,6 +1,5 @@
 import type { Entries } from './entries.ts';
-
-const BLOCK_MAX = 512;
+import { STORE_LIMITS } from './limits.ts';
 
 /**
  * A set of entries in ascending order of their ids, as a list of sorted blocks: adding and removing cost O(log n) comparisons and the move
@@ -8,11 +7,13 @@ const BLOCK_MAX = 512;
  */
 export class OrderedEntries {
   readonly #entries: Pick<Entries, 'compare'>;
+  readonly #blockEntries: number;
   /** None is empty. */
   #blocks: number[][] = [];
 
-  constructor(entries: Pick<Entries, 'compare'>) {
+  constructor(entries: Pick<Entries, 'compare'>, { blockEntries } = STORE_LIMITS) {
     this.#entries = entries;
+    this.#blockEntries = blockEntries;
   }
 
   get isEmpty(): boolean {
@@ -35,7 +36,7 @@ export class OrderedEntries {
     const position = this.#position(block, entry);
     if (position === block.length) block.push(entry);
     else block.splice(position, 0, entry);
-    if (block.length > BLOCK_MAX) this.#blocks.splice(at + 1, 0, this.#splitAt(at, block));
+    if (block.length > this.#blockEntries) this.#blocks.splice(at + 1, 0, this.#splitAt(at, block));
   }
 
   /** A full last block stays as it is: what comes next is mostly greater. */

@@ -3,6 +3,7 @@ import type { ByteWriter } from './bytes.ts';
 import type { CommandView } from './command_view.ts';
 import { HashTable } from './hash_table.ts';
 import type { KeyedHash } from './keyed_hash.ts';
+import type { StoreLimits } from './limits.ts';
 import { RowHeap } from './row_heap.ts';
 import { keyEndOfResult, type Result, readResult, writeResult } from './rows.ts';
 import type { Outcome } from './types.ts';
@@ -11,8 +12,6 @@ import type { Outcome } from './types.ts';
 const SEED = 1;
 /** In place of the slot of an entry: there is none. */
 const NONE = -1;
-/** The order is moved up when more than half of it, and this many, are forgotten. */
-const FORGOTTEN_MIN = 1024;
 
 /** A result that is remembered: where it is, and the row of its entry. */
 export interface Remembered extends Result {
@@ -39,7 +38,7 @@ export interface FrozenResults {
 /** The results kept for idempotency keys, in log order. Each holds the row of its entry in the heap of the entries. */
 export class Results {
   readonly #entries: RowHeap;
-  readonly #rows = new RowHeap();
+  readonly #rows: RowHeap;
   readonly #hash: KeyedHash;
   /** By hash of the idempotency key: its slot + 1. */
   readonly #table = new HashTable();
@@ -52,7 +51,8 @@ export class Results {
   readonly #hashOf: number[] = [];
 
   /** @param hash clients choose the keys, so they must not know which ones collide */
-  constructor(entries: RowHeap, hash: KeyedHash) {
+  constructor(entries: RowHeap, hash: KeyedHash, limits: StoreLimits) {
+    this.#rows = new RowHeap(limits);
     this.#entries = entries;
     this.#hash = hash;
   }
@@ -109,7 +109,8 @@ export class Results {
     let place = this.#table.find(this.#hashOf[slot]!);
     while (this.#table.at(place) !== slot + 1) place = this.#table.findNext(place, this.#hashOf[slot]!);
     this.#table.remove(place);
-    if (this.#forgotten > FORGOTTEN_MIN && this.#forgotten * 2 > this.#order.length) {
+    // The order is moved up when more than half of it is forgotten.
+    if (this.#forgotten * 2 > this.#order.length) {
       this.#order.splice(0, this.#forgotten);
       this.#forgotten = 0;
     }

@@ -1,8 +1,7 @@
 import { assert } from '../../../../kit/assert.ts';
 import type { Hash64 } from '../../../../kit/hash.ts';
+import { STORE_LIMITS, type StoreLimits } from './limits.ts';
 
-const SEGMENT_BYTES_MIN = 4 * 1024;
-const SEGMENT_BYTES_MAX = 1024 * 1024;
 /** In front of each row: its slot and its length, both u32, big-endian. */
 const HEAD_BYTES = 8;
 /** Dead bytes are borne up to this share of the living ones: less costs copying, more costs memory. */
@@ -31,6 +30,7 @@ export interface FrozenRows {
  * given up (Rosenblum and Ousterhout, "The Design and Implementation of a Log-Structured File System", §3.4, greedy).
  */
 export class RowHeap {
+  readonly #limits: StoreLimits;
   readonly #segments: (Segment | null)[] = [];
   /** Numbers of segments that were given up. */
   readonly #segmentsFree: number[] = [];
@@ -51,6 +51,10 @@ export class RowHeap {
   #live = 0;
   /** While an earlier moment is being read, segments are not reused. */
   #frozen = 0;
+
+  constructor(limits = STORE_LIMITS) {
+    this.#limits = limits;
+  }
 
   /** Bytes of memory that the segments take. */
   get reservedBytes(): number {
@@ -163,8 +167,8 @@ export class RowHeap {
   #openSegment(bytesMin: number): Segment {
     const before = this.#open;
     const wanted = Math.min(
-      SEGMENT_BYTES_MAX,
-      Math.max(SEGMENT_BYTES_MIN, 2 ** Math.ceil(Math.log2(this.#live / 8 + 1))),
+      this.#limits.segmentBytesMax,
+      Math.max(this.#limits.segmentBytesMin, 2 ** Math.ceil(Math.log2(this.#live / 8 + 1))),
     );
     let bytes = this.#spare;
     if (bytes === null || bytes.length < bytesMin) bytes = new Uint8Array(Math.max(wanted, bytesMin));
@@ -181,13 +185,13 @@ export class RowHeap {
     this.#used -= used;
     this.#segments[number] = null;
     this.#segmentsFree.push(number);
-    if (this.#frozen === 0 && this.#spare === null && bytes.length <= SEGMENT_BYTES_MAX) this.#spare = bytes;
+    if (this.#frozen === 0 && this.#spare === null && bytes.length <= this.#limits.segmentBytesMax) this.#spare = bytes;
   }
 
   /** Copies at most one segment's rows, hence for a bounded time. */
   #compact(): void {
     const dead = this.#used - this.#live;
-    if (dead < SEGMENT_BYTES_MIN || dead <= this.#live * DEAD_SHARE_MAX) return;
+    if (dead < this.#limits.segmentBytesMin || dead <= this.#live * DEAD_SHARE_MAX) return;
     const number = this.#emptiest();
     if (number === -1) return;
     const { bytes, used } = this.#segments[number]!;

@@ -5,6 +5,7 @@ import { CommandView } from './command_view.ts';
 import { Entries, NO_ENTRY } from './entries.ts';
 import { KeyIndex } from './key_index.ts';
 import { type HashKey, KeyedHash } from './keyed_hash.ts';
+import { STORE_LIMITS, type StoreLimits } from './limits.ts';
 import { OrderedEntries } from './ordered_entries.ts';
 import { type ResultChange, Results } from './results.ts';
 import { RowHeap } from './row_heap.ts';
@@ -22,6 +23,7 @@ export interface StoreOptions {
    * choose keys that collide. The state does not depend on it. The default is publicly known.
    */
   readonly hashKey?: HashKey;
+  readonly limits?: StoreLimits;
 }
 
 export const storeDefaults: StoreOptions = { rememberedMax: 100_000 };
@@ -30,9 +32,6 @@ export const storeDefaults: StoreOptions = { rememberedMax: 100_000 };
 const SEED = 0;
 /** The slot number that means "no entry". */
 const NONE = -1;
-
-/** A page ends with the entry that makes it longer than this: answering it must not keep a node from its heartbeats. */
-const PAGE_BYTES_MAX = 4 * 1024 * 1024;
 
 const SNAPSHOT_CHUNK_BYTES = 256 * 1024;
 
@@ -50,9 +49,10 @@ interface Change {
  */
 export class KvStore {
   readonly #options: StoreOptions;
-  readonly #rows = new RowHeap();
+  readonly #limits: StoreLimits;
+  readonly #rows: RowHeap;
   readonly #entries = new Entries();
-  readonly #ordered = new OrderedEntries(this.#entries);
+  readonly #ordered: OrderedEntries;
   readonly #keys: KeyIndex;
   readonly #results: Results;
   readonly #hash = new HashSum();
@@ -61,10 +61,14 @@ export class KvStore {
   #bytes = 0;
 
   constructor(options: StoreOptions = storeDefaults) {
+    const { limits = STORE_LIMITS } = options;
     this.#options = options;
+    this.#limits = limits;
+    this.#rows = new RowHeap(limits);
+    this.#ordered = new OrderedEntries(this.#entries, limits);
     const hash = new KeyedHash(options.hashKey ?? [0, 0]);
-    this.#keys = new KeyIndex(this.#entries, this.#rows, hash);
-    this.#results = new Results(this.#rows, hash);
+    this.#keys = new KeyIndex(this.#entries, this.#rows, hash, limits);
+    this.#results = new Results(this.#rows, hash, limits);
   }
 
   /** Number of entries. */
@@ -138,7 +142,8 @@ export class KvStore {
   #page(found: readonly number[], limit: number): EntryPage {
     assert(limit >= 1, `limit = ${limit}: requires at least 1`);
     const entries: KVEntry[] = [];
-    for (let bytes = 0; entries.length < found.length && entries.length < limit && bytes <= PAGE_BYTES_MAX; ) {
+    const { pageBytes } = this.#limits;
+    for (let bytes = 0; entries.length < found.length && entries.length < limit && bytes <= pageBytes; ) {
       const slot = this.#entries.slot(found[entries.length]!);
       entries.push(this.#entry(slot));
       bytes += this.#rows.length(slot);
