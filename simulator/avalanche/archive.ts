@@ -7,6 +7,7 @@ import type {
   Height,
   Id,
   Limits,
+  Output,
   Report,
   Restored,
   Statement,
@@ -24,7 +25,21 @@ export type Entry =
   | { readonly kind: 'binding'; readonly statement: Statement }
   | { readonly kind: 'certificate'; readonly certificate: Certificate }
   | { readonly kind: 'evidence'; readonly evidence: Evidence }
-  | { readonly kind: 'snapshot'; readonly chain: ChainSnapshot };
+  | { readonly kind: 'snapshot'; readonly chain: ChainSnapshot }
+  /** No crash keeps one of these without the others. */
+  | { readonly kind: 'together'; readonly entries: readonly Entry[] };
+
+/**
+ * The writes for the preferences and certificates of one step.
+ * @param isApart for a planted bug: a crash may come between them
+ */
+export function decisionWrites({ statements, certificates }: Pick<Output, 'statements' | 'certificates'>, isApart = false): Entry[][] {
+  const entries: Entry[] = [
+    ...statements.flatMap(({ statement }): Entry[] => (statement.type === 'preference' ? [{ kind: 'binding', statement }] : [])),
+    ...certificates.map((certificate): Entry => ({ kind: 'certificate', certificate })),
+  ];
+  return isApart || entries.length === 0 ? entries.map((entry) => [entry]) : [entries];
+}
 
 /** A node's durable state. It answers like the product's archive, but uses no files. */
 export class Archive {
@@ -57,6 +72,9 @@ export class Archive {
         break;
       case 'evidence':
         this.provesFork ||= entry.evidence.type === 'certificates';
+        break;
+      case 'together':
+        for (const each of entry.entries) this.put(each);
         break;
       case 'snapshot':
         this.#chain = entry.chain;

@@ -1,6 +1,6 @@
 import type { Spoken } from '../../services/avalanche/core/byzantine/accomplices.ts';
 import type { Consensus } from '../../services/avalanche/core/consensus.ts';
-import { authorsOf, isSigned, withSignature } from '../../services/avalanche/core/statements.ts';
+import { authorsOf, isSigned, type SignedStatement, withSignature } from '../../services/avalanche/core/statements.ts';
 import type {
   ChainSnapshot,
   Height,
@@ -13,7 +13,7 @@ import type {
 } from '../../services/avalanche/core/types.ts';
 import type { NodeNumber } from '../types.ts';
 import type { World } from '../world.ts';
-import { Archive, type Entry } from './archive.ts';
+import { Archive, decisionWrites, type Entry } from './archive.ts';
 import type { AvalancheSetup, AvalancheVariation, Letter } from './types.ts';
 
 /** The disk's one file: everything that waits shares a sync. */
@@ -44,7 +44,7 @@ export interface NodeParts {
   /** @param to the first node of a process */
   send(from: SimulatedNode, to: NodeIndex, letter: Letter): void;
   stepped(node: SimulatedNode, input: Input, output: Output): void;
-  /** A certificate has become durable. */
+  /** A certificate or a preference has become durable. */
   stored(node: SimulatedNode): void;
 }
 
@@ -200,12 +200,10 @@ export class SimulatedNode {
   #step(input: Input): void {
     const output = this.#stepped.step(input);
     this.#parts.stepped(this, input, output);
-    for (const stated of output.statements) this.#state(stated);
-    for (const certificate of output.certificates)
-      this.#write({ kind: 'certificate', certificate }, () => {
-        this.#storedHeight = certificate.checkpoint.height;
-        this.#parts.stored(this);
-      });
+    for (const entries of decisionWrites(output, this.#parts.variation.storesApart))
+      this.#write({ kind: 'together', entries }, () => this.#decisionsStored(entries));
+    for (const { statement, ...about } of output.statements)
+      if (statement.type !== 'preference') this.#state(statement, about);
     for (const sent of output.messages)
       if (sent.message.type !== 'votes' || this.votingHeight === this.core.height) this.#say(sent);
       else this.#write(BARRIER, () => this.#say(sent));
@@ -217,6 +215,13 @@ export class SimulatedNode {
     if (output.certificates.length > 0 && this.#hasOrphans) this.#signalOrphans();
     for (const { type, transaction } of output.events)
       if (type === 'processing' && this.#watched.has(transaction)) this.#step({ type: 'watch', transaction });
+  }
+
+  #decisionsStored(entries: readonly Entry[]): void {
+    for (const entry of entries)
+      if (entry.kind === 'certificate') this.#storedHeight = entry.certificate.checkpoint.height;
+    this.#parts.stored(this);
+    for (const entry of entries) if (entry.kind === 'binding') this.#step({ type: 'statement', statement: entry.statement });
   }
 
   #keepSnapshot(): void {
@@ -243,7 +248,7 @@ export class SimulatedNode {
   }
 
   /** Signed, then durable, then said. */
-  #state({ statement, to, basis = [], isLie }: Spoken['statements'][number]): void {
+  #state(statement: SignedStatement, { to, basis = [], isLie }: Omit<Spoken['statements'][number], 'statement'>): void {
     for (const ballot of basis) this.#write({ kind: 'binding', statement: { type: 'ballot', ballot } }, null);
     if (isSigned(statement)) {
       this.#sendAll(to, { type: 'statement', statement });
@@ -251,7 +256,7 @@ export class SimulatedNode {
     }
     if (authorsOf(statement).length > 1) this.counts.jointStatements += 1;
     // Nobody else does it, so that nobody signs for another.
-    const signed = statement.type === 'preference' ? statement : withSignature(statement, SIGNATURE);
+    const signed = withSignature(statement, SIGNATURE);
     const letter = { type: 'statement', statement: signed } as const;
     if (isLie === true) {
       // A lie binds nobody, but others may ask for it.

@@ -70,7 +70,7 @@ export class Graph {
    */
   votes(id: Id): number {
     const attached = this.#attached.get(id);
-    if (attached === undefined || !this.isRecent(attached.vertex)) return 0;
+    if (attached === undefined || !this.isRecent(attached.vertex) || this.#guests.has(id)) return 0;
     if (attached.votesOf !== this.#conflicts.changes) {
       attached.votesOf = this.#conflicts.changes;
       attached.votes = 0;

@@ -1,16 +1,15 @@
 import { Prng } from '../../../kit/prng.ts';
 import { Consensus } from '../../../services/avalanche/core/consensus.ts';
-import { contentOf, isSigned, withSignature } from '../../../services/avalanche/core/statements.ts';
+import { contentOf, isSigned, type SignedStatement, withSignature } from '../../../services/avalanche/core/statements.ts';
 import type {
   ConsensusConfig,
   Height,
   Input,
   Output,
-  Statement,
   TransactionEvent,
   Vertex,
 } from '../../../services/avalanche/core/types.ts';
-import { Archive, type Entry } from '../archive.ts';
+import { Archive, decisionWrites, type Entry } from '../archive.ts';
 import { simulatedDigest } from '../digest.ts';
 import { Duties, type OnBreach, type Vote } from '../duties.ts';
 import { SIGNATURE } from '../node.ts';
@@ -41,8 +40,8 @@ export class Process {
   readonly #duties: Duties;
   readonly archive: Archive;
   core!: Consensus;
-  /** Writes that are not durable yet, in their order. */
-  #writing: Entry[] = [];
+  /** Writes that are not durable yet, in their order. Each is durable as a whole or not at all. */
+  #writing: (readonly Entry[])[] = [];
   #snapshotHeight: Height = 0;
   /** The last checkpoint whose certificate is durable. */
   storedHeight: Height = 0;
@@ -69,15 +68,14 @@ export class Process {
   step(input: Input): Output {
     const output = this.core.step(input);
     this.#duties.stepped(this, input, output);
-    const statements = output.statements.map(({ statement }) => statement).filter((each) => !isSigned(each));
-    for (const statement of statements) if (statement.type === 'preference') this.#bind(statement);
-    for (const certificate of output.certificates) this.#writing.push({ kind: 'certificate', certificate });
+    this.#writing.push(...decisionWrites(output, this.#surroundings.variation.storesApart));
     const { height, snapshotHeightMax } = this.core;
     if (height > this.#snapshotHeight && height <= snapshotHeightMax) {
       this.#snapshotHeight = height;
-      this.#writing.push({ kind: 'snapshot', chain: this.core.snapshot() });
+      this.#writing.push([{ kind: 'snapshot', chain: this.core.snapshot() }]);
     }
-    for (const statement of statements) if (statement.type !== 'preference') this.#bind(statement);
+    for (const { statement } of output.statements)
+      if (statement.type !== 'preference' && !isSigned(statement)) this.#sign(statement);
     return output;
   }
 
@@ -91,7 +89,7 @@ export class Process {
 
   /** All writes become durable, and the core gets its own statements back. */
   sync(): void {
-    const written = this.#writing;
+    const written = this.#writing.flat();
     this.#writing = [];
     for (const entry of written) this.#put(entry);
     for (const entry of written)
@@ -100,7 +98,7 @@ export class Process {
 
   /** The process dies when so many of its writes are durable, and starts again. */
   crash(written: number): void {
-    for (const entry of this.#writing.slice(0, written)) this.#put(entry);
+    for (const entry of this.#writing.slice(0, written).flat()) this.#put(entry);
     this.#writing = [];
     this.#start();
   }
@@ -118,15 +116,10 @@ export class Process {
     this.#duties.started(this);
   }
 
-  #bind(unsigned: Statement): void {
-    const { intern } = this.#surroundings;
-    let statement = unsigned;
-    if (unsigned.type === 'vertex' || unsigned.type === 'report') {
-      const signed = withSignature(unsigned, SIGNATURE);
-      Object.freeze(contentOf(signed));
-      statement = intern(contentOf(signed).id, signed);
-    }
-    this.#writing.push({ kind: 'binding', statement });
+  #sign(statement: SignedStatement): void {
+    const signed = withSignature(statement, SIGNATURE);
+    const { id } = Object.freeze(contentOf(signed));
+    this.#writing.push([{ kind: 'binding', statement: this.#surroundings.intern(id, signed) }]);
   }
 
   #put(entry: Entry): void {
