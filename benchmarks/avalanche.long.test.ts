@@ -38,7 +38,7 @@ test('one short pair: plausible figures of both cores and of a process, nothing 
   expect(memory!.value).toBeGreaterThan(800_000);
   expect(violations!.value).toBe(0);
   expect(notes).toContainEqual(
-    expect.stringMatching(/^target (met|MISSED): queries_per_second_100, ratio at least 1: /),
+    expect.stringMatching(/^target (met|MISSED): memory_bytes_per_node, value below /),
   );
   expect(readRegistry(join(directory, 'processes.json'))?.processes ?? []).toEqual([]);
 });

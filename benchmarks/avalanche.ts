@@ -1,4 +1,4 @@
-/** `gameday bench avalanche`: the consensus beside avalanchego's own, the speed of real nodes, and seeds of the exact mode. */
+/** `gameday bench avalanche`: the speed of real nodes, and seeds of the exact mode. */
 
 import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
 import { AGREEMENT_METRICS, measureAgreement } from './avalanche/agreement.ts';
@@ -16,10 +16,10 @@ const PARTS: readonly (readonly [readonly string[], (context: BenchContext) => P
 
 export const avalanche: Bench = {
   name: 'avalanche',
-  summary: 'latency, throughput and memory of 150 and 500 nodes; the core against avalanchego; violated invariants',
+  summary: 'latency, throughput and memory of 150 and 500 nodes; violated invariants',
   selectable: PARTS.flatMap(([names]) => names),
   async run(context) {
-    const wants = (metric: string) => context.settings.only?.includes(metric) ?? true;
+    const wants = (metric: string) => context.settings.only?.includes(metric) ?? !AGREEMENT_METRICS.includes(metric);
     const findings: Findings[] = [];
     for (const [names, measure] of PARTS) if (names.some(wants)) findings.push(await measure(context));
     const metrics = findings.flatMap((each) => each.metrics).filter(({ name }) => wants(name));

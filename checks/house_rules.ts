@@ -145,7 +145,7 @@ const LAYERS: readonly Layer[] = [
   },
   {
     files: 'benchmarks/avalanche/in_process/',
-    may: ['benchmarks/', 'kit/', 'services/avalanche/core/'],
+    may: ['benchmarks/', 'kit/', 'services/avalanche/core/', 'simulator/avalanche/polling/'],
     packages: 'all',
     why: "avalanchego's consensus code is measured without a process around it, and so is ours",
   },

@@ -1,4 +1,4 @@
-/** The core beside avalanchego's own consensus code: nodes that ask each other until all have decided between two rivals. */
+/** A model of Avalanche's sampled polls beside avalanchego's own code. No node runs it, so it is measured only on request. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { BenchContext, Metric } from '../../orchestrator/model/benchmark.ts';
@@ -6,7 +6,9 @@ import type { Findings } from '../bench.ts';
 import { alone, beside, median } from '../bench.ts';
 import { buildGoModule } from '../go_module.ts';
 import { agreeRepeatedly, type Speed } from './in_process/agreement.ts';
-import { SIZES } from './targets.ts';
+
+/** The network sizes, in nodes, at which agreement is measured. */
+const SIZES = [100, 1_000, 10_000];
 
 export const AGREEMENT_METRICS = SIZES.flatMap((nodes) => [`queries_per_second_${nodes}`, `rounds_${nodes}`]);
 
@@ -46,6 +48,7 @@ export async function measureAgreement({ onProgress, signal, settings }: BenchCo
     metrics,
     notes: [
       ...missing,
+      'queries and rounds are those of a model of sampled polls; a node asks all stake once, and does not run it',
       `queries: preferences sampled in a second of processor time of one core, the sampling included, with avalanchego's defaults (k 20, α 15, β 20), from an even split until the last node has decided; no messages, no signatures; medians of ${pairs} turns of ${seconds} s each`,
       'rounds: in each, every node that has not decided polls once; the median of all agreements',
     ],

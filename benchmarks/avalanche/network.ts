@@ -7,7 +7,7 @@ import { watchUsage } from '../kv/process_usage.ts';
 import { logTail, type Programs } from '../kv/programs.ts';
 
 export interface Load {
-  readonly wait: 'accepted' | 'final';
+  readonly wait: 'accepted' | 'confirmed' | 'final';
   /** Transactions a second; 0: as fast as `clients` are answered. */
   readonly rate: number;
   readonly clients: number;

@@ -32,6 +32,7 @@ const SIZES: readonly Size[] = [
     figures: [
       { name: 'final_p95_seconds_150', wait: 'final', rate: BASELINE_RATE, perSecond: BASELINE_RATE },
       { name: 'accepted_p95_seconds_150', wait: 'accepted', rate: BASELINE_RATE, perSecond: BASELINE_RATE },
+      { name: 'confirmed_p95_seconds_150', wait: 'confirmed', rate: BASELINE_RATE, perSecond: BASELINE_RATE },
       { name: PEAK, wait: 'accepted', rate: 0, perSecond: 1000 },
     ],
   },

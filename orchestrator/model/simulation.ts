@@ -9,6 +9,8 @@ export interface SimulationFigures {
   readonly failed: number;
   /** The time from submission until a transaction is accepted, at the process that received it. */
   readonly accepted: Quantiles;
+  /** The same until it is confirmed, or final if that comes first. Absent in older runs. */
+  readonly confirmed?: Quantiles;
   readonly final: Quantiles;
   /** The components of the time to acceptance around its p95, by name; only in the scaled mode. */
   readonly terms: Readonly<Record<string, number>>;

@@ -22,8 +22,11 @@ export interface TransactionBody {
  */
 export type TransactionStatus = 'processing' | 'accepted' | 'final' | 'rejected';
 
-/** The states that a client can wait for. */
-export type WaitFor = 'accepted' | 'final';
+/**
+ * What a client can wait for. `confirmed`: it will become final unless more than 30 % of the stake is hostile. The status
+ * of a confirmed transaction is `accepted`, and it has `confirmedAt`.
+ */
+export type WaitFor = 'accepted' | 'confirmed' | 'final';
 
 /** Times are ISO 8601, and those of this process. */
 export interface TransactionView {
@@ -35,6 +38,7 @@ export interface TransactionView {
   readonly submittedAt?: string;
   readonly processingAt?: string;
   readonly acceptedAt?: string;
+  readonly confirmedAt?: string;
   /** Final or rejected. */
   readonly decidedAt?: string;
   /** The vertex that brought it. */
@@ -73,6 +77,14 @@ export interface PeerView {
   readonly protocol: string | null;
 }
 
+/** A poll in the terms of Snowflake+: one round that asks all stake. Both thresholds are `alphaAccepted`. */
+export interface SnowflakeParameters {
+  readonly sampleSize: number;
+  readonly alphaPreference: number;
+  readonly alphaConfidence: number;
+  readonly beta: number;
+}
+
 export interface AvalancheStatus {
   readonly process: number;
   /** Those that this process hosts. */
@@ -89,7 +101,7 @@ export interface AvalancheStatus {
   readonly last: Id;
   readonly view: number;
   /** Consensus thresholds and intervals. Intervals are in ticks of 10 ms. */
-  readonly parameters: Omit<ConsensusConfig, 'index' | 'nodes' | 'stakes'>;
+  readonly parameters: Omit<ConsensusConfig, 'index' | 'nodes' | 'stakes'> & SnowflakeParameters;
   readonly peers: readonly PeerView[];
   readonly underWay: { readonly transactions: number; readonly vertices: number; readonly polls: number };
   /** Number of transactions submitted to this process that are neither final nor rejected. */

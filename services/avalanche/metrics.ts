@@ -54,6 +54,16 @@ export function createAvalancheMetrics({ counter, gauge, histogram }: Metrics) {
       buckets: DECISION_SECONDS,
       exemplars: true,
     }),
+    confirmation: histogram({
+      name: 'avalanche_confirmation_seconds',
+      help: 'From the submission of a transaction to its confirmation at the node that took it, or to its finality if that came first.',
+      buckets: DECISION_SECONDS,
+      exemplars: true,
+    }),
+    confirmedReversed: counter({
+      name: 'avalanche_confirmed_reversed_total',
+      help: 'Transactions that were rejected after they were confirmed here.',
+    }),
     finality: histogram({
       name: 'avalanche_finality_seconds',
       help: 'From the submission of a transaction to its finality at the node that took it.',

@@ -236,6 +236,8 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     const { validators, parameters } = this.#opened;
     const { first, stakes } = validators;
     const { core, hostile } = this.#host.nodes;
+    const sampleSize = stakes.reduce((sum, stake) => sum + stake, 0);
+    const alpha = parameters.alphaAccepted;
     return {
       process,
       nodes: { first, count: hostNodes, byzantine: hostile },
@@ -243,7 +245,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       height: core.height,
       last: core.last,
       view: core.view,
-      parameters,
+      parameters: { ...parameters, sampleSize, alphaPreference: alpha, alphaConfidence: alpha, beta: 1 },
       peers: this.peers(),
       underWay: core.underWay,
       unfinalTransactions: this.#transactions.unfinal,

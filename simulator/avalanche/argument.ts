@@ -56,7 +56,7 @@ export class Argument {
   /** Step 1: a transaction with enough votes is strong. Holds while the threshold tolerates the adversary. */
   accepted(index: NodeIndex, transaction: Transaction): void {
     if (this.#strong.get(inputsOf(transaction)[0]!) !== transaction.id)
-      violated('strong', `node ${index} accepts ${transaction.id} with the votes of too few honest nodes`);
+      violated('strong', `node ${index} relies on ${transaction.id} with the votes of too few honest nodes`);
   }
 
   /** Steps 2 and 3: no rival of a strong transaction is final, by a majority or as a contested one. */

@@ -122,7 +122,7 @@ export class Conspiracy {
     if (!this.#isWatching) return;
     for (const { type, transaction } of events)
       if (type === 'accepted') this.#insight.accepted(transaction);
-      else if (type !== 'processing') this.#insight.decided(transaction);
+      else if (type === 'final' || type === 'rejected') this.#insight.decided(transaction);
   }
 
   /** @returns the object that is stepped in place of the node's core */

@@ -215,16 +215,17 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
       ...planned,
       index: node.index,
       nodes: node.nodes,
-      alphaPreference: planned.alphaPreference - votesMissing,
-      alphaConfidence: planned.alphaConfidence - votesMissing,
+      alphaAccepted: planned.alphaAccepted - votesMissing,
+      alphaConfirmed: planned.alphaConfirmed - votesMissing,
     };
     const random = this.#world.fork(`node ${node.number} life ${node.life}`);
     const restored = recover(node.archive, config, this.#variation);
     const known = restored !== null && remembers === false ? { ...restored, statements: [] } : restored;
+    const steersConfirmed = this.#plan.setup.adversary?.aim === 'confirmed';
     // The adversary sees every poll as it is drawn.
     const weightsInPoll: Rules['weightsInPoll'] = (...parts) => {
       const weights = (rules?.weightsInPoll ?? consensusRules.weightsInPoll)(...parts);
-      this.#conspiracy.steering?.drawn(weights, config.alphaConfidence);
+      this.#conspiracy.steering?.drawn(weights, steersConfirmed ? config.alphaConfirmed : config.alphaAccepted);
       return weights;
     };
     const core = new Consensus(config, simulatedDigest, random, known, { ...rules, weightsInPoll });

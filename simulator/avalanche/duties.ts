@@ -74,16 +74,10 @@ export class Duties {
   }
 
   /** @param output without the lies of hostile nodes in the same process */
-  stepped(voter: Voter, input: Input, output: Pick<Output, 'statements' | 'certificates' | 'events'>): void {
+  stepped(voter: Voter, input: Input, output: Pick<Output, 'statements' | 'certificates'>): void {
     for (const { statement } of output.statements)
       if (statement.type === 'report' && statement.report.signature.length === 0)
         this.#checkReport(voter, statement.report);
-    // TEMPORARY: a poll may turn its node.
-    const accepted = output.events.filter(({ type }) => type === 'accepted').map(({ transaction }) => transaction);
-    if (accepted.length > 0)
-      for (const each of [...voter.archive.vertices].flatMap(({ transactions }) => transactions))
-        if (accepted.includes(each.id))
-          for (const [key, vote] of this.#votes) if (areRivals(vote.transaction, each)) this.#votes.delete(key);
     this.#checkPreferences(voter, 'any more');
     if (output.certificates.length > 0 || mayBringVotes(input)) this.#findVotes(voter);
   }

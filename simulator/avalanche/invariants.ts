@@ -47,8 +47,11 @@ export class Invariants {
   /** For each input, the first transaction that was accepted. */
   readonly #acceptedSpenders = new Map<string, Id>();
   readonly #reversed = new Set<Id>();
-  /** The adversary has no more stake than the threshold of polls tolerates. */
+  /** The adversary has no more stake than each threshold of polls tolerates. */
   readonly #isAcceptanceSafe: boolean;
+  readonly #isConfirmationSafe: boolean;
+  /** By the first honest node that did. */
+  readonly #confirmed = new Map<Id, NodeIndex>();
   readonly promises = new Promises((id) => this.#transactions.get(id)!);
   readonly #checkpoints = new Map<Height, { readonly id: Id; readonly by: NodeIndex }>();
   /** The hash of the chain's state after each checkpoint. */
@@ -65,6 +68,9 @@ export class Invariants {
     'checked.accepted': 0,
     /** Among them those that must stay, although they have a rival. */
     'checked.acceptedAmongRivals': 0,
+    'checked.confirmed': 0,
+    /** Among them those with a rival, against an adversary that can reverse what is only accepted. */
+    'checked.confirmedAmongRivals': 0,
     'checked.final': 0,
     'checked.rejected': 0,
     'checked.reversed': 0,
@@ -95,7 +101,8 @@ export class Invariants {
     this.#corrupt = new Set(corrupt);
     this.#electorate = new Electorate(core.stakes, consensusRules);
     const stake = corrupt.reduce((sum, index) => sum + core.stakes[index]!, 0);
-    this.#isAcceptanceSafe = stake <= toleratedBy(core.alphaConfidence, this.#electorate.total).hostile;
+    this.#isAcceptanceSafe = stake <= toleratedBy(core.alphaAccepted, this.#electorate.total).hostile;
+    this.#isConfirmationSafe = stake <= toleratedBy(core.alphaConfirmed, this.#electorate.total).hostile;
     const isOverThird = 3 * stake > this.#electorate.total;
     this.mayFork = isOverThird && adversary?.checkpoints === 'twins';
     this.#mustHalt = !this.mayFork && adversary?.repents === true;
@@ -164,6 +171,7 @@ export class Invariants {
     this.promises.told(node, event);
     if (event.type === 'processing') return;
     if (event.type === 'accepted') this.#isAccepted(index, transaction);
+    else if (event.type === 'confirmed') this.#isConfirmed(index, transaction);
     else if (event.type === 'final') this.#isFinal(index, transaction);
     else {
       this.#counts['checked.rejected'] += 1;
@@ -175,6 +183,10 @@ export class Invariants {
       if (accepted !== undefined && final !== undefined && final.transaction !== accepted)
         this.#isReversed(accepted, `its rival ${final.transaction} is final at node ${final.by}`);
     }
+    const confirmer = this.#confirmed.get(transaction.id);
+    const rejecter = this.#rejected.get(transaction.id);
+    if (confirmer !== undefined && rejecter !== undefined)
+      violated('confirmation', `${transaction.id} was confirmed by node ${confirmer}, and is rejected by node ${rejecter}`);
     if (this.#accepted.has(transaction.id) && this.#rejected.has(transaction.id))
       this.#isReversed(transaction.id, `is rejected by node ${this.#rejected.get(transaction.id)}`);
   }
@@ -193,6 +205,15 @@ export class Invariants {
       this.#acceptedSpenders.set(input, first);
       if (first !== id) this.#promiseBroken(first, `its rival ${id} by node ${index}`);
     }
+  }
+
+  #isConfirmed(index: NodeIndex, transaction: Transaction): void {
+    if (!this.#isConfirmationSafe) return;
+    this.#counts['checked.confirmed'] += 1;
+    if (!this.#isAcceptanceSafe && inputsOf(transaction).some((input) => this.#spenders.get(input)! > 1))
+      this.#counts['checked.confirmedAmongRivals'] += 1;
+    this.#argument?.accepted(index, transaction);
+    if (!this.#confirmed.has(transaction.id)) this.#confirmed.set(transaction.id, index);
   }
 
   #isReversed(id: Id, how: string): void {

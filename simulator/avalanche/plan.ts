@@ -1,6 +1,6 @@
 import { Prng } from '../../kit/prng.ts';
 import { LIMITS } from '../../services/avalanche/core/limits.ts';
-import { HOSTILE_SHARE_MAX, pollParameters } from '../../services/avalanche/core/parameters.ts';
+import { CONFIRMED_HOSTILE_SHARE_MAX, HOSTILE_SHARE_MAX, pollParameters } from '../../services/avalanche/core/parameters.ts';
 import type { NodeIndex } from '../../services/avalanche/core/types.ts';
 import { reduce } from '../reduction.ts';
 import type { Fault, Micros, Target } from '../types.ts';
@@ -112,8 +112,11 @@ function generateAdversary(random: Prng, kind: Kind, nodes: number): Adversary |
       const count = Math.floor(HOSTILE_SHARE_MAX * nodes);
       return { nodes: pick(count), polls, checkpoints: 'hostile', schedule, repents: false };
     }
-    case 'steered':
-      return steerer(pick(random.pick([0, 1, 1]) * Math.floor(HOSTILE_SHARE_MAX * nodes)));
+    case 'steered': {
+      const share = random.pick([0, HOSTILE_SHARE_MAX, HOSTILE_SHARE_MAX, CONFIRMED_HOSTILE_SHARE_MAX]);
+      const aim = share > HOSTILE_SHARE_MAX ? random.pick(['accepted', 'confirmed'] as const) : 'accepted';
+      return { ...steerer(pick(Math.floor(share * nodes))), aim };
+    }
     case 'sybils':
       return { ...steerer(pick(nodes - HONEST_AMONG_SYBILS)), checkpoints: null };
     case 'absence':

@@ -30,7 +30,7 @@ function weightsOfNames(stakes: readonly number[]): number[] {
 export const askingASample: Bug = {
   name: 'asking-a-sample',
   mistake: 'a poll asks a sample of the stake',
-  caughtBy: ['acceptance'],
+  caughtBy: ['acceptance', 'confirmation'],
   seedsMax: 50,
   variation: { rules: { weightsInPoll: weightsOfSample }, overlooks: 'argument' },
 };
@@ -38,7 +38,7 @@ export const askingASample: Bug = {
 export const thresholdTooLow: Bug = {
   name: 'threshold-too-low',
   mistake: 'a poll accepts with one unit of stake less',
-  caughtBy: ['acceptance'],
+  caughtBy: ['acceptance', 'confirmation'],
   seedsMax: 200,
   variation: { votesMissing: 1, overlooks: 'argument' },
 };
@@ -102,5 +102,19 @@ export const plantedAvalancheBugs: readonly Bug[] = [
     caughtBy: ['votes'],
     seedsMax: 1000,
     variation: { restoresParents: false },
+  },
+  {
+    name: 'votes-on-guests',
+    mistake: 'a node votes on a vertex that is beyond the limit of its issuer',
+    caughtBy: ['votes', 'reports'],
+    seedsMax: 1000,
+    variation: { rules: { votesOnGuests: true } },
+  },
+  {
+    name: 'guest-after-start',
+    mistake: 'a start makes a guest of a vertex that the node has voted on',
+    caughtBy: ['votes', 'reports'],
+    seedsMax: 1000,
+    variation: { rules: { storesLaterPlaces: false } },
   },
 ];

@@ -31,7 +31,7 @@ export class Promises {
     if (type === 'processing') {
       processing.add(transaction);
       undecided.add(transaction);
-    } else if (type !== 'accepted') undecided.delete(transaction);
+    } else if (type === 'final' || type === 'rejected') undecided.delete(transaction);
   }
 
   wasMade(node: SimulatedNode, transaction: Id): boolean {

@@ -52,6 +52,8 @@ export interface Adversary {
   readonly schedule: Schedule;
   /** Its nodes are honest once everything is mended: a third or more would stop the others for ever. */
   readonly repents: boolean;
+  /** When it steers, the tier that its bait is to reach; `accepted` unless given. */
+  readonly aim?: 'accepted' | 'confirmed';
   /** Its nodes are in processes with honest ones, and misbehave there by plain patterns. Otherwise each has a core of its own. */
   readonly sharesCores?: boolean;
 }

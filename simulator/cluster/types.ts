@@ -52,6 +52,7 @@ export interface ModelSystem {
 /** The figures of a whole run. Times are in seconds, and NaN if no transaction reached that stage. */
 export interface ModelFigures {
   readonly accepted: Quantiles;
+  readonly confirmed: Quantiles;
   readonly final: Quantiles;
   /** The components of the time to acceptance around its p95, by name; empty if they are not tracked. */
   readonly terms: Readonly<Record<string, number>>;

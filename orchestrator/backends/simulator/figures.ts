@@ -69,7 +69,7 @@ export class Figures {
 
   /** @param parts names of the parts of the main threads' work */
   result({ ended, failed }: SimulatedLoad, nodes: number, parts: readonly string[]): SimulationFigures {
-    const { accepted, final, terms, vertices, memoryBytesMax, storedBytes } = this.#system.figures();
+    const { accepted, confirmed, final, terms, vertices, memoryBytesMax, storedBytes } = this.#system.figures();
     const first = this.#first;
     const last = this.#last;
     const seconds = this.#timeline.length;
@@ -81,6 +81,7 @@ export class Figures {
       served: ended - failed,
       failed,
       accepted: { p50: accepted.p50, p95: accepted.p95 },
+      confirmed: { p50: confirmed.p50, p95: confirmed.p95 },
       final: { p50: final.p50, p95: final.p95 },
       terms,
       parts: Object.fromEntries(

@@ -2,10 +2,10 @@
 import type { ErrorBody } from '../../../kit/errors.ts';
 import { nodeUrls } from '../../../kit/script.ts';
 import { until } from '../../../kit/until.ts';
-import type { AvalancheStatus, TransactionBody, TransactionStatus, TransactionView } from '../api.ts';
+import type { AvalancheStatus, TransactionBody, TransactionStatus, TransactionView, WaitFor } from '../api.ts';
 
 export { Account } from './account.ts';
-export type { AvalancheStatus, TransactionBody, TransactionStatus, TransactionView };
+export type { AvalancheStatus, TransactionBody, TransactionStatus, TransactionView, WaitFor };
 
 /** A process refused a request. The error carries the code and message of the response. */
 export class AvalancheRequestError extends Error {
@@ -32,8 +32,10 @@ export class AvalancheClient {
     this.url = url;
   }
 
-  submit(transaction: TransactionBody): Promise<TransactionView> {
-    return this.#ask('POST', '/transactions', transaction);
+  /** With `wait`, it resolves when the transaction has got that far or is rejected, and after five seconds at the latest. */
+  submit(transaction: TransactionBody, options?: { readonly wait?: WaitFor }): Promise<TransactionView> {
+    const wait = options?.wait;
+    return this.#ask('POST', wait === undefined ? '/transactions' : `/transactions?wait=${wait}`, transaction);
   }
 
   /** Null when this process has not heard of it, or has forgotten it. */

@@ -1,14 +1,6 @@
 import { fail } from '../../../kit/assert.ts';
 import type { Height, Id, Limits, Spending, Transaction, TransactionPlace } from './types.ts';
 
-/** The thresholds of Snowflake+, in units of stake; see `ConsensusConfig`. */
-export interface Thresholds {
-  readonly alphaPreference: number;
-  readonly alphaConfidence: number;
-  readonly beta: number;
-  readonly limits?: Limits;
-}
-
 /** A transaction that is not final yet, as one node sees it. */
 export interface Candidate {
   readonly transaction: Transaction;
@@ -17,13 +9,11 @@ export interface Candidate {
   isPreferred: boolean;
   /** False until the preference is durable; until then it does not count, because a restart could revert it. */
   isStored: boolean;
-  /** Polls in a row with α_confidence votes. */
-  successes: number;
   /** The place by which polls refer to the transaction: in the first vertex of the greatest height that holds it. */
   place: (TransactionPlace & { readonly height: Height }) | null;
+  /** Whether a poll of this node has had the votes for each tier. */
   isAccepted: boolean;
-  /** Preferred and reported: it stays preferred until the checkpoint is known. */
-  isHeld: boolean;
+  isConfirmed: boolean;
   /** False once a checkpoint has decided the transaction. */
   isOpen: boolean;
 }
@@ -40,10 +30,10 @@ interface Input {
 
 /**
  * The undecided transactions, with their conflicts. Preferred ones never conflict with each other, and a transaction without a preferred rival is
- * preferred, too, unless it spends a contested input.
+ * preferred, too, unless it spends a contested input. A preference lasts until its transaction is removed.
  */
 export class Conflicts {
-  readonly #thresholds: Thresholds;
+  readonly #limits: Limits;
   readonly #candidates = new Map<Id, Candidate>();
   readonly #inputs = new Map<string, Input>();
   /** Inputs that the last checkpoint left contested. Preferences there do not change until the next checkpoint decides. */
@@ -57,8 +47,8 @@ export class Conflicts {
   /** Increases with every change that can affect votes or virtue. */
   changes = 0;
 
-  constructor(thresholds: Thresholds) {
-    this.#thresholds = thresholds;
+  constructor(limits: Limits) {
+    this.#limits = limits;
   }
 
   get size(): number {
@@ -82,10 +72,9 @@ export class Conflicts {
       inputs,
       isPreferred: false,
       isStored: true,
-      successes: 0,
       place: null,
       isAccepted: false,
-      isHeld: false,
+      isConfirmed: false,
       isOpen: true,
     };
     const { size } = this.#candidates;
@@ -105,7 +94,14 @@ export class Conflicts {
   /** A vertex was stored and its transactions were not added: after a restart they could come before those that are preferred from here on. */
   leftOut(): void {
     // It may be so many heights ahead, and then lasts as many.
-    this.#doubtful = 2 * this.#thresholds.limits!.vertexHeights;
+    this.#doubtful = 2 * this.#limits.vertexHeights;
+  }
+
+  /** Stores a preference before the next vote for it, if vertices have been left out lately. */
+  storeIfDoubtful(candidate: Candidate): void {
+    if (this.#doubtful === 0 || !candidate.isPreferred) return;
+    this.#store(candidate);
+    this.changes += 1;
   }
 
   /**
@@ -120,24 +116,6 @@ export class Conflicts {
       this.#store(preferred);
       this.changes += 1;
     }
-  }
-
-  /**
-   * Counts a poll: Snowflake+ (avalanchego, `snow/consensus/snowball`).
-   * @param votes for this transaction
-   * @returns whether it has become accepted by this
-   */
-  record(candidate: Candidate, votes: number): boolean {
-    const { alphaPreference, alphaConfidence, beta } = this.#thresholds;
-    if (votes >= alphaPreference && !this.#isContested(candidate) && this.#prefer(candidate)) this.#store(candidate);
-    if (votes < alphaConfidence || !candidate.isPreferred) {
-      candidate.successes = 0;
-      return false;
-    }
-    candidate.successes += 1;
-    if (candidate.isAccepted || candidate.successes < beta) return false;
-    candidate.isAccepted = true;
-    return true;
   }
 
   /** Preferences that are to be made durable, since the last call. */
@@ -165,11 +143,6 @@ export class Conflicts {
     if (candidate !== undefined && (isFixed || !this.#isContested(candidate))) this.#prefer(candidate);
   }
 
-  /** This node makes a report: what is preferred now stays preferred until the checkpoint. */
-  hold(): void {
-    for (const candidate of this.#candidates.values()) candidate.isHeld = candidate.isPreferred;
-  }
-
   /** Removes one that is decided, or in no vertex that can be voted on. */
   remove(candidate: Candidate): void {
     candidate.isOpen = false;
@@ -190,24 +163,21 @@ export class Conflicts {
     this.fix();
   }
 
-  /** To be called when decided transactions were removed: prefers those that have no preferred rival left, and holds preferences on contested inputs. */
+  /** To be called when decided transactions were removed: prefers those that have no preferred rival left. */
   fix(): void {
     this.changes += 1;
-    for (const candidate of this.#candidates.values()) {
-      candidate.isHeld = candidate.isPreferred && this.#isContested(candidate);
-      if (candidate.isHeld) this.#remember(candidate);
-    }
+    // After a start nothing is preferred on a contested input, unless that was stored.
+    for (const candidate of this.#candidates.values())
+      if (candidate.isPreferred && this.#isContested(candidate)) this.#remember(candidate);
     this.#complete(this.#candidates.values());
   }
 
-  /** @returns whether it could be done */
-  #prefer(candidate: Candidate): boolean {
-    if (candidate.isPreferred) return false;
+  /** A stored preference takes the place of those that the order of the stored vertices has led to. */
+  #prefer(candidate: Candidate): void {
+    if (candidate.isPreferred) return;
     const losing = new Set(candidate.inputs.flatMap(({ preferred }) => preferred ?? []));
-    for (const { isHeld, isAccepted } of losing) if (isHeld || isAccepted) return false;
     for (const rival of losing) {
       this.#set(rival, false);
-      rival.successes = 0;
       rival.isStored = true;
     }
     this.#set(candidate, true);
@@ -215,7 +185,6 @@ export class Conflicts {
     // Transactions that conflicted only with the losers may be preferred now.
     for (const { inputs } of losing)
       for (const { preferred, spenders } of inputs) if (preferred === null) this.#complete(spenders);
-    return true;
   }
 
   #complete(candidates: Iterable<Candidate>): void {

@@ -98,8 +98,8 @@ export class Consensus implements ConsensusNode {
     this.#random = random;
     const allRules = { ...consensusRules, ...rules };
     this.#chain = new Chain(limits, restored?.chain);
-    this.#conflicts = new Conflicts(config);
-    this.#graph = new Graph(limits, this.#chain, this.#conflicts);
+    this.#conflicts = new Conflicts(limits);
+    this.#graph = new Graph(limits, this.#chain, this.#conflicts, allRules);
     const electorate = new Electorate(config.stakes, allRules);
     const others = config.stakes.slice();
     for (const node of this.#nodes) others[node] = 0;
@@ -264,7 +264,6 @@ export class Consensus implements ConsensusNode {
       this.#tick,
       outbox,
     );
-    if (round.hasReported) this.#conflicts.hold();
     const shown = round.own.flatMap((own) => (own.type === 'report' ? [[own.report.tips, own.report.loose]] : []));
     this.#queries.isDivided = new Set(shown.map((each) => JSON.stringify(each))).size > 1;
     this.#restored = this.#restored.filter((statement) => heightOf(statement) > height);

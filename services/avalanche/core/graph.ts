@@ -1,6 +1,7 @@
 import type { Prng } from '../../../kit/prng.ts';
 import type { Chain } from './chain.ts';
 import type { Candidate, Conflicts } from './conflicts.ts';
+import { consensusRules, type Rules } from './rules.ts';
 import type { Height, Id, Limits, NodeIndex, Report, Transaction, TransactionPlace, Vertex } from './types.ts';
 
 /** Vertices of one issuer that wait to be decided; an honest one has no more. Further ones are ignored until a report shows them. */
@@ -24,6 +25,7 @@ interface Attached {
 /** The vertices under way: those that are attached, parents first, and those that wait for their parents. */
 export class Graph {
   readonly #limits: Limits;
+  readonly #rules: Rules;
   readonly #chain: Chain;
   readonly #conflicts: Conflicts;
   readonly #attached = new Map<Id, Attached>();
@@ -44,7 +46,8 @@ export class Graph {
   /** `Conflicts.changes` when virtue was last looked at. */
   #seen = 0;
 
-  constructor(limits: Limits, chain: Chain, conflicts: Conflicts) {
+  constructor(limits: Limits, chain: Chain, conflicts: Conflicts, rules = consensusRules) {
+    this.#rules = rules;
     this.#limits = limits;
     this.#chain = chain;
     this.#conflicts = conflicts;
@@ -65,12 +68,13 @@ export class Graph {
   }
 
   /**
-   * One bit for each of its transactions: whether it is preferred. 0 while something below it is missing, and for an old one: what is accepted by
-   * these votes must be final before the vertex is void.
+   * One bit for each of its transactions: whether it is preferred. It is 0 while something below the vertex is missing,
+   * and for an old vertex or a guest: what these votes accept must be in a report before the vertex is void.
    */
   votes(id: Id): number {
     const attached = this.#attached.get(id);
-    if (attached === undefined || !this.isRecent(attached.vertex) || this.#guests.has(id)) return 0;
+    if (attached === undefined || !this.isRecent(attached.vertex)) return 0;
+    if (this.#guests.has(id) && !this.#rules.votesOnGuests) return 0;
     if (attached.votesOf !== this.#conflicts.changes) {
       attached.votesOf = this.#conflicts.changes;
       attached.votes = 0;
@@ -249,7 +253,10 @@ export class Graph {
     for (const [index, transaction] of transactions.entries()) {
       if (this.#chain.stateOf(transaction) !== 'open') continue;
       const candidate = this.#conflicts.get(transaction.id) ?? this.#conflicts.add(transaction);
-      if (candidate.place === null || candidate.place.height < height) candidate.place = { vertex: id, index, height };
+      if (candidate.place !== null && candidate.place.height >= height) continue;
+      // Votes on this vertex bind for longer than the earlier one lasts, so this one must not be a guest after a start.
+      if (candidate.place !== null && this.#rules.storesLaterPlaces) this.#conflicts.storeIfDoubtful(candidate);
+      candidate.place = { vertex: id, index, height };
     }
   }
 

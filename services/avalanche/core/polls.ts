@@ -1,5 +1,6 @@
-import type { Candidate, Conflicts, Thresholds } from './conflicts.ts';
+import type { Candidate, Conflicts } from './conflicts.ts';
 import type { Outbox } from './outbox.ts';
+import type { Thresholds } from './parameters.ts';
 import type { ConsensusConfig, Id, NodeIndex, TransactionPlace, Vertex } from './types.ts';
 
 /** A transaction in a poll, and where the answers have it. */
@@ -18,6 +19,8 @@ interface Poll {
   /** The stake of each node that has not answered. */
   readonly waitsFor: number[];
   unitsLeft: number;
+  /** It is known what the poll accepts. It stays open while further votes can confirm something. */
+  isAnswered: boolean;
 }
 
 /** A transaction that a client waits for. */
@@ -35,7 +38,7 @@ export interface PollsParts {
   readonly firstNumber: number;
 }
 
-/** Asks all nodes whether they prefer the transactions that clients wait for, and hands the votes to `Conflicts`. */
+/** Asks all nodes whether they prefer the transactions that clients wait for, and counts the votes. A poll changes no preference. */
 export class Polls {
   readonly #parts: PollsParts;
   /** In the order in which they began. */
@@ -76,8 +79,9 @@ export class Polls {
   tick(tick: number, outbox: Outbox): void {
     for (const [number, poll] of this.#open) {
       if (poll.endTick > tick) break;
-      this.counts.timeouts += 1;
-      this.#end(number, poll, outbox);
+      if (!poll.isAnswered) this.counts.timeouts += 1;
+      this.#open.delete(number);
+      this.#regular.delete(number);
     }
     if (tick >= this.#nextTick && this.#regular.size < this.#parts.config.pollsMax) this.#beginRegular(tick, outbox);
   }
@@ -96,10 +100,17 @@ export class Polls {
     }
     if (units === 0) return;
     poll.unitsLeft -= units;
-    for (const question of poll.questions)
-      if (((preferred[question.vertex] ?? 0) >>> question.bit) & 1) question.votes += units;
-    if (poll.questions.every(({ votes }) => isDecided(this.#parts.config, votes, poll.unitsLeft)))
-      this.#end(number, poll, outbox);
+    const { config } = this.#parts;
+    for (const question of poll.questions) {
+      if ((((preferred[question.vertex] ?? 0) >>> question.bit) & 1) === 0) continue;
+      question.votes += units;
+      for (const type of reach(question.candidate, question.votes, config))
+        outbox.tell({ type, transaction: question.candidate.transaction.id });
+    }
+    poll.isAnswered ||= isDecided(poll, config.alphaAccepted);
+    if (!poll.isAnswered) return;
+    this.#regular.delete(number);
+    if (isDecided(poll, config.alphaConfirmed)) this.#open.delete(number);
   }
 
   #beginRegular(tick: number, outbox: Outbox): void {
@@ -139,26 +150,34 @@ export class Polls {
       unitsLeft += waitsFor[node]!;
     }
     const poll = this.#next++;
-    this.#open.set(poll, { endTick: tick + pollTimeoutTicks, questions, waitsFor, unitsLeft });
+    this.#open.set(poll, { endTick: tick + pollTimeoutTicks, questions, waitsFor, unitsLeft, isAnswered: false });
     this.counts.polls += 1;
     this.counts.queries += nodes.length;
     outbox.send(nodes, isRepeat ? { type: 'query', poll, vertices, isRepeat } : { type: 'query', poll, vertices });
     return poll;
   }
-
-  #end(number: number, { questions }: Poll, outbox: Outbox): void {
-    this.#open.delete(number);
-    this.#regular.delete(number);
-    for (const { candidate, votes } of questions) {
-      if (!candidate.isOpen || !this.#parts.conflicts.record(candidate, votes)) continue;
-      this.#watched.delete(candidate);
-      outbox.tell({ type: 'accepted', transaction: candidate.transaction.id });
-    }
-  }
 }
 
-/** Whether the answers that are missing cannot change what a poll says of a transaction. Votes are in units of stake. */
-export function isDecided({ alphaPreference, alphaConfidence }: Thresholds, votes: number, unitsLeft: number): boolean {
-  if (votes >= alphaConfidence) return true;
-  return votes + unitsLeft < alphaConfidence && (votes >= alphaPreference || votes + unitsLeft < alphaPreference);
+const NO_TIER: readonly never[] = [];
+
+/**
+ * Notes what the votes of one poll, in units of stake, say of a transaction.
+ * @returns the tiers that it reaches by them
+ */
+export function reach(candidate: Candidate, votes: number, thresholds: Thresholds): readonly ('accepted' | 'confirmed')[] {
+  const becomesAccepted = votes >= thresholds.alphaAccepted && !candidate.isAccepted;
+  const becomesConfirmed = votes >= thresholds.alphaConfirmed && !candidate.isConfirmed;
+  if (!candidate.isOpen || !(becomesAccepted || becomesConfirmed)) return NO_TIER;
+  candidate.isAccepted = true;
+  candidate.isConfirmed ||= becomesConfirmed;
+  if (!becomesConfirmed) return ['accepted'];
+  return becomesAccepted ? ['accepted', 'confirmed'] : ['confirmed'];
+}
+
+/** Whether the answers that are missing cannot change which of a poll's transactions reach a threshold. */
+export function isDecided(
+  { questions, unitsLeft }: { readonly questions: readonly { readonly votes: number }[]; readonly unitsLeft: number },
+  alpha: number,
+): boolean {
+  return questions.every(({ votes }) => votes >= alpha || votes + unitsLeft < alpha);
 }

@@ -35,7 +35,7 @@ export interface RoundParts {
   readonly electorate: Electorate;
   readonly rules: Rules;
   readonly chain: Pick<Chain, 'height' | 'last'>;
-  readonly conflicts: Pick<Conflicts, 'size' | 'hold'>;
+  readonly conflicts: Pick<Conflicts, 'size'>;
   readonly graph: Pick<Graph, 'tips' | 'loose' | 'isKnown' | 'isMissing' | 'missing'>;
 }
 
@@ -337,9 +337,8 @@ export class Round {
   }
 
   #report(outbox: Outbox): void {
-    const { graph, conflicts, digest } = this.#parts;
+    const { graph, digest } = this.#parts;
     const content = { height: this.height, tips: graph.tips(), loose: [...graph.loose().values()] };
-    conflicts.hold();
     outbox.state(reportBy(this.#unreported, content, digest));
     this.#unreported = [];
   }

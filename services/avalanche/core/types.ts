@@ -197,6 +197,8 @@ export type TransactionEvent =
   | { readonly type: 'processing'; readonly transaction: Id; readonly vertex: Id }
   /** Tier one: the transaction will become final, unless more stake is hostile than `parameters.ts` allows for. */
   | { readonly type: 'accepted'; readonly transaction: Id }
+  /** The same promise against more hostile stake. It follows `accepted`, unless too few have voted. */
+  | { readonly type: 'confirmed'; readonly transaction: Id }
   /** Tier two: certified. */
   | { readonly type: 'final'; readonly transaction: Id }
   /** A rival became final. `wasAccepted`: the promise of tier one was broken. */
@@ -223,7 +225,10 @@ export interface Output {
   /** The certificates from this height on are missing, and `from` says that it has them. */
   readonly behind: { readonly height: Height; readonly from: NodeIndex } | null;
   readonly events: readonly TransactionEvent[];
-  /** Checkpoints that became final here, ascending: to be made durable. */
+  /**
+   * Checkpoints that became final here, ascending. They must become durable together with the preferences among
+   * `statements`: a start that finds one without the other could prefer a rival.
+   */
   readonly certificates: readonly Certificate[];
   /** To be made durable, and to be alerted on. */
   readonly evidence: readonly Evidence[];
@@ -289,11 +294,9 @@ export interface ConsensusConfig {
   readonly nodes?: readonly NodeIndex[];
   /** Stake of each validator by its index: integers ≥ 0 (a validator with 0 is never asked and never counts). */
   readonly stakes: readonly number[];
-  /** The units of stake that a poll asks, which is all of them, and the thresholds of Snowflake+; see `parameters.ts`. */
-  readonly sampleSize: number;
-  readonly alphaPreference: number;
-  readonly alphaConfidence: number;
-  readonly beta: number;
+  /** The units of stake whose votes in one poll make a transaction accepted, and confirmed; see `parameters.ts`. */
+  readonly alphaAccepted: number;
+  readonly alphaConfirmed: number;
   /** Regular polls under way at once. The first poll about each new vertex of the node itself does not count. */
   readonly pollsMax: number;
   /** Timeout of a poll. Votes that are still missing then count as "no". */

@@ -290,7 +290,7 @@ export class Host {
   }
 
   #handle({ statements, certificates, events, evidence, wanted, behind }: Spoken): void {
-    // Preferences are stored before the checkpoint, because the order of vertices after it could lead to others.
+    // Preferences and certificates must become durable together, so nothing may be awaited between their puts.
     const preferences = statements.flatMap(({ statement }) => (statement.type === 'preference' ? [statement] : []));
     if (preferences.length > 0) void this.#keep(preferences);
     // This comes before the statements, so that a crash never leaves one without what it refers to.

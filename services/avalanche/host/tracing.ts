@@ -2,8 +2,11 @@
 import { recordSpan, type Trace } from '../../../kit/spans.ts';
 import type { Id, TransactionEvent } from '../core/types.ts';
 
+/** A confirmation is part of the wait for the checkpoint. */
+type Step = Exclude<TransactionEvent['type'], 'confirmed'>;
+
 /** The span that begins after each event; null if the event ends the trace. */
-const PHASES: Readonly<Record<TransactionEvent['type'], string | null>> = {
+const PHASES: Readonly<Record<Step, string | null>> = {
   processing: 'polls',
   accepted: 'checkpoint',
   final: null,
@@ -24,7 +27,7 @@ export class TransactionTrace {
     this.#id = id;
   }
 
-  happened(event: TransactionEvent['type']): void {
+  happened(event: Step): void {
     if (this.#phase !== null) {
       const { traceparent, tracestate } = this.#parent;
       const attributes = { 'gameday.transaction': this.#id, 'gameday.ended_by': event };

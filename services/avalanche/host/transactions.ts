@@ -21,6 +21,7 @@ interface Followed {
   submittedAt: number;
   processingAt: number;
   acceptedAt: number;
+  confirmedAt: number;
   decidedAt: number;
   vertex: Id | undefined;
   isReversed: boolean;
@@ -117,7 +118,7 @@ export class Transactions {
   async wait(id: Id, until: WaitFor, givenUp: Promise<void>): Promise<TransactionView | null> {
     const followed = this.#find(id);
     if (followed === undefined) return null;
-    const isOver = () => followed.status === until || followed.decidedAt > 0;
+    const isOver = () => followed.decidedAt > 0 || (until === 'confirmed' ? followed.confirmedAt > 0 : followed.status === until);
     if (isOver()) return viewOf(followed);
     const waiting = this.#waiting.get(id) ?? new Set();
     const { promise, resolve } = deferred<void>();
@@ -133,16 +134,19 @@ export class Transactions {
     const id = event.transaction;
     const followed = this.#find(id) ?? this.#keep(unknown(id));
     if (followed.decidedAt > 0) return;
-    followed.trace?.happened(event.type);
+    if (event.type !== 'confirmed') followed.trace?.happened(event.type);
     this.#unstored.delete(followed);
     if (event.type === 'processing') {
       followed.vertex ??= event.vertex;
       followed.processingAt ||= Date.now();
-    } else if (event.type !== 'accepted') this.#decided(followed, event);
-    else if (followed.acceptedAt === 0) {
+    } else if (event.type === 'final' || event.type === 'rejected') this.#decided(followed, event);
+    else if (event.type === 'accepted' && followed.acceptedAt === 0) {
       followed.status = 'accepted';
       followed.acceptedAt = Date.now();
       this.#count(followed, 'accepted');
+    } else if (event.type === 'confirmed' && followed.confirmedAt === 0) {
+      followed.confirmedAt = Date.now();
+      this.#time(followed, 'confirmation');
     }
     for (const look of this.#waiting.get(id) ?? []) look();
   }
@@ -153,6 +157,7 @@ export class Transactions {
     followed.isReversed = event.type === 'rejected' && (event.wasAccepted || followed.acceptedAt > 0);
     this.#count(followed, event.type);
     if (followed.isReversed) this.#options.metrics.transactions.inc({ outcome: 'reversed' });
+    if (followed.isReversed && followed.confirmedAt > 0) this.#options.metrics.confirmedReversed.inc();
     for (const input of followed.inputs) if (this.#spenders.get(input) === followed) this.#spenders.delete(input);
     followed.inputs = [];
     if (this.#own.delete(followed.id)) this.#keep(followed);
@@ -164,15 +169,21 @@ export class Transactions {
   }
 
   /** Only what was submitted here since the last start counts. */
-  #count({ sinceMs, submittedAt, acceptedAt, trace }: Followed, outcome: Exclude<Status, 'processing'>): void {
+  #count(followed: Followed, outcome: Exclude<Status, 'processing'>): void {
+    if (followed.submittedAt === 0) return;
+    this.#options.metrics.transactions.inc({ outcome });
+    if (outcome === 'accepted') this.#time(followed, 'acceptance');
+    if (outcome !== 'final') return;
+    this.#time(followed, 'finality');
+    // Otherwise the slowest would be missing: those that never had enough votes.
+    if (followed.acceptedAt === 0) this.#time(followed, 'acceptance');
+    if (followed.confirmedAt === 0) this.#time(followed, 'confirmation');
+  }
+
+  #time({ sinceMs, submittedAt, trace }: Followed, histogram: 'acceptance' | 'confirmation' | 'finality'): void {
     if (submittedAt === 0) return;
-    const { transactions, acceptance, finality } = this.#options.metrics;
-    transactions.inc({ outcome });
     const value = (performance.now() - sinceMs!) / 1000;
-    const sample = { value, ...(trace === null ? {} : { exemplarLabels: trace.exemplar }) };
-    if (outcome === 'final') finality.observe(sample);
-    // Otherwise the slowest would be missing: those that polls never accepted.
-    if (outcome === 'accepted' || (outcome === 'final' && acceptedAt === 0)) acceptance.observe(sample);
+    this.#options.metrics[histogram].observe({ value, ...(trace === null ? {} : { exemplarLabels: trace.exemplar }) });
   }
 
   #keep(followed: Followed): Followed {
@@ -202,6 +213,7 @@ function viewOf(followed: Followed): TransactionView {
     submittedAt: text(followed.submittedAt),
     processingAt: text(followed.processingAt),
     acceptedAt: text(followed.acceptedAt),
+    confirmedAt: text(followed.confirmedAt),
     decidedAt: text(followed.decidedAt),
     vertex,
   };
@@ -216,6 +228,7 @@ function unknown(id: Id): Followed {
     submittedAt: 0,
     processingAt: 0,
     acceptedAt: 0,
+    confirmedAt: 0,
     decidedAt: 0,
     vertex: undefined,
     isReversed: false,

@@ -15,6 +15,7 @@ const AROUND_P95 = [0.94, 0.96] as const;
 /** The latencies of all transactions, measured from submission at the process that took them. */
 export class Latencies {
   readonly accepted: Micros[] = [];
+  readonly confirmed: Micros[] = [];
   readonly final: Micros[] = [];
   /** For each of `accepted`, a time for each term; incomplete if they are not followed. */
   readonly #terms: Micros[] = [];

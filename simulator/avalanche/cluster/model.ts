@@ -57,6 +57,7 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
     acceptedShare: () => scaled?.acceptedShare() ?? Number.NaN,
     figures: () => ({
       accepted: quantiles(latencies.accepted),
+      confirmed: quantiles(latencies.confirmed),
       final: quantiles(latencies.final),
       terms: latencies.terms(),
       vertices: issued.vertices,

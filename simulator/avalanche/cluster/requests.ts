@@ -21,6 +21,7 @@ interface Request {
   readonly atUs: Micros;
   readonly clients: Client[];
   isAccepted: boolean;
+  isConfirmed: boolean;
 }
 
 /** The undecided transactions that clients have submitted to one process. */
@@ -87,7 +88,7 @@ export class Requests {
     known?.clients.push(client);
     if (known?.isAccepted) client.hear('accepted');
     if (known !== undefined) return false;
-    const request = { transaction, atUs: client.atUs, clients: [client], isAccepted: false };
+    const request = { transaction, atUs: client.atUs, clients: [client], isAccepted: false, isConfirmed: false };
     this.#open.set(transaction.id, request);
     this.#unstored.add(request);
     this.#network.metrics.submitted.inc();
@@ -102,6 +103,12 @@ export class Requests {
     if (event.type === 'processing' || (event.type === 'accepted' && request.isAccepted)) return;
     const { metrics, latencies, machines } = this.#network;
     const us = machines.now - request.atUs;
+    if (!request.isConfirmed && (event.type === 'confirmed' || event.type === 'final')) {
+      request.isConfirmed = true;
+      metrics.confirmation.observe({ value: us / 1e6 });
+      latencies.confirmed.push(us);
+    }
+    if (event.type === 'confirmed') return;
     metrics.transactions.inc({ outcome: event.type });
     if (!request.isAccepted && event.type !== 'rejected') {
       metrics.acceptance.observe({ value: us / 1e6 });
@@ -114,6 +121,7 @@ export class Requests {
       latencies.final.push(us);
     }
     if (event.type === 'rejected' && event.wasAccepted) metrics.transactions.inc({ outcome: 'reversed' });
+    if (event.type === 'rejected' && request.isConfirmed) metrics.confirmedReversed.inc();
     for (const client of request.clients) client.hear(event.type);
   }
 

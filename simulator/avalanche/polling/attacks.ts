@@ -1,10 +1,10 @@
 import type { Prng } from '../../../kit/prng.ts';
-import type { PollParameters } from '../../../services/avalanche/core/parameters.ts';
-import { PollingNetwork, type Side } from './network.ts';
+import { PollingNetwork } from './network.ts';
+import type { Side, SnowflakeParameters } from './snowflake.ts';
 
 /** Who takes part. */
 export interface Cast {
-  readonly parameters: PollParameters;
+  readonly parameters: SnowflakeParameters;
   readonly nodes: number;
   /** Nodes among them that misbehave. */
   readonly adversaries: number;

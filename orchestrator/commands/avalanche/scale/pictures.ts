@@ -127,7 +127,7 @@ export function latencyFit(fit: Fit): Picture {
 }
 
 export function safeRegionPicture(nodes: number): Picture {
-  const first = pollParameters(nodes, 0).alphaConfidence;
+  const first = pollParameters(nodes, 0).alphaAccepted;
   const top = 1 / 3;
   const columns = 100;
   const x = {
@@ -150,7 +150,7 @@ export function safeRegionPicture(nodes: number): Picture {
     plot.box([from, fast], [to, safe], COLOURS.fault, 0.22);
     plot.box([from, safe], [to, top], COLOURS.bad, 0.1);
   }
-  const chosen: Point = [pollParameters(nodes).alphaConfidence / nodes, HOSTILE_SHARE_MAX];
+  const chosen: Point = [pollParameters(nodes).alphaAccepted / nodes, HOSTILE_SHARE_MAX];
   plot.text([0.835, 0.05], 'safe and fast', COLOURS.good);
   plot.text([0.945, 0.16], 'safe, but waits for final');
   plot.text([0.76, 0.25], 'acceptance can be reversed', COLOURS.bad);

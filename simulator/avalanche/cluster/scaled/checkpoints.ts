@@ -19,12 +19,8 @@ import type { Said } from './messages.ts';
 const ASK_AGAIN_US = 100_000;
 const TICK: Input = { type: 'tick' };
 const NO_LOOSE = new Map<never, never>();
-/**
- * A stub of the graph: the `Ledger` holds the contents of reports. The single tip makes a report differ from the empty
- * report of an equivocator.
- */
-const GRAPH: RoundParts['graph'] = {
-  tips: () => ['shown'],
+/** A stub of the graph: the `Ledger` holds the contents of reports. */
+const GRAPH: Omit<RoundParts['graph'], 'tips'> = {
   loose: () => NO_LOOSE,
   isKnown: () => true,
   isMissing: () => false,
@@ -34,11 +30,9 @@ const GRAPH: RoundParts['graph'] = {
 /** The conflicts as a round sees them: the transactions of all vertices that the process has not settled. */
 class Undecided {
   readonly #process: Host;
-  readonly hold: () => void;
 
-  constructor(host: Host, hold: () => void) {
+  constructor(host: Host) {
     this.#process = host;
-    this.hold = hold;
   }
 
   get size(): number {
@@ -67,7 +61,7 @@ export class Checkpoints {
   constructor(host: Host) {
     const { shared, electorate } = host.network;
     const { perProcess, stakes } = electorate;
-    const conflicts = new Undecided(host, () => this.#hold());
+    const conflicts = new Undecided(host);
     const nodes = Array.from({ length: perProcess }, (_, place) => host.index * perProcess + place);
     const config = { ...shared.parameters, stakes, index: nodes[0]!, nodes };
     this.#process = host;
@@ -79,7 +73,7 @@ export class Checkpoints {
       rules: consensusRules,
       chain: host,
       conflicts,
-      graph: GRAPH,
+      graph: { ...GRAPH, tips: () => this.#show() },
     };
     this.#requests = new Requests(shared.parameters.repeatTicks);
     this.#round = new Round(this.#parts, 0);
@@ -150,15 +144,16 @@ export class Checkpoints {
     for (const ballot of ballots) this.#step({ type: 'statement', statement: { type: 'ballot', ballot } });
   }
 
-  #hold(): void {
+  /** Notes what a report shows. @returns one tip, which makes it differ from the empty report of an equivocator */
+  #show(): Id[] {
     const { conflicts, index, network } = this.#process;
     const { hasRivals } = network.shared;
     const preferred = hasRivals ? [...conflicts.values()].filter(({ isPreferred }) => isPreferred) : [];
-    conflicts.hold();
     this.#shown = {
       vertices: hasRivals ? new Map() : network.unsettled.verticesAt(index),
       transactions: preferred.map(({ transaction }) => transaction),
     };
+    return ['shown'];
   }
 
   /** Steps the round as `Consensus` does. */

@@ -19,6 +19,8 @@ export interface Poll {
   /** By process: whether its votes have come. */
   readonly heard: Uint8Array;
   unitsLeft: number;
+  /** See `core/polls.ts`. */
+  isAnswered: boolean;
   isOpen: boolean;
 }
 

@@ -1,5 +1,5 @@
 import { lyingVotes } from '../../../../services/avalanche/core/byzantine/votes.ts';
-import { isDecided } from '../../../../services/avalanche/core/polls.ts';
+import { isDecided, reach } from '../../../../services/avalanche/core/polls.ts';
 import type { Micros } from '../../../types.ts';
 import { BYTES } from '../costs.ts';
 import { QUERY, VOTES } from './events.ts';
@@ -48,7 +48,7 @@ export class Polls {
 
   onTick(): void {
     const { tick } = this.#process;
-    while (this.#open[0] !== undefined && this.#open[0].endTick <= tick) this.#end(this.#open[0], 0);
+    while (this.#open[0] !== undefined && this.#open[0].endTick <= tick) this.#end(this.#open[0]);
     if (tick >= this.#nextTick && (this.#watched[0]?.dueTick ?? tick + 1) <= tick) this.#regular();
     this.#setDueTick();
   }
@@ -85,12 +85,13 @@ export class Polls {
       network.shared.metrics.messagesRefused.inc({ reason: 'sender' });
     if (!poll.isOpen) return;
     poll.unitsLeft -= network.shared.hostNodes;
-    let isOver = true;
+    const { alphaAccepted, alphaConfirmed } = network.shared.parameters;
     for (const question of poll.questions) {
       question.votes += this.#votes(question, from);
-      isOver &&= isDecided(network.shared.parameters, question.votes, poll.unitsLeft);
+      if (question.votes >= alphaAccepted) this.#tell(poll, question, roundTripsUs);
     }
-    if (isOver) this.#end(poll, roundTripsUs);
+    poll.isAnswered ||= isDecided(poll, alphaAccepted);
+    if (poll.isAnswered && isDecided(poll, alphaConfirmed)) this.#end(poll);
   }
 
   #setDueTick(): void {
@@ -114,7 +115,7 @@ export class Polls {
   #regular(): void {
     const { machines, index, costs, tick, network, batches } = this.#process;
     const { limits, pollTicks, pollsMax } = network.shared.parameters;
-    if (this.#open.filter(({ isRepeat }) => isRepeat).length >= pollsMax) return;
+    if (this.#open.filter(({ isRepeat, isAnswered }) => isRepeat && !isAnswered).length >= pollsMax) return;
     const vertices: SharedVertex[] = [];
     while (vertices.length < limits.verticesInQuery && (this.#watched[0]?.dueTick ?? tick + 1) <= tick) {
       const { vertex } = this.#watched.shift()!;
@@ -137,7 +138,7 @@ export class Polls {
 
   #begin(vertices: readonly SharedVertex[], isRepeat: boolean): Poll {
     const { machines, index, tick, network } = this.#process;
-    const { sampleSize, pollTicks, pollTimeoutTicks } = network.shared.parameters;
+    const { pollTicks, pollTimeoutTicks } = network.shared.parameters;
     const poll: Poll = {
       process: index,
       vertices: vertices.length,
@@ -145,7 +146,8 @@ export class Polls {
       isRepeat,
       endTick: tick + pollTimeoutTicks,
       heard: new Uint8Array(machines.count),
-      unitsLeft: sampleSize,
+      unitsLeft: machines.count * network.shared.hostNodes,
+      isAnswered: false,
       isOpen: true,
     };
     this.#open.push(poll);
@@ -154,19 +156,20 @@ export class Polls {
     return poll;
   }
 
-  #end(poll: Poll, roundTripsUs: Micros): void {
-    const { machines, index, conflicts, requests } = this.#process;
+  #end(poll: Poll): void {
     poll.isOpen = false;
     this.#open.splice(this.#open.indexOf(poll), 1);
-    const doneUs = Math.ceil(machines.resources.freeAt(index));
-    for (const { vertex, candidate, votes } of poll.questions) {
-      if (!candidate.isOpen || !conflicts.record(candidate, votes)) continue;
+  }
+
+  /** Tells the clients of a transaction which tiers it has reached, when the process has done its work so far. */
+  #tell(poll: Poll, { vertex, candidate, votes }: Question, roundTripsUs: Micros): void {
+    const { machines, index, network, requests } = this.#process;
+    for (const type of reach(candidate, votes, network.shared.parameters)) {
+      const doneUs = Math.ceil(machines.resources.freeAt(index));
       const { issuedUs, sentUs } = vertex.times;
       const restUs = doneUs - sentUs - roundTripsUs;
       const terms = [sentUs - issuedUs, roundTripsUs, poll.isRepeat ? 0 : restUs, poll.isRepeat ? restUs : 0];
-      const event = { type: 'accepted', transaction: candidate.transaction.id } as const;
-      machines.at(index, doneUs, () => requests.happened(event, terms));
+      machines.at(index, doneUs, () => requests.happened({ type, transaction: candidate.transaction.id }, terms));
     }
-    this.#process.keepPreferences();
   }
 }

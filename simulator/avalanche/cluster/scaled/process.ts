@@ -37,7 +37,7 @@ export class ScaledProcess implements Process, Host {
     this.nodes = Array.from({ length: hostNodes }, (_, place) => index * hostNodes + place);
     this.costs = network.shared.costs;
     this.requests = new Requests(network.shared, index);
-    this.conflicts = new Conflicts(parameters);
+    this.conflicts = new Conflicts(parameters.limits);
     this.polls = new Polls(this);
     this.checkpoints = new Checkpoints(this);
   }
