@@ -1,8 +1,8 @@
 /**
- * The load of `gameday bench avalanche`: one request for each transaction, answered when that is accepted or final.
+ * The load of `gameday bench avalanche`: one request for each transaction, answered when that is accepted, confirmed or final.
  *
  * Variables: TARGETS base URLs, asked in turn; TRANSACTIONS a file with one body in each line, of which the first WARM_UP are not measured;
- * WAIT `accepted` or `final`; VUS; RATE a second for an open model, or 0 for a closed one; SUMMARY the file for the result.
+ * WAIT `accepted`, `confirmed` or `final`; VUS; RATE a second for an open model, or 0 for a closed one; SUMMARY the file for the result.
  */
 import { sleep } from 'k6';
 import exec from 'k6/execution';
@@ -17,7 +17,7 @@ const rate = Number(__ENV.RATE);
 const warmUp = Number(__ENV.WARM_UP);
 const bodies = signedTransactions('TRANSACTIONS');
 const parameters = { headers: { 'Content-Type': 'application/json', 'Request-Timeout': '30' } };
-const wanted = `"status":"${__ENV.WAIT}"`;
+const wanted = __ENV.WAIT === 'confirmed' ? '"confirmedAt"' : `"status":"${__ENV.WAIT}"`;
 
 /** A user that is refused tries again after this time. */
 const REFUSED_SECONDS = 0.05;

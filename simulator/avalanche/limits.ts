@@ -21,7 +21,8 @@ const SMALL: SmallLimits<Limits> = {
   earlyStatements: [1, 2],
   variants: [1, 2],
   viewsAhead: [1, 2],
-  patience: [1, 2, 4],
+  // A view must be able to grow beyond the delays of a healed network.
+  patience: [8, 12],
 };
 
 export const LEAST_LIMITS = Object.fromEntries(

@@ -108,6 +108,12 @@ export class Graph {
     return this.#issued.get(issuer) ?? 0;
   }
 
+  /** Whether some issuer has as many vertices here as it may. Only checkpoints make room for more. */
+  hasFullIssuer(): boolean {
+    for (const count of this.#issued.values()) if (count >= this.#limits.verticesOfIssuer) return true;
+    return false;
+  }
+
   /** Whether further vertices of this issuer are guests until a checkpoint speaks of them. */
   isCrowdedBy(issuer: NodeIndex): boolean {
     return this.countOf(issuer) >= this.#limits.verticesVoted;

@@ -36,7 +36,7 @@ export interface RoundParts {
   readonly rules: Rules;
   readonly chain: Pick<Chain, 'height' | 'last'>;
   readonly conflicts: Pick<Conflicts, 'size'>;
-  readonly graph: Pick<Graph, 'tips' | 'loose' | 'isKnown' | 'isMissing' | 'missing'>;
+  readonly graph: Pick<Graph, 'tips' | 'loose' | 'isKnown' | 'isMissing' | 'missing' | 'hasFullIssuer'>;
 }
 
 /**
@@ -159,7 +159,7 @@ export class Round {
       const isCrowded = this.#parts.conflicts.size >= this.#limits.crowd;
       if (tick >= this.#firstTick + CROWDED_TICKS && (isCrowded || this.#othersReport()))
         this.#beginTick = Math.min(this.#beginTick, tick);
-      if (tick >= this.#beginTick && (this.#parts.conflicts.size > 0 || this.#othersReport())) {
+      if (tick >= this.#beginTick && (this.#needsCheckpoint() || this.#othersReport())) {
         this.#report(outbox);
         this.#begin(tick);
       }
@@ -329,6 +329,11 @@ export class Round {
     const casts = new Casts(this.#nodes, rules);
     this.#views[view] = { leader, isOwn: this.#nodes.includes(leader), proposals: [], casts };
     return this.#views[view];
+  }
+
+  /** Vertices whose transactions are all decided may fill the limit of an issuer, too, until they are void. */
+  #needsCheckpoint(): boolean {
+    return this.#parts.conflicts.size > 0 || this.#parts.graph.hasFullIssuer();
   }
 
   /** Whether more than the Byzantine nodes alone want a checkpoint. */

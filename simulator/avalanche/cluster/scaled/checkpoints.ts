@@ -25,6 +25,7 @@ const GRAPH: Omit<RoundParts['graph'], 'tips'> = {
   isKnown: () => true,
   isMissing: () => false,
   missing: () => [],
+  hasFullIssuer: () => false,
 };
 
 /** The conflicts as a round sees them: the transactions of all vertices that the process has not settled. */
