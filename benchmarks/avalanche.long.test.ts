@@ -37,8 +37,6 @@ test('one short pair: plausible figures of both cores and of a process, nothing 
   // Node alone has more than 40 MB, and a node of 50 has a 50th of it.
   expect(memory!.value).toBeGreaterThan(800_000);
   expect(violations!.value).toBe(0);
-  expect(notes).toContainEqual(
-    expect.stringMatching(/^target (met|MISSED): memory_bytes_per_node, value below /),
-  );
+  expect(notes).toContainEqual(expect.stringMatching(/^target (met|MISSED): memory_bytes_per_node, value below /));
   expect(readRegistry(join(directory, 'processes.json'))?.processes ?? []).toEqual([]);
 });

@@ -47,7 +47,10 @@ export const idPath = {
   required: ['id'],
 } as const;
 
-export const waitQuery = { type: 'object', properties: { wait: { enum: ['accepted', 'confirmed', 'final'] } } } as const;
+export const waitQuery = {
+  type: 'object',
+  properties: { wait: { enum: ['accepted', 'confirmed', 'final'] } },
+} as const;
 
 export const ledgerQuery = {
   type: 'object',

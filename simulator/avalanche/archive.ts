@@ -33,9 +33,14 @@ export type Entry =
  * The writes for the preferences and certificates of one step.
  * @param isApart for a planted bug: a crash may come between them
  */
-export function decisionWrites({ statements, certificates }: Pick<Output, 'statements' | 'certificates'>, isApart = false): Entry[][] {
+export function decisionWrites(
+  { statements, certificates }: Pick<Output, 'statements' | 'certificates'>,
+  isApart = false,
+): Entry[][] {
   const entries: Entry[] = [
-    ...statements.flatMap(({ statement }): Entry[] => (statement.type === 'preference' ? [{ kind: 'binding', statement }] : [])),
+    ...statements.flatMap(({ statement }): Entry[] =>
+      statement.type === 'preference' ? [{ kind: 'binding', statement }] : [],
+    ),
     ...certificates.map((certificate): Entry => ({ kind: 'certificate', certificate })),
   ];
   return isApart || entries.length === 0 ? entries.map((entry) => [entry]) : [entries];

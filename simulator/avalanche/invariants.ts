@@ -186,7 +186,10 @@ export class Invariants {
     const confirmer = this.#confirmed.get(transaction.id);
     const rejecter = this.#rejected.get(transaction.id);
     if (confirmer !== undefined && rejecter !== undefined)
-      violated('confirmation', `${transaction.id} was confirmed by node ${confirmer}, and is rejected by node ${rejecter}`);
+      violated(
+        'confirmation',
+        `${transaction.id} was confirmed by node ${confirmer}, and is rejected by node ${rejecter}`,
+      );
     if (this.#accepted.has(transaction.id) && this.#rejected.has(transaction.id))
       this.#isReversed(transaction.id, `is rejected by node ${this.#rejected.get(transaction.id)}`);
   }

@@ -221,7 +221,8 @@ export class SimulatedNode {
     for (const entry of entries)
       if (entry.kind === 'certificate') this.#storedHeight = entry.certificate.checkpoint.height;
     this.#parts.stored(this);
-    for (const entry of entries) if (entry.kind === 'binding') this.#step({ type: 'statement', statement: entry.statement });
+    for (const entry of entries)
+      if (entry.kind === 'binding') this.#step({ type: 'statement', statement: entry.statement });
   }
 
   #keepSnapshot(): void {

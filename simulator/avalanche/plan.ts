@@ -1,6 +1,10 @@
 import { Prng } from '../../kit/prng.ts';
 import { LIMITS } from '../../services/avalanche/core/limits.ts';
-import { CONFIRMED_HOSTILE_SHARE_MAX, HOSTILE_SHARE_MAX, pollParameters } from '../../services/avalanche/core/parameters.ts';
+import {
+  CONFIRMED_HOSTILE_SHARE_MAX,
+  HOSTILE_SHARE_MAX,
+  pollParameters,
+} from '../../services/avalanche/core/parameters.ts';
 import type { NodeIndex } from '../../services/avalanche/core/types.ts';
 import { reduce } from '../reduction.ts';
 import type { Fault, Micros, Target } from '../types.ts';

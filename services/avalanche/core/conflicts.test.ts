@@ -3,58 +3,29 @@ import { Conflicts } from './conflicts.ts';
 import { LIMITS } from './limits.ts';
 import { transaction } from './testing/content.ts';
 
-const thresholds = { alphaPreference: 11, alphaConfidence: 15, beta: 3, limits: LIMITS };
 const preferred = (conflicts: Conflicts) =>
   [...conflicts.values()].filter(({ isPreferred }) => isPreferred).map(({ transaction: { id } }) => id);
 
 describe('Conflicts', () => {
   test('prefers what comes first, and nothing beside it that shares an input', () => {
-    const conflicts = new Conflicts(thresholds);
+    const conflicts = new Conflicts(LIMITS);
     for (const each of [transaction('a', 'x', 0), transaction('b', 'x', 0, 1), transaction('c', 'x', 1)])
       conflicts.add(each);
     expect(preferred(conflicts)).toEqual(['a', 'c']);
   });
 
-  test('α_preference votes turn it round, and what only the loser stood against is preferred as well', () => {
-    const conflicts = new Conflicts(thresholds);
-    const a = conflicts.add(transaction('a', 'x', 0));
-    conflicts.add(transaction('both', 'x', 0, 1));
-    conflicts.add(transaction('c', 'x', 1));
-    const both = conflicts.get('both')!;
-    conflicts.record(both, 10);
-    expect(preferred(conflicts)).toEqual(['a', 'c']);
-    conflicts.record(both, 11);
+  test('a stored preference turns it round, and what only the loser stood against is preferred as well', () => {
+    const conflicts = new Conflicts(LIMITS);
+    for (const each of [transaction('a', 'x', 0), transaction('both', 'x', 0, 1), transaction('c', 'x', 1)])
+      conflicts.add(each);
+    conflicts.restore('both', false);
     expect(preferred(conflicts)).toEqual(['both']);
-    conflicts.record(a, 11);
+    conflicts.restore('a', false);
     expect(preferred(conflicts)).toEqual(['a', 'c']);
-  });
-
-  test('accepts after β polls in a row with α_confidence votes, and one with less begins anew', () => {
-    const conflicts = new Conflicts(thresholds);
-    const a = conflicts.add(transaction('a', 'x', 0));
-    expect([15, 20, 14, 15, 15].map((votes) => conflicts.record(a, votes))).toEqual(Array(5).fill(false));
-    expect(conflicts.record(a, 15)).toBe(true);
-    expect(conflicts.record(a, 15)).toBe(false);
-    // An accepted transaction stays preferred, whatever later polls say.
-    const rival = conflicts.add(transaction('b', 'x', 0));
-    conflicts.record(rival, 20);
-    expect(preferred(conflicts)).toEqual(['a']);
-  });
-
-  test('what was reported is held until the checkpoint is known', () => {
-    const conflicts = new Conflicts(thresholds);
-    conflicts.add(transaction('a', 'x', 0));
-    const rival = conflicts.add(transaction('b', 'x', 0));
-    conflicts.hold();
-    conflicts.record(rival, 20);
-    expect(preferred(conflicts)).toEqual(['a']);
-    conflicts.settle([]);
-    conflicts.record(rival, 20);
-    expect(preferred(conflicts)).toEqual(['b']);
   });
 
   test('who is preferred although others came before it, or may have, is made durable, and counts only then', () => {
-    const conflicts = new Conflicts(thresholds);
+    const conflicts = new Conflicts(LIMITS);
     expect(conflicts.add(transaction('alone', 'y', 0)).isStored).toBe(true);
     conflicts.settle([transaction('contested', 'x', 0)]);
     conflicts.add(transaction('barred', 'x', 0, 1));
@@ -68,7 +39,7 @@ describe('Conflicts', () => {
   });
 
   test('an orphan is a rival until it returns: who is preferred on its inputs is made durable', () => {
-    const conflicts = new Conflicts(thresholds);
+    const conflicts = new Conflicts(LIMITS);
     const orphan = conflicts.add(transaction('orphan', 'x', 0, 1));
     const heir = conflicts.add(transaction('heir', 'x', 0));
     conflicts.remove(orphan);
@@ -81,7 +52,7 @@ describe('Conflicts', () => {
   });
 
   test('what is not preferred any more is not made durable, so that a start finds the last word', () => {
-    const conflicts = new Conflicts(thresholds);
+    const conflicts = new Conflicts(LIMITS);
     for (const each of [transaction('a', 'x', 0), transaction('both', 'x', 0, 1), transaction('c', 'x', 1)])
       conflicts.add(each);
     conflicts.restore('both', true);
@@ -91,12 +62,12 @@ describe('Conflicts', () => {
   });
 
   test('where a checkpoint left inputs contested, nothing changes and nobody joins until the next', () => {
-    const conflicts = new Conflicts(thresholds);
+    const conflicts = new Conflicts(LIMITS);
     const a = transaction('a', 'x', 0, 1);
     conflicts.add(a);
     const rival = conflicts.add(transaction('b', 'x', 0));
     conflicts.settle([a, rival.transaction]);
-    conflicts.record(rival, 20);
+    conflicts.restore('b', false);
     conflicts.remove(conflicts.get('a')!);
     conflicts.add(transaction('c', 'x', 1));
     expect(preferred(conflicts)).toEqual([]);

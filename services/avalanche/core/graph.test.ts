@@ -13,7 +13,7 @@ const ids = (vertices: readonly Vertex[]) => vertices.map(({ id }) => id);
 
 beforeEach(() => {
   chain = new Chain(LIMITS);
-  conflicts = new Conflicts({ alphaPreference: 2, alphaConfidence: 3, beta: 2, limits: LIMITS });
+  conflicts = new Conflicts(LIMITS);
   graph = new Graph(LIMITS, chain, conflicts);
 });
 
@@ -37,7 +37,7 @@ describe('Graph', () => {
       { vertex: '2', index: 1 },
       { vertex: '3', index: 0 },
     ]);
-    conflicts.record(conflicts.get('rival')!, 2);
+    conflicts.restore('rival', false);
     expect(graph.tips()).toEqual(['3']);
     expect(graph.loose().size).toBe(0);
   });
@@ -68,6 +68,24 @@ describe('Graph', () => {
     expect(ids(graph.settle([report(0, ['child'])]).attached)).toEqual(['guest']);
     for (const id of conflicts.takeRemembered()) conflicts.stored(id);
     expect([graph.votes('guest'), graph.tips().length, graph.loose().size]).toEqual([1, 2049, 0]);
+  });
+
+  test('a guest gets no vote, even for a transaction that is preferred because of another vertex', () => {
+    graph = new Graph({ ...LIMITS, verticesVoted: 1 }, chain, conflicts);
+    graph.add(vertex('first', [transaction('a', 'x', 0)]));
+    graph.add(vertex('guest', [transaction('a', 'x', 0)]));
+    expect({ first: graph.votes('first'), guest: graph.votes('guest') }).toEqual({ first: 1, guest: 0 });
+  });
+
+  test('after a vertex was left out, a later vertex gets a vote for a known transaction only when that is stored', () => {
+    graph.add(vertex('first', [transaction('a', 'x', 0)]));
+    chain.advance('1', { contested: [], settled: [] });
+    conflicts.leftOut();
+    graph.add(vertex('later', [transaction('a', 'x', 0)], [], 1));
+    expect(graph.votes('later')).toBe(0);
+    expect(conflicts.takeRemembered()).toEqual(['a']);
+    conflicts.stored('a');
+    expect(graph.votes('later')).toBe(1);
   });
 
   test('a transaction that is too far ahead waits for the checkpoint that this node has not seen yet', () => {

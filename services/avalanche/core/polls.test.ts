@@ -10,10 +10,8 @@ const config: ConsensusConfig = {
   limits: LIMITS,
   index: 0,
   stakes: [1, 1, 1, 0, 2],
-  sampleSize: 5,
-  alphaPreference: 4,
-  alphaConfidence: 4,
-  beta: 1,
+  alphaAccepted: 4,
+  alphaConfirmed: 5,
   pollsMax: 2,
   pollTimeoutTicks: 10,
   pollTicks: 3,
@@ -37,7 +35,9 @@ function outputOf(act: (outbox: Outbox) => void): Output {
   return outbox.toOutput();
 }
 
-const acceptedIn = ({ events }: Output) => events.map(({ transaction }) => transaction);
+const told = (tier: string, { events }: Output) =>
+  events.filter(({ type }) => type === tier).map(({ transaction }) => transaction);
+const acceptedIn = (output: Output) => told('accepted', output);
 const ask = () => outputOf((outbox) => polls.ask(own, 1, outbox));
 const tick = (at: number) => outputOf((outbox) => polls.tick(at, outbox));
 const queriesAt = (at: number) => tick(at).messages.map(({ message }) => message);
@@ -45,7 +45,7 @@ const answer = (voters: number[], votes: number, poll = FIRST) =>
   acceptedIn(outputOf((outbox) => polls.answer(voters, poll, [votes], outbox)));
 
 beforeEach(() => {
-  conflicts = new Conflicts(config);
+  conflicts = new Conflicts(LIMITS);
   polls = new Polls({ config, conflicts, weights: () => [...config.stakes], firstNumber: FIRST });
   add(own);
 });
@@ -59,7 +59,35 @@ test('votes count by stake, and a poll ends as soon as the missing ones cannot c
   expect(answer([4], 0b11)).toEqual([]);
   expect(answer([0], 0b01)).toEqual([]);
   // Then a has 4 of 5 units, and b can get no more than 3.
-  expect([answer([1], 0b01), polls.size]).toEqual([['a'], 0]);
+  expect(answer([1], 0b01)).toEqual(['a']);
+  // The last node decides whether a is confirmed.
+  expect(polls.size).toBe(1);
+  answer([2], 0);
+  expect(polls.size).toBe(0);
+});
+
+test('the votes after an acceptance confirm a transaction, once', () => {
+  const confirmedBy = (voters: number[]) =>
+    told('confirmed', outputOf((outbox) => polls.answer(voters, FIRST, [0b01], outbox)));
+  ask();
+  expect(confirmedBy([0, 1, 4])).toEqual([]);
+  expect(confirmedBy([2])).toEqual(['a']);
+  expect(confirmedBy([2])).toEqual([]);
+});
+
+test('a poll that has accepted, and waits in vain to confirm, has not timed out', () => {
+  ask();
+  answer([0, 1, 4], 0b11);
+  tick(11);
+  expect({ open: polls.size, timeouts: polls.counts.timeouts }).toEqual({ open: 0, timeouts: 0 });
+});
+
+test('a poll accepts the rival of what the node prefers, and leaves the preference as it is', () => {
+  add(vertex('w', [transaction('rival', 'x', 0)]));
+  polls.watch(conflicts.get('rival')!);
+  tick(1);
+  expect(answer([1, 2, 4], 1)).toEqual(['rival']);
+  expect(conflicts.get('a')!.isPreferred).toBe(true);
 });
 
 test('a node counts once, and one without stake, a made-up name or an answer to another poll not at all', () => {
@@ -72,8 +100,8 @@ test('a node counts once, and one without stake, a made-up name or an answer to 
 test('whoever does not answer in time has said no', () => {
   ask();
   answer([0, 4], 0b11);
-  answer([1], 0b10);
-  expect([acceptedIn(tick(10)), acceptedIn(tick(11))]).toEqual([[], ['b']]);
+  expect(answer([1], 0b10)).toEqual(['b']);
+  expect([acceptedIn(tick(10)), acceptedIn(tick(11)), answer([2], 0b11)]).toEqual([[], [], []]);
   expect(polls.counts.timeouts).toBe(1);
 });
 

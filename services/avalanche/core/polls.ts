@@ -164,7 +164,11 @@ const NO_TIER: readonly never[] = [];
  * Notes what the votes of one poll, in units of stake, say of a transaction.
  * @returns the tiers that it reaches by them
  */
-export function reach(candidate: Candidate, votes: number, thresholds: Thresholds): readonly ('accepted' | 'confirmed')[] {
+export function reach(
+  candidate: Candidate,
+  votes: number,
+  thresholds: Thresholds,
+): readonly ('accepted' | 'confirmed')[] {
   const becomesAccepted = votes >= thresholds.alphaAccepted && !candidate.isAccepted;
   const becomesConfirmed = votes >= thresholds.alphaConfirmed && !candidate.isConfirmed;
   if (!candidate.isOpen || !(becomesAccepted || becomesConfirmed)) return NO_TIER;

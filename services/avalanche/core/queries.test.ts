@@ -65,7 +65,7 @@ test('nodes that had reported rivals before a start vote for neither', () => {
 });
 
 test('after a vertex far ahead was left out, preferences are stored first for as long as it may count', () => {
-  const conflicts = new Conflicts(new Network(4).config(0));
+  const conflicts = new Conflicts(new Network(4).config(0).limits);
   conflicts.leftOut();
   // A vertex that is 8 heights ahead is void after 15.
   for (let height = 1; height <= 15; height++) conflicts.settle([]);

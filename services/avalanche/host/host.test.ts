@@ -146,5 +146,5 @@ test('clients do not learn of a decision that could not be stored', async () => 
   host.submit(await transaction(new Account(), 'decided'));
   await until(() => failures.length > 0);
   for (let i = 0; i < 3; i++) await new Promise(setImmediate);
-  expect(events.map(({ type }) => type)).toEqual(['processing', 'accepted']);
+  expect(events.map(({ type }) => type)).toEqual(['processing', 'accepted', 'confirmed']);
 });

@@ -118,7 +118,8 @@ export class Transactions {
   async wait(id: Id, until: WaitFor, givenUp: Promise<void>): Promise<TransactionView | null> {
     const followed = this.#find(id);
     if (followed === undefined) return null;
-    const isOver = () => followed.decidedAt > 0 || (until === 'confirmed' ? followed.confirmedAt > 0 : followed.status === until);
+    const isOver = () =>
+      followed.decidedAt > 0 || (until === 'confirmed' ? followed.confirmedAt > 0 : followed.status === until);
     if (isOver()) return viewOf(followed);
     const waiting = this.#waiting.get(id) ?? new Set();
     const { promise, resolve } = deferred<void>();

@@ -24,7 +24,10 @@ export class PollingNetwork {
     this.honest = nodes - adversaries;
     this.#sampler = new StakeSampler(new Array<number>(nodes).fill(1));
     this.#random = random;
-    this.#members = Array.from({ length: this.honest }, (_, node) => new Snowflake(parameters, node < supporters ? 0 : 1));
+    this.#members = Array.from(
+      { length: this.honest },
+      (_, node) => new Snowflake(parameters, node < supporters ? 0 : 1),
+    );
     this.endRound();
   }
 

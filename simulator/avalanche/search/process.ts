@@ -1,6 +1,11 @@
 import { Prng } from '../../../kit/prng.ts';
 import { Consensus } from '../../../services/avalanche/core/consensus.ts';
-import { contentOf, isSigned, type SignedStatement, withSignature } from '../../../services/avalanche/core/statements.ts';
+import {
+  contentOf,
+  isSigned,
+  type SignedStatement,
+  withSignature,
+} from '../../../services/avalanche/core/statements.ts';
 import type {
   ConsensusConfig,
   Height,

@@ -59,7 +59,14 @@ export class ProcessSpace implements Space<State, Move> {
   }
 
   start(): State {
-    return { process: new Process(this.#surroundings), ticks: 0, crashes: 0, leftOut: [], unstored: null, accepted: [] };
+    return {
+      process: new Process(this.#surroundings),
+      ticks: 0,
+      crashes: 0,
+      leftOut: [],
+      unstored: null,
+      accepted: [],
+    };
   }
 
   describe(move: Move): string {
