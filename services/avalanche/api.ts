@@ -75,6 +75,8 @@ export interface PeerView {
   /** The group that TLS has negotiated for the key exchange; null while there is no connection. */
   readonly group: string | null;
   readonly protocol: string | null;
+  /** The process that passes frames on to it, if there is no direct connection. */
+  readonly forwarder?: number;
 }
 
 /** A poll in the terms of Snowflake+: one round that asks all stake. Both thresholds are `alphaAccepted`. */

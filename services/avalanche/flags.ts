@@ -2,6 +2,7 @@ import type { ConfigurationSchema } from '../../kit/configuration.ts';
 import { FAULT_SETTINGS, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../../kit/node_settings.ts';
 import { UNFINISHED_MAX } from './host/parameters.ts';
 import { TRANSPORTS } from './transport/choice.ts';
+import { MESH_MAX_PER_NODE } from './transport/tls/grid.ts';
 import { HOST_NODES_MAX } from './wire/codec.ts';
 
 /** The flags of `avalanche_node`, their variables and defaults. */
@@ -53,6 +54,12 @@ export const NODE_SCHEMA = {
       default: 'tls',
       placeholder: 'NAME',
       description: 'How processes reach each other, the same for all; only tls is quantum-resistant',
+    },
+    meshMax: {
+      type: 'integer',
+      minimum: 1,
+      placeholder: 'N',
+      description: `With more processes, tls connects each only to its row and column of a grid, the same for all (default: ${MESH_MAX_PER_NODE} × --host-nodes)`,
     },
     natsUrl: {
       type: 'string',

@@ -256,13 +256,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
   }
 
   peers(): readonly PeerView[] {
-    return (this.#transport?.peers() ?? []).map(({ process, address, connected, group, protocol }) => ({
-      process,
-      address,
-      connected,
-      group,
-      protocol,
-    }));
+    return this.#transport?.peers() ?? [];
   }
 
   ready(): Readiness {
@@ -300,7 +294,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
   }
 
   async #connect(): Promise<void> {
-    const { process, host, peerPort, peers, sharedDirectory } = this.#config;
+    const { process, host, peerPort, peers, meshMax, sharedDirectory } = this.#config;
     if (peerPort === null) return;
     const { logger } = this.#parts;
     const { receivedBytes } = this.#opened.metrics;
@@ -309,6 +303,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       host,
       port: peerPort,
       peers,
+      meshMax,
       logger,
       directory: `${sharedDirectory}/authority`,
       onFrame: (peer, frame) => {

@@ -68,7 +68,10 @@ test('votes count by stake, and a poll ends as soon as the missing ones cannot c
 
 test('the votes after an acceptance confirm a transaction, once', () => {
   const confirmedBy = (voters: number[]) =>
-    told('confirmed', outputOf((outbox) => polls.answer(voters, FIRST, [0b01], outbox)));
+    told(
+      'confirmed',
+      outputOf((outbox) => polls.answer(voters, FIRST, [0b01], outbox)),
+    );
   ask();
   expect(confirmedBy([0, 1, 4])).toEqual([]);
   expect(confirmedBy([2])).toEqual(['a']);

@@ -1,3 +1,4 @@
+import { forgetOldest } from '../../../kit/forget_oldest.ts';
 import { type Height, type Id, type Report, VERTEX_HEIGHTS_MAX, type Vertex } from '../core/types.ts';
 import type { Content, TolerantArchive } from './tolerant_archive.ts';
 
@@ -7,11 +8,17 @@ export type { Content };
 const REPORT_HEIGHTS = 2;
 /** A process that claims heights far ahead could fill the memory otherwise. */
 const ITEMS_MAX = 20_000;
+/** The transactions, of 5 to 9 KB each, in the vertices that are kept whole. Other processes ask mostly for the newest. */
+const TRANSACTIONS_MAX = 1024;
 
 /** The vertices and reports that this process has: recent ones in memory, all in the archive. */
 export class ContentCache {
   readonly #archive: Pick<TolerantArchive, 'find'>;
+  /** Of the vertices that are not void yet. */
+  readonly #heights = new Map<Id, Height>();
+  /** The newest of these, oldest first. */
   readonly #vertices = new Map<Id, Vertex>();
+  #transactions = 0;
   readonly #reports = new Map<Id, Report>();
 
   constructor(archive: Pick<TolerantArchive, 'find'>) {
@@ -23,17 +30,27 @@ export class ContentCache {
     return this.#vertices.has(id) || this.#reports.has(id);
   }
 
+  /** Whether it is known to be durable, without a look at the archive. */
   hasVertex(id: Id): boolean {
-    return this.#vertices.has(id);
+    return this.#heights.has(id);
   }
 
   /** @param vertex is durable */
   keepVertex(vertex: Vertex): void {
-    keep(this.#vertices, vertex);
+    forgetOldest(this.#heights.set(vertex.id, vertex.height), ITEMS_MAX);
+    if (this.#vertices.has(vertex.id)) return;
+    this.#vertices.set(vertex.id, vertex);
+    this.#transactions += vertex.transactions.length;
+    if (this.#transactions <= TRANSACTIONS_MAX) return;
+    // Many at once: each look for the oldest begins by passing all that were deleted.
+    for (const oldest of this.#vertices.values()) {
+      this.#drop(oldest);
+      if (this.#transactions <= 0.9 * TRANSACTIONS_MAX) return;
+    }
   }
 
   keepReport(report: Report): void {
-    keep(this.#reports, report);
+    forgetOldest(this.#reports.set(report.id, report), ITEMS_MAX);
   }
 
   /** Only from memory. */
@@ -50,22 +67,25 @@ export class ContentCache {
     const near = this.recall(ids);
     const far = ids.filter((id) => !this.has(id));
     if (far.length === 0) return near;
+    const expected = new Set(far.filter((id) => this.hasVertex(id)));
     const found = await this.#archive.find(far);
+    for (const { id } of found.vertices) expected.delete(id);
+    // Their records are damaged, so they have to be taken from other processes again.
+    for (const id of expected) this.#heights.delete(id);
     return { vertices: [...near.vertices, ...found.vertices], reports: [...near.reports, ...found.reports] };
   }
 
   /** Removes from memory what only earlier checkpoints needed. @param height of a checkpoint that the core knows */
   forget(height: Height): void {
-    for (const vertex of this.#vertices.values())
-      if (vertex.height < height - VERTEX_HEIGHTS_MAX) this.#vertices.delete(vertex.id);
+    const lowest = height - VERTEX_HEIGHTS_MAX;
+    for (const [id, ofVertex] of this.#heights) if (ofVertex < lowest) this.#heights.delete(id);
+    for (const vertex of this.#vertices.values()) if (vertex.height < lowest) this.#drop(vertex);
     for (const report of this.#reports.values())
       if (report.height < height - REPORT_HEIGHTS) this.#reports.delete(report.id);
   }
-}
 
-function keep<T extends { readonly id: Id }>(items: Map<Id, T>, item: T): void {
-  items.set(item.id, item);
-  if (items.size <= ITEMS_MAX) return;
-  // Many at once: each look for the oldest begins by passing all that were deleted.
-  for (const oldest of items.keys()) if (items.delete(oldest) && items.size <= 0.9 * ITEMS_MAX) break;
+  #drop({ id, transactions }: Vertex): void {
+    this.#vertices.delete(id);
+    this.#transactions -= transactions.length;
+  }
 }

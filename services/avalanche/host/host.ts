@@ -346,7 +346,7 @@ export class Host {
     if (near.vertices.length + near.reports.length > 0) this.#scheduler.deliver({ type: 'found', ...near });
     const vertices = this.#vertices;
     const isComing = (id: Id) =>
-      this.#cache.has(id) || vertices.has(id) || vertices.isWaiting(id) || this.#peerRequests.isRequested(id);
+      this.#cache.has(id) || vertices.isStoring(id) || vertices.isWaiting(id) || this.#peerRequests.isRequested(id);
     for (const id of ids) if (!isComing(id) && !vertices.isFar(id)) this.#archiveReader.read(id, this.#processOf(from));
   }
 

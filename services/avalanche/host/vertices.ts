@@ -88,9 +88,14 @@ export class Vertices {
     this.#height = height;
   }
 
-  /** In memory, or on its way to the disk. */
+  /** Known to be on the disk, or on its way there. */
   has(id: Id): boolean {
     return this.#storing.has(id) || this.#parts.cache.hasVertex(id);
+  }
+
+  /** Whether it is on its way to the disk. */
+  isStoring(id: Id): boolean {
+    return this.#storing.has(id);
   }
 
   /** Whether it has arrived, and waits for its parents or for the check of its signatures. */

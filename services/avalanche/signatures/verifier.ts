@@ -1,14 +1,17 @@
 import { hash, type KeyObject, verify } from 'node:crypto';
+import { forgetOldest } from '../../../kit/forget_oldest.ts';
 import type { Id } from '../core/types.ts';
 import { CONTEXT, importPublicKey } from './algorithm.ts';
 import { ThreadShare, type Urgency } from './thread_share.ts';
 
 /** Imported keys that are kept, of about 10 KB each. */
 const KEYS_MAX = 2048;
+/** Shared by all signatures that were found valid. */
+const VALID = Promise.resolve(true);
 
 export interface VerifierOptions {
   readonly share?: ThreadShare;
-  /** Valid signatures that are remembered, of about 300 bytes each; 50,000 unless given. */
+  /** Valid signatures that are remembered, of about 100 bytes each; 50,000 unless given. */
   readonly rememberedMax?: number;
 }
 
@@ -19,7 +22,7 @@ export interface VerifierOptions {
 export class Verifier {
   readonly #share: ThreadShare;
   readonly #rememberedMax: number;
-  /** By key, id and signature; oldest first. */
+  /** By the hash of key, id and signature; oldest first. */
   readonly #known = new Map<string, Promise<boolean>>();
   /** By the hash of their bytes; oldest first. */
   readonly #keys = new Map<string, KeyObject>();
@@ -38,7 +41,7 @@ export class Verifier {
   /** @param publicKey `PUBLIC_KEY_BYTES` */
   verify(publicKey: Uint8Array, id: Id, signature: Uint8Array, urgency?: Urgency): Promise<boolean> {
     const key = hash('sha256', publicKey, 'base64');
-    const name = [key, id, hash('sha256', signature, 'base64')].join('');
+    const name = hash('sha256', key + id + hash('sha256', signature, 'base64'), 'binary');
     const known = this.#known.get(name);
     if (known !== undefined) {
       this.#counts.remembered += 1;
@@ -56,6 +59,7 @@ export class Verifier {
       (isValid) => {
         this.#counts[isValid ? 'verified' : 'refused'] += 1;
         if (!isValid) this.#known.delete(name);
+        else if (this.#known.has(name)) this.#known.set(name, VALID);
       },
       () => this.#known.delete(name),
     );
@@ -67,16 +71,6 @@ export class Verifier {
     const key = importPublicKey(publicKey);
     forgetOldest(this.#keys.set(name, key), KEYS_MAX);
     return key;
-  }
-}
-
-/** When there are more than `max`, forgets a sixteenth at once: to find the oldest entry, V8 walks over all that were deleted before it. */
-function forgetOldest(entries: Map<string, unknown>, max: number): void {
-  if (entries.size <= max) return;
-  const kept = max - Math.floor(max / 16);
-  for (const name of entries.keys()) {
-    entries.delete(name);
-    if (entries.size === kept) return;
   }
 }
 

@@ -71,7 +71,7 @@ export class Database {
     const rocks = new (loadRocksDB())(directory, {
       // When the file that names all others is lost, RocksDB would make a new database and remove them. A first start that was killed leaves none.
       createIfMissing: !hasFiles && !hasLog,
-      writeBufferSize: options.writeBufferBytes ?? 16 * MEBIBYTE,
+      writeBufferSize: options.writeBufferBytes ?? 8 * MEBIBYTE,
       maxOpenFiles: OPEN_FILES_MAX,
       maxBackgroundJobs: 2,
       ...BLOB_OPTIONS,

@@ -1,17 +1,12 @@
-import { Queue } from '../../../kit/queue.ts';
-import { type PeerStatus, QUEUE_BYTES_MAX, SILENT_CHECKS_MAX, type TransportOptions } from './transport.ts';
-
-/** The memory that a queued frame takes in addition to its bytes. */
-const FRAME_OVERHEAD_BYTES = 256;
+import { FrameQueue } from './frame_queue.ts';
+import { type PeerStatus, SILENT_CHECKS_MAX, type TransportOptions } from './transport.ts';
 
 /** Another process, for transports that cannot slow a sender down: whether it is there, and a bounded queue of its frames. */
 export class Peer {
   readonly process: number;
   readonly address: string;
   readonly #options: TransportOptions;
-  readonly #frames = new Queue<Uint8Array>();
-  #bytes = 0;
-  #isBusy = false;
+  readonly #frames: FrameQueue;
   #silentChecks = 0;
   #isConnected = false;
 
@@ -19,6 +14,7 @@ export class Peer {
     this.process = process;
     this.address = address;
     this.#options = options;
+    this.#frames = new FrameQueue((frame) => options.onFrame(process, frame));
   }
 
   get isConnected(): boolean {
@@ -55,20 +51,7 @@ export class Peer {
 
   /** @returns false when the frame was dropped */
   receive(frame: Uint8Array): boolean {
-    if (this.#bytes + frame.length > QUEUE_BYTES_MAX) return false;
-    this.#frames.push(frame);
-    this.#bytes += frame.length + FRAME_OVERHEAD_BYTES;
-    if (!this.#isBusy) void this.#deliver();
-    return true;
-  }
-
-  async #deliver(): Promise<void> {
-    this.#isBusy = true;
-    for (let frame = this.#frames.shift(); frame !== undefined; frame = this.#frames.shift()) {
-      this.#bytes -= frame.length + FRAME_OVERHEAD_BYTES;
-      await this.#options.onFrame(this.process, frame);
-    }
-    this.#isBusy = false;
+    return this.#frames.push(frame);
   }
 }
 

@@ -2,7 +2,7 @@
 import type { Logger } from '../../../kit/logger.ts';
 
 /** Processes of another version get no connection. */
-export const PROTOCOL = 'gameday-avalanche/3';
+export const PROTOCOL = 'gameday-avalanche/4';
 /** Maximum length of a frame. A certificate of 1,500 nodes that each sign alone takes 3.3 MB. */
 export const FRAME_BYTES_MAX = 8 * 1024 * 1024;
 /**
@@ -33,6 +33,8 @@ export interface PeerStatus {
   /** The key exchange that was negotiated; null without one. */
   readonly group: string | null;
   readonly protocol: string | null;
+  /** The process that passes frames on to it, if there is no direct connection. */
+  readonly forwarder?: number;
 }
 
 export interface TransportOptions {
@@ -51,6 +53,8 @@ export interface TransportOptions {
   readonly onFrame: (process: number, frame: Uint8Array) => Promise<void> | null;
   /** Frames can be sent to it from now on, or no longer. */
   readonly onPeer?: (process: number, connected: boolean) => void;
+  /** With more processes than this, `tls` connects each to its neighbours only. No limit unless given. */
+  readonly meshMax?: number;
   /** Between two signs of life; `CHECK_MS` unless given. */
   readonly checkMs?: number;
 }

@@ -63,7 +63,7 @@ export const SCOPES: readonly Scope[] = [
   { ...REVERSAL, name: 'reversal-on-request', limits: ONE_ON_REQUEST },
   { ...DUTIES, name: 'guests', limits: LEAST_LIMITS },
   { ...DUTIES, name: 'guests-on-request', limits: ONE_ON_REQUEST },
-  { ...DUTIES, name: 'parents', limits: UNCROWDED, hasParents: true, vertexHeightMax: 1 },
+  { ...DUTIES, name: 'parents', limits: UNCROWDED, hasParents: true, vertexHeightMax: 0 },
   { ...DUTIES, name: 'inputs', limits: UNCROWDED, transactions: CHAINED, vertexHeightMax: 1 },
 ];
 
@@ -72,7 +72,7 @@ export function describeScope(scope: Scope): string {
   return [
     `${transactions.length} transactions`,
     `${vertices} vertices of heights 0 to ${vertexHeightMax}${hasParents ? ' with parents' : ''}`,
-    `${checkpoints} checkpoints`,
+    `${checkpoints} ${checkpoints === 1 ? 'checkpoint' : 'checkpoints'}`,
     `${ticks} ${ticks === 1 ? 'tick' : 'ticks'}`,
     `${crashes} ${crashes === 1 ? 'crash' : 'crashes'}`,
   ].join(', ');

@@ -1,7 +1,7 @@
 import { connect, type SecureContext, type TLSSocket } from 'node:tls';
 import type { NodeCertificates } from '../../../../kit/certificates.ts';
-import { FRAME_BYTES_MAX, QUEUE_BYTES_MAX, SILENT_CHECKS_MAX } from '../transport.ts';
-import { groupOf, NOTHING, processOf, tlsOptions } from './protocol.ts';
+import { QUEUE_BYTES_MAX, SILENT_CHECKS_MAX } from '../transport.ts';
+import { FRAME_HEAD, groupOf, NOTHING, processOf, tlsOptions } from './protocol.ts';
 import { WriteQueue } from './write_queue.ts';
 
 export interface PeerPlace {
@@ -59,11 +59,18 @@ export class PeerLink {
     return this.#isOpen ? this.#socket!.getProtocol() : null;
   }
 
+  get waitingBytes(): number {
+    return this.#queue.bytes + (this.#socket?.writableLength ?? 0);
+  }
+
+  hasRoomFor(frame: Uint8Array): boolean {
+    return this.#isOpen && this.waitingBytes + frame.length <= QUEUE_BYTES_MAX;
+  }
+
   /** @param frame is not to be changed afterwards. @returns false when it was dropped */
-  send(frame: Uint8Array): boolean {
-    const waiting = this.#queue.bytes + (this.#socket?.writableLength ?? 0);
-    if (!this.#isOpen || frame.length > FRAME_BYTES_MAX || waiting + frame.length > QUEUE_BYTES_MAX) return false;
-    this.#queue.push(frame);
+  send(frame: Uint8Array, head: Uint8Array = FRAME_HEAD): boolean {
+    if (!this.hasRoomFor(frame)) return false;
+    this.#queue.push(head, frame);
     if (!this.#isFlushScheduled) {
       this.#isFlushScheduled = true;
       process.nextTick(() => {
@@ -134,7 +141,7 @@ export class PeerLink {
       // Counted, not timed: a process that was stopped itself does not take its peers for silent.
       silentChecks += 1;
       if (silentChecks > SILENT_CHECKS_MAX) socket.destroy(new Error(`no sign of life in ${SILENT_CHECKS_MAX} checks`));
-      else if (this.#isOpen) this.send(NOTHING);
+      else if (this.#isOpen) this.send(NOTHING, NOTHING);
     }, checkMs);
     socket.on('data', () => {
       silentChecks = 0;

@@ -3,14 +3,14 @@ import { MalformedError } from '../../../../kit/binary.ts';
 import type { NodeCertificates } from '../../../../kit/certificates.ts';
 import { FrameSplitter } from '../../../../kit/frame_splitter.ts';
 import { PeerSockets } from '../../../../kit/peer_sockets.ts';
-import { FRAME_BYTES_MAX, PROTOCOL } from '../transport.ts';
-import { ANSWER, processOf, tlsOptions } from './protocol.ts';
+import { PROTOCOL } from '../transport.ts';
+import { ANSWER, processOf, SENT_BYTES_MAX, tlsOptions } from './protocol.ts';
 
 export interface PeerListenerEvents {
   /** A peer has connected; false refuses it: no such process exists. */
   connected(process: number): boolean;
   /** A `MalformedError` ends the connection. @returns what is to be waited for before more is read from this process */
-  frame(process: number, frame: Uint8Array): Promise<void> | null;
+  frame(process: number, frame: Buffer): Promise<void> | null;
   /** A connection was refused; for the log. */
   refused(address: string, reason: string): void;
 }
@@ -85,7 +85,7 @@ export class PeerListener {
     });
     socket.setNoDelay(true);
     socket.setTimeout(SILENT_CHECKS_MAX * this.#checkMs, () => socket.destroy());
-    const splitter = new FrameSplitter(FRAME_BYTES_MAX);
+    const splitter = new FrameSplitter(SENT_BYTES_MAX);
     let answeredMs = 0;
     const answer = () => {
       const nowMs = performance.now();
@@ -109,7 +109,7 @@ export class PeerListener {
     socket.write(ANSWER);
   }
 
-  #read(process: number, frame: Uint8Array, socket: TLSSocket): void {
+  #read(process: number, frame: Buffer, socket: TLSSocket): void {
     const room = this.#events.frame(process, frame);
     if (room === null) return;
     socket.pause();

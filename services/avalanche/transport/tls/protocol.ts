@@ -1,6 +1,6 @@
 import type { TLSSocket } from 'node:tls';
 import { type NodeCertificates, peerIdentity } from '../../../../kit/certificates.ts';
-import { PROTOCOL } from '../transport.ts';
+import { FRAME_BYTES_MAX, PROTOCOL } from '../transport.ts';
 
 /** The only key exchange: classical and quantum-resistant at once (draft-ietf-tls-ecdhe-mlkem). */
 const GROUP = 'X25519MLKEM768';
@@ -9,6 +9,26 @@ const GROUP = 'X25519MLKEM768';
 export const NOTHING = new Uint8Array();
 /** Said by a listener when it accepts a peer, and now and then while it hears from it. */
 export const ANSWER: Uint8Array = new Uint8Array(1);
+
+/** The first byte of everything else that is sent. All kinds but `frame` go on with a process, in two bytes. */
+export const KIND = {
+  /** For the receiver itself. */
+  frame: 0,
+  /** The forwarder of a new tunnel, and its key. */
+  key: 1,
+  /** For whom a packet of a tunnel is, and the packet. */
+  forward: 2,
+  /** From whom it is, and the packet. */
+  forwarded: 3,
+} as const;
+export const FRAME_HEAD = Uint8Array.of(KIND.frame);
+export const ADDRESSED_BYTES = 3;
+/** The longest frame, with room for its head and the seal of a tunnel. */
+export const SENT_BYTES_MAX = FRAME_BYTES_MAX + 32;
+
+export function headOf(kind: number, process: number): Uint8Array {
+  return Uint8Array.of(kind, process >> 8, process & 255);
+}
 
 /** For both sides. */
 export function tlsOptions({ authority, certificate, key }: NodeCertificates) {

@@ -145,7 +145,7 @@ test('who may speak: TLS 1.3, the one group, a certificate of the one authority,
   expect(await dial(port, { ...right, ALPNProtocols: ['gameday-avalanche/1'] })).toMatch(/NO_APPLICATION_PROTOCOL/);
   expect(await dial(port, { ...right, ALPNProtocols: undefined as never })).toBe('closed');
   expect(await dial(port, tlsOptions(certificates[2]!))).toBe('closed');
-  expect(reasons.slice(-2)).toEqual(['process 1 does not speak gameday-avalanche/3', 'there is no process 2']);
+  expect(reasons.slice(-2)).toEqual(['process 1 does not speak gameday-avalanche/4', 'there is no process 2']);
 });
 
 test('a listener that offers less, is of another authority or is another process is not spoken to, whatever NODE_TLS_REJECT_UNAUTHORIZED says', async () => {
@@ -260,7 +260,7 @@ describe('a peer that', () => {
     const [a, b] = await pair({ onFrame });
     await say(a.port, Buffer.from('ffffffff', 'hex'));
     expect(a.reasons.at(-1)).toBe('process 1: a frame of 4294967295 bytes is too long');
-    await say(a.port, Buffer.from('000000020505', 'hex'));
+    await say(a.port, Buffer.from('00000003000505', 'hex'));
     expect(a.reasons.at(-1)).toBe('process 1: 1 bytes follow the end');
     await until(() => isConnected(b));
     expect(b.transport.send(0, Buffer.from([77]))).toBe(true);

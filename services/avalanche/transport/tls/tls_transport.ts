@@ -1,54 +1,92 @@
 import { createSecureContext } from 'node:tls';
 import { obtainCertificates } from '../../../../kit/certificates.ts';
-import { CHECK_MS, type Transport, type TransportOptions } from '../transport.ts';
-import { PeerLink, type PeerPlace } from './peer_link.ts';
+import { CHECK_MS, FRAME_BYTES_MAX, type Transport, type TransportOptions } from '../transport.ts';
+import { FarPeer } from './far_peer.ts';
+import { tendFarPeers } from './far_peers.ts';
+import { Grid } from './grid.ts';
+import { PeerLink, type PeerLinkOptions, type PeerPlace } from './peer_link.ts';
 import { PeerListener } from './peer_listener.ts';
 import { tlsOptions } from './protocol.ts';
+import { Switchboard } from './switchboard.ts';
+
+type Address = TransportOptions['peers'][number];
 
 /** Mutual TLS 1.3, quantum-resistant in key exchange and certificates. @throws CertificateError, and when the port is taken */
 export async function openTlsTransport(options: TransportOptions): Promise<Transport> {
-  const { process, host, port, peers, directory, logger, onFrame, onPeer, checkMs = CHECK_MS } = options;
+  const { process, host, port, peers, directory, logger, onFrame, checkMs = CHECK_MS } = options;
   const certificates = await obtainCertificates(directory, process, 'ML-DSA-65');
   const secureContext = createSecureContext(tlsOptions(certificates));
-  const links = new Map<number, PeerLink>();
+  const neighbours = new Map<number, PeerLink>();
+  const farPeers = new Map<number, FarPeer>();
+  const switchboard = new Switchboard({ neighbours, farPeers, onFrame });
+  const wayTo = (peer: number) => neighbours.get(peer) ?? farPeers.get(peer);
   const listener = new PeerListener(certificates, checkMs, {
     connected: (peer) => {
-      links.get(peer)?.dialNow();
-      return links.has(peer);
+      neighbours.get(peer)?.dialNow();
+      switchboard.closeTunnel(peer);
+      return wayTo(peer) !== undefined;
     },
-    frame: onFrame,
+    frame: (peer, bytes) => switchboard.take(peer, bytes),
     refused: (address, reason) => logger.warn({ address, reason }, 'refused a connection'),
   });
   await listener.listen(host, port);
-  for (const { process: peer, address } of peers) {
-    let wasOpen = false;
-    let lastReason: string | null = null;
-    const onState = (isOpen: boolean, reason: string | null) => {
-      // While a peer is away, each attempt fails in the same way.
-      if (isOpen) logger.info({ peer, address }, 'connected to a peer');
-      else if (reason !== lastReason) logger.warn({ peer, address, reason }, 'no connection to a peer');
-      lastReason = reason;
-      if (isOpen !== wasOpen) onPeer?.(peer, isOpen);
-      wasOpen = isOpen;
-    };
-    links.set(peer, new PeerLink(placeOf(peer, address), { certificates, secureContext, checkMs, onState }));
+
+  const dial = (peer: Address, onState: PeerLinkOptions['onState']) =>
+    new PeerLink(placeOf(peer), { certificates, secureContext, checkMs, onState });
+  const processes = 1 + Math.max(process, ...peers.map((peer) => peer.process));
+  const grid = new Grid(processes);
+  const isFar = (peer: Address) =>
+    processes > (options.meshMax ?? processes) && !grid.areNeighbours(process, peer.process);
+  for (const peer of peers) if (!isFar(peer)) neighbours.set(peer.process, dial(peer, reporterFor(peer, options)));
+  for (const peer of peers.filter(isFar)) {
+    const farPeer = new FarPeer({
+      process: peer.process,
+      forwarders: grid.forwarders(process, peer.process).flatMap((each) => neighbours.get(each) ?? []),
+      dial: (onState) => dial(peer, onState),
+      onState: reporterFor(peer, options),
+    });
+    farPeers.set(peer.process, farPeer);
   }
+  // Each process begins with the one after it, so that not all dial the same.
+  const inTurn = [...farPeers].sort(([a], [b]) => Number(a < process) - Number(b < process));
+  const stopTending = tendFarPeers(
+    inTurn.map(([, farPeer]) => farPeer),
+    checkMs,
+  );
+
   return {
-    send: (peer, frame) => links.get(peer)?.send(frame) ?? false,
+    send: (peer, frame) => frame.length <= FRAME_BYTES_MAX && (wayTo(peer)?.send(frame) ?? false),
     peers: () =>
       peers.map(({ process: peer, address }) => {
-        const { isOpen: connected, group, protocol } = links.get(peer)!;
-        return { process: peer, address, connected, group, protocol };
+        const { isOpen: connected, group, protocol } = wayTo(peer)!;
+        return { process: peer, address, connected, group, protocol, forwarder: farPeers.get(peer)?.forwarder };
       }),
     close: async () => {
-      await Promise.all([...links.values()].map((link) => link.close()));
+      stopTending();
+      await Promise.all([...neighbours.values(), ...farPeers.values()].map((way) => way.close()));
       await listener.close();
+      switchboard.close();
     },
   };
 }
 
-/** @param address HOST:PORT, an IPv6 host in brackets */
-function placeOf(process: number, address: string): PeerPlace {
+/** Logs and reports the changes of a peer's state. */
+function reporterFor({ process: peer, address }: Address, options: TransportOptions): PeerLinkOptions['onState'] {
+  const { logger, onPeer } = options;
+  let wasOpen = false;
+  let lastReason: string | null = null;
+  return (isOpen, reason) => {
+    // While a peer is away, each attempt fails in the same way.
+    if (isOpen) logger.info({ peer, address }, 'connected to a peer');
+    else if (reason !== lastReason) logger.warn({ peer, address, reason }, 'no connection to a peer');
+    lastReason = reason;
+    if (isOpen !== wasOpen) onPeer?.(peer, isOpen);
+    wasOpen = isOpen;
+  };
+}
+
+/** An address is HOST:PORT, with an IPv6 host in brackets. */
+function placeOf({ process, address }: Address): PeerPlace {
   const { hostname, port } = new URL(`tls://${address}`);
   return { process, host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) };
 }

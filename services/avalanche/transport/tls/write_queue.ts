@@ -3,7 +3,7 @@ import { Queue } from '../../../../kit/queue.ts';
 /** So much is written at once: what is more would only be copied earlier. */
 const WRITE_BYTES = 256 * 1024;
 
-/** Frames on their way to one peer: `length u32 | body` each, in pieces that are written at once. */
+/** Frames on their way to one peer: `length u32 | head | body` each, in pieces that are written at once. */
 export class WriteQueue {
   readonly #pieces = new Queue<Uint8Array>();
   #bytes = 0;
@@ -12,12 +12,13 @@ export class WriteQueue {
     return this.#bytes;
   }
 
-  push(frame: Uint8Array): void {
-    const length = Buffer.allocUnsafe(4);
-    length.writeUInt32BE(frame.length);
-    this.#pieces.push(length);
+  push(head: Uint8Array, frame: Uint8Array): void {
+    const beginning = Buffer.allocUnsafe(4 + head.length);
+    beginning.writeUInt32BE(head.length + frame.length);
+    beginning.set(head, 4);
+    this.#pieces.push(beginning);
     for (let at = 0; at < frame.length; at += WRITE_BYTES) this.#pieces.push(frame.subarray(at, at + WRITE_BYTES));
-    this.#bytes += 4 + frame.length;
+    this.#bytes += beginning.length + frame.length;
   }
 
   /** Takes the beginning out, at most twice `WRITE_BYTES`; empty when there is nothing. */
