@@ -39,9 +39,23 @@ groups:
           summary: Transactions were accepted, and then a rival became final.
           description: >-
             {{ $value | printf "%.0f" }} accepted transactions were reversed. Clients that relied on "accepted" were told something that is no longer true. More than
-            15 % of the stake is hostile. Below a third "final" is still safe: act on that only, until they are found.
+            15 % of the stake is hostile. Up to 30 % "confirmed" is still safe, and below a third "final": act on these only, until they are found.
           measures: reversed transactions
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheAcceptedReversed.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
+          drill: avalanche/drills/accepted-reversed
+          stays: the count is kept until the process restarts
+
+      - alert: AvalancheConfirmedReversed
+        expr: sum by (job) (avalanche_confirmed_reversed_total{job="avalanche"}) > 0
+        labels: { severity: critical, route: page, system: avalanche }
+        annotations:
+          summary: Transactions were confirmed, and then a rival became final.
+          description: >-
+            {{ $value | printf "%.0f" }} confirmed transactions were reversed. More than 30 % of the stake is hostile, and beyond a third not even "final" is
+            safe. Stop taking transactions until they are found.
+          measures: reversed transactions
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheConfirmedReversed.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/accepted-reversed
           stays: the count is kept until the process restarts
@@ -121,6 +135,21 @@ groups:
             One transaction in twenty takes {{ $value | humanizeDuration }} or more from its submission to its acceptance. Nodes that reject or do not answer
             cost polls: look at the polls that timed out, and at who is away.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheAcceptanceSlow.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
+          drill: avalanche/drills/slow
+
+      - alert: AvalancheConfirmationSlow
+        expr: |
+          histogram_quantile(0.95, sum by (job, le) (rate(avalanche_confirmation_seconds_bucket{job="avalanche"}[15s])))
+            > on () group_left () gameday_objective_confirmation_p95_seconds
+        for: 5s
+        labels: { severity: warning, route: ci, system: avalanche }
+        annotations:
+          summary: Transactions are confirmed later than the objective allows.
+          description: >-
+            One transaction in twenty takes {{ $value | humanizeDuration }} or more from its submission to its confirmation. With more than 3 % of the stake
+            away, slow or rejecting, clients wait for the checkpoint: look at who is away.
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheConfirmationSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/slow
 

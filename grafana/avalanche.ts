@@ -24,6 +24,13 @@ const slo = [
     query: { expr: bucketQuantileInAll(0.95, 'avalanche_acceptance_seconds'), legend: 'p95' },
   }),
   stat({
+    title: 'Confirmed, p95',
+    description:
+      'From the submission to the stronger promise of the polls, for 95 of 100 transactions of the whole window.',
+    unit: 's',
+    query: { expr: bucketQuantileInAll(0.95, 'avalanche_confirmation_seconds'), legend: 'p95' },
+  }),
+  stat({
     title: 'Final, p95',
     description: 'From the submission to the certificate, for 95 of 100 transactions of the whole window.',
     unit: 's',
@@ -46,12 +53,19 @@ const slo = [
   stat({
     title: 'Accepted and reversed',
     description:
-      'Transactions that were accepted, and whose rivals became final. That takes more than 15 % of hostile stake; then only final is safe.',
+      'Transactions that were accepted, and whose rivals became final. That takes more than 15 % of hostile stake.',
     unit: 'none',
     query: {
       expr: `sum(${highest(`avalanche_transactions_total{${NODES},outcome="reversed"}`)})`,
       legend: 'transactions',
     },
+    red: { above: 1 },
+  }),
+  stat({
+    title: 'Confirmed and reversed',
+    description: 'Those of them that were confirmed, too. That takes more than 30 % of hostile stake.',
+    unit: 'none',
+    query: { expr: `sum(${highest(`avalanche_confirmed_reversed_total{${NODES}}`)})`, legend: 'transactions' },
     red: { above: 1 },
   }),
 ];
@@ -89,6 +103,18 @@ const red = [
       { expr: `max(gameday_objective_acceptance_p95_seconds{${RUN}})`, legend: 'objective p95' },
       { expr: bucketQuantile(0.95, 'avalanche_acceptance_seconds', NODES), legend: 'p95' },
       { expr: bucketQuantile(0.5, 'avalanche_acceptance_seconds', NODES), legend: 'p50' },
+    ],
+  }),
+  timeseries({
+    title: 'Time to confirmed',
+    description:
+      'From the submission to the stronger promise of the polls. With more than 3 % of the stake away or rejecting, it is the time to final.',
+    unit: 's',
+    min: 0,
+    queries: [
+      { expr: `max(gameday_objective_confirmation_p95_seconds{${RUN}})`, legend: 'objective p95' },
+      { expr: bucketQuantile(0.95, 'avalanche_confirmation_seconds', NODES), legend: 'p95' },
+      { expr: bucketQuantile(0.5, 'avalanche_confirmation_seconds', NODES), legend: 'p50' },
     ],
   }),
   timeseries({
@@ -282,7 +308,8 @@ const use = [
 export const avalanche: Dashboard = dashboard({
   uid: 'gameday-avalanche',
   title: 'Gameday / avalanche',
-  description: 'QR-Avalanche from the inside: both tiers of finality, checkpoints, Byzantine nodes, the processes.',
+  description:
+    'QR-Avalanche from the inside: accepted, confirmed and final, checkpoints, Byzantine nodes, the processes.',
   system: 'avalanche',
   rows: systemRows({ slo, red, own, use, telemetry: [timeSinceStart()] }),
 });

@@ -94,7 +94,7 @@ tests:
               job: avalanche
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: '1 accepted transactions were reversed. Clients that relied on "accepted" were told something that is no longer true. More than 15 % of the stake is hostile. Below a third "final" is still safe: act on that only, until they are found.'
+              description: '1 accepted transactions were reversed. Clients that relied on "accepted" were told something that is no longer true. More than 15 % of the stake is hostile. Up to 30 % "confirmed" is still safe, and below a third "final": act on these only, until they are found.'
               drill: avalanche/drills/accepted-reversed
               measures: reversed transactions
               runbook_url: docs/runbooks/AvalancheAcceptedReversed.md

@@ -46,7 +46,9 @@ export function submit(
   traceparent?: string,
   query = '',
 ): TransactionReply {
-  const call = { method: 'POST', path: `/transactions${query}`, name: 'POST /transactions', json } as const;
+  // The process times a transaction from here, and not from when it reads the request.
+  const headers = { 'X-Request-Start': `t=${Date.now()}` };
+  const call = { method: 'POST', path: `/transactions${query}`, name: 'POST /transactions', json, headers } as const;
   return send(url, call, Math.min(WAIT_SECONDS_MAX, timeoutSeconds), traceparent);
 }
 

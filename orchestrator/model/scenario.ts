@@ -55,10 +55,11 @@ export interface SimulatorPlan {
   /** The name of a profile, or the path of a table of round trips. */
   readonly network: string;
   readonly mode: 'exact' | 'scaled';
-  /** This and the next two fields override the simulator's default hardware: see `simulator/cluster/hardware.ts`. */
+  /** This and the next three fields override the simulator's default hardware: see `simulator/cluster/hardware.ts`. */
   readonly cores?: number;
   readonly isShared?: boolean;
   readonly costFactor?: number;
+  readonly linkBytesPerSecond?: number;
   /** The number of processes that clients connect to; all if absent. */
   readonly entries?: number;
   /**

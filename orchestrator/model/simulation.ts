@@ -44,4 +44,4 @@ export interface Second {
   readonly used: Readonly<Record<Resource, number>>;
 }
 
-export type Resource = 'main thread' | 'signature threads' | 'cores' | 'network';
+export type Resource = 'main thread' | 'signature threads' | 'cores' | 'network' | 'disk';

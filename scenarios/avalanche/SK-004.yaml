@@ -22,7 +22,7 @@ faults:
       heal_after: 1m,
       objectives: { acceptance_p95: 2s, finality_p95: 7.5s },
     }
-  # What was sent to the process during its pause waits until it has caught up.
+  # Clients go on to another process. What they had sent to the paused one waits for the pause, and until it has caught up.
   - {
       name: pauses,
       at: 7m,
@@ -30,7 +30,7 @@ faults:
       count: 6,
       pause: any,
       heal_after: 30s,
-      objectives: { acceptance_p95: 10s, finality_p95: 10s },
+      objectives: { acceptance_p95: 30s, finality_p95: 30s },
     }
   # Clients go on to another process, but the one that is cut off counts their transactions until it is back.
   - {

@@ -4,7 +4,7 @@
 # second becomes final. With one hostile process nothing is reversed.
 version: 2
 id: avalanche-steered
-title: "With 30 % hostile and steered delivery, accepted is reversed and final is not"
+title: "With 30 % hostile and steered delivery, accepted is reversed, and confirmed and final are not"
 system: avalanche
 nodes: 100
 host_nodes: 10
@@ -35,5 +35,6 @@ faults:
 
 criteria:
   - { alert: AvalancheAcceptedReversed, expect: firing, during: three-tenths }
+  - { alert: AvalancheConfirmedReversed, expect: silent }
   - { alert: AvalancheConflictingFinality, expect: silent }
   - { alert: AvalancheDoubleSpend, expect: silent }

@@ -121,7 +121,7 @@ export interface AvalancheNodeApi {
    */
   admit(): void;
   /** @throws ServiceError with `details.reason`, a value of the label of `avalanche_refused_total` */
-  submit(transaction: TransactionBody, trace?: Trace | null): Promise<Submission>;
+  submit(transaction: TransactionBody, trace?: Trace | null, ageMs?: number): Promise<Submission>;
   /** Counts one that did not come so far. */
   refuse(reason: 'size' | 'malformed'): void;
   /** @throws NOT_FOUND */

@@ -14,6 +14,7 @@ import type { AvalancheConfig } from './config.ts';
 import type { AvalancheFaults } from './faults/avalanche_faults.ts';
 import { faultSetSchema } from './faults/fault_set.ts';
 import { misbehaving } from './faults/misbehaving_node.ts';
+import { ageMsOf } from './request_start.ts';
 import * as schemas from './schemas.ts';
 
 export interface AvalancheAppOptions {
@@ -73,13 +74,16 @@ export async function createAvalancheApp({
     },
     async (request, reply) => {
       const { body, trace } = request;
+      const ageMs = ageMsOf(request.headers['x-request-start']);
       const awaited = waiter(request, reply);
       if ('transactions' in body) {
         reply.code(ACCEPTED);
-        const items = body.transactions.map(async (each) => awaited((await node.submit(each, trace)).transaction));
+        const items = body.transactions.map(async (each) =>
+          awaited((await node.submit(each, trace, ageMs)).transaction),
+        );
         return { transactions: await Promise.all(items.map(itemOf)) };
       }
-      const { repeated, transaction } = await node.submit(body, trace);
+      const { repeated, transaction } = await node.submit(body, trace, ageMs);
       reply.code(repeated ? 200 : ACCEPTED);
       return awaited(transaction);
     },

@@ -13,9 +13,10 @@ export interface PeerAddress {
 
 /** The validated configuration of a process. */
 export interface AvalancheConfig
-  extends Omit<NodeValues, 'peers' | 'peerPort' | 'dataDir' | 'sharedDir' | 'adminToken' | 'faults'> {
+  extends Omit<NodeValues, 'peers' | 'peerPort' | 'meshMax' | 'dataDir' | 'sharedDir' | 'adminToken' | 'faults'> {
   /** Identifies the process in logs and telemetry. Equal to `process`. */
   readonly nodeId: number;
+  readonly meshMax: number;
   /** How many processes there are. */
   readonly processes: number;
   /** Addresses of all other processes. */

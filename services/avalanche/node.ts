@@ -200,8 +200,8 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     this.#clients.admit();
   }
 
-  submit(body: TransactionBody, trace?: Trace | null): Promise<Submission> {
-    return this.#clients.submit(body, trace);
+  submit(body: TransactionBody, trace?: Trace | null, ageMs?: number): Promise<Submission> {
+    return this.#clients.submit(body, trace, ageMs);
   }
 
   refuse(reason: 'size' | 'malformed'): void {
@@ -294,7 +294,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
   }
 
   async #connect(): Promise<void> {
-    const { process, host, peerPort, peers, meshMax, sharedDirectory } = this.#config;
+    const { process, host, peerPort, peers, processes, meshMax, sharedDirectory } = this.#config;
     if (peerPort === null) return;
     const { logger } = this.#parts;
     const { receivedBytes } = this.#opened.metrics;
@@ -303,7 +303,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       host,
       port: peerPort,
       peers,
-      meshMax,
+      gridOf: processes > meshMax ? processes : undefined,
       logger,
       directory: `${sharedDirectory}/authority`,
       onFrame: (peer, frame) => {

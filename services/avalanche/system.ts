@@ -78,7 +78,11 @@ export default {
   defaultScenario: 'avalanche/game-day',
   files: {
     rules: ['alerts/avalanche.rules.yml', 'prometheus/recording/avalanche.rules.yml'],
-    ruleTests: ['alerts/tests/avalanche.test.yml', 'alerts/tests/avalanche_capacity.test.yml'],
+    ruleTests: [
+      'alerts/tests/avalanche.test.yml',
+      'alerts/tests/avalanche_capacity.test.yml',
+      'alerts/tests/avalanche_confirmed.test.yml',
+    ],
     scenarios: 'scenarios/avalanche',
     loadtests: 'loadtests/avalanche',
     dashboards: ['grafana/dashboards/avalanche.json'],

@@ -80,6 +80,7 @@ export class Conspiracy {
       sides: this.#sides,
     });
     this.steering = this.#adversary.schedule === 'steer' ? new Steering(this.#insight, this.#adversary.nodes) : null;
+    this.#insight.isSteering = this.steering !== null;
   }
 
   set honest(nodes: readonly SimulatedNode[]) {

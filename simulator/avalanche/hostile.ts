@@ -65,7 +65,7 @@ export class Hostile implements ConsensusNode {
     const output = this.#node.step(isOwnLie ? { type: 'certificates', certificates: [] } : input);
     const statements = output.statements.flatMap((stated) => this.#twist(stated));
     if (input.type === 'tick') {
-      const trouble = this.#vertexAttacks.tick();
+      const trouble = this.#vertexAttacks.tick(!this.#insight.isSteering);
       const messages = [...output.messages, ...trouble.messages];
       return { ...output, statements: [...statements, ...trouble.statements], messages };
     }

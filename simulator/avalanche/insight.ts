@@ -35,6 +35,7 @@ interface Seen {
 export class Insight {
   honest: readonly SimulatedNode[] = [];
   isHealed = false;
+  isSteering = false;
   /** The signed vertices, in order of arrival. */
   readonly #said: Vertex[] = [];
   readonly #asked: Transaction[] = [];

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { LIMITS } from '../../services/avalanche/core/limits.ts';
 import { CALMS, reduce } from '../reduction.ts';
 import { generateAvalanchePlan } from './plan.ts';
 import { quorumOfTwoThirds } from './planted.ts';
@@ -10,7 +11,10 @@ function ninetyNine(): AvalanchePlan {
   const plan = generateAvalanchePlan(1, { kind: 'twins', nodes: 99 });
   const { setup } = plan;
   const calm = reduce(plan, { faults: [], operations: [0, 1, 2], calm: CALMS, healAtUs: 800_000 });
-  return { ...calm, setup: { ...setup, core: { ...setup.core, viewTicks: 50, checkpointTicks: 5, pollTicks: 50 } } };
+  return {
+    ...calm,
+    setup: { ...setup, core: { ...setup.core, limits: LIMITS, viewTicks: 50, checkpointTicks: 5, pollTicks: 50 } },
+  };
 }
 
 test('with 33 of 99 that equivocate, two thirds that decide finalize contradictions', () => {

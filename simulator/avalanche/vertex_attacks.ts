@@ -31,10 +31,11 @@ export class VertexAttacks {
     this.#random = random;
   }
 
-  tick(): Trouble {
+  /** @param mayBurst false for an adversary that steers: vertices at random would spoil its own plan */
+  tick(mayBurst: boolean): Trouble {
     const transaction = this.#insight.someTransaction(this.#random);
     if (transaction === null || this.#random.integer(0, RARITY) > 0) return NOTHING;
-    switch (this.#random.integer(0, 7)) {
+    switch (this.#random.integer(0, mayBurst ? 7 : 5)) {
       case 0:
         return { ...NOTHING, statements: [this.#misdate(transaction)] };
       case 1:

@@ -20,6 +20,10 @@ export interface Hardware {
   readonly clientUs: Micros;
   /** An fsync takes between a half and one and a half times this. */
   readonly syncUs: Micros;
+  /** How fast a disk writes. */
+  readonly diskBytesPerUs: number;
+  /** How fast a machine sends to all others together. */
+  readonly linkBytesPerUs: number;
 }
 
 export const HARDWARE: Hardware = {
@@ -32,4 +36,7 @@ export const HARDWARE: Hardware = {
   bytesPerUs: 700,
   clientUs: 81.2,
   syncUs: 1040,
+  diskBytesPerUs: 450,
+  // 3.125 Gbit/s.
+  linkBytesPerUs: 390,
 };

@@ -4,8 +4,6 @@ import { happens } from '../distribution.ts';
 import type { Micros } from '../types.ts';
 import type { NetworkProfile } from './profiles.ts';
 
-/** 3.125 Gbit/s out of each machine. */
-export const BYTES_PER_US = 390;
 /** As in `kit/fault_switches.ts`. */
 const REORDERED_US = 20_000;
 export const LOST = -1;
@@ -25,6 +23,7 @@ export class Links {
   readonly #placeOf: Uint16Array;
   readonly #oneWayUs: Float64Array;
   readonly #freeUs: Float64Array;
+  readonly #bytesPerUs: number;
   readonly #random: Prng;
   /** By sender and receiver. */
   readonly #disturbed = new Map<number, Disturbance>();
@@ -33,7 +32,8 @@ export class Links {
   messages = 0;
   bytes = 0;
 
-  constructor(count: number, { roundTripMs }: NetworkProfile, random: Prng) {
+  constructor(count: number, { roundTripMs }: NetworkProfile, bytesPerUs: number, random: Prng) {
+    this.#bytesPerUs = bytesPerUs;
     this.#count = count;
     this.#places = roundTripMs.length;
     this.#placeOf = Uint16Array.from({ length: count }, (_, machine) => machine % this.#places);
@@ -57,7 +57,7 @@ export class Links {
   carry(from: number, to: number, bytes: number, atUs: Micros): Micros {
     this.messages += 1;
     this.bytes += bytes;
-    const leftUs = Math.max(atUs, this.#freeUs[from]!) + bytes / BYTES_PER_US;
+    const leftUs = Math.max(atUs, this.#freeUs[from]!) + bytes / this.#bytesPerUs;
     this.#freeUs[from] = leftUs;
     let arrivalUs = leftUs + this.#distanceUs(from, to);
     const link = this.#disturbance(from, to);

@@ -13,6 +13,14 @@ export interface Receiver {
   receive(machine: number, kind: number, value: number, reference: unknown): void;
 }
 
+/** How messages travel between machines that have no connection. */
+export interface Forwarding {
+  /** The machines that can pass a message on, the best first; none if the two are connected. */
+  forwarders(from: number, to: number): readonly number[];
+  /** What the main threads of sender and receiver each spend on such a message in addition. */
+  readonly us: Micros;
+}
+
 export const MACHINES_MAX = 2000;
 /** The part of `Resources` that sending and receiving count for. */
 const MESSAGES = 0;
@@ -37,12 +45,14 @@ export class Machines {
   #timeHash = 0;
   #valueHash = 0;
   receiver: Receiver | null = null;
+  /** Null if all machines are connected to each other. */
+  forwarding: Forwarding | null = null;
 
   constructor(count: number, profile: NetworkProfile, seed: number, hardware = HARDWARE) {
     this.count = count;
     this.hardware = hardware;
     this.#random = new Prng(seed);
-    this.links = new Links(count, profile, this.fork('links'));
+    this.links = new Links(count, profile, hardware.linkBytesPerUs, this.fork('links'));
     this.resources = new Resources(count, hardware, this.#wheel, this.fork('disks'));
   }
 
@@ -100,16 +110,23 @@ export class Machines {
 
   /** The same for `receiver`, which has to call `received`. @returns whether it is on its way */
   transmit(from: number, to: number, bytes: number, kind: number, value: number, reference: unknown): boolean {
-    const atUs = from === to ? this.resources.freeAt(from) : this.depart(from, to, bytes);
-    if (atUs !== LOST) this.post(to, atUs, kind, value, reference);
-    return atUs !== LOST;
+    const forwarder = this.#forwarderOf(from, to);
+    if (forwarder === undefined) return this.#hop(from, to, bytes, kind, value, reference);
+    const { us } = this.forwarding!;
+    this.resources.work(from, MESSAGES, us);
+    return this.#hop(from, forwarder, bytes, ACTION, 0, () => {
+      this.received(forwarder, bytes);
+      if (this.#hop(forwarder, to, bytes, kind, value, reference)) this.resources.work(to, MESSAGES, us);
+    });
   }
 
-  /** Sends a message without an event. @returns when it arrives, or `LOST` */
-  depart(from: number, to: number, bytes: number): Micros {
-    if (!this.reaches(from, to)) return LOST;
-    this.received(from, bytes);
-    return this.links.carry(from, to, bytes, this.resources.freeAt(from));
+  /** Charges all machines on its way for a message that changes nothing where it arrives. */
+  transmitInVain(from: number, to: number, bytes: number): void {
+    const forwarder = this.#forwarderOf(from, to);
+    const first = forwarder ?? to;
+    if (this.#depart(from, first, bytes) === LOST) return;
+    this.received(first, bytes);
+    if (forwarder !== undefined && this.#depart(forwarder, to, bytes) !== LOST) this.received(to, bytes);
   }
 
   /** The main thread handles the bytes of a message. */
@@ -156,5 +173,25 @@ export class Machines {
   resume(machine: number): void {
     for (const event of this.#held.get(machine) ?? []) this.#wheel.add(this.now, ...event);
     this.#held.delete(machine);
+  }
+
+  /** If no forwarder works, the two machines connect. */
+  #forwarderOf(from: number, to: number): number | undefined {
+    if (this.forwarding === null || !this.reaches(from, to)) return undefined;
+    const works = (each: number) => !this.#held.has(each) && this.reaches(from, each) && this.reaches(each, to);
+    return this.forwarding.forwarders(from, to).find(works);
+  }
+
+  #hop(from: number, to: number, bytes: number, kind: number, value: number, reference: unknown): boolean {
+    const atUs = from === to ? this.resources.freeAt(from) : this.#depart(from, to, bytes);
+    if (atUs !== LOST) this.post(to, atUs, kind, value, reference);
+    return atUs !== LOST;
+  }
+
+  /** @returns when the message arrives, or `LOST` */
+  #depart(from: number, to: number, bytes: number): Micros {
+    if (!this.reaches(from, to)) return LOST;
+    this.received(from, bytes);
+    return this.links.carry(from, to, bytes, this.resources.freeAt(from));
   }
 }

@@ -19,7 +19,9 @@ const SYNC_BEGIN = 3;
 const SYNC_END = 4;
 /** The share of the next burst that has come together. */
 const BURST_DUE = 5;
-const FIGURES = 6;
+/** The time at which the disk has written all bytes. */
+const DISK_FREE = 6;
+const FIGURES = 7;
 
 /**
  * The main thread, the further threads and the disk of each process, and the cores that they run on. Each does its work in the order in which it comes.
@@ -43,6 +45,8 @@ export class Resources {
   readonly partUs = new Float64Array(PARTS_MAX);
   /** Time of all further threads. */
   threadsUs = 0;
+  /** Time in which all disks have written bytes. */
+  diskUs = 0;
 
   constructor(count: number, hardware: Hardware, clock: { readonly now: Micros }, random: Prng) {
     const { cores, isShared, costFactor, crowding } = hardware;
@@ -138,6 +142,20 @@ export class Resources {
     this.#figures[FIGURES * machine + SYNC_END] =
       beginUs + queuedUs + syncUs * (0.5 + (this.#random.nextUint32() & 1023) / 1024);
     return this.#figures[FIGURES * machine + SYNC_END]!;
+  }
+
+  /**
+   * Gives the disk bytes to write, after all that it has been given.
+   * @returns when they are written
+   */
+  write(machine: number, atUs: Micros, bytes: number): Micros {
+    const { isShared, costFactor, diskBytesPerUs } = this.#hardware;
+    const at = (isShared ? 0 : FIGURES * machine) + DISK_FREE;
+    const us = (costFactor * bytes) / diskBytesPerUs;
+    // A write that begins later must not hold up those that are given to the disk meanwhile.
+    this.#figures[at] = Math.max(this.#clock.now, this.#figures[at]!) + us;
+    this.diskUs += us;
+    return Math.max(atUs + us, this.#figures[at]!);
   }
 
   /** A process has crashed, and its work with it. */

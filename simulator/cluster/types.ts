@@ -33,6 +33,8 @@ export interface ModelOptions {
   readonly deadlineUs: Micros;
   /** Clients talk to so many processes; to all unless given. */
   readonly entries?: number;
+  /** In a sampled run, how many times as long as the simulated load the whole one is. */
+  readonly wholeTime?: number;
   /** All that `obey` will be told. */
   readonly misbehaviours: readonly string[];
 }

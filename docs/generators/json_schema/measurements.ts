@@ -87,6 +87,25 @@ const simulate = z.object({
     ...reproduction,
     shrunk: z.object({ ...reproduction, faults: number, operations: number, runs: number }).nullable(),
   }),
+  unreached: list({ file: text, line: number, text })
+    .describe('With --coverage: the branches that no seed has reached.')
+    .optional(),
+});
+
+const exhaustive = z.object({
+  exitCode,
+  system: text,
+  bug: text.nullable(),
+  seconds: number,
+  interrupted: text.describe('The signal that ended the command.').nullable(),
+  spaces: list({
+    name: text,
+    bounds: text,
+    states: number,
+    moves: number,
+    isComplete: flag,
+    counterexample: z.object({ invariant: text, message: text, moves: texts }).nullable(),
+  }),
 });
 
 const bench = mirror<BenchResult>()(
@@ -107,6 +126,7 @@ const bench = mirror<BenchResult>()(
 export const MEASUREMENT_DOCUMENTS = {
   gate: z.object({ exitCode, directory: text, record: gateRecord }),
   simulate,
+  exhaustive,
   bench,
   benches: z.object({ benches: list({ name: text, summary: text }) }),
 };

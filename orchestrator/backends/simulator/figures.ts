@@ -1,5 +1,4 @@
 /** Gathers the figures of a simulated run, second by second. */
-import { BYTES_PER_US } from '../../../simulator/cluster/links.ts';
 import type { Machines } from '../../../simulator/cluster/machines.ts';
 import type { ModelSystem } from '../../../simulator/cluster/types.ts';
 import type { Second, SimulationFigures } from '../../model/simulation.ts';
@@ -40,7 +39,7 @@ export class Figures {
     const us = 1e6 * this.#machines.count;
     const mainUs = sum(now.partUs) - sum(before.partUs);
     const threadsUs = now.threadsUs - before.threadsUs;
-    const { cores, isShared } = this.#machines.hardware;
+    const { cores, isShared, linkBytesPerUs } = this.#machines.hardware;
     this.#last = now;
     this.#timeline.push({
       ...load.takeSecond(),
@@ -49,7 +48,8 @@ export class Figures {
         'main thread': rounded(mainUs / us),
         'signature threads': rounded(threadsUs / this.#machines.resources.threads / us),
         cores: rounded((mainUs + threadsUs) / cores / (isShared ? 1e6 : us)),
-        network: rounded((now.bytes - before.bytes) / BYTES_PER_US / us),
+        network: rounded((now.bytes - before.bytes) / linkBytesPerUs / us),
+        disk: rounded((now.diskUs - before.diskUs) / (isShared ? 1e6 : us)),
       },
     });
   }
@@ -111,5 +111,6 @@ function countsOf({ links, resources }: Machines) {
     bytes: links.bytes,
     partUs: [...resources.partUs],
     threadsUs: resources.threadsUs,
+    diskUs: resources.diskUs,
   };
 }

@@ -89,6 +89,7 @@ class SimulatedRun {
       hostNodes,
       script: load.script,
       entries: scenario.simulator!.entries,
+      wholeTime: (scenario.simulator!.sampled?.fullMs ?? load.durationMs) / load.durationMs,
       deadlineUs: 1000 * load.deadlineMs,
       misbehaviours: scenario.faults.flatMap(({ parameters }) => parameters.as ?? []),
     });
@@ -279,18 +280,21 @@ class SimulatedRun {
 
 function hardwareOf({ simulator }: Scenario): Hardware {
   const { cores = HARDWARE.cores, isShared = HARDWARE.isShared, costFactor = HARDWARE.costFactor } = simulator!;
-  return { ...HARDWARE, cores, isShared, costFactor };
+  const { linkBytesPerSecond = 1e6 * HARDWARE.linkBytesPerUs } = simulator!;
+  return { ...HARDWARE, cores, isShared, costFactor, linkBytesPerUs: linkBytesPerSecond / 1e6 };
 }
 
 function assumptionsOf(scenario: Scenario, network: NetworkProfile): string {
-  const { mode, sampled, entries } = scenario.simulator!;
+  const { mode, sampled, entries, linkBytesPerSecond } = scenario.simulator!;
   const { cores, isShared, costFactor } = hardwareOf(scenario);
   const machines = `${isShared ? 'all on one machine' : 'each on its own machine'} with ${cores} core${cores === 1 ? '' : 's'}`;
   const costs = costFactor === 1 ? '' : ` All work takes ${costFactor} times as long.`;
+  const link =
+    linkBytesPerSecond === undefined ? '' : ` A machine sends at most ${linkBytesPerSecond / 1e6} MB a second.`;
   const clients =
     entries === undefined ? '' : ` Clients talk to ${Math.min(entries, processesOf(scenario))} of the processes.`;
   const part =
     sampled &&
     ` Of a load of ${formatSeconds(sampled.fullMs / 1000)}, ${formatSeconds(scenario.load.durationMs / 1000)} with all faults: ${sampledText(scenario)}.`;
-  return `Simulated in virtual time, ${mode} mode: ${describeNodes(scenario)}, ${machines}, in the network ${describeNetwork(network, processesOf(scenario))}.${costs}${clients}${part ?? ''}`;
+  return `Simulated in virtual time, ${mode} mode: ${describeNodes(scenario)}, ${machines}, in the network ${describeNetwork(network, processesOf(scenario))}.${costs}${link}${clients}${part ?? ''}`;
 }

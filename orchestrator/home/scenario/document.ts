@@ -32,6 +32,7 @@ export interface ScenarioSource {
     readonly cores?: number;
     readonly one_machine?: boolean;
     readonly cost_factor?: number;
+    readonly bandwidth?: string;
     readonly entries?: number;
   };
   readonly load: LoadSource;

@@ -86,6 +86,7 @@ export function resolveScenario(
     cores: own.cores,
     isShared: own.one_machine,
     costFactor: own.cost_factor,
+    linkBytesPerSecond: own.bandwidth === undefined ? undefined : parsed(own.bandwidth, parseDataRate),
     entries: own.entries,
   });
 }

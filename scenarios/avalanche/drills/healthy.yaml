@@ -10,7 +10,13 @@ host_nodes: 5
 load: { script: avalanche/double_spends.ts, profile: steady, rate: 5/s, duration: 55s, deadline: 10s }
 
 objectives:
-  { acceptance_p95: 1s, finality_p95: 3s, goodput: 80%, refusal_p95: 500ms, processors: 100%, time_to_limit: 1m }
+  acceptance_p95: 1s
+  confirmation_p95: 3s # of two rivals, the winner is confirmed only when it is final
+  finality_p95: 3s
+  goodput: 80%
+  refusal_p95: 500ms
+  processors: 100%
+  time_to_limit: 1m
 
 criteria:
   - { alert: AvalancheResourceGrowing, expect: silent, stretch: 10 }

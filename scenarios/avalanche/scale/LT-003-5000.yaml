@@ -11,7 +11,7 @@ simulator: { network: region }
 load: { script: avalanche/transactions.ts, rate: 100/s, duration: 60s }
 settle: 10s
 
-objectives: { availability: 99.9%, acceptance_p95: 200ms, finality_p95: 10s }
+objectives: { availability: 99.9%, acceptance_p95: 200ms, confirmation_p95: 200ms, finality_p95: 10s }
 
 ci:
   load: { duration: 25s }

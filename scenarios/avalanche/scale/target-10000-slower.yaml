@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 version: 2
 id: scale-target-10000-slower
-title: "10,000 nodes accept 1,000 transactions a second within 500 ms, with all costs × 1.5"
+title: "10,000 nodes confirm 1,000 transactions a second within 500 ms, with all costs × 1.5"
 system: avalanche
 nodes: 10000
 host_nodes: 20
@@ -10,7 +10,7 @@ simulator: { network: region, cost_factor: 1.5 }
 load: { script: avalanche/transactions.ts, rate: 1000/s, duration: 45s, deadline: 15s }
 settle: 10s
 
-objectives: { availability: 99.9%, acceptance_p95: 500ms }
+objectives: { availability: 99.9%, acceptance_p95: 500ms, confirmation_p95: 500ms }
 
 ci:
   load: { duration: 25s }

@@ -7,8 +7,8 @@ export function misbehaving(node: AvalancheNodeApi, misbehaves: (how: Misbehavio
     misbehaves('claim_final') ? { ...transaction, status: 'final' } : transaction;
   return {
     admit: () => node.admit(),
-    submit: async (body, trace) => {
-      const { repeated, transaction } = await node.submit(body, trace);
+    submit: async (body, trace, ageMs) => {
+      const { repeated, transaction } = await node.submit(body, trace, ageMs);
       return { repeated, transaction: shown(transaction) };
     },
     refuse: (reason) => node.refuse(reason),

@@ -48,9 +48,10 @@ export class Clients {
     }
   }
 
-  async submit(body: TransactionBody, trace: Trace | null = null): Promise<Submission> {
+  /** @param ageMs how long the client had waited before its request was read */
+  async submit(body: TransactionBody, trace: Trace | null = null, ageMs = 0): Promise<Submission> {
     try {
-      return await this.#submit(readTransaction(body), trace);
+      return await this.#submit(readTransaction(body), trace, ageMs);
     } catch (error) {
       throw this.#counted(error);
     }
@@ -67,7 +68,7 @@ export class Clients {
     );
   }
 
-  async #submit(transaction: Transaction, trace: Trace | null): Promise<Submission> {
+  async #submit(transaction: Transaction, trace: Trace | null, ageMs: number): Promise<Submission> {
     const { host, transactions, metrics } = this.#parts;
     const { id } = transaction;
     const sinceMs = performance.now();
@@ -90,7 +91,7 @@ export class Clients {
         'premature',
         'a sequence is too far beyond the first unspent one: wait until that is final',
       );
-    transactions.submitted(transaction, sinceMs, trace && new TransactionTrace(trace, id));
+    transactions.submitted(transaction, sinceMs, trace && new TransactionTrace(trace, id), ageMs);
     host.submit(transaction, performance.now() - sinceMs);
     metrics.submitted.inc();
     return { repeated: false, transaction: this.transaction(id) };

@@ -19,6 +19,8 @@ interface Followed {
   readonly inputs: readonly string[];
   /** `performance.now()` when a client brought it here, or at the start if that was before; null when it came from another process. */
   readonly sinceMs: number | null;
+  /** How long the client says it had waited before that. It counts for the histograms, and not for overload. */
+  readonly ageMs: number;
   readonly trace: TransactionTrace | null;
 }
 
@@ -95,9 +97,9 @@ export class Transactions {
   }
 
   /** @param sinceMs `performance.now()` when its client came */
-  submitted(transaction: Spending, sinceMs: number, trace: TransactionTrace | null): void {
+  submitted(transaction: Spending, sinceMs: number, trace: TransactionTrace | null, ageMs = 0): void {
     const inputs = inputsOf(transaction);
-    const followed = { state: firstState(transaction.id), inputs, sinceMs, trace };
+    const followed = { state: firstState(transaction.id), inputs, sinceMs, ageMs, trace };
     followed.state.submittedAt = Date.now();
     this.#own.set(transaction.id, followed);
     if (!inputs.some((input) => this.#spenders.has(input))) this.#unstored.add(followed);
@@ -179,9 +181,9 @@ export class Transactions {
     if (confirmedAt === 0) this.#time(followed, 'confirmation');
   }
 
-  #time({ state, sinceMs, trace }: Followed, histogram: 'acceptance' | 'confirmation' | 'finality'): void {
+  #time({ state, sinceMs, ageMs, trace }: Followed, histogram: 'acceptance' | 'confirmation' | 'finality'): void {
     if (state.submittedAt === 0) return;
-    const value = (performance.now() - sinceMs!) / 1000;
+    const value = (ageMs + performance.now() - sinceMs!) / 1000;
     this.#options.metrics[histogram].observe({ value, ...(trace === null ? {} : { exemplarLabels: trace.exemplar }) });
   }
 
@@ -198,5 +200,5 @@ function waitedMs(oldestFirst: Iterable<Followed>): number {
 }
 
 function follow(id: Id, sinceMs: number | null): Followed {
-  return { state: firstState(id), inputs: [], sinceMs, trace: null };
+  return { state: firstState(id), inputs: [], sinceMs, ageMs: 0, trace: null };
 }

@@ -216,11 +216,14 @@ export class Archive {
     const height = chain?.height ?? 0;
     const settled = new Set(chain?.settled.map(([id]) => id));
     const from = bindingFrom(height);
-    const vertices = await this.#inOrder('vertices', from, (row) => readContent(this.database, row, decodeVertex));
+    // Most are settled, and together they could be larger than all else in a process.
+    const vertices = await this.#inOrder('vertices', from, (row) =>
+      settled.has(readContentKey(row.key).id) ? [] : [readContent(this.database, row, decodeVertex)],
+    );
     const statements = await this.#inOrder('statements', from, ({ value }) =>
       readRecord(this.database, 'a statement', value, decodeStatement),
     );
-    return { chain, vertices: vertices.filter(({ id }) => !settled.has(id)), statements };
+    return { chain, vertices: vertices.flat(), statements };
   }
 
   /** After everything that was put. */

@@ -53,8 +53,8 @@ export interface TransportOptions {
   readonly onFrame: (process: number, frame: Uint8Array) => Promise<void> | null;
   /** Frames can be sent to it from now on, or no longer. */
   readonly onPeer?: (process: number, connected: boolean) => void;
-  /** With more processes than this, `tls` connects each to its neighbours only. No limit unless given. */
-  readonly meshMax?: number;
+  /** The number of all processes, if `tls` is to connect each only to its neighbours in a grid. */
+  readonly gridOf?: number;
   /** Between two signs of life; `CHECK_MS` unless given. */
   readonly checkMs?: number;
 }

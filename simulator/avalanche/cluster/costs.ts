@@ -50,12 +50,17 @@ export const COSTS = {
   report: 23.5,
   /** Timed on its own, since networks that fit on one machine have no relays. */
   seal: 5,
+  /** The same for tunnels: to encrypt or decrypt a frame. */
+  tunnel: 12,
 };
 
 export type CostTable = typeof COSTS;
 
 /** ML-DSA-65 tries again until a signature gives nothing away: 5.1 times on average (FIPS 204, table 1). */
 const ATTEMPTS = 5.1;
+
+/** The archive writes each byte to its log, and later to a file. */
+const WRITES_PER_BYTE = 2;
 
 interface CostsParts {
   readonly machines: { readonly resources: Resources };
@@ -68,6 +73,8 @@ export class Costs {
   readonly #resources: Resources;
   readonly #us: CostTable;
   readonly #random: Prng;
+  /** What all processes together have put into their archives. */
+  storedBytes = 0;
 
   constructor({ machines, costs, random }: CostsParts) {
     this.#resources = machines.resources;
@@ -113,7 +120,7 @@ export class Costs {
     return this.#resources.freeAt(index);
   }
 
-  /** Until what is written at a time is durable. */
+  /** Until a vertex that is written at a time is durable, or a statement if there are no transactions. */
   write(index: number, atUs: Micros, transactions: number): Micros {
     const resources = this.#resources;
     const { commit, committed, job } = this.#us;
@@ -121,7 +128,9 @@ export class Costs {
     // The main thread begins the write, and then the sync. It is asleep between them if it has nothing else to do.
     if (isNew) resources.work(index, STORING, 2 * job + 2 * resources.idleWakeUs(index, atUs));
     const us = (isNew ? commit : 0) + transactions * committed;
-    return resources.sync(index, us === 0 ? atUs : resources.compute(index, atUs, 1, us, true));
+    const committedUs = us === 0 ? atUs : resources.compute(index, atUs, 1, us, true);
+    const writtenUs = transactions === 0 ? 0 : this.#store(index, committedUs, BYTES.vertex(transactions));
+    return Math.max(writtenUs, resources.sync(index, committedUs));
   }
 
   /** Returns the time at which a write that is issued now becomes durable. */
@@ -145,9 +154,10 @@ export class Costs {
     this.#resources.background(index, transactions * cleanUp, burst);
   }
 
-  /** @param isStored reports and proposals are */
-  takeStatement(index: number, isStored: boolean): void {
+  /** @param isStored at once, as reports and proposals are. Ballots are stored later, as a basis or in a certificate. */
+  takeStatement(index: number, isStored: boolean, bytes: number): void {
     this.#resources.work(index, AGREEMENT, this.#us.step);
+    this.#store(index, 0, bytes);
     if (isStored) this.sync(index);
   }
 
@@ -163,6 +173,12 @@ export class Costs {
   /** To make or check them. */
   seals(index: number, count: number): void {
     this.#resources.work(index, POLLS, count * this.#us.seal);
+  }
+
+  /** @returns when the disk has written the bytes */
+  #store(index: number, atUs: Micros, bytes: number): Micros {
+    this.storedBytes += bytes;
+    return this.#resources.write(index, atUs, WRITES_PER_BYTE * bytes);
   }
 
   /** In the pool, when the main thread has done its work. */
@@ -240,17 +256,4 @@ export const BYTES = {
 
 function sum<Item>(items: readonly Item[], of: (item: Item) => number): number {
   return items.reduce((all, item) => all + of(item), 0);
-}
-
-/** A real process after its peak load: code, caches that are full, and room for the garbage collector. */
-const PROCESS_BYTES = 600e6;
-/** The two TLS connections with each other process, nearly all of it in Node and OpenSSL. */
-const PEER_BYTES = 350e3;
-/** The memory that a core needs for each transaction that is not final, and for each node of the network. */
-const CORE_BYTES = { transaction: 800, peer: 40 };
-
-/** An estimate for one process. @param open transactions of the whole network that are not final */
-export function memoryBytes(nodes: number, processes: number, open: number): number {
-  const core = open * (BYTES.vertex(1) + CORE_BYTES.transaction) + nodes * CORE_BYTES.peer;
-  return PROCESS_BYTES + (processes - 1) * PEER_BYTES + core;
 }

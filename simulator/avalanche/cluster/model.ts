@@ -4,9 +4,10 @@ import { parametersFor } from '../../../services/avalanche/host/parameters.ts';
 import { createAvalancheMetrics } from '../../../services/avalanche/metrics.ts';
 import type { ClusterModel, ModelOptions, ModelProcess, ModelSystem } from '../../cluster/types.ts';
 import { Clients, SCRIPTS } from './clients.ts';
-import { COSTS, Costs, memoryBytes, PARTS } from './costs.ts';
+import { COSTS, Costs, PARTS } from './costs.ts';
 import { exactProcesses } from './exact/process.ts';
 import { Latencies, quantiles } from './latencies.ts';
+import { gridOf, memoryBytes } from './memory.ts';
 import type { Network, Process } from './network.ts';
 import { ScaledNetwork } from './scaled/network.ts';
 
@@ -26,6 +27,8 @@ export const avalancheCluster: ClusterModel = {
 export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem {
   const { machines, mode, hostNodes, script } = options;
   const stakes = Array.from({ length: machines.count * hostNodes }, () => 1);
+  const grid = gridOf({ nodes: stakes.length, processes: machines.count });
+  machines.forwarding = grid && { forwarders: (from, to) => grid.forwarders(from, to), us: costs.tunnel };
   const metrics = createMetrics({
     info: { system: 'avalanche', node: 'all', version: 'simulated' },
     runtime: false,
@@ -40,13 +43,13 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
     costs: new Costs({ machines, costs, random: machines.fork('costs') }),
     metrics: createAvalancheMetrics(metrics),
     latencies: new Latencies(),
-    issued: { vertices: 0, bytes: 0 },
+    issued: { vertices: 0 },
   };
   const scaled =
     mode === 'scaled' ? new ScaledNetwork(network, attacksIn(options.misbehaviours)?.checkpoints !== undefined) : null;
   const processes = scaled?.processes ?? exactProcesses(network);
   const hostile = processes.map(() => 0);
-  const totals = showTotals(network, processes, hostile, metrics);
+  const totals = showTotals(network, processes, hostile, metrics, options.wholeTime ?? 1);
   const { latencies, issued } = network;
   return {
     processes: processes.map((host, index) => modelOf(network, host, index, hostile)),
@@ -61,7 +64,7 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
       final: quantiles(latencies.final),
       terms: latencies.terms(),
       vertices: issued.vertices,
-      storedBytes: issued.bytes,
+      storedBytes: network.costs.storedBytes / machines.count,
       memoryBytesMax: totals.memoryBytesMax,
     }),
   };
@@ -96,15 +99,27 @@ function modelOf({ machines, hostNodes }: Network, host: Process, index: number,
 }
 
 /** Sets the gauges of all processes together before each scrape: sums, or the worst. */
-function showTotals(network: Network, processes: readonly Process[], hostile: readonly number[], all: Metrics) {
-  const { machines, metrics, hostNodes, stakes, issued } = network;
+function showTotals(
+  network: Network,
+  processes: readonly Process[],
+  hostile: readonly number[],
+  all: Metrics,
+  wholeTime: number,
+) {
+  const { machines, metrics, hostNodes, stakes, issued, latencies } = network;
   const memory = all.gauge({ name: 'process_resident_memory_bytes', help: 'An estimate.' });
   const totals = { memoryBytesMax: 0, bytes: 0, vertices: 0 };
   all.beforeScrape(() => {
     const running = processes.filter((_, index) => machines.isUp(index));
     const worst = (of: (host: Process) => number) => Math.max(0, ...running.map(of));
     const unfinal = running.reduce((sum, { requests }) => sum + requests.size, 0);
-    const bytes = memoryBytes(stakes.length, machines.count, unfinal);
+    const bytes = memoryBytes({
+      nodes: stakes.length,
+      processes: machines.count,
+      open: unfinal,
+      transactions: wholeTime * latencies.final.length,
+      vertices: wholeTime * issued.vertices,
+    });
     if (running.length === 0) metrics.hostedNodes.remove();
     else metrics.hostedNodes.set(running.length * hostNodes);
     metrics.byzantineNodes.set(hostile.reduce((sum, count) => sum + count));

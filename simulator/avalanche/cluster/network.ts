@@ -22,7 +22,7 @@ export interface Network {
   readonly latencies: Latencies;
   /** Whether clients spend inputs twice. */
   readonly hasRivals: boolean;
-  readonly issued: { vertices: number; bytes: number };
+  readonly issued: { vertices: number };
 }
 
 export interface Process {

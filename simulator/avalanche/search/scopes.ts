@@ -69,9 +69,10 @@ export const SCOPES: readonly Scope[] = [
 
 export function describeScope(scope: Scope): string {
   const { transactions, vertices, vertexHeightMax, hasParents, checkpoints, ticks, crashes } = scope;
+  const heights = vertexHeightMax === 0 ? 'height 0' : `heights 0 to ${vertexHeightMax}`;
   return [
     `${transactions.length} transactions`,
-    `${vertices} vertices of heights 0 to ${vertexHeightMax}${hasParents ? ' with parents' : ''}`,
+    `${vertices} vertices of ${heights}${hasParents ? ' with parents' : ''}`,
     `${checkpoints} ${checkpoints === 1 ? 'checkpoint' : 'checkpoints'}`,
     `${ticks} ${ticks === 1 ? 'tick' : 'ticks'}`,
     `${crashes} ${crashes === 1 ? 'crash' : 'crashes'}`,

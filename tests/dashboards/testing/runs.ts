@@ -96,7 +96,7 @@ function recordOrchestrator(recording: Recording, run: Run, system: string): voi
   always('nodes_expected', 3);
   always('objective_availability_ratio', 0.999);
   always('objective_recovery_seconds', 15);
-  for (const name of ['write_p99', 'read_p99', 'acceptance_p95', 'finality_p95'])
+  for (const name of ['write_p99', 'read_p99', 'acceptance_p95', 'confirmation_p95', 'finality_p95'])
     always(`objective_${name}_seconds`, 1);
   always('machine_processors_ratio', 0.5, { by: 'run' });
   for (const name of ['waiting_ratio', 'fsync_seconds', 'timer_delay_seconds']) always(`machine_${name}`, 0.01);

@@ -20,7 +20,7 @@ export interface Fits {
   readonly throughput?: Fit;
   /** Peak throughput against the cores of each process. */
   readonly throughputByCores?: Fit;
-  /** p95 to accepted against the decimal logarithm of the number of nodes. */
+  /** p95 to confirmed against the decimal logarithm of the number of nodes. */
   readonly latency?: Fit;
 }
 
@@ -86,7 +86,7 @@ export function fitsOf(runs: readonly ScaleRun[]): Fits {
     throughputByCores: fitLine(fewest.map((run) => [coresOf(run), peakOf(run.made.figures).perSecond])),
     latency: fitLine(
       madeOf(runs, 'LT-003').flatMap(({ nodes, made: { figures } }): Point[] =>
-        figures.accepted.p95 === null ? [] : [[Math.log10(nodes), figures.accepted.p95]],
+        typeof figures.confirmed?.p95 === 'number' ? [[Math.log10(nodes), figures.confirmed.p95]] : [],
       ),
     ),
   };

@@ -1,5 +1,10 @@
 /** The pictures of the report. */
-import { HOSTILE_SHARE_MAX, pollParameters, toleratedBy } from '../../../../services/avalanche/core/parameters.ts';
+import {
+  CONFIRMED_HOSTILE_SHARE_MAX,
+  HOSTILE_SHARE_MAX,
+  pollParameters,
+  toleratedBy,
+} from '../../../../services/avalanche/core/parameters.ts';
 import { describeNodes } from '../../../model/hosting.ts';
 import { shareOf } from '../../../model/process_share.ts';
 import { injectionName } from '../../../model/record.ts';
@@ -121,7 +126,7 @@ export function latencyFit(fit: Fit): Picture {
     ticks,
     label: (tick: number) => count(10 ** tick),
   };
-  const plot = new Plot(x, axisUpTo(largest(fit, 1), 'p95 to accepted', formatSeconds));
+  const plot = new Plot(x, axisUpTo(largest(fit, 1), 'p95 to confirmed', formatSeconds));
   const subtitle = `LT-003, simulated: 20 nodes a process, 100 transactions a second, network region. Dashed: a + b log N, R² = ${fit.r2.toFixed(3)}`;
   return picture('scaling', withFit(plot, fit, formatSeconds), 'Latency against the number of nodes', subtitle);
 }
@@ -150,12 +155,18 @@ export function safeRegionPicture(nodes: number): Picture {
     plot.box([from, fast], [to, safe], COLOURS.fault, 0.22);
     plot.box([from, safe], [to, top], COLOURS.bad, 0.1);
   }
-  const chosen: Point = [pollParameters(nodes).alphaAccepted / nodes, HOSTILE_SHARE_MAX];
+  const { alphaAccepted, alphaConfirmed } = pollParameters(nodes);
+  const chosen: Record<string, Point> = {
+    accepted: [alphaAccepted / nodes, HOSTILE_SHARE_MAX],
+    confirmed: [alphaConfirmed / nodes, CONFIRMED_HOSTILE_SHARE_MAX],
+  };
   plot.text([0.835, 0.05], 'safe and fast', COLOURS.good);
   plot.text([0.945, 0.16], 'safe, but waits for final');
-  plot.text([0.76, 0.25], 'acceptance can be reversed', COLOURS.bad);
-  plot.dot(chosen, COLOURS.ink);
-  plot.text(chosen, 'chosen');
+  plot.text([0.76, 0.25], 'can be reversed', COLOURS.bad);
+  for (const [name, point] of Object.entries(chosen)) {
+    plot.dot(point, COLOURS.ink);
+    plot.text(point, name);
+  }
   const subtitle = `From the formula, for ${count(nodes)} nodes: a poll asks all stake, and is safe while α > 2/3 + f.`;
-  return picture('safe-region', plot, 'Where "accepted" holds', subtitle);
+  return picture('safe-region', plot, 'Where the answer of a poll holds', subtitle);
 }

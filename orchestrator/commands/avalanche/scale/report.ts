@@ -15,7 +15,7 @@ const TITLE = 'QR-Avalanche at scale';
 /** Cells of up to this many characters stay on one line. */
 const UNBROKEN_MAX = 14;
 const FOOT =
-  'All figures are simulated, with a machine for each process. Memory is an estimate that does not grow with time, so no run here can show a leak. docs/guides/simulation.md has the model and its error.';
+  'All figures are simulated, with a machine for each process. Memory is an estimate, so no run here can show a leak. docs/guides/simulation.md has the model and its error.';
 
 export interface Headline {
   readonly result: Result;

@@ -90,7 +90,7 @@ export function sectionsOf(runs: readonly ScaleRun[], fits: Fits, directory: str
       ...(cutOff ? [acceptedOverTime(cutOff)] : []),
       ...(attacked ? [latencyHeatMap(attacked)] : []),
       safeRegionPicture(10_000),
-      'With more than 15 % and less than a third of the stake hostile, only "final" is safe: an accepted transaction can be reversed.',
+      'With more than 3 % of the stake away or rejecting, a client that waits for "confirmed" waits for the checkpoint. For "accepted" that takes more than 18 %.',
     ],
     'Beside others': targets.length > 0 && peerBlocks(targets),
     'All runs': [runTable(runs, directory)],
@@ -115,6 +115,8 @@ function targetBlocks(targets: readonly MadeRun[]): Block[] {
       rate(figures.served / figures.seconds),
       time(figures.accepted.p95),
       time(record.scenario.objectives.acceptance_p95?.value),
+      time(figures.confirmed?.p95),
+      time(record.scenario.objectives.confirmation_p95?.value),
       time(figures.final.p95),
       megabytes(figures.memoryBytesPerNode),
       `${megabytes(figures.bytesPerNodePerSecond)}/s`,
@@ -122,6 +124,7 @@ function targetBlocks(targets: readonly MadeRun[]): Block[] {
   });
   return [
     'A process is what an attacker takes, with all its nodes, and what costs messages and signatures: read each figure with its processes.',
+    'A transaction that is accepted is safe against 15 % of hostile stake, a confirmed one against 30 %, and a final one against less than a third.',
     'The network "region" decides; results in parentheses are for comparison. The rule judges the p95 of every 15 s, so a run can fail although the p95 of the whole run is within its target.',
     {
       head: [
@@ -131,6 +134,8 @@ function targetBlocks(targets: readonly MadeRun[]): Block[] {
         'Result',
         'Served',
         'p95 accepted',
+        'Target',
+        'p95 confirmed',
         'Target',
         'p95 final',
         'Memory a node, estimated',
@@ -248,16 +253,16 @@ function peakBlocks(ramps: readonly MadeRun[]): Block[] {
 function goalBlocks(targets: readonly MadeRun[]): Block[] {
   const runs = targets.filter(({ made }) => made.record.scenario.load.ratePerSecond >= GOAL_PER_SECOND);
   return runs.map((run) => {
-    const { served, seconds, accepted } = run.made.figures;
-    return `${sizeOf(run)} (${setupOf(run)}) served ${rate(served / seconds)}, with a p95 of ${time(accepted.p95)} to accepted.`;
+    const { served, seconds, accepted, confirmed, final } = run.made.figures;
+    return `${sizeOf(run)} (${setupOf(run)}) served ${rate(served / seconds)}, with a p95 of ${time(accepted.p95)} to accepted, ${time(confirmed?.p95)} to confirmed and ${time(final.p95)} to final.`;
   });
 }
 
 function peerBlocks(targets: readonly MadeRun[]): Block[] {
   const far = targets.filter((run) => networkOf(run) === 'multi-region');
   const own = (far.length > 0 ? far : targets).map((run) => {
-    const { served, seconds, accepted, final } = run.made.figures;
-    const latency = `${time(accepted.p50)} to accepted, ${time(final.p50)} to final (medians)`;
+    const { served, seconds, accepted, confirmed, final } = run.made.figures;
+    const latency = `${time(accepted.p50)} to accepted, ${time(confirmed?.p50)} to confirmed, ${time(final.p50)} to final (medians)`;
     return [
       'QR-Avalanche',
       `${count(run.nodes)} in ${processes(run)} processes, ${networkOf(run)}`,
@@ -275,13 +280,15 @@ function peerBlocks(targets: readonly MadeRun[]): Block[] {
 function runTable(runs: readonly ScaleRun[], directory: string): Block {
   const rows = runs.map((run): Cell[] => {
     if (run.made === undefined)
-      return [run.name, resultOf(run), count(run.nodes), '', '', '', '', '', '', run.reasons[0] ?? ''];
+      return [run.name, resultOf(run), count(run.nodes), '', '', '', '', '', '', '', run.reasons[0] ?? ''];
     const { figures, record } = run.made;
     const { simulator, load } = record.scenario;
     const vertices = (figures.vertices * (simulator!.sampled?.fullMs ?? load.durationMs)) / load.durationMs;
     const notes = [
       sampledText(record.scenario),
-      run.group === 'ST-002' && `stands for ${count(vertices)} vertices`,
+      run.group === 'ST-002' &&
+        `stands for ${count(vertices)} vertices, with ${megabytes(figures.memoryBytesPerNode * (run.nodes / processesOf(record.scenario)))} of memory in a process`,
+      run.group === 'ST-003' && `the burst uses ${percent(Math.min(1, peakOf(figures).used.network))} of the links`,
       run.reasons[0],
     ];
     return [
@@ -292,6 +299,7 @@ function runTable(runs: readonly ScaleRun[], directory: string): Block {
       networkOf(run),
       formatValue(figures.served / (figures.served + figures.failed), 'percentunit', 2),
       time(figures.accepted.p95),
+      time(figures.confirmed?.p95),
       time(figures.final.p95),
       time(figures.recoverySeconds),
       notes.filter(Boolean).join('; '),
@@ -306,6 +314,7 @@ function runTable(runs: readonly ScaleRun[], directory: string): Block {
       'Network',
       'Served',
       'p95 accepted',
+      'p95 confirmed',
       'p95 final',
       'Caught up',
       'Notes',

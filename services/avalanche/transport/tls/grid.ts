@@ -14,12 +14,17 @@ export class Grid {
     this.#columns = Math.ceil(Math.sqrt(processes));
   }
 
+  get neighboursMax(): number {
+    return this.#columns + Math.ceil(this.#processes / this.#columns) - 2;
+  }
+
   areNeighbours(a: number, b: number): boolean {
     return this.#columnOf(a) === this.#columnOf(b) || a - this.#columnOf(a) === b - this.#columnOf(b);
   }
 
-  /** The common neighbours of two processes that are none themselves. The first is in the row of `to`, so that frames to one row share a write. */
+  /** The common neighbours of two processes, unless they are neighbours themselves. The first is in the row of `to`, so that frames to one row share a write. */
   forwarders(from: number, to: number): number[] {
+    if (this.areNeighbours(from, to)) return [];
     const shift = this.#columnOf(from) - this.#columnOf(to);
     return [to + shift, from - shift].filter((each) => each < this.#processes);
   }

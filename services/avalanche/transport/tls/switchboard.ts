@@ -12,6 +12,8 @@ const FORWARDED_BYTES_MAX = 1024 * 1024;
 export interface SwitchboardParts {
   readonly neighbours: ReadonlyMap<number, PeerLink>;
   readonly farPeers: ReadonlyMap<number, FarPeer>;
+  /** In a mesh nobody needs one. */
+  readonly isForwarder: boolean;
   readonly onFrame: TransportOptions['onFrame'];
 }
 
@@ -57,11 +59,10 @@ export class Switchboard {
     this.#answer(sender, tunnel);
   }
 
-  /** In a mesh nobody needs a forwarder. */
   #passOn(from: number, to: number, packet: Uint8Array): void {
-    const { neighbours, farPeers } = this.#parts;
+    const { neighbours, isForwarder } = this.#parts;
     const link = neighbours.get(to);
-    if (farPeers.size > 0 && link !== undefined && link.waitingBytes <= FORWARDED_BYTES_MAX)
+    if (isForwarder && link !== undefined && link.waitingBytes <= FORWARDED_BYTES_MAX)
       link.send(packet, headOf(KIND.forwarded, from));
   }
 

@@ -18,7 +18,8 @@ export async function openTlsTransport(options: TransportOptions): Promise<Trans
   const secureContext = createSecureContext(tlsOptions(certificates));
   const neighbours = new Map<number, PeerLink>();
   const farPeers = new Map<number, FarPeer>();
-  const switchboard = new Switchboard({ neighbours, farPeers, onFrame });
+  const grid = options.gridOf === undefined ? null : new Grid(options.gridOf);
+  const switchboard = new Switchboard({ neighbours, farPeers, onFrame, isForwarder: grid !== null });
   const wayTo = (peer: number) => neighbours.get(peer) ?? farPeers.get(peer);
   const listener = new PeerListener(certificates, checkMs, {
     connected: (peer) => {
@@ -33,15 +34,12 @@ export async function openTlsTransport(options: TransportOptions): Promise<Trans
 
   const dial = (peer: Address, onState: PeerLinkOptions['onState']) =>
     new PeerLink(placeOf(peer), { certificates, secureContext, checkMs, onState });
-  const processes = 1 + Math.max(process, ...peers.map((peer) => peer.process));
-  const grid = new Grid(processes);
-  const isFar = (peer: Address) =>
-    processes > (options.meshMax ?? processes) && !grid.areNeighbours(process, peer.process);
+  const isFar = (peer: Address) => grid?.areNeighbours(process, peer.process) === false;
   for (const peer of peers) if (!isFar(peer)) neighbours.set(peer.process, dial(peer, reporterFor(peer, options)));
   for (const peer of peers.filter(isFar)) {
     const farPeer = new FarPeer({
       process: peer.process,
-      forwarders: grid.forwarders(process, peer.process).flatMap((each) => neighbours.get(each) ?? []),
+      forwarders: grid!.forwarders(process, peer.process).flatMap((each) => neighbours.get(each) ?? []),
       dial: (onState) => dial(peer, onState),
       onState: reporterFor(peer, options),
     });

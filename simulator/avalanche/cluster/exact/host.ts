@@ -1,6 +1,6 @@
 import type { Spoken } from '../../../../services/avalanche/core/byzantine/accomplices.ts';
 import type { Resolver } from '../../../../services/avalanche/core/resolve.ts';
-import { isSigned, withSignature } from '../../../../services/avalanche/core/statements.ts';
+import { isSigned, type SignedStatement, withSignature } from '../../../../services/avalanche/core/statements.ts';
 import type {
   ChainSnapshot,
   Height,
@@ -180,7 +180,12 @@ export class Host {
     else if (input.type === 'tick') costs.tick(this.#index);
     else if (input.type !== 'statement') costs.step(this.#index);
     else if (input.statement.type === 'vertex') take(input.statement.vertex);
-    else costs.takeStatement(this.#index, input.statement.type !== 'ballot');
+    else
+      costs.takeStatement(
+        this.#index,
+        input.statement.type !== 'ballot',
+        BYTES.statement(input.statement as SignedStatement),
+      );
   }
 
   #handle(output: Spoken): void {
@@ -232,7 +237,6 @@ export class Host {
         return;
       }
       this.#network.issued.vertices += 1;
-      this.#network.issued.bytes += BYTES.statement(signed);
       this.#batches.stored(signed.vertex.transactions);
       this.#unsent.add(signed.vertex.id);
       this.#turn({ type: 'statement', statement: signed });

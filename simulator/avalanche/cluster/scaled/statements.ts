@@ -1,5 +1,4 @@
 import { Allowances, Pacer } from '../../../../services/avalanche/host/pacer.ts';
-import { LOST } from '../../../cluster/links.ts';
 import type { Machines } from '../../../cluster/machines.ts';
 import type { Costs } from '../costs.ts';
 import { CHECKED, STATEMENT } from './events.ts';
@@ -60,7 +59,7 @@ export class Statements {
     const machines = this.#machines;
     for (const to of processes)
       if (said.taken[to] === 0) machines.transmit(index, to, said.bytes, STATEMENT, index, said);
-      else if (machines.depart(index, to, said.bytes) !== LOST) machines.received(to, said.bytes);
+      else machines.transmitInVain(index, to, said.bytes);
   }
 
   arrived(index: number, said: Said, from: number): void {
@@ -75,7 +74,7 @@ export class Statements {
     const ahead = said.height - (heights[index]! + 1);
     if (said.taken[index] === 1 || ahead < 0 || ahead > 1) return;
     said.taken[index] = 1;
-    this.#costs.takeStatement(index, said.type !== 'ballot');
+    this.#costs.takeStatement(index, said.type !== 'ballot', said.bytes);
     if (ahead === 1 || !lulls.hold(index, said)) processes[index]!.checkpoints.take(said);
   }
 }

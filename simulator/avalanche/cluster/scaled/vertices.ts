@@ -53,7 +53,6 @@ export class Vertices {
       const vertex = new SharedVertex(`v${issued.vertices}`, index, height, transactions, this.#page);
       Object.assign(vertex.times, { issuedUs, sentUs: machines.now });
       issued.vertices += 1;
-      issued.bytes += vertex.bytes;
       network.ledger.add(vertex);
       batches.stored(transactions);
       this.#take(index, vertex);

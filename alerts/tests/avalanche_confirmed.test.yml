@@ -1,0 +1,76 @@
+# The rules about confirmed transactions.
+rule_files:
+  - ../avalanche.rules.yml
+evaluation_interval: 1s
+tests:
+  - name: AvalancheConfirmedReversed, an accepted transaction loses at 5 s, and a confirmed one at 10 s
+    interval: 1s
+    input_series:
+      - series: avalanche_transactions_total{job="avalanche", instance="a:1", node="0", outcome="reversed"}
+        values: 0x4 1x4 2x20
+      - series: avalanche_confirmed_reversed_total{job="avalanche", instance="a:1", node="0"}
+        values: 0x9 1x20
+    alert_rule_test:
+      - alertname: AvalancheConfirmedReversed
+        eval_time: 9s
+        exp_alerts: []
+      - alertname: AvalancheConfirmedReversed
+        eval_time: 10s
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              route: page
+              system: avalanche
+              job: avalanche
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: '1 confirmed transactions were reversed. More than 30 % of the stake is hostile, and beyond a third not even "final" is safe. Stop taking transactions until they are found.'
+              drill: avalanche/drills/accepted-reversed
+              measures: reversed transactions
+              runbook_url: docs/runbooks/AvalancheConfirmedReversed.md
+              stays: the count is kept until the process restarts
+              summary: Transactions were confirmed, and then a rival became final.
+  - name: AvalancheConfirmationSlow, everything takes 3 to 5 s, and 3 s are allowed
+    interval: 1s
+    input_series:
+      - series: gameday_objective_confirmation_p95_seconds
+        values: "3x60"
+      - series: avalanche_confirmation_seconds_bucket{job="avalanche", instance="a:1", node="0", le="3"}
+        values: "0x60"
+      - series: avalanche_confirmation_seconds_bucket{job="avalanche", instance="a:1", node="0", le="5"}
+        values: 0+10x60
+      - series: avalanche_confirmation_seconds_bucket{job="avalanche", instance="a:1", node="0", le="+Inf"}
+        values: 0+10x60
+    alert_rule_test:
+      - alertname: AvalancheConfirmationSlow
+        eval_time: 5s
+        exp_alerts: []
+      - alertname: AvalancheConfirmationSlow
+        eval_time: 20s
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              route: ci
+              system: avalanche
+              job: avalanche
+            exp_annotations:
+              dashboard_url: d/gameday-avalanche
+              description: "One transaction in twenty takes 4.9s or more from its submission to its confirmation. With more than 3 % of the stake away, slow or rejecting, clients wait for the checkpoint: look at who is away."
+              drill: avalanche/drills/slow
+              runbook_url: docs/runbooks/AvalancheConfirmationSlow.md
+              summary: Transactions are confirmed later than the objective allows.
+  - name: AvalancheConfirmationSlow, everything takes less than 3 s
+    interval: 1s
+    input_series:
+      - series: gameday_objective_confirmation_p95_seconds
+        values: "3x60"
+      - series: avalanche_confirmation_seconds_bucket{job="avalanche", instance="a:1", node="0", le="3"}
+        values: 0+10x60
+      - series: avalanche_confirmation_seconds_bucket{job="avalanche", instance="a:1", node="0", le="5"}
+        values: 0+10x60
+      - series: avalanche_confirmation_seconds_bucket{job="avalanche", instance="a:1", node="0", le="+Inf"}
+        values: 0+10x60
+    alert_rule_test:
+      - alertname: AvalancheConfirmationSlow
+        eval_time: 40s
+        exp_alerts: []
