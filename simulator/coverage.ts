@@ -46,7 +46,7 @@ export function addReached(a: Reached, b: Reached): Reached {
 
 const COMMENT = /\/\*[\s\S]*?\*\/|\/\/.*/g;
 /** Closing brackets, and what only throws: no seed is meant to reach a broken assertion. */
-const NO_BRANCH = /^[\s});]*$|^(\?\?\s*|\{\s*|else\s+)?(throw|fail\(|return fail\()/;
+const NO_BRANCH = /^[\s});]*$|^(\?\?\s*|\{\s*|else\s+)?(throw|(return )?fail\(|assert\(\s*false)/;
 
 /** The branches and functions of a file that have never run. */
 export function unreachedIn(source: string, reached: Uint8Array): Unreached[] {

@@ -37,6 +37,24 @@ test('a transaction that is submitted at one process becomes final at all; the c
     expect(peer).toMatchObject({ connected: true, group: 'X25519MLKEM768', protocol: 'TLSv1.3' });
 });
 
+test('a client can wait for "confirmed", and its wait counts from when it says that it has sent the request', async () => {
+  const waited = () => cluster.processes[1]!.metric('avalanche_confirmation_seconds_sum');
+  const before = await waited();
+  const response = await fetch(`${clients[1]!.url}/transactions?wait=confirmed`, {
+    method: 'POST',
+    headers: {
+      'content-type': 'application/json',
+      'request-timeout': '30',
+      'x-request-start': `t=${Date.now() - 60_000}`,
+    },
+    body: JSON.stringify(await new Account().transaction([0], text('confirm me'))),
+  });
+  const { confirmedAt, decidedAt } = (await response.json()) as { confirmedAt?: string; decidedAt?: string };
+  // On a busy machine the checkpoint may come first.
+  expect(confirmedAt ?? decidedAt).toBeDefined();
+  expect((await waited()) - before).toBeGreaterThanOrEqual(60);
+});
+
 test('of two transactions that spend the same input one becomes final, the same everywhere, and the other is rejected', async () => {
   const account = new Account();
   const rivals = [await account.transaction([0, 1], text('left')), await account.transaction([1, 2], text('right'))];

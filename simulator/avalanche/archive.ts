@@ -29,21 +29,15 @@ export type Entry =
   /** No crash keeps one of these without the others. */
   | { readonly kind: 'together'; readonly entries: readonly Entry[] };
 
-/**
- * The writes for the preferences and certificates of one step.
- * @param isApart for a planted bug: a crash may come between them
- */
-export function decisionWrites(
-  { statements, certificates }: Pick<Output, 'statements' | 'certificates'>,
-  isApart = false,
-): Entry[][] {
+/** The write for the preferences and certificates of one step, if there are any. They become durable together. */
+export function decisionWrites({ statements, certificates }: Pick<Output, 'statements' | 'certificates'>): Entry[][] {
   const entries: Entry[] = [
     ...statements.flatMap(({ statement }): Entry[] =>
       statement.type === 'preference' ? [{ kind: 'binding', statement }] : [],
     ),
     ...certificates.map((certificate): Entry => ({ kind: 'certificate', certificate })),
   ];
-  return isApart || entries.length === 0 ? entries.map((entry) => [entry]) : [entries];
+  return entries.length === 0 ? [] : [entries];
 }
 
 /** A node's durable state. It answers like the product's archive, but uses no files. */

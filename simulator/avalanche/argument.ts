@@ -1,4 +1,5 @@
 import { inputsOf } from '../../services/avalanche/core/conflicts.ts';
+import { signersOf } from '../../services/avalanche/core/statements.ts';
 import type { Id, Input, NodeIndex, Output, Transaction } from '../../services/avalanche/core/types.ts';
 import { InvariantError } from '../types.ts';
 import { Duties, type Vote } from './duties.ts';
@@ -43,7 +44,11 @@ export class Argument {
   }
 
   stepped(node: SimulatedNode, input: Input, output: Output): void {
-    const statements = output.statements.filter((stated) => !('isLie' in stated && stated.isLie === true));
+    // Hostile nodes of the process may lie, or send an old report that they have withheld.
+    const isHonest = (signer: NodeIndex) => this.#setup.adversary?.nodes.includes(signer) !== true;
+    const statements = output.statements.filter(
+      ({ statement }) => statement.type !== 'report' || signersOf(statement.report).some(isHonest),
+    );
     this.#duties.get(node)!.stepped(node, input, { ...output, statements });
     this.stored(node);
   }

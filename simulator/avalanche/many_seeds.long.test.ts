@@ -4,7 +4,13 @@ import { testManySeeds } from '../testing/seeds.ts';
 
 testManySeeds(
   'avalanche',
-  { 'checked.final': 100, 'checked.accepted': 40, 'checked.acceptedAmongRivals': 4, 'checked.votes': 10 },
+  {
+    'checked.final': 100,
+    'checked.accepted': 40,
+    'checked.acceptedAmongRivals': 4,
+    'checked.votes': 10,
+    'checked.strong': 10,
+  },
   [
     'rare.laterView',
     'rare.hostileLeader',
@@ -17,6 +23,7 @@ testManySeeds(
     'rare.orphanAtStart',
     'rare.snapshotHeld',
     'checked.reversed',
+    'checked.confirmedAmongRivals',
     'evidence.ballots',
     'evidence.reports',
     'evidence.proposals',

@@ -200,7 +200,7 @@ export class SimulatedNode {
   #step(input: Input): void {
     const output = this.#stepped.step(input);
     this.#parts.stepped(this, input, output);
-    for (const entries of decisionWrites(output, this.#parts.variation.storesApart))
+    for (const entries of decisionWrites(output))
       this.#write({ kind: 'together', entries }, () => this.#decisionsStored(entries));
     for (const { statement, ...about } of output.statements)
       if (statement.type !== 'preference') this.#state(statement, about);

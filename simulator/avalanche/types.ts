@@ -110,8 +110,6 @@ export interface AvalancheVariation {
   readonly storesEverySnapshot?: boolean;
   /** Whether votes are sent although a certificate before them is not durable. */
   readonly votesEarly?: boolean;
-  /** Whether a crash can keep the preferences of a step without its certificates. */
-  readonly storesApart?: boolean;
   /** Whether a start reads the void parents of vertices. */
   readonly restoresParents?: boolean;
   /** An invariant that would notice the mistake before it does any harm. */

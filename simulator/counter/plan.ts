@@ -40,6 +40,7 @@ function generateSetup(random: Prng): CounterSetup {
     answerLoss: random.pick([0, 0.02, 0.1]),
     unreadable: random.pick([0, 0, 0, 0.01]),
     rejected: random.pick([0, 0, 0.05]),
+    straggling: random.pick([0, 0, 0.02, 0.5]),
   };
   const { usual, least } = MESSAGE_BYTES;
   return drawLimits(limits, setup, {

@@ -6,6 +6,9 @@ import type { Micros, NodeNumber } from '../types.ts';
 import type { World } from '../world.ts';
 import type { CounterMessage, CounterSetup, CounterVariation } from './types.ts';
 
+/** How late the copy of a publication comes. */
+const STRAGGLING_US = 300_000;
+
 interface Stored {
   readonly sequence: number;
   readonly subject: NodeNumber;
@@ -34,6 +37,7 @@ export class SimulatedStream {
   /** The newest two. */
   #snapshots: { readonly sequence: number; readonly bytes: Uint8Array }[] = [];
   #waiting: Publish[] = [];
+  readonly #stragglers: { readonly message: Publish; readonly atUs: number }[] = [];
   /** The messages that the sync in progress makes durable. */
   #writing: readonly Publish[] = [];
   readonly #followers = new Set<NodeNumber>();
@@ -59,7 +63,7 @@ export class SimulatedStream {
   written(): void {
     const messages = this.#writing;
     this.#writing = [];
-    for (const message of messages) this.#append(message);
+    for (const message of [...messages, ...this.#stragglersAfter(messages)]) this.#append(message);
     this.#write();
   }
 
@@ -72,6 +76,16 @@ export class SimulatedStream {
     this.#writing = [];
     this.#waiting = [];
     this.#followers.clear();
+  }
+
+  /** Holds copies of some of these back. @returns the copies whose time has come */
+  #stragglersAfter(messages: readonly Publish[]): Publish[] {
+    const { now } = this.#world;
+    for (const message of messages)
+      if (happens(this.#world.fork(`straggling ${message.from} ${message.ticket}`), this.#setup.straggling))
+        this.#stragglers.push({ message, atUs: now + STRAGGLING_US });
+    const due = this.#stragglers.filter(({ atUs }) => atUs <= now).length;
+    return this.#stragglers.splice(0, due).map(({ message }) => message);
   }
 
   #write(): void {

@@ -26,6 +26,8 @@ export interface CounterSetup {
   readonly unreadable: number;
   /** Share of the messages that the server does not store, and says so: its disk may be full. */
   readonly rejected: number;
+  /** The share of publications of which a copy comes much later, as over a connection that its node has given up. */
+  readonly straggling: number;
 }
 
 /** A client adds 4^`digit` to a counter, or subtracts it from one with an odd number: the value tells how often each operation was counted. */

@@ -102,3 +102,38 @@ test.each([
   expect(code).toBe(2);
   expect(stderr).toContain(message);
 });
+
+describe('--exhaustive', () => {
+  test('passes with 0, and states its bounds and the number of states', async () => {
+    const { code, stdout } = await simulate(['avalanche', '--exhaustive', 'count']);
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/^count {2}safe: [\d,]+ states, [\d,]+ moves \(4 to 7 nodes, .*\)\n\nevery state is safe/);
+  });
+
+  test('a search that is not finished does not pass', async () => {
+    const { code, stdout } = await simulate(['avalanche', '--exhaustive', 'inputs', '--duration', '3s']);
+    expect({ code, stdout }).toEqual({ code: 3, stdout: expect.stringContaining('give it a longer --duration') });
+  });
+
+  test('a counterexample has its moves, and the command that repeats it', async () => {
+    const found = await simulate(['avalanche', '--exhaustive', 'guests', '--bug', 'votes-on-guests']);
+    expect(found).toMatchObject({ code: 1, stdout: expect.stringMatching(/^guests breaks .*\n.*\n\n +1\. /m) });
+    const { stdout } = await simulate([...repetition(found.stdout), '--json']);
+    expect(JSON.parse(stdout).spaces).toMatchObject([{ name: 'guests', isComplete: false, counterexample: {} }]);
+  });
+
+  test.each([
+    [['kv', '--exhaustive'], 'kv has no exhaustive search; avalanche has one'],
+    [['avalanche', '--exhaustive', 'guest'], 'unknown search "guest"'],
+  ])('%j is refused', async (words, message) => {
+    expect(await simulate(words)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
+  });
+});
+
+test('--coverage lists fewer branches after more seeds', async () => {
+  const unreached = async (seeds: string) =>
+    JSON.parse((await simulate(['counter', '--seeds', seeds, '--coverage', '--json'])).stdout).unreached;
+  const [ofOne, ofMany] = [await unreached('1'), await unreached('20')];
+  expect(ofOne[0]).toMatchObject({ file: expect.stringMatching(/^services\/counter\/core\//) });
+  expect(ofMany.length).toBeLessThan(ofOne.length);
+});

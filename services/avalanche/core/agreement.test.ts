@@ -60,3 +60,11 @@ describe('Agreement', () => {
     expect(leaders).not.toContain(1);
   });
 });
+
+test('a hostile node that has used up its variants here is still counted in a quorum that others have seen', () => {
+  const made = new Agreement(LIMITS, electorate);
+  for (let variant = 0; variant <= LIMITS.variants; variant++) made.record(ballot(0, 'notarize', 0, `${variant}`), 0);
+  expect(made.ballots('notarize', 0, `${LIMITS.variants}`)).toEqual([]);
+  for (const voter of [1, 2, 0]) made.record(ballot(voter, 'notarize', 0, 'a'), 0);
+  expect(made.notarized(0)).toBe('a');
+});

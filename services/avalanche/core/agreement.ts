@@ -129,13 +129,12 @@ export class Agreement {
     if (ballot.view > view + this.#limits.viewsAhead) return null;
     const ofView = this.#views[ballot.view] ?? this.#addView(ballot.view);
     let evidence: Evidence | null = null;
+    // Honest nodes back it, so it may be part of a quorum that others have gone on with.
+    const isBacked = 3 * (ofView.tallies[ballot.kind].get(ballot.checkpoint)?.stake ?? 0) > this.#electorate.total;
     const stake = ofView.cast.add(ballot, (earlier, culprit) => {
       const variants = earlier.filter(({ kind }) => kind === ballot.kind);
-      if (
-        variants.length >= this.#limits.variants ||
-        variants.some(({ checkpoint }) => checkpoint === ballot.checkpoint)
-      )
-        return false;
+      if (variants.length >= this.#limits.variants && !isBacked) return false;
+      if (variants.some(({ checkpoint }) => checkpoint === ballot.checkpoint)) return false;
       const contradiction = earlier.find((other) => contradict(other, ballot));
       if (contradiction !== undefined) evidence ??= { type: 'ballots', culprit, pair: [contradiction, ballot] };
       return true;

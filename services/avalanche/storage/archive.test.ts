@@ -87,6 +87,23 @@ test('what is put again is not written again, before and after a start', async (
   expect(commits).toBe(eras.length);
 });
 
+test('a preference and the certificate that it rests on are one commit, also while another is under way', async () => {
+  const { vertices, certificate } = new History('6').next();
+  const preference: Statement = {
+    type: 'preference',
+    preference: { node: 1, height: 2, transaction: vertices[0]!.id },
+  };
+  let commits = 0;
+  const archive = await open({ onCommit: () => commits++ });
+  const putBoth = () => Promise.all([archive.putStatements([preference]), archive.putCertificate(certificate)]);
+  await putBoth();
+  expect(commits).toBe(1);
+  const earlier = archive.putVertices(vertices);
+  await new Promise(setImmediate);
+  await Promise.all([earlier, putBoth()]);
+  expect(commits).toBe(3);
+});
+
 /** Knows what a disk that forgets everything else would still have. */
 function syncedBytes(): { readonly datasync: Datasync; readonly cut: (from: string, to: string) => void } {
   const sizes = new Map<string, number>();

@@ -73,7 +73,7 @@ export class Process {
   step(input: Input): Output {
     const output = this.core.step(input);
     this.#duties.stepped(this, input, output);
-    this.#writing.push(...decisionWrites(output, this.#surroundings.variation.storesApart));
+    this.#writing.push(...decisionWrites(output));
     const { height, snapshotHeightMax } = this.core;
     if (height > this.#snapshotHeight && height <= snapshotHeightMax) {
       this.#snapshotHeight = height;

@@ -1,0 +1,34 @@
+// @needs time
+
+import { availableParallelism } from 'node:os';
+import { expect, test } from '@jest/globals';
+import { searchSpaces } from '../../exhaustive/search.ts';
+import { avalancheSpaces } from './spaces.ts';
+
+const PATIENCE_MS = 1_800_000;
+
+const search = (spaces: readonly string[], bug: string | null) =>
+  searchSpaces({ system: 'avalanche', bug, spaces, workers: availableParallelism(), keepGoing: false });
+
+test.each([
+  ['votes-on-guests', 'reversal', 'acceptance'],
+  ['guest-after-start', 'reversal-on-request', 'acceptance'],
+  ['threshold-too-low', 'count', 'strong'],
+])(
+  '%s is found by the search %s',
+  async (bug, space, invariant) => {
+    expect(await search([space], bug)).toMatchObject([{ counterexample: { invariant } }]);
+  },
+  PATIENCE_MS,
+);
+
+test(
+  'every state of every search is safe',
+  async () => {
+    const names = avalancheSpaces({}).map(({ name }) => name);
+    expect(await search(names, null)).toMatchObject(
+      names.map((name) => ({ name, isComplete: true, counterexample: null })),
+    );
+  },
+  PATIENCE_MS,
+);
