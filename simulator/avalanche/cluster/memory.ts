@@ -5,11 +5,11 @@ import { BYTES } from './costs.ts';
 
 export const MEMORY_BYTES = {
   /** Code, caches that are full, and room for the garbage collector. */
-  process: 350e6,
+  process: 375e6,
   /** The two TLS connections with a neighbour, nearly all of it in Node and OpenSSL. */
   neighbour: 350e3,
   /** The two tunnels with any other process, and what is left of the connections that brought their keys. */
-  farPeer: 30e3,
+  farPeer: 35e3,
   /** A process keeps the reports of three checkpoints, and two ballots for the next. */
   statements: 5 * BYTES.ballots(1),
   /** A node of the network: its public key, and its place in the core's lists. */
