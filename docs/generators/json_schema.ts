@@ -123,6 +123,7 @@ const scenario = z.object({
   ...optional({
     version: number,
     hostNodes: number,
+    cores: number,
     backing: number,
     parameters: labels,
     startFrom: text,
@@ -231,7 +232,7 @@ const record = z.object({
   seed: number,
   gamedayVersion: text,
   tools: labels,
-  runtime: z.object({ node: text, platform: text, cpus: number, memoryBytes: number }),
+  runtime: z.object({ node: text, platform: text, cpus: number, cores: number.optional(), memoryBytes: number }),
   startedAt: time,
   phases: list({ name: text, from: time, to: time.optional() }),
   nodes: list({

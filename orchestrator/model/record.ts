@@ -154,6 +154,8 @@ export interface RunRecord {
     readonly node: string;
     readonly platform: string;
     readonly cpus: number;
+    /** Those that the run may use. Absent in older records. */
+    readonly cores?: number;
     readonly memoryBytes: number;
   };
   readonly startedAt: number;

@@ -16,6 +16,8 @@ export interface Scenario {
   readonly nodes: number;
   /** The number of nodes in each process; faults then target processes. If absent, each node has its own process. */
   readonly hostNodes?: number;
+  /** The cores that a machine needs to run nodes, load and monitoring. With fewer, the run cannot pass. */
+  readonly cores?: number;
   /** The number of servers of the manifest's backing service. If absent, the manifest's default applies. */
   readonly backing?: number;
   /** The values of the manifest's parameters; absent if it has none. */

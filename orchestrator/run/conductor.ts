@@ -12,6 +12,7 @@ import { programsOf } from '../home/manifest/programs.ts';
 import type { Systems } from '../home/manifest/systems.ts';
 import { limitsOfSystem, projectVersion, rulesOf } from '../home/project.ts';
 import type { LoadedScenario } from '../home/scenario/load.ts';
+import { lackOfCores } from '../model/cores.ts';
 import { errorRecord } from '../model/error.ts';
 import { interruptedBy } from '../model/interruption.ts';
 import { RUN_FILES } from '../model/record.ts';
@@ -79,6 +80,8 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
       });
     const journal = new Journal(directory, record);
     options.emit({ type: 'created', record: journal.record, directory: directory.path });
+    const lack = lackOfCores(record);
+    if (lack !== undefined) options.emit({ type: 'warning', message: `${lack}: the run cannot pass` });
     if (backend.features.includes('live')) view = new LiveView(options, journal);
     await view?.start();
     const registry = runRegistry(directory, killedRun?.processes);

@@ -1,5 +1,5 @@
 /** Keeps `run.json` up to date: every change is on disk before the run goes on. */
-import { cpus, totalmem } from 'node:os';
+import { availableParallelism, cpus, totalmem } from 'node:os';
 import type { LoadedScenario } from '../home/scenario/load.ts';
 import { type FaultRecord, injectionName, type PhaseName, plannedInjections, type RunRecord } from '../model/record.ts';
 import { scrapeTimes } from '../model/scrape_times.ts';
@@ -84,6 +84,7 @@ export function newRecord({
       node: process.version,
       platform: `${process.platform}-${process.arch}`,
       cpus: cpus().length,
+      cores: availableParallelism(),
       memoryBytes: totalmem(),
     },
     startedAt: startedAt.getTime(),

@@ -27,6 +27,33 @@ test('a run whose criteria are met does not pass without the evidence of its loa
   ]);
 });
 
+test('with too few cores a run cannot pass, and fails only by lasting damage', () => {
+  const { scenario, runtime } = inputOf().record;
+  const needing = (cores: number, backend = 'processes') => ({
+    backend,
+    scenario: { ...scenario, cores },
+    runtime: { ...runtime, cpus: 64, cores: 2 },
+  });
+  const firing = (annotations: object) =>
+    ({
+      alert: 'A',
+      expect: 'silent',
+      result: 'fail',
+      reason: 'fired',
+      firing: [],
+      labels: { severity: 'critical' },
+      annotations,
+    }) as unknown as CriterionResult;
+  const lack = 'the scenario needs 4 cores, and this machine has 2';
+  expect(conclude(needing(4), [firing({})])).toMatchObject({
+    result: 'inconclusive',
+    reasons: expect.arrayContaining([lack]),
+  });
+  expect(conclude(needing(4), [firing({ stays: 'lost' })]).result).toBe('fail');
+  for (const enough of [needing(2), needing(4, 'kubernetes')])
+    expect(conclude(enough, [firing({})]).result).toBe('fail');
+});
+
 test('a missed objective fails the run', () => {
   const scenario = { objectives: { availability: { unit: 'ratio', value: 0.999 } } };
   expect(verdictOf(inputOf({ scenario, requests: [{ all: 72 }, { all: 48, outcome: 'error' }] }))).toMatchObject({

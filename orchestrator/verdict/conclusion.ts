@@ -1,5 +1,6 @@
 /** The verdict of a run from its criteria and its evidence. Pure. */
 
+import { lackOfCores } from '../model/cores.ts';
 import { sentenceOf } from '../model/reasons.ts';
 import type { AlertLeftOut, CriterionResult, Verdict } from '../model/verdict.ts';
 import { bridgedCriterion, bridgedThreshold } from './bridge.ts';
@@ -29,14 +30,15 @@ export function verdictOf(given: EvidenceInput): Verdict {
   const texts = (wanted: 'fail' | 'inconclusive') =>
     evidence.flatMap(({ findings }) => findings.filter(({ result }) => result === wanted).map(({ text }) => text));
   const k6Reasons = foundByK6(given, criteria);
-  const failed = [
-    // Two criteria on one alert may fail by the same firing.
-    ...new Set(criteria.filter(({ result }) => result === 'fail').map(sentenceOf)),
-    ...k6Reasons.failed,
-    ...texts('fail'),
-  ];
+  const failing = criteria.filter(({ result }) => result === 'fail');
+  // Two criteria on one alert may fail by the same firing.
+  const missed = [...new Set(failing.map(sentenceOf)), ...k6Reasons.failed, ...texts('fail')];
+  const lack = lackOfCores(record);
+  // Too few cores excuse what is slow or refused, but no lasting damage.
+  const failed = lack === undefined ? missed : [...new Set(failing.filter(isDamage).map(sentenceOf))];
+  const excused = lack === undefined ? [] : [lack, ...missed.filter((reason) => !failed.includes(reason))];
   // The run's own reasons come first, because whatever ended the run explains the others.
-  const open = [...new Set([...runReasons(record), ...texts('inconclusive'), ...k6Reasons.open])];
+  const open = [...new Set([...runReasons(record), ...excused, ...texts('inconclusive'), ...k6Reasons.open])];
   const isFailure = record.interrupted === undefined && failed.length > 0;
   const otherwise = failed.length + open.length > 0 ? 'inconclusive' : 'pass';
   return {
@@ -48,6 +50,10 @@ export function verdictOf(given: EvidenceInput): Verdict {
     failures: failed.length,
     judgedAt: Date.now(),
   };
+}
+
+function isDamage({ expect, annotations, labels }: CriterionResult): boolean {
+  return expect === 'silent' && annotations.stays !== undefined && labels.severity === 'critical';
 }
 
 function excuseMonitoringGap(result: CriterionResult): CriterionResult {

@@ -16,7 +16,8 @@ export interface AvalancheConfig
   extends Omit<NodeValues, 'peers' | 'peerPort' | 'meshMax' | 'dataDir' | 'sharedDir' | 'adminToken' | 'faults'> {
   /** Identifies the process in logs and telemetry. Equal to `process`. */
   readonly nodeId: number;
-  readonly meshMax: number;
+  /** Whether each process is connected to its neighbours only. */
+  readonly isGrid: boolean;
   /** How many processes there are. */
   readonly processes: number;
   /** Addresses of all other processes. */
@@ -42,7 +43,7 @@ export function parseAvalancheConfig(
 ): ParsedConfig {
   const parsed = parseConfiguration(NODE_SCHEMA, argv, environment);
   if (parsed.kind !== 'values') return parsed;
-  const { peers, peerPort, dataDir, sharedDir, adminToken, faults, ...others } = parsed.values;
+  const { peers, peerPort, meshMax, dataDir, sharedDir, adminToken, faults, ...others } = parsed.values;
   const { process } = others;
   const addresses = peers?.split(',').map((address) => address.trim()) ?? [];
   const wrong = addresses.find((address) => portOf(address) === null);
@@ -58,7 +59,7 @@ export function parseAvalancheConfig(
   const config: AvalancheConfig = {
     ...others,
     nodeId: process,
-    meshMax: others.meshMax ?? MESH_MAX_PER_NODE * others.hostNodes,
+    isGrid: others.transport === 'tls' && addresses.length > (meshMax ?? MESH_MAX_PER_NODE * others.hostNodes),
     processes: Math.max(1, addresses.length),
     peers: addresses.map((address, place) => ({ process: place, address })).filter((peer) => peer.process !== process),
     peerPort: addresses.length < 2 ? null : (peerPort ?? portOf(addresses[process]!)),

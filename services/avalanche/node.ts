@@ -147,11 +147,13 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     this.#host = new Host({
       validators,
       parameters,
+      isGrid: config.isGrid,
       recovered,
       archive,
       tolerantArchive: this.#tolerantArchive,
       verifier,
       outbox,
+      delays: () => this.#transport?.delays?.() ?? [],
       accepting,
       random: parts.random,
       deliver: decorators?.deliver,
@@ -294,7 +296,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
   }
 
   async #connect(): Promise<void> {
-    const { process, host, peerPort, peers, processes, meshMax, sharedDirectory } = this.#config;
+    const { process, host, peerPort, peers, processes, isGrid, sharedDirectory } = this.#config;
     if (peerPort === null) return;
     const { logger } = this.#parts;
     const { receivedBytes } = this.#opened.metrics;
@@ -303,7 +305,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       host,
       port: peerPort,
       peers,
-      gridOf: processes > meshMax ? processes : undefined,
+      gridOf: isGrid ? processes : undefined,
       logger,
       directory: `${sharedDirectory}/authority`,
       onFrame: (peer, frame) => {

@@ -49,6 +49,11 @@ export class Links {
     return a === b ? 0 : this.#distanceUs(a, b) + this.#distanceUs(b, a) + added(a, b) + added(b, a);
   }
 
+  /** When a machine has sent all that it was given. */
+  freeAt(machine: number): Micros {
+    return this.#freeUs[machine]!;
+  }
+
   isCut(from: number, to: number): boolean {
     return (this.#disturbance(from, to)?.cuts ?? 0) > 0;
   }

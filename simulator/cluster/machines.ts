@@ -22,6 +22,8 @@ export interface Forwarding {
 }
 
 export const MACHINES_MAX = 2000;
+/** About what Linux buffers for a connection that carries little. */
+const SOCKET_BYTES = 87_000;
 /** The part of `Resources` that sending and receiving count for. */
 const MESSAGES = 0;
 
@@ -42,6 +44,8 @@ export class Machines {
   readonly #isUp = new Uint8Array(NOBODY + 1);
   /** The events held back for each paused machine. */
   readonly #held = new Map<number, [code: number, value: number, reference: unknown][]>();
+  /** By machine: its latest message through a forwarder. */
+  readonly #lastForwarded: { readonly forwarder: number; readonly atUs: Micros }[] = [];
   #timeHash = 0;
   #valueHash = 0;
   receiver: Receiver | null = null;
@@ -113,11 +117,20 @@ export class Machines {
     const forwarder = this.#forwarderOf(from, to);
     if (forwarder === undefined) return this.#hop(from, to, bytes, kind, value, reference);
     const { us } = this.forwarding!;
-    this.resources.work(from, MESSAGES, us);
-    return this.#hop(from, forwarder, bytes, ACTION, 0, () => {
-      this.received(forwarder, bytes);
+    const last = this.#lastForwarded[from];
+    // Messages that are sent at one moment to one forwarder share a write and a read.
+    const isShared = last?.forwarder === forwarder && last.atUs === this.now;
+    const bytesUs = bytes / this.hardware.bytesPerUs;
+    const eachUs = isShared ? bytesUs : bytesUs + this.hardware.messageUs;
+    this.#lastForwarded[from] = { forwarder, atUs: this.now };
+    this.resources.work(from, MESSAGES, us + eachUs);
+    const atUs = this.links.carry(from, forwarder, bytes, this.resources.freeAt(from));
+    if (atUs === LOST) return false;
+    this.at(forwarder, atUs, () => {
+      this.resources.work(forwarder, MESSAGES, eachUs);
       if (this.#hop(forwarder, to, bytes, kind, value, reference)) this.resources.work(to, MESSAGES, us);
     });
+    return true;
   }
 
   /** Charges all machines on its way for a message that changes nothing where it arrives. */
@@ -133,6 +146,12 @@ export class Machines {
   received(machine: number, bytes: number): void {
     const { messageUs, bytesPerUs } = this.hardware;
     this.resources.work(machine, MESSAGES, messageUs + bytes / bytesPerUs);
+  }
+
+  /** For how long a message of this machine waits before its operating system takes it. */
+  linkBacklogUs(machine: number): Micros {
+    const bufferedUs = ((this.count - 1) * SOCKET_BYTES) / this.hardware.linkBytesPerUs;
+    return Math.max(0, this.links.freeAt(machine) - this.resources.freeAt(machine) - bufferedUs);
   }
 
   isUp(machine: number): boolean {

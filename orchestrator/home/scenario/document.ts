@@ -22,6 +22,7 @@ export interface ScenarioSource {
   readonly system: string;
   readonly nodes?: number;
   readonly host_nodes?: number;
+  readonly cores?: number;
   readonly backing?: number;
   readonly parameters?: ParameterValues;
   readonly start_from?: 'previous';
@@ -118,6 +119,7 @@ export interface CriterionSource {
 
 export interface OverlaySource {
   readonly nodes?: number;
+  readonly cores?: number;
   readonly load?: {
     readonly rate?: string;
     readonly duration?: string;

@@ -63,6 +63,7 @@ export function resolveScenario(
     system: source.system,
     nodes,
     hostNodes,
+    cores: overlay.cores ?? source.cores,
     backing: source.backing,
     parameters: defaults.parameters,
     startFrom: source.start_from,

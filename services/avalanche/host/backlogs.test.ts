@@ -46,3 +46,13 @@ test('less than a third of the stake keeps no client out, nor does a process tha
   clock.ms = 1001;
   expect(backlogs.elsewhereMs).toBe(0);
 });
+
+test('frames that wait for the connections to a third of the stake are a backlog, and those to fewer are not', () => {
+  const delays: [number, number][] = [[1, 900]];
+  const backlogs = new Backlogs({ stakes: [1, 1, 1, 1], post() {}, delays: () => delays });
+  backlogs.tell();
+  expect(backlogs.elsewhereMs).toBe(0);
+  delays.push([2, 700]);
+  backlogs.tell();
+  expect([backlogs.linksMs, backlogs.elsewhereMs]).toEqual([700, 700]);
+});

@@ -10,6 +10,8 @@ export interface BacklogsParts {
   /** The stake of each process. */
   readonly stakes: readonly number[];
   readonly post: (ms: number, to: number) => void;
+  /** See `Transport.delays`. */
+  readonly delays?: () => (readonly [process: number, ms: number])[];
   readonly now?: () => number;
 }
 
@@ -36,6 +38,7 @@ export class Backlogs {
   /** Those that were last told of a backlog. */
   readonly #told = new Set<number>();
   readonly #heard = new Map<number, Heard>();
+  #linksMs = 0;
   #overloadedMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: BacklogsParts) {
@@ -43,13 +46,18 @@ export class Backlogs {
     this.#now = parts.now ?? (() => performance.now());
   }
 
-  /** How long the vertices of this process wait at others. */
+  /** How long frames to a third of the stake waited for their connections, at the last `tell`. */
+  get linksMs(): number {
+    return this.#linksMs;
+  }
+
+  /** How long the vertices of this process wait at others, or on the way to them. */
   get elsewhereMs(): number {
-    if (this.#heard.size === 0) return 0;
+    if (this.#heard.size === 0) return this.#linksMs;
     const nowMs = this.#now();
     for (const [process, { atMs }] of this.#heard) if (nowMs > atMs + HEARD_MS_MAX) this.#heard.delete(process);
     const backlogs = Array.from(this.#heard, ([process, { ms }]) => [process, ms] as const);
-    return ofAThird(backlogs, this.#parts.stakes);
+    return Math.max(this.#linksMs, ofAThird(backlogs, this.#parts.stakes));
   }
 
   /** Times the work on a vertex that a process has sent. */
@@ -75,6 +83,7 @@ export class Backlogs {
   }
 
   tell(): void {
+    this.#linksMs = ofAThird(this.#parts.delays?.() ?? [], this.#parts.stakes);
     const nowMs = this.#now();
     for (const process of new Set([...this.#underWay.keys(), ...this.#told])) {
       const [oldest] = this.#underWay.get(process) ?? [];

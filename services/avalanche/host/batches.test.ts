@@ -45,3 +45,15 @@ test('the pause has a limit, and ends with the overload', () => {
   add(200, 20, 3);
   expect(batches.pauseMs).toBe(0);
 });
+
+test('once frames have waited for the connections, the pause is at its longest for half a minute', () => {
+  let nowMs = 0;
+  const batches = new Batches<number>(50, () => {}, { now: () => nowMs, after() {} });
+  batches.stored([], 20);
+  expect(batches.pauseMs).toBe(0);
+  batches.stored([], 200);
+  nowMs = 29_000;
+  expect(batches.pauseMs).toBe(250);
+  nowMs = 31_000;
+  expect(batches.pauseMs).toBe(0);
+});

@@ -10,6 +10,11 @@ const PAUSE_MS_MAX = { each: 10, most: 250 };
 const LATEST = 0.2;
 /** A transaction that is not stored by then has gone into no vertex. */
 const TIMED_MS_MAX = 1000;
+/**
+ * When frames wait so long for their connections, the pause is at its longest for a while: fuller vertices take fewer bytes.
+ * The operating system buffers much, so the wait ends long before the links are free.
+ */
+const SATURATED = { fromMs: 100, forMs: 30_000 };
 
 interface Clock {
   /** Milliseconds. */
@@ -37,6 +42,7 @@ export class Batches<T> {
   /** The first item of a batch that has left; its time in the batch does not count. */
   #timed: { readonly item: T; readonly sinceMs: number } | null = null;
   #averageMs = 0;
+  #saturatedUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(processes: number, onBatch: (items: readonly T[]) => void, clock = REAL_TIME) {
     this.#pauseMsMax = Math.min(PAUSE_MS_MAX.most, PAUSE_MS_MAX.each * processes);
@@ -46,6 +52,7 @@ export class Batches<T> {
 
   /** Between two batches that are not full. */
   get pauseMs(): number {
+    if (this.#clock.now() < this.#saturatedUntilMs) return this.#pauseMsMax;
     return Math.max(0, PAUSE_PER_MS * (this.#averageMs - IDLE_MS));
   }
 
@@ -63,8 +70,12 @@ export class Batches<T> {
     else if (items.length === 1) this.#clock.after(leftMs, () => items === this.#items && this.#flush());
   }
 
-  /** A vertex of this process is signed and stored. */
-  stored(items: readonly T[]): void {
+  /**
+   * A vertex of this process is signed and stored.
+   * @param linksMs how long it will wait for the connections
+   */
+  stored(items: readonly T[], linksMs = 0): void {
+    if (linksMs >= SATURATED.fromMs) this.#saturatedUntilMs = this.#clock.now() + SATURATED.forMs;
     if (this.#timed === null || !items.includes(this.#timed.item)) return;
     const tookMs = Math.min(this.#clock.now() - this.#timed.sinceMs, IDLE_MS + this.#pauseMsMax / PAUSE_PER_MS);
     this.#averageMs += LATEST * (tookMs - this.#averageMs);

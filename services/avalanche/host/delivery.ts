@@ -10,6 +10,8 @@ import { type RepeatableStatement, RepeatFilter, type Standing } from './repeat_
 
 export interface DeliveryParts extends Omit<RelayParts, 'groups'> {
   readonly processes: number;
+  /** See `Groups`. */
+  readonly isGrid?: boolean;
   /** Progress of the core. */
   readonly standing: Standing;
   readonly isBusy: () => boolean;
@@ -39,7 +41,7 @@ export class Delivery {
 
   constructor(parts: DeliveryParts) {
     const { process, processes, post } = parts;
-    const relayParts = { ...parts, groups: new Groups(process, processes) };
+    const relayParts = { ...parts, groups: new Groups(process, processes, parts.isGrid) };
     this.#parts = parts;
     this.#others = Array.from({ length: processes }, (_, each) => each).filter((each) => each !== process);
     this.#repeatFilter = new RepeatFilter(parts.standing);

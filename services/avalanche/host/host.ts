@@ -22,7 +22,7 @@ import { digest } from '../wire/digest.ts';
 import type { Accepting } from './accepting.ts';
 import { Answers } from './answers.ts';
 import { ArchiveReader } from './archive_reader.ts';
-import { Backlogs, TELL_MS } from './backlogs.ts';
+import { Backlogs, type BacklogsParts, TELL_MS } from './backlogs.ts';
 import { Batches } from './batches.ts';
 import { Certificates } from './certificates.ts';
 import { Checkpoints } from './checkpoints.ts';
@@ -46,11 +46,14 @@ const REMIND_MS = 250;
 
 export interface HostParts extends NodesParts {
   readonly validators: Validators;
+  /** See `Groups`. */
+  readonly isGrid?: boolean;
   readonly recovered: Recovered | null;
   readonly archive: Archive;
   readonly tolerantArchive: TolerantArchive;
   readonly verifier: Verifier;
   readonly outbox: Outbox;
+  readonly delays?: BacklogsParts['delays'];
   readonly accepting?: Accepting;
   /** Only with `--faults`. */
   readonly deliver?: NodeDecorators['deliver'];
@@ -109,6 +112,7 @@ export class Host {
     this.#delivery = new Delivery({
       process: validators.processOf(validators.first),
       processes,
+      isGrid: parts.isGrid,
       hostNodes: validators.own.length,
       pollTimeoutTicks: parameters.pollTimeoutTicks,
       standing: core,
@@ -157,7 +161,11 @@ export class Host {
     });
     const stakes = Array<number>(processes).fill(0);
     for (const [node, stake] of validators.stakes.entries()) stakes[validators.processOf(node)]! += stake;
-    const backlogs = new Backlogs({ stakes, post: (ms, to) => outbox.post({ type: 'backlog', ms }, [to]) });
+    const backlogs = new Backlogs({
+      stakes,
+      delays: parts.delays,
+      post: (ms, to) => outbox.post({ type: 'backlog', ms }, [to]),
+    });
     this.#backlogs = backlogs;
     this.#heights = new Heights(stakes);
     this.incoming = new Incoming({
@@ -269,7 +277,7 @@ export class Host {
     const vertex = input.type === 'statement' && input.statement.type === 'vertex' ? input.statement.vertex : null;
     if (vertex !== null) this.#delivery.took(vertex);
     const isNew = vertex !== null && this.#unsent.delete(vertex.id);
-    if (isNew) this.#batches.stored(vertex.transactions);
+    if (isNew) this.#batches.stored(vertex.transactions, this.#backlogs.linksMs);
     this.#handle(output);
     this.#send(output.messages, isNew ? vertex : null);
   }

@@ -8,7 +8,10 @@ export const PATIENCE_TICKS = 15;
 /** For how long a group is sent to directly after its relay has failed. It doubles with each failure in a row. */
 const DIRECT_TICKS = { first: 1000, most: 16_000 };
 
-/** Members of a group that may be the relay for a vertex. No other passes it on, so a hostile issuer cannot make all send it to all. */
+/**
+ * So many members of a group may be the relay for a vertex, and the one at the issuer's place in the group. No other passes
+ * it on, so a hostile issuer cannot make all send it to all.
+ */
 const CANDIDATES = 3;
 
 /**
@@ -42,10 +45,13 @@ export class Groups {
   readonly #processes: number;
   readonly #groups: readonly Group[];
   readonly #hasRelays: boolean;
+  readonly #isGrid: boolean;
   /** Processes in a full group. */
   readonly size: number;
 
-  constructor(process: number, processes: number) {
+  /** @param isGrid whether this process is connected to only one member of each other group: that at its own place */
+  constructor(process: number, processes: number, isGrid = false) {
+    this.#isGrid = isGrid;
     const size = processes <= DIRECT_MAX ? processes : Math.ceil(Math.sqrt(processes));
     this.#process = process;
     this.#processes = processes;
@@ -63,14 +69,18 @@ export class Groups {
     return this.#groups.map(({ directUntilTick }, group) => {
       const members = this.#membersOf(group, this.#process, isConnected);
       const isDirect = tick < directUntilTick || members.length < 2;
-      const relay = isDirect ? undefined : this.#candidatesOf(group, turn).find((each) => members.includes(each));
+      const candidates = this.#candidatesOf(group, turn);
+      if (this.#isGrid) candidates.unshift(this.#atPlaceOf(this.#process, group));
+      const relay = isDirect ? undefined : candidates.find((each) => members.includes(each));
       return { group, members, relay: relay ?? null };
     });
   }
 
   /** Whether a process may be the relay of this one's group for a vertex. */
-  mayRelay(relay: number, vertex: Id): boolean {
-    return this.#hasRelays && this.#candidatesOf(this.#ownGroup(), hash64(vertex).lo).includes(relay);
+  mayRelay(relay: number, vertex: Id, issuer: number): boolean {
+    const group = this.#ownGroup();
+    if (!this.#hasRelays) return false;
+    return relay === this.#atPlaceOf(issuer, group) || this.#candidatesOf(group, hash64(vertex).lo).includes(relay);
   }
 
   /** To whom this process passes on a vertex of another one. */
@@ -91,6 +101,10 @@ export class Groups {
 
   #ownGroup(): number {
     return Math.floor(this.#process / this.size);
+  }
+
+  #atPlaceOf(process: number, group: number): number {
+    return group * this.size + (process % this.size);
   }
 
   #sizeOf(group: number): number {

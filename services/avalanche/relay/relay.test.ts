@@ -116,14 +116,22 @@ test('votes of members that only the relay reaches do not void those of the othe
   }
 });
 
-test('only three members of a group may pass a vertex on, nobody among few processes, and nobody to its issuer', () => {
+test("only three members of a group and the one at the issuer's place may pass a vertex on, nobody among few processes, and nobody to its issuer", () => {
   const vertex = samples.vertex({ issuer: 0 });
   const relaysFor = (process: number, count: number) => {
     const relay = new Relay({ process, hostNodes: HOST_NODES, groups: new Groups(process, count) } as RelayParts);
     return [...Array(count).keys()].filter((each) => relay.mayRelay(each, vertex));
   };
-  expect(relaysFor(8, 49).map(isInGroup)).toEqual([true, true, true]);
+  const others = relaysFor(8, 49).filter((relay) => relay !== 7);
+  expect(relaysFor(8, 49)).toContain(7);
+  expect([others.every(isInGroup), others.length <= 3]).toEqual([true, true]);
   expect([relaysFor(8, DIRECT_MAX), relaysFor(0, 49)]).toEqual([[], []]);
+});
+
+test('in a grid the relays are in the column of the issuer, unless that one is away', () => {
+  const relays = new Groups(9, 49, true).routes('vertex', 0, (process) => process !== 16).map(({ relay }) => relay);
+  expect(relays.toSpliced(1, 2)).toEqual([2, 23, 30, 37, 44]);
+  expect(relays.slice(1, 3).map((relay) => Math.floor(relay! / 7))).toEqual([1, 2]);
 });
 
 test('a silent member delays its group until the next tick', () => {

@@ -40,7 +40,8 @@ export class Relay {
   /** Whether a process may bring this one a vertex as its relay; it may be this process. */
   mayRelay(relay: number, { id, issuer }: Vertex): boolean {
     const { process, hostNodes, groups } = this.#parts;
-    return Math.floor(issuer / hostNodes) !== process && groups.mayRelay(relay, id);
+    const from = Math.floor(issuer / hostNodes);
+    return from !== process && groups.mayRelay(relay, id, from);
   }
 
   /** As the relay. @param vertex with valid signatures, from the process of its issuer */

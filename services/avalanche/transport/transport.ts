@@ -19,6 +19,8 @@ export interface Transport {
   /** @param frame is not to be changed afterwards. @returns false when it was dropped: the peer is away, or its queue is full */
   send(process: number, frame: Uint8Array): boolean;
   peers(): readonly PeerStatus[];
+  /** For each process whose frames the operating system does not take yet: since how many milliseconds. Only `tls` knows. */
+  delays?(): (readonly [process: number, ms: number])[];
   close(): Promise<void>;
 }
 

@@ -51,7 +51,7 @@ export const COSTS = {
   /** Timed on its own, since networks that fit on one machine have no relays. */
   seal: 5,
   /** The same for tunnels: to encrypt or decrypt a frame. */
-  tunnel: 12,
+  tunnel: 14,
 };
 
 export type CostTable = typeof COSTS;

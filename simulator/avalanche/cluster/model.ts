@@ -1,4 +1,5 @@
 import { createMetrics, type Metrics } from '../../../kit/metrics.ts';
+import { VERTEX_HEIGHTS_MAX } from '../../../services/avalanche/core/types.ts';
 import { attacksIn, isAmong, MISBEHAVIOURS } from '../../../services/avalanche/faults/fault_set.ts';
 import { parametersFor } from '../../../services/avalanche/host/parameters.ts';
 import { createAvalancheMetrics } from '../../../services/avalanche/metrics.ts';
@@ -52,7 +53,7 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
   const totals = showTotals(network, processes, hostile, metrics, options.wholeTime ?? 1);
   const { latencies, issued } = network;
   return {
-    processes: processes.map((host, index) => modelOf(network, host, index, hostile)),
+    processes: processes.map((_, index) => modelOf(network, processes, index, hostile)),
     clients: new Clients(network, processes, options),
     metrics,
     unmodelled:
@@ -70,7 +71,15 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
   };
 }
 
-function modelOf({ machines, hostNodes }: Network, host: Process, index: number, hostile: number[]): ModelProcess {
+function modelOf(
+  { machines, hostNodes }: Network,
+  processes: readonly Process[],
+  index: number,
+  hostile: number[],
+): ModelProcess {
+  const host = processes[index]!;
+  const isFarAhead = ({ height }: Process, other: number) =>
+    height > host.height + VERTEX_HEIGHTS_MAX && machines.reaches(index, other);
   return {
     start: () => host.start(),
     crash() {
@@ -78,7 +87,9 @@ function modelOf({ machines, hostNodes }: Network, host: Process, index: number,
       host.requests.abandon();
       hostile[index] = 0;
     },
-    isReady: () => 3 * (machines.peersOf(index) + 1) > 2 * machines.count,
+    isReady: () =>
+      3 * (machines.peersOf(index) + 1) > 2 * machines.count &&
+      3 * processes.filter(isFarAhead).length < machines.count,
     obey({ misbehaviour = [], hosting }) {
       const attacks = attacksIn(misbehaviour);
       const isHostile = (node: number) => attacks !== null && isAmong(node, hosting?.misbehaving_share ?? 1);

@@ -66,6 +66,7 @@ export class Requests {
       now - (oldest?.atUs ?? now) - 1000 * pauseMs,
       resources.backlogOf(this.#process),
       this.#elsewhereUs(),
+      this.#network.machines.linkBacklogUs(this.#process),
     );
     if (this.size < UNFINISHED_MAX && !this.#crowd.isTooLarge(waitedUs / 1000, this.#unstored.size)) return true;
     this.#network.metrics.refused.inc({ reason: 'overload' });

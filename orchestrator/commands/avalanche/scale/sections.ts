@@ -288,7 +288,8 @@ function runTable(runs: readonly ScaleRun[], directory: string): Block {
       sampledText(record.scenario),
       run.group === 'ST-002' &&
         `stands for ${count(vertices)} vertices, with ${megabytes(figures.memoryBytesPerNode * (run.nodes / processesOf(record.scenario)))} of memory in a process`,
-      run.group === 'ST-003' && `the burst uses ${percent(Math.min(1, peakOf(figures).used.network))} of the links`,
+      run.group === 'ST-003' &&
+        `the burst asks for up to ${percent(Math.max(...figures.timeline.map(({ used }) => used.network)))} of the links`,
       run.reasons[0],
     ];
     return [

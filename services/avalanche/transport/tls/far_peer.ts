@@ -48,6 +48,10 @@ export class FarPeer {
     return this.#isOpen ? this.#tunnel?.forwarder : undefined;
   }
 
+  get waitedMs(): number {
+    return (this.#tunnel === null ? this.#link : this.#forwarderLink())?.waitedMs ?? 0;
+  }
+
   /** Whether nothing happens until `dial` is called. */
   get isIdle(): boolean {
     return this.#link === null && this.#tunnel === null;

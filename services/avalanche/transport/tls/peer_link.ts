@@ -63,6 +63,10 @@ export class PeerLink {
     return this.#queue.bytes + (this.#socket?.writableLength ?? 0);
   }
 
+  get waitedMs(): number {
+    return this.#queue.waitedMs;
+  }
+
   hasRoomFor(frame: Uint8Array): boolean {
     return this.#isOpen && this.waitingBytes + frame.length <= QUEUE_BYTES_MAX;
   }

@@ -217,6 +217,7 @@ describe('a peer that', () => {
     for (let i = 0; i < 64; i++) if (a.transport.send(1, frame)) taken += frame.length;
     expect(taken).toBeGreaterThan(QUEUE_BYTES_MAX / 2);
     expect(taken).toBeLessThanOrEqual(QUEUE_BYTES_MAX);
+    expect(a.transport.delays!().map(([peer]) => peer)).toEqual([1]);
     await until(() => a.reasons.length > 0);
     expect(a.reasons[0]).toBe('no sign of life in 5 checks');
     await until(() => sockets.length === 2, { what: 'another attempt' });

@@ -59,6 +59,11 @@ export async function openTlsTransport(options: TransportOptions): Promise<Trans
         const { isOpen: connected, group, protocol } = wayTo(peer)!;
         return { process: peer, address, connected, group, protocol, forwarder: farPeers.get(peer)?.forwarder };
       }),
+    delays: () =>
+      peers.flatMap(({ process: peer }) => {
+        const { waitedMs } = wayTo(peer)!;
+        return waitedMs > 0 ? [[peer, waitedMs] as const] : [];
+      }),
     close: async () => {
       stopTending();
       await Promise.all([...neighbours.values(), ...farPeers.values()].map((way) => way.close()));

@@ -79,6 +79,7 @@ export class Host {
     this.#delivery = new Delivery({
       process: index,
       processes: machines.count,
+      isGrid: machines.forwarding !== null,
       hostNodes,
       pollTimeoutTicks: parameters.pollTimeoutTicks,
       standing: this.nodes.core,
@@ -237,7 +238,7 @@ export class Host {
         return;
       }
       this.#network.issued.vertices += 1;
-      this.#batches.stored(signed.vertex.transactions);
+      this.#batches.stored(signed.vertex.transactions, this.#network.machines.linkBacklogUs(this.#index) / 1000);
       this.#unsent.add(signed.vertex.id);
       this.#turn({ type: 'statement', statement: signed });
     };

@@ -136,7 +136,10 @@ export class Relays {
   }
 
   #emptyMemory(index: number): Memory {
-    return { groups: new Groups(index, this.#machines.count), unchecked: new Queue() };
+    return {
+      groups: new Groups(index, this.#machines.count, this.#machines.forwarding !== null),
+      unchecked: new Queue(),
+    };
   }
 
   /** The pause of a process changes only with a vertex of its own, which it then spreads. */

@@ -54,7 +54,7 @@ export class Vertices {
       Object.assign(vertex.times, { issuedUs, sentUs: machines.now });
       issued.vertices += 1;
       network.ledger.add(vertex);
-      batches.stored(transactions);
+      batches.stored(transactions, machines.linkBacklogUs(index) / 1000);
       this.#take(index, vertex);
       for (const { id } of transactions) requests.happened({ type: 'processing', transaction: id, vertex: vertex.id });
       network.relays.spread(index, vertex, polls.first(vertex));

@@ -1,0 +1,14 @@
+import { counted } from '../../kit/counted.ts';
+import type { RunRecord } from './record.ts';
+import { backendOf } from './repetition.ts';
+
+/** The backends whose nodes share this machine with k6 and Prometheus. */
+const LOCAL_BACKENDS = ['processes', 'compose'];
+
+/** Says that the machine has fewer cores than the scenario needs; undefined if it has enough. */
+export function lackOfCores(record: RunRecord): string | undefined {
+  const { cores: needed = 0 } = record.scenario;
+  const { cpus, cores = cpus } = record.runtime;
+  if (needed <= cores || !LOCAL_BACKENDS.includes(backendOf(record))) return undefined;
+  return `the scenario needs ${counted(needed, 'core')}, and this machine has ${cores}`;
+}
