@@ -7,6 +7,7 @@ title: "Sybil: 10, 20, 30, 33 and 34 % of the processes"
 system: avalanche
 nodes: 100
 host_nodes: 1
+cores: 32
 
 load: { script: avalanche/transactions.ts, rate: 20/s, duration: 17m, deadline: 10s }
 settle: 10s
@@ -63,6 +64,7 @@ criteria:
 # Twelve processes, of which 1, 2, 3, 3 and 4 are hostile: the last is a third. 30 and 33 % are the same here, and run together.
 ci:
   nodes: 12
+  cores: 4
   load: { rate: 5/s, duration: 130s }
   faults:
     - { name: polls-10-nodes, at: 6s, heal_after: 25s }

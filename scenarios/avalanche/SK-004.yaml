@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Needs more than two cores, and writes about 12 GB. Each fault occurs once in 20 minutes, and none takes a third of the stake.
+# Writes about 12 GB. Each fault occurs once in 20 minutes, and none takes a third of the stake.
 version: 2
 id: SK-004
 title: "Two hours of kills, pauses, partitions and hostile processes"
 system: avalanche
 nodes: 100
 host_nodes: 10
+cores: 4
 
 load: { script: avalanche/transactions.ts, rate: 10/s, duration: 2h, segment: 10m, deadline: 20s }
 settle: 20s
