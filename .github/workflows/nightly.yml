@@ -12,7 +12,7 @@ jobs:
       matrix:
         include:
           - { name: drills, command: drill --all --no-healthy --page --keep }
-          - { name: chaos, command: run kv/RS-004 kv/RS-005 avalanche/CT-001 --ci }
+          - { name: chaos, command: run kv/RS-004 kv/RS-005 avalanche/CT-001 avalanche/LT-003 --ci }
           # One version against itself: anything but a pass means that the runner is too noisy for the gate.
           - { name: same-version, command: gate --base HEAD --all }
     name: ${{ matrix.name }}

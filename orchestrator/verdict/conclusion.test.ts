@@ -27,14 +27,14 @@ test('a run whose criteria are met does not pass without the evidence of its loa
   ]);
 });
 
-test('with too few cores a run cannot pass, and fails only by lasting damage', () => {
+test('with too few cores a run cannot pass, and fails only by a critical alert that is not about speed', () => {
   const { scenario, runtime } = inputOf().record;
   const needing = (cores: number, backend = 'processes') => ({
     backend,
     scenario: { ...scenario, cores },
     runtime: { ...runtime, cpus: 64, cores: 2 },
   });
-  const firing = (annotations: object) =>
+  const firing = (expr: string) =>
     ({
       alert: 'A',
       expect: 'silent',
@@ -42,16 +42,17 @@ test('with too few cores a run cannot pass, and fails only by lasting damage', (
       reason: 'fired',
       firing: [],
       labels: { severity: 'critical' },
-      annotations,
+      annotations: {},
+      expr,
     }) as unknown as CriterionResult;
   const lack = 'the scenario needs 4 cores, and this machine has 2';
-  expect(conclude(needing(4), [firing({})])).toMatchObject({
+  expect(conclude(needing(4), [firing('k6_operations_total > 0')])).toMatchObject({
     result: 'inconclusive',
     reasons: expect.arrayContaining([lack]),
   });
-  expect(conclude(needing(4), [firing({ stays: 'lost' })]).result).toBe('fail');
+  expect(conclude(needing(4), [firing('leaders > 1')]).result).toBe('fail');
   for (const enough of [needing(2), needing(4, 'kubernetes')])
-    expect(conclude(enough, [firing({})]).result).toBe('fail');
+    expect(conclude(enough, [firing('k6_operations_total > 0')]).result).toBe('fail');
 });
 
 test('a missed objective fails the run', () => {

@@ -8,6 +8,7 @@ import { type EvidenceInput, isLeftOpen } from './evidence/inputs.ts';
 import { watchesTest } from './evidence/judged.ts';
 import { gatherEvidence } from './evidence/list.ts';
 import { EXIT_CODE_CALLED_FAILED, EXIT_CODE_THRESHOLDS, faultWindows, runReasons } from './facts.ts';
+import { isAboutSpeed } from './machine.ts';
 import { thresholdReasons, withMachine } from './thresholds.ts';
 import { unattendedCriterion, unattendedThreshold } from './unattended.ts';
 
@@ -34,8 +35,8 @@ export function verdictOf(given: EvidenceInput): Verdict {
   // Two criteria on one alert may fail by the same firing.
   const missed = [...new Set(failing.map(sentenceOf)), ...k6Reasons.failed, ...texts('fail')];
   const lack = lackOfCores(record);
-  // Too few cores excuse what is slow or refused, but no lasting damage.
-  const failed = lack === undefined ? missed : [...new Set(failing.filter(isDamage).map(sentenceOf))];
+  // Too few cores excuse what is slow or refused, but no critical alert about anything else.
+  const failed = lack === undefined ? missed : [...new Set(failing.filter(isBroken).map(sentenceOf))];
   const excused = lack === undefined ? [] : [lack, ...missed.filter((reason) => !failed.includes(reason))];
   // The run's own reasons come first, because whatever ended the run explains the others.
   const open = [...new Set([...runReasons(record), ...excused, ...texts('inconclusive'), ...k6Reasons.open])];
@@ -52,8 +53,8 @@ export function verdictOf(given: EvidenceInput): Verdict {
   };
 }
 
-function isDamage({ expect, annotations, labels }: CriterionResult): boolean {
-  return expect === 'silent' && annotations.stays !== undefined && labels.severity === 'critical';
+function isBroken(result: CriterionResult): boolean {
+  return result.expect === 'silent' && result.labels.severity === 'critical' && !isAboutSpeed(result);
 }
 
 function excuseMonitoringGap(result: CriterionResult): CriterionResult {

@@ -70,6 +70,11 @@ export function machineReason(
   return ON_DEADLINES.test(expr) ? starvation(machine, span, faults) : null;
 }
 
+/** Whether a rule is about a duration or about missed deadlines. */
+export function isAboutSpeed({ expr, annotations }: Pick<RuleFacts, 'expr' | 'annotations'>): boolean {
+  return isDuration(annotations) || ON_DEADLINES.test(expr);
+}
+
 /** Describes a lack of CPU that explains missed deadlines. Null if there was none, or a fault may be the cause. */
 export function starvation(machine: MachineSeries, span: Span, faults: readonly FaultWindow[]): string | null {
   const hasFault = faults.some(({ from, to }) => Math.max(from, span.from) < Math.min(to, span.to));

@@ -5,6 +5,7 @@ title: "Baseline: 100 transactions a second"
 system: avalanche
 nodes: 1000
 host_nodes: 50
+cores: 8
 
 load: { script: avalanche/transactions.ts, rate: 100/s, duration: 60m, segment: 5m }
 settle: 10s
@@ -13,4 +14,5 @@ objectives: { availability: 99.9%, acceptance_p95: 100ms, finality_p95: 10s }
 
 ci:
   nodes: 100
+  cores: 2
   load: { rate: 35/s, duration: 40s }

@@ -154,6 +154,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
       verifier,
       outbox,
       delays: () => this.#transport?.delays?.() ?? [],
+      avoid: (process) => this.#transport?.avoid?.(process),
       accepting,
       random: parts.random,
       deliver: decorators?.deliver,

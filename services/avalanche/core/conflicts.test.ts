@@ -14,6 +14,17 @@ describe('Conflicts', () => {
     expect(preferred(conflicts)).toEqual(['a', 'c']);
   });
 
+  test('what is preferred after its rival was rejected is made durable, if another rival may have been left out', () => {
+    const conflicts = new Conflicts(LIMITS);
+    const rejected = conflicts.add(transaction('rejected', 'x', 0, 1));
+    conflicts.leftOut();
+    const waiting = conflicts.add(transaction('waiting', 'x', 0));
+    conflicts.remove(rejected);
+    conflicts.settle([]);
+    expect(waiting).toMatchObject({ isPreferred: true, isStored: false });
+    expect(conflicts.takeRemembered()).toEqual(['waiting']);
+  });
+
   test('a stored preference turns it round, and what only the loser stood against is preferred as well', () => {
     const conflicts = new Conflicts(LIMITS);
     for (const each of [transaction('a', 'x', 0), transaction('both', 'x', 0, 1), transaction('c', 'x', 1)])

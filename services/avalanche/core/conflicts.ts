@@ -192,7 +192,7 @@ export class Conflicts {
       if (!candidate.isOpen || candidate.isPreferred || !this.#mayBePreferred(candidate)) continue;
       this.#set(candidate, true);
       this.changes += 1;
-      if (this.#hasRivals(candidate)) this.#store(candidate);
+      if (this.#doubtful > 0 || this.#hasRivals(candidate)) this.#store(candidate);
     }
   }
 

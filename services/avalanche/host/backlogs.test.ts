@@ -54,5 +54,7 @@ test('frames that wait for the connections to a third of the stake are a backlog
   expect(backlogs.elsewhereMs).toBe(0);
   delays.push([2, 700]);
   backlogs.tell();
+  expect(backlogs.elsewhereMs).toBe(0);
+  backlogs.tell();
   expect([backlogs.linksMs, backlogs.elsewhereMs]).toEqual([700, 700]);
 });

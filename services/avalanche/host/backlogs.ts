@@ -38,7 +38,8 @@ export class Backlogs {
   /** Those that were last told of a backlog. */
   readonly #told = new Set<number>();
   readonly #heard = new Map<number, Heard>();
-  #linksMs = 0;
+  /** At the last two calls of `tell`. */
+  #linksMs: readonly [number, number] = [0, 0];
   #overloadedMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: BacklogsParts) {
@@ -46,18 +47,18 @@ export class Backlogs {
     this.#now = parts.now ?? (() => performance.now());
   }
 
-  /** How long frames to a third of the stake waited for their connections, at the last `tell`. */
+  /** How long frames to a third of the stake wait for their connections. What is seen only once was a stall of this process. */
   get linksMs(): number {
-    return this.#linksMs;
+    return Math.min(...this.#linksMs);
   }
 
   /** How long the vertices of this process wait at others, or on the way to them. */
   get elsewhereMs(): number {
-    if (this.#heard.size === 0) return this.#linksMs;
+    if (this.#heard.size === 0) return this.linksMs;
     const nowMs = this.#now();
     for (const [process, { atMs }] of this.#heard) if (nowMs > atMs + HEARD_MS_MAX) this.#heard.delete(process);
     const backlogs = Array.from(this.#heard, ([process, { ms }]) => [process, ms] as const);
-    return Math.max(this.#linksMs, ofAThird(backlogs, this.#parts.stakes));
+    return Math.max(this.linksMs, ofAThird(backlogs, this.#parts.stakes));
   }
 
   /** Times the work on a vertex that a process has sent. */
@@ -83,7 +84,7 @@ export class Backlogs {
   }
 
   tell(): void {
-    this.#linksMs = ofAThird(this.#parts.delays?.() ?? [], this.#parts.stakes);
+    this.#linksMs = [this.#linksMs[1], ofAThird(this.#parts.delays?.() ?? [], this.#parts.stakes)];
     const nowMs = this.#now();
     for (const process of new Set([...this.#underWay.keys(), ...this.#told])) {
       const [oldest] = this.#underWay.get(process) ?? [];

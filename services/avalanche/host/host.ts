@@ -54,6 +54,8 @@ export interface HostParts extends NodesParts {
   readonly verifier: Verifier;
   readonly outbox: Outbox;
   readonly delays?: BacklogsParts['delays'];
+  /** See `Transport.avoid`. */
+  readonly avoid?: (process: number) => void;
   readonly accepting?: Accepting;
   /** Only with `--faults`. */
   readonly deliver?: NodeDecorators['deliver'];
@@ -113,6 +115,7 @@ export class Host {
       process: validators.processOf(validators.first),
       processes,
       isGrid: parts.isGrid,
+      avoid: parts.avoid,
       hostNodes: validators.own.length,
       pollTimeoutTicks: parameters.pollTimeoutTicks,
       standing: core,

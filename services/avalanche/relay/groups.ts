@@ -88,15 +88,14 @@ export class Groups {
     return this.#membersOf(this.#ownGroup(), issuer, isConnected);
   }
 
-  /** The patience with a relay is over, and so many of its members have not voted. */
-  judge({ group, members }: Route, missing: number, tick: number): void {
+  /** The patience with a relay is over, and so many of its members have not voted. @returns whether it has failed */
+  judge({ group, members }: Route, missing: number, tick: number): boolean {
     const judged = this.#groups[group]!;
-    if (tick < judged.directUntilTick) return;
-    if (2 * missing <= members.length) judged.directTicks = DIRECT_TICKS.first;
-    else {
-      judged.directUntilTick = tick + judged.directTicks;
-      judged.directTicks = Math.min(DIRECT_TICKS.most, 2 * judged.directTicks);
-    }
+    if (tick < judged.directUntilTick) return false;
+    const hasFailed = 2 * missing > members.length;
+    if (hasFailed) judged.directUntilTick = tick + judged.directTicks;
+    judged.directTicks = hasFailed ? Math.min(DIRECT_TICKS.most, 2 * judged.directTicks) : DIRECT_TICKS.first;
+    return hasFailed;
   }
 
   #ownGroup(): number {

@@ -15,6 +15,8 @@ export interface RelayParts {
   readonly groups: Groups;
   readonly seals: Pick<Seals, 'keyFor' | 'keep' | 'seal' | 'isSealedBy'>;
   readonly isConnected: (process: number) => boolean;
+  /** A relay has failed. In a grid it also forwards what is sent to its group directly. */
+  readonly avoid?: (relay: number) => void;
   readonly post: (envelope: Envelope, to: readonly number[]) => void;
   /** To the core. */
   readonly deliver: (input: Input) => void;

@@ -86,7 +86,7 @@ export class Spreader {
   #repair(spread: Spread): void {
     const missing = spread.routes.flatMap((route) => {
       const silent = route.members.filter((member) => !spread.heard.has(member));
-      this.#parts.groups.judge(route, silent.length, this.#tick);
+      if (this.#parts.groups.judge(route, silent.length, this.#tick)) this.#parts.avoid?.(route.relay!);
       return silent;
     });
     // They may lack the key.

@@ -21,6 +21,8 @@ export interface Transport {
   peers(): readonly PeerStatus[];
   /** For each process whose frames the operating system does not take yet: since how many milliseconds. Only `tls` knows. */
   delays?(): (readonly [process: number, ms: number])[];
+  /** Frames for others are to take another way than through this process. Only `tls` has forwarders. */
+  avoid?(process: number): void;
   close(): Promise<void>;
 }
 

@@ -3,9 +3,13 @@
 import type { Prng } from '../../../kit/prng.ts';
 import type { SignedStatement } from '../../../services/avalanche/core/statements.ts';
 import type { Certificate, Message, Report } from '../../../services/avalanche/core/types.ts';
+import { TICK_MS } from '../../../services/avalanche/host/parameters.ts';
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../../services/avalanche/signatures/algorithm.ts';
+import { CHECKS } from '../../../services/avalanche/transport/tls/tunnel.ts';
+import { CHECK_MS } from '../../../services/avalanche/transport/transport.ts';
 import { ID_BYTES } from '../../../services/avalanche/wire/contents.ts';
 import { type Envelope, SEAL_BYTES } from '../../../services/avalanche/wire/envelope.ts';
+import type { Hardware } from '../../cluster/hardware.ts';
 import type { Resources } from '../../cluster/resources.ts';
 import type { Micros } from '../../types.ts';
 
@@ -63,7 +67,9 @@ const ATTEMPTS = 5.1;
 const WRITES_PER_BYTE = 2;
 
 interface CostsParts {
-  readonly machines: { readonly resources: Resources };
+  readonly machines: { readonly resources: Resources; readonly hardware: Hardware };
+  /** The number of processes that each reaches through tunnels. */
+  readonly farPeers?: number;
   readonly costs: CostTable;
   readonly random: Prng;
 }
@@ -73,10 +79,15 @@ export class Costs {
   readonly #resources: Resources;
   readonly #us: CostTable;
   readonly #random: Prng;
+  /** In each tick. */
+  readonly #receiptsUs: Micros;
   /** What all processes together have put into their archives. */
   storedBytes = 0;
 
-  constructor({ machines, costs, random }: CostsParts) {
+  constructor({ machines, farPeers = 0, costs, random }: CostsParts) {
+    // A question and its receipt are each sealed and opened. Between forwarder and receiver they travel alone.
+    const receiptUs = 4 * costs.tunnel + 4 * machines.hardware.messageUs;
+    this.#receiptsUs = (farPeers * receiptUs * TICK_MS) / (CHECKS.between * CHECK_MS);
     this.#resources = machines.resources;
     this.#us = costs;
     this.#random = random;
@@ -145,7 +156,7 @@ export class Costs {
   }
 
   tick(index: number): void {
-    this.#resources.work(index, TICKS, this.#us.step);
+    this.#resources.work(index, TICKS, this.#us.step + this.#receiptsUs);
   }
 
   takeVertex(index: number, transactions: number): void {

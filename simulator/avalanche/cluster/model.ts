@@ -41,7 +41,12 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
     stakes,
     hasRivals: script === 'avalanche/double_spends.ts',
     parameters: parametersFor({ stakes, own: { length: hostNodes } }),
-    costs: new Costs({ machines, costs, random: machines.fork('costs') }),
+    costs: new Costs({
+      machines,
+      farPeers: grid === null ? 0 : machines.count - 1 - grid.neighboursMax,
+      costs,
+      random: machines.fork('costs'),
+    }),
     metrics: createAvalancheMetrics(metrics),
     latencies: new Latencies(),
     issued: { vertices: 0 },

@@ -77,7 +77,8 @@ export class ProcessSpace implements Space<State, Move> {
     const { process, ticks, crashes } = state;
     const { writing, core } = process;
     const scope = this.#scope;
-    const mayCrash = crashes < scope.crashes;
+    const isEarly = scope.verticesFirst === true && [...process.archive.vertices].length < scope.vertices;
+    const mayCrash = crashes < scope.crashes && !isEarly;
     if (writing > 0) {
       const cuts = Array.from({ length: writing }, (_, written): Move => ({ type: 'crash', written, writing }));
       return [{ type: 'sync' }, ...(mayCrash ? cuts : [])];
@@ -86,7 +87,7 @@ export class ProcessSpace implements Space<State, Move> {
     return [
       ...this.#vertexMoves(state),
       ...(ticks < scope.ticks && !(scope.others === 'alike' && ownReport(process)) ? [{ type: 'tick' } as const] : []),
-      ...(core.height < scope.checkpoints ? this.#checkpointMoves(state) : []),
+      ...(core.height < scope.checkpoints && !isEarly ? this.#checkpointMoves(state) : []),
       ...(mayCrash ? [{ type: 'crash', written: 0, writing } as const] : []),
     ];
   }

@@ -22,6 +22,8 @@ export interface Scope {
   /** A process reports at its first tick after a checkpoint, and issues orphans again at later ones. */
   readonly ticks: number;
   readonly crashes: number;
+  /** Whether checkpoints and crashes come only after all vertices, which leaves far fewer orders. */
+  readonly verticesFirst?: boolean;
   readonly limits: Limits;
 }
 
@@ -64,6 +66,17 @@ export const SCOPES: readonly Scope[] = [
   { ...DUTIES, name: 'guests', limits: LEAST_LIMITS },
   { ...DUTIES, name: 'guests-on-request', limits: ONE_ON_REQUEST },
   { ...DUTIES, name: 'parents', limits: UNCROWDED, hasParents: true, vertexHeightMax: 0 },
+  {
+    ...DUTIES,
+    name: 'left-out',
+    limits: { ...UNCROWDED, verticesOfIssuer: 1, votingHeights: 2, vertexHeights: 4 },
+    transactions: [...CHAINED, spending('X', 0)],
+    vertices: 4,
+    vertexHeightMax: 0,
+    checkpoints: 1,
+    ticks: 0,
+    verticesFirst: true,
+  },
   { ...DUTIES, name: 'inputs', limits: UNCROWDED, transactions: CHAINED, vertexHeightMax: 1 },
 ];
 
@@ -72,7 +85,7 @@ export function describeScope(scope: Scope): string {
   const heights = vertexHeightMax === 0 ? 'height 0' : `heights 0 to ${vertexHeightMax}`;
   return [
     `${transactions.length} transactions`,
-    `${vertices} vertices of ${heights}${hasParents ? ' with parents' : ''}`,
+    `${vertices} vertices of ${heights}${hasParents ? ' with parents' : ''}${scope.verticesFirst ? ' before all else' : ''}`,
     `${checkpoints} ${checkpoints === 1 ? 'checkpoint' : 'checkpoints'}`,
     `${ticks} ${ticks === 1 ? 'tick' : 'ticks'}`,
     `${crashes} ${crashes === 1 ? 'crash' : 'crashes'}`,

@@ -78,8 +78,13 @@ export class FarPeer {
       return;
     }
     const question = this.#tunnel.check();
-    if (question === null) this.#giveUp(this.#tunnel);
-    else this.#forward(question);
+    if (this.#tunnel.isLate || !this.#forwarderLink().isOpen) this.#giveUp(this.#tunnel);
+    else if (question !== null) this.#forward(question);
+  }
+
+  /** Gives up the tunnel, if it goes through this process. */
+  avoid(forwarder: number): void {
+    if (this.#tunnel?.forwarder === forwarder) this.#giveUp(this.#tunnel);
   }
 
   takeReceipt(forwarder: number, packet: Uint8Array): void {
@@ -124,7 +129,7 @@ export class FarPeer {
     this.#failures = this.#checks > DIRECT_CHECKS.most ? 1 : this.#failures + 1;
     this.#checks = 0;
     this.#tunnel = null;
-    this.#become(false, `no sign of life through process ${forwarder}`);
+    this.#become(false, `process ${forwarder} does not pass frames on in time`);
     if (this.#link !== null) this.#chooseWay();
   }
 

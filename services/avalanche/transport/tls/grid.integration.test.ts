@@ -58,7 +58,7 @@ test('frames reach a process that is no neighbour through a forwarder, which get
   const { first, one, two, last, way } = await square();
   await until(() => way().forwarder !== undefined, { what: 'a tunnel' });
   expect(way()).toMatchObject({ connected: true, group: 'X25519MLKEM768' });
-  const frames = [1, 70_000, FRAME_BYTES_MAX].map((length) => Buffer.alloc(length, length));
+  const frames = [1, FRAME_BYTES_MAX, 70_000].map((length) => Buffer.alloc(length, length));
   for (const frame of frames) expect(first.send(3, frame)).toBe(true);
   await until(() => last.frames.length === frames.length);
   expect(last.frames.map(([from, frame], i) => [from, frame.equals(frames[i]!)])).toEqual(frames.map(() => [0, true]));
@@ -75,6 +75,15 @@ test('when a forwarder ends the other one takes over, and when both have ended t
   await other.close();
   await until(() => way().connected && way().forwarder === undefined, { what: 'a connection' });
   await arrives('directly');
+});
+
+test('a forwarder that is to be avoided is replaced by the other one', async () => {
+  const { first, way, arrives } = await square();
+  await until(() => first.peers().every(({ connected }) => connected) && way().forwarder !== undefined);
+  const { forwarder } = way();
+  first.avoid!(forwarder!);
+  await arrives('around it');
+  expect(way().forwarder).not.toBe(forwarder);
 });
 
 test('forwarders that are connected and pass nothing on are gone around', async () => {

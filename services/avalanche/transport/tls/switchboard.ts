@@ -1,19 +1,21 @@
 import { MalformedError } from '../../../../kit/binary.ts';
 import { FrameQueue } from '../frame_queue.ts';
-import { FRAME_BYTES_MAX, type TransportOptions } from '../transport.ts';
+import { FRAME_BYTES_MAX, QUEUE_BYTES_MAX, type TransportOptions } from '../transport.ts';
 import type { FarPeer } from './far_peer.ts';
+import type { Grid } from './grid.ts';
 import type { PeerLink } from './peer_link.ts';
 import { ADDRESSED_BYTES, headOf, KIND } from './protocol.ts';
 import { isReceipt, KEY_BYTES, TunnelExit } from './tunnel.ts';
 
-/** Packets of others are not passed on while more bytes wait for a neighbour, so that they never displace this process's own frames. */
-const FORWARDED_BYTES_MAX = 1024 * 1024;
+/** Packets of others take no more of the queue to a neighbour than this, so that the rest is left for this process's own frames. */
+const FORWARDED_BYTES_MAX = 0.75 * QUEUE_BYTES_MAX;
 
 export interface SwitchboardParts {
   readonly neighbours: ReadonlyMap<number, PeerLink>;
   readonly farPeers: ReadonlyMap<number, FarPeer>;
-  /** In a mesh nobody needs one. */
-  readonly isForwarder: boolean;
+  readonly process: number;
+  /** Null in a mesh, which has no tunnels. */
+  readonly grid: Grid | null;
   readonly onFrame: TransportOptions['onFrame'];
 }
 
@@ -21,7 +23,9 @@ export interface SwitchboardParts {
 export class Switchboard {
   readonly #parts: SwitchboardParts;
   /** By sender. */
-  readonly #exits = new Map<number, { readonly tunnel: TunnelExit; readonly frames: FrameQueue }>();
+  readonly #exits = new Map<number, TunnelExit>();
+  /** By sender. A queue outlasts its tunnel, or each new key would let a further frame past a busy receiver. */
+  readonly #queues = new Map<number, FrameQueue>();
 
   constructor(parts: SwitchboardParts) {
     this.#parts = parts;
@@ -29,7 +33,7 @@ export class Switchboard {
 
   /** Drops what is left of the tunnel from a process, which would otherwise come after newer frames. */
   closeTunnel(process: number): void {
-    this.#exits.get(process)?.frames.clear();
+    this.#queues.get(process)?.clear();
     this.#exits.delete(process);
   }
 
@@ -53,17 +57,20 @@ export class Switchboard {
 
   #takeKey(sender: number, forwarder: number, key: Uint8Array): void {
     if (key.length !== KEY_BYTES) throw new MalformedError(`a key has ${key.length} bytes, not ${KEY_BYTES}`);
+    const { process, grid, onFrame } = this.#parts;
+    if (grid?.forwarders(sender, process).includes(forwarder) !== true) return;
     const tunnel = new TunnelExit(forwarder, new Uint8Array(key));
     this.closeTunnel(sender);
-    this.#exits.set(sender, { tunnel, frames: new FrameQueue((frame) => this.#parts.onFrame(sender, frame)) });
+    this.#exits.set(sender, tunnel);
+    if (!this.#queues.has(sender)) this.#queues.set(sender, new FrameQueue((frame) => onFrame(sender, frame)));
     this.#answer(sender, tunnel);
   }
 
   #passOn(from: number, to: number, packet: Uint8Array): void {
-    const { neighbours, isForwarder } = this.#parts;
+    const { process, grid, neighbours } = this.#parts;
     const link = neighbours.get(to);
-    if (isForwarder && link !== undefined && link.waitingBytes <= FORWARDED_BYTES_MAX)
-      link.send(packet, headOf(KIND.forwarded, from));
+    if (link === undefined || grid?.forwarders(from, to).includes(process) !== true) return;
+    if (link.waitingBytes + packet.length <= FORWARDED_BYTES_MAX) link.send(packet, headOf(KIND.forwarded, from));
   }
 
   /** @param from as the forwarder says; a packet of another process does not open */
@@ -73,12 +80,12 @@ export class Switchboard {
       return;
     }
     const exit = this.#exits.get(from);
-    if (exit?.tunnel.forwarder !== forwarder) return;
-    const frame = exit.tunnel.open(packet);
+    if (exit?.forwarder !== forwarder) return;
+    const frame = exit.open(packet);
     if (frame === null || frame.length > FRAME_BYTES_MAX) return;
-    if (frame.length === 0) this.#answer(from, exit.tunnel);
+    if (frame.length === 0) this.#answer(from, exit);
     // Without receipts the sender connects, and can then be slowed down.
-    else if (!exit.frames.push(frame)) this.closeTunnel(from);
+    else if (!this.#queues.get(from)!.push(frame)) this.closeTunnel(from);
   }
 
   #answer(sender: number, tunnel: TunnelExit): void {

@@ -19,7 +19,7 @@ export async function openTlsTransport(options: TransportOptions): Promise<Trans
   const neighbours = new Map<number, PeerLink>();
   const farPeers = new Map<number, FarPeer>();
   const grid = options.gridOf === undefined ? null : new Grid(options.gridOf);
-  const switchboard = new Switchboard({ neighbours, farPeers, onFrame, isForwarder: grid !== null });
+  const switchboard = new Switchboard({ process, grid, neighbours, farPeers, onFrame });
   const wayTo = (peer: number) => neighbours.get(peer) ?? farPeers.get(peer);
   const listener = new PeerListener(certificates, checkMs, {
     connected: (peer) => {
@@ -64,6 +64,9 @@ export async function openTlsTransport(options: TransportOptions): Promise<Trans
         const { waitedMs } = wayTo(peer)!;
         return waitedMs > 0 ? [[peer, waitedMs] as const] : [];
       }),
+    avoid(forwarder) {
+      for (const farPeer of farPeers.values()) farPeer.avoid(forwarder);
+    },
     close: async () => {
       stopTending();
       await Promise.all([...neighbours.values(), ...farPeers.values()].map((way) => way.close()));

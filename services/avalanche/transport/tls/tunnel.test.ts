@@ -25,14 +25,15 @@ test('a forwarder cannot read, change, cut, repeat or reorder a packet', () => {
 
 test('after a lost packet no receipt comes, and a forwarder cannot make one up', () => {
   const { entry, exit } = tunnel();
-  expect(exit.open(entry.check()!)).toHaveLength(0);
+  const question = () => [entry.check(), entry.check(), entry.check()].at(-1)!;
+  expect(exit.open(question())).toHaveLength(0);
   const receipt = exit.receipt();
   expect(entry.takeReceipt(receipt)).toBe(true);
   entry.seal(SECRET);
-  const questions = [entry.check()!, entry.check()!];
-  expect(questions.map((question) => exit.open(question))).toEqual([null, null]);
-  expect([receipt, ...questions].map((packet) => entry.takeReceipt(packet))).toEqual([false, false, false]);
-  expect(entry.check()).toBeNull();
+  const second = question();
+  expect(exit.open(second)).toBeNull();
+  expect([receipt, second].map((packet) => entry.takeReceipt(packet))).toEqual([false, false]);
+  expect([entry.check(), entry.isLate, entry.check(), entry.isLate]).toEqual([null, false, null, true]);
 });
 
 test.each([2, 7, 16, 33, 50])('any two of %i processes are neighbours, or have one in common', (processes) => {

@@ -14,8 +14,8 @@ const EMPTY = new Uint8Array();
 /** The first byte of a packet, and of its nonce. */
 const WAY = { frame: 0, receipt: 1 } as const;
 
-/** A tunnel is given up when so many checks in a row have got no receipt yet. */
-const UNANSWERED_MAX = 2;
+/** The sender asks for a receipt at every third check, and waits two checks for it: together as long as a connection may be silent. */
+export const CHECKS = { between: 3, late: 2 };
 
 export function isReceipt(packet: Uint8Array): boolean {
   return packet[0] === WAY.receipt;
@@ -67,8 +67,9 @@ export class TunnelEntry {
   readonly forwarder: number;
   readonly #frames = new Packets(this.key, WAY.frame);
   readonly #receipts = new Packets(this.key, WAY.receipt);
-  /** The receiver answers the key, too. */
-  #unanswered = 1;
+  /** Since the last question. The key is the first. */
+  #checks = 0;
+  #isAnswered = false;
 
   constructor(forwarder: number) {
     this.forwarder = forwarder;
@@ -78,15 +79,22 @@ export class TunnelEntry {
     return this.#frames.seal(frame);
   }
 
-  /** @returns a packet that asks for a receipt of all before it, or null if earlier receipts are overdue */
+  get isLate(): boolean {
+    return !this.#isAnswered && this.#checks >= CHECKS.late;
+  }
+
+  /** @returns a packet that asks for a receipt of all before it, if it is time for one */
   check(): Buffer | null {
-    return ++this.#unanswered > UNANSWERED_MAX ? null : this.seal(EMPTY);
+    if (++this.#checks < CHECKS.between || !this.#isAnswered) return null;
+    this.#checks = 0;
+    this.#isAnswered = false;
+    return this.seal(EMPTY);
   }
 
   /** @returns whether the receipt is genuine */
   takeReceipt(packet: Uint8Array): boolean {
     if (this.#receipts.open(packet) === null) return false;
-    this.#unanswered -= 1;
+    this.#isAnswered = true;
     return true;
   }
 }
