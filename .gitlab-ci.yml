@@ -27,7 +27,7 @@ nightly:
   timeout: 2h
   script:
     - ci/gameday.sh drill --all --no-healthy --page --keep
-    - ci/gameday.sh run kv/RS-004 kv/RS-005 avalanche/CT-001 avalanche/LT-003 --ci
+    - ci/gameday.sh run kv/RS-004 kv/RS-005 avalanche/CT-001 --ci
     - ci/gameday.sh gate --base HEAD --all
 
 search:

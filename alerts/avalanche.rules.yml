@@ -152,6 +152,7 @@ groups:
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheConfirmationSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/slow
+          optional: not every network has clients that wait for it
 
   - name: avalanche_processes
     rules:

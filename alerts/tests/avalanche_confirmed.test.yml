@@ -57,6 +57,7 @@ tests:
               dashboard_url: d/gameday-avalanche
               description: "One transaction in twenty takes 4.9s or more from its submission to its confirmation. With more than 3 % of the stake away, slow or rejecting, clients wait for the checkpoint: look at who is away."
               drill: avalanche/drills/slow
+              optional: not every network has clients that wait for it
               runbook_url: docs/runbooks/AvalancheConfirmationSlow.md
               summary: Transactions are confirmed later than the objective allows.
   - name: AvalancheConfirmationSlow, everything takes less than 3 s

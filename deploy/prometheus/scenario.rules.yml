@@ -13,4 +13,5 @@ groups:
       - { record: gameday_objective_sync_p95_seconds, expr: vector(1) }
       - { record: gameday_objective_sync_p99_seconds, expr: vector(2) }
       - { record: gameday_objective_acceptance_p95_seconds, expr: vector(5) }
+      - { record: gameday_objective_confirmation_p95_seconds, expr: vector(15) }
       - { record: gameday_objective_finality_p95_seconds, expr: vector(15) }

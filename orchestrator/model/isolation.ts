@@ -17,6 +17,11 @@ export function canBeIsolated(manifest: SystemManifest): boolean {
   return manifest.start !== undefined && (manifest.network === 'isolated' || !hasLinks(manifest));
 }
 
+/** Whether only namespaces can drop its packets: its nodes talk through backing servers, and so have no port for peers. */
+export function losesPacketsOnlyIfIsolated(manifest: SystemManifest): boolean {
+  return manifest.start !== undefined && manifest.links === undefined && hasLinks(manifest);
+}
+
 /** Whether the system asks for namespaces, and has no proxies to fall back on. */
 export function isAlwaysIsolated(manifest: SystemManifest): boolean {
   return manifest.network === 'isolated' && !hasLinks(manifest);
@@ -37,6 +42,7 @@ export function isolationOf(
   manifest: SystemManifest,
   faults: readonly { readonly kind: FaultKind }[],
 ): 'needed' | 'preferred' | 'none' {
+  if (losesPacketsOnlyIfIsolated(manifest) && faults.some(({ kind }) => kind === 'packet_loss')) return 'needed';
   if (!canBeIsolated(manifest)) return 'none';
   if (!hasLinks(manifest))
     return isAlwaysIsolated(manifest) || faults.some(({ kind }) => isFilterFault(kind)) ? 'needed' : 'none';

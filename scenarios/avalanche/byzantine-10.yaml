@@ -6,6 +6,7 @@ title: "10 % of the processes reject everything and sign contradictory statement
 system: avalanche
 nodes: 50
 host_nodes: 5
+cores: 4
 
 load: { script: avalanche/double_spends.ts, profile: steady, rate: 20/s, duration: 50s, deadline: 20s }
 settle: 20s

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# A node is cut off from NATS. Then every link stalls, as if packets were lost. `as-root/GD-009` loses real packets, which needs root.
+# A node is cut off from NATS. Then every link stalls, as if packets were lost. `as-root/GD-009` loses real packets, which needs network namespaces.
 version: 2
 id: GD-009
 title: "A node is cut off, and connections stall"

@@ -13,7 +13,7 @@ const scale = z.object({
   result,
   sentence: text,
   reasons: texts,
-  fits: z.object(optional({ throughput: fit, throughputByCores: fit, latency: fit })),
+  fits: z.object(optional({ throughput: fit, throughputByCores: fit, latency: fit, confirmedLatency: fit })),
   firing: list({ alert: text, labels, value: number }),
   runs: list({
     name: text,

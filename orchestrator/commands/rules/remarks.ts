@@ -61,8 +61,10 @@ function linkLines(rules: readonly FileRule[], options: ExportOptions): string[]
 }
 
 function leftOutLines(leftOut: readonly LeftOut[]): string[] {
-  const causeOf = ({ isUnread }: LeftOut) =>
-    isUnread ? 'of `metrics.series` that no exported rule reads' : 'on metrics that only a run has';
+  const causeOf = ({ isUnread, isOptional }: LeftOut) => {
+    if (isOptional) return 'whose optional objective is not given';
+    return isUnread ? 'of `metrics.series` that no exported rule reads' : 'on metrics that only a run has';
+  };
   const sorted = leftOut.toSorted((a, b) => a.kind.localeCompare(b.kind));
   return [...groupBy(sorted, (one) => `${one.kind} ${causeOf(one)}`).values()].map((same) => {
     const names = [...new Set(same.map(({ name }) => name))];

@@ -29,6 +29,8 @@ export interface LeftOut {
   readonly because: string;
   /** True for a mapping of the manifest that no exported rule reads; false for a rule that needs a run. */
   readonly isUnread: boolean;
+  /** Set for an optional alert whose objective is not given. */
+  readonly isOptional?: true;
 }
 
 export interface Export extends Fitted {
@@ -54,11 +56,12 @@ export interface ExportOptions extends LinkBases {
 }
 
 const OBJECTIVE = 'gameday_objective_';
+const OPTIONAL = 'it is optional, and its objective is not given';
 const UNREAD = 'no rule that is exported reads it';
 /** Matches the metrics of the orchestrator and k6. */
 const RUN_METRIC = /^(?:gameday_|k6_)/;
 /** Annotations that only Gameday reads. */
-const OWN_ANNOTATIONS = new Set(['drill', 'stays', 'watches', 'judged_range', 'measures', 'export_expr']);
+const OWN_ANNOTATIONS = new Set(['drill', 'stays', 'watches', 'judged_range', 'measures', 'export_expr', 'optional']);
 
 interface Group extends Omit<FileGroup, 'rules'> {
   readonly rules: readonly Candidate[];
@@ -94,7 +97,7 @@ export function exportRules(
     before = leftOut.size;
     for (const candidate of all.flatMap(({ rules }) => rules)) {
       if (leftOut.has(candidate)) continue;
-      const because = whyRunOnly(candidate, recordings, leftOut);
+      const because = whyRunOnly(candidate, recordings, leftOut) ?? whyUnwanted(candidate, options);
       if (because !== null) leftOut.set(candidate, because);
     }
     const read = new Set(all.flatMap(({ rules }) => rules.flatMap((rule) => (leftOut.has(rule) ? [] : rule.metrics))));
@@ -117,12 +120,19 @@ export function exportRules(
       because,
       kind: kindOf(rule),
       isUnread: because === UNREAD,
+      ...(because === OPTIONAL && { isOptional: true as const }),
     })),
     changes: [...renamings(sorted, groups), ...reorderings(kept), ...ruleChanges(kept, options)],
     files,
     missing: missingObjectives(kept, options.objectives),
     objectives: new Set(all.flatMap(({ rules }) => rules.flatMap(({ metrics }) => metrics)).filter(isObjective)),
   };
+}
+
+/** An alert with the annotation `optional` is exported only if its objective is given. */
+function whyUnwanted({ rule, required }: Candidate, { objectives }: ExportOptions): string | null {
+  const isAbsent = (metric: string) => isObjective(metric) && !objectives.has(metric);
+  return rule.annotations?.optional !== undefined && [...required].some(isAbsent) ? OPTIONAL : null;
 }
 
 function renamings(before: readonly Group[], after: readonly Group[]): string[] {

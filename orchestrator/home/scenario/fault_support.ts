@@ -2,7 +2,7 @@
 import { listText } from '../../../kit/list_text.ts';
 import type { Elsewhere, SystemManifest } from '../../../kit/system.ts';
 import { FAULT_KINDS, FAULTS, type FaultKind, familyOf, type Hook } from '../../model/fault_kinds.ts';
-import { canBeIsolated, isFilterFault } from '../../model/isolation.ts';
+import { canBeIsolated, isFilterFault, losesPacketsOnlyIfIsolated } from '../../model/isolation.ts';
 import { hasLinks } from '../../model/links.ts';
 
 export function supportedFaults(manifest: SystemManifest): FaultKind[] {
@@ -28,6 +28,7 @@ function missingFields(kind: FaultKind, manifest: SystemManifest): string[] {
   const own = alsoNeeds === undefined ? [] : field(alsoNeeds);
   const hooks = manifest.start === undefined ? missingHooks(kind, manifest.elsewhere) : [];
   if (isFilterFault(kind) && canBeIsolated(manifest)) return own;
+  if (kind === 'packet_loss' && losesPacketsOnlyIfIsolated(manifest)) return own;
   // Proxies and fault endpoints are set up before the nodes start, so those families need `start`.
   switch (familyOf(kind, manifest)) {
     case 'process':

@@ -6,6 +6,7 @@ title: "The same load on 100 nodes"
 system: avalanche
 nodes: 100
 host_nodes: 20
+cores: 4
 
 load: { script: avalanche/transactions.ts, rate: 100/s, duration: 5m, deadline: 10s }
 settle: 10s

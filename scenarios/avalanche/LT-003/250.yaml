@@ -6,6 +6,7 @@ title: "The same load on 250 nodes"
 system: avalanche
 nodes: 250
 host_nodes: 50
+cores: 4
 
 load: { script: avalanche/transactions.ts, rate: 100/s, duration: 5m, deadline: 10s }
 settle: 10s

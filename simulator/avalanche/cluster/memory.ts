@@ -1,5 +1,4 @@
 /** The memory of a process. `docs/guides/simulation.md` says how each figure was measured on real ones. */
-import { SEQUENCE_WINDOW } from '../../../services/avalanche/core/types.ts';
 import { Grid, MESH_MAX_PER_NODE } from '../../../services/avalanche/transport/tls/grid.ts';
 import { BYTES } from './costs.ts';
 
@@ -16,10 +15,8 @@ export const MEMORY_BYTES = {
   node: 2200,
   /** A transaction that is not final, in a vertex of its own. */
   openTransaction: BYTES.vertex(1) + 800,
-  /** An account, which the chain never forgets. */
-  account: 400,
-  /** A vertex in the archive: RocksDB's index and filter. */
-  storedVertex: 3,
+  /** A vertex in the archive, if one in 64 brings a new account: the chain never forgets those. */
+  storedVertex: 20,
 };
 
 export interface Holdings {
@@ -27,8 +24,7 @@ export interface Holdings {
   readonly processes: number;
   /** Transactions of the whole network that are not final. */
   readonly open: number;
-  /** All transactions and vertices so far. */
-  readonly transactions: number;
+  /** All so far. */
   readonly vertices: number;
 }
 
@@ -39,10 +35,10 @@ export function gridOf({ nodes, processes }: Pick<Holdings, 'nodes' | 'processes
 
 /** An estimate for one process. */
 export function memoryBytes(holdings: Holdings): number {
-  const { nodes, processes, open, transactions, vertices } = holdings;
+  const { nodes, processes, open, vertices } = holdings;
   const neighbours = gridOf(holdings)?.neighboursMax ?? processes - 1;
   const peers = neighbours * MEMORY_BYTES.neighbour + (processes - 1 - neighbours) * MEMORY_BYTES.farPeer;
   const network = processes * MEMORY_BYTES.statements + nodes * MEMORY_BYTES.node;
-  const past = (transactions / SEQUENCE_WINDOW) * MEMORY_BYTES.account + vertices * MEMORY_BYTES.storedVertex;
+  const past = vertices * MEMORY_BYTES.storedVertex;
   return MEMORY_BYTES.process + peers + network + open * MEMORY_BYTES.openTransaction + past;
 }

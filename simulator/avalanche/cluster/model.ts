@@ -122,7 +122,7 @@ function showTotals(
   all: Metrics,
   wholeTime: number,
 ) {
-  const { machines, metrics, hostNodes, stakes, issued, latencies } = network;
+  const { machines, metrics, hostNodes, stakes, issued } = network;
   const memory = all.gauge({ name: 'process_resident_memory_bytes', help: 'An estimate.' });
   const totals = { memoryBytesMax: 0, bytes: 0, vertices: 0 };
   all.beforeScrape(() => {
@@ -133,7 +133,6 @@ function showTotals(
       nodes: stakes.length,
       processes: machines.count,
       open: unfinal,
-      transactions: wholeTime * latencies.final.length,
       vertices: wholeTime * issued.vertices,
     });
     if (running.length === 0) metrics.hostedNodes.remove();

@@ -38,8 +38,19 @@ spec:
             system: avalanche
           annotations:
             summary: Transactions were accepted, and then a rival became final.
-            description: '{{ $value | printf "%.0f" }} accepted transactions were reversed. Clients that relied on "accepted" were told something that is no longer true. More than 15 % of the stake is hostile. Below a third "final" is still safe: act on that only, until they are found.'
+            description: '{{ $value | printf "%.0f" }} accepted transactions were reversed. Clients that relied on "accepted" were told something that is no longer true. More than 15 % of the stake is hostile. Up to 30 % "confirmed" is still safe, and below a third "final": act on these only, until they are found.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheAcceptedReversed.md"
+            dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
+        - alert: AvalancheConfirmedReversed
+          expr: sum by (job) (avalanche_confirmed_reversed_total{job="avalanche"}) > 0
+          labels:
+            severity: critical
+            route: page
+            system: avalanche
+          annotations:
+            summary: Transactions were confirmed, and then a rival became final.
+            description: '{{ $value | printf "%.0f" }} confirmed transactions were reversed. More than 30 % of the stake is hostile, and beyond a third not even "final" is safe. Stop taking transactions until they are found.'
+            runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheConfirmedReversed.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
         - alert: AvalancheCorruptRecord
           expr: sum by (job, instance, node) (avalanche_corrupt_records_total{job="avalanche"}) > 0

@@ -36,32 +36,32 @@ const use = (mainThread: number, signatureThreads: number, memoryMB: number, sen
 });
 
 const SIZES: readonly Size[] = [
-  { nodes: 100, low: use(0.102, 0.136, 602, 0.8), ratePeak: 10_200 },
-  { nodes: 500, low: use(0.101, 0.12, 609, 1.02), ratePeak: 10_200 },
+  { nodes: 100, low: use(0.102, 0.136, 377, 0.8), ratePeak: 10_200 },
+  { nodes: 500, low: use(0.101, 0.12, 386, 1.02), ratePeak: 10_200 },
   {
     nodes: 1000,
-    low: use(0.105, 0.12, 620, 1.05),
-    high: { rate: 200, use: use(0.186, 0.216, 623, 1.94) },
+    low: use(0.105, 0.12, 398, 1.05),
+    high: { rate: 200, use: use(0.186, 0.216, 401, 1.94) },
     ratePeak: 10_200,
   },
   {
     nodes: 5000,
-    low: use(0.12, 0.148, 692, 1.37),
-    high: { rate: 500, use: use(0.406, 0.528, 719, 4.97) },
+    low: use(0.12, 0.148, 483, 1.37),
+    high: { rate: 500, use: use(0.406, 0.528, 510, 4.97) },
     ratePeak: 9000,
   },
   {
     nodes: 10_000,
-    low: use(0.143, 0.192, 781, 1.76),
-    high: { rate: 1000, use: use(0.68, 1.012, 831, 10.28) },
+    low: use(0.143, 0.192, 587, 1.76),
+    high: { rate: 1000, use: use(0.68, 1.012, 636, 10.28) },
     ratePeak: 7700,
   },
 ];
 
 /** Under the overload of ST-001: the cores that the main thread leaves of four, and the most memory of any size. */
-const OVERLOADED = { signatureThreads: 3, memoryBytes: 1978e6 };
-/** The memory of a real process after its peak. The simulator adds its connections and open transactions. */
-const PROCESS_BYTES = 600e6;
+const OVERLOADED = { signatureThreads: 3, memoryBytes: 1840e6 };
+/** The memory of a real process with full caches. The simulator adds its connections and open transactions. */
+const PROCESS_BYTES = 375e6;
 
 /** Every process stores every transaction, in a vertex of its own. Near the peak, vertices hold several and this is up to a third less. */
 export const STORED_BYTES_PER_TRANSACTION = 8870;

@@ -70,7 +70,7 @@ test('figures are linear between rates and between sizes', () => {
 test('what a pod uses follows the number of pods, not that of its nodes', () => {
   expect(useOf({ nodes: 10_000, hostNodes: 40, rate: 500 })).toMatchObject({
     mainThread: expect.closeTo(0.406, 4),
-    memoryBytes: expect.closeTo(719e6),
+    memoryBytes: expect.closeTo(510e6),
   });
 });
 

@@ -20,8 +20,10 @@ export interface Fits {
   readonly throughput?: Fit;
   /** Peak throughput against the cores of each process. */
   readonly throughputByCores?: Fit;
-  /** p95 to confirmed against the decimal logarithm of the number of nodes. */
+  /** p95 to accepted against the decimal logarithm of the number of nodes. */
   readonly latency?: Fit;
+  /** The same to confirmed. It is not judged: it is the time of the slowest 3 % of the processes. */
+  readonly confirmedLatency?: Fit;
 }
 
 const PEAK_SECONDS = 10;
@@ -84,12 +86,18 @@ export function fitsOf(runs: readonly ScaleRun[]): Fits {
         .map(({ made }) => [processesOf(made.record.scenario), peakOf(made.figures).perSecond]),
     ),
     throughputByCores: fitLine(fewest.map((run) => [coresOf(run), peakOf(run.made.figures).perSecond])),
-    latency: fitLine(
-      madeOf(runs, 'LT-003').flatMap(({ nodes, made: { figures } }): Point[] =>
-        typeof figures.confirmed?.p95 === 'number' ? [[Math.log10(nodes), figures.confirmed.p95]] : [],
-      ),
-    ),
+    latency: latencyFitOf(runs, 'accepted'),
+    confirmedLatency: latencyFitOf(runs, 'confirmed'),
   };
+}
+
+function latencyFitOf(runs: readonly ScaleRun[], answer: 'accepted' | 'confirmed'): Fit | undefined {
+  return fitLine(
+    madeOf(runs, 'LT-003').flatMap(({ nodes, made: { figures } }): Point[] => {
+      const p95 = figures[answer]?.p95 ?? null;
+      return p95 === null ? [] : [[Math.log10(nodes), p95]];
+    }),
+  );
 }
 
 /** The series that `alerts/scale.rules.yml` judges. */

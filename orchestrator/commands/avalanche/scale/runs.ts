@@ -67,7 +67,7 @@ async function runOne(
   const { directory, record } = runs[0] ?? {};
   if (record?.verdict === undefined || directory === undefined) {
     const reason = (record?.error ?? error)?.message ?? errors.trim().split('\n').at(-1)!;
-    return signal.aborted ? INTERRUPTED : { result: 'error', reasons: [reason] };
+    return signal.aborted ? INTERRUPTED : { result: 'error', reasons: [reason.split('\n    at ')[0]!] };
   }
   const figures = JSON.parse(readFileSync(join(directory, RUN_FILES.simulation), 'utf8')) as SimulationFigures;
   return { result: record.verdict.result, reasons: record.verdict.reasons, made: { directory, record, figures } };

@@ -81,6 +81,9 @@ export function sectionsOf(runs: readonly ScaleRun[], fits: Fits, directory: str
       ...(fits.throughputByCores ? [throughputFit(fits.throughputByCores)] : []),
       ...rampBlocks(madeOf(runs, 'LT-002')),
       ...(fits.latency ? [latencyFit(fits.latency), growthSentence(fits.latency)] : []),
+      ...(fits.confirmedLatency
+        ? [`To confirmed, which no rule judges: ${growthSentence(fits.confirmedLatency)}`]
+        : []),
     ],
     [`The way to ${count(GOAL_PER_SECOND)} a second`]: [
       ...(ramps.length > 0 ? peakBlocks(ramps) : []),
