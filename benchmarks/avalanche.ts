@@ -2,8 +2,8 @@
 
 import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
 import { AGREEMENT_METRICS, measureAgreement } from './avalanche/agreement.ts';
-import { ARCHIVE_METRICS, measureArchive } from './avalanche/archive.ts';
-import { measurePeers, PEER_METRICS } from './avalanche/peers.ts';
+import { ARCHIVE_METRICS, measureArchive } from './avalanche/in_process/archive.ts';
+import { measurePeers, PEER_METRICS } from './avalanche/in_process/peers.ts';
 import { measureSeeds, SEED_METRICS } from './avalanche/seeds.ts';
 import { measureSpeed, SPEED_METRICS } from './avalanche/speed.ts';
 import { TARGETS } from './avalanche/targets.ts';

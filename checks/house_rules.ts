@@ -145,9 +145,9 @@ const LAYERS: readonly Layer[] = [
   },
   {
     files: 'benchmarks/avalanche/in_process/',
-    may: ['benchmarks/', 'kit/', 'services/avalanche/core/', 'simulator/avalanche/polling/'],
+    may: ['benchmarks/', 'kit/', 'orchestrator/model/', 'services/avalanche/', 'simulator/avalanche/polling/'],
     packages: 'all',
-    why: "avalanchego's consensus code is measured without a process around it, and so is ours",
+    why: 'the core, the transport and the archive are measured without a process around them',
   },
   {
     files: 'benchmarks/',
@@ -180,7 +180,7 @@ const LAYERS: readonly Layer[] = [
   },
   {
     files: 'simulator/exhaustive/',
-    may: [...CORE_BASICS, 'simulator/types.ts', 'simulator/systems.ts'],
+    may: [...CORE_BASICS, 'simulator/types.ts', 'simulator/space.ts', 'simulator/systems.ts'],
     packages: /^node:(module|worker_threads)$/,
     why: 'the exhaustive search knows a system through the registry only',
   },

@@ -1,5 +1,5 @@
 import type { Describer } from './describe.ts';
-import type { Space } from './exhaustive/space.ts';
+import type { Space } from './space.ts';
 import type { Outcome, Plan, RunOptions } from './types.ts';
 
 /** A system that can be simulated: what the command, the fleet and the shrinker know of it. */

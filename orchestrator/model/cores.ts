@@ -7,7 +7,8 @@ const LOCAL_BACKENDS = ['processes', 'compose'];
 
 /** Says that the machine has fewer cores than the scenario needs; undefined if it has enough. */
 export function lackOfCores(record: RunRecord): string | undefined {
-  const { cores: needed = 0 } = record.scenario;
+  const needed = record.scenario.cores;
+  if (needed === undefined) return undefined;
   const { cpus, cores = cpus } = record.runtime;
   if (needed <= cores || !LOCAL_BACKENDS.includes(backendOf(record))) return undefined;
   return `the scenario needs ${counted(needed, 'core')}, and this machine has ${cores}`;

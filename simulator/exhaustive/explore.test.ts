@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
+import type { Space } from '../space.ts';
 import { InvariantError } from '../types.ts';
 import { explore } from './explore.ts';
-import type { Space } from './space.ts';
 
 /** Two counters, of which each move raises one, up to 3. */
 function counters(forbidden: string): Space<{ counts: Map<string, number> }, string> {

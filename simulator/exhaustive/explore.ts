@@ -1,6 +1,6 @@
 import { assert } from '../../kit/assert.ts';
+import type { Counterexample, Explored, Space } from '../space.ts';
 import { InvariantError } from '../types.ts';
-import type { Counterexample, Explored, Space } from './space.ts';
 import { copyState, Fingerprints } from './states.ts';
 
 /** After so many new states the search reports its progress, and checks that copies behave like the original. */

@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads';
-import type { Explored } from './space.ts';
+import type { Explored } from '../space.ts';
 
 /** Beside this file, with the same ending. */
 const WORKER = new URL(import.meta.url.replace(/search(?=\.\w+$)/, 'worker'));

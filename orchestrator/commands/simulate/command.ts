@@ -17,8 +17,8 @@ import { interruptedBy } from '../../model/interruption.ts';
 import { suggestion } from '../../model/problems.ts';
 import { type Context, note, print, printJson, withProgramNames } from '../cli/context.ts';
 import { searchExhaustively } from './exhaustive.ts';
-import type { SimulateFlags } from './flags.ts';
 import { SimulationProgress } from './progress.ts';
+import type { SimulateFlags } from './settings.ts';
 import { describeUnreached, unreachedBranches } from './unreached.ts';
 
 /** The maximum number of runs for shrinking one failure. */

@@ -3,15 +3,15 @@
 import { availableParallelism } from 'node:os';
 import { withTimeLimit } from '../../../kit/time_limit.ts';
 import { searchSpaces } from '../../../simulator/exhaustive/search.ts';
-import type { Explored } from '../../../simulator/exhaustive/space.ts';
+import type { Explored } from '../../../simulator/space.ts';
 import { type SimulatedSystem, simulatedSystem, simulatedSystemNames } from '../../../simulator/systems.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { interruptedBy } from '../../model/interruption.ts';
 import { suggestion } from '../../model/problems.ts';
 import { type Context, print, printJson, withProgramNames } from '../cli/context.ts';
-import type { SimulateFlags } from './flags.ts';
 import { SimulationProgress } from './progress.ts';
+import type { SimulateFlags } from './settings.ts';
 
 export async function searchExhaustively(
   context: Context,

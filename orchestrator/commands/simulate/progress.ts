@@ -1,7 +1,7 @@
 /** Shows the progress of a simulation: one live line on a terminal, else a plain line now and then. */
 import { CLEAR_LINE } from '../../../kit/text_stream.ts';
-import type { Explored } from '../../../simulator/exhaustive/space.ts';
 import type { Tally } from '../../../simulator/fleet.ts';
+import type { Explored } from '../../../simulator/space.ts';
 import { shorten, type Terminal, widthOf } from '../cli/terminal.ts';
 
 const LIVE_MS = 100;

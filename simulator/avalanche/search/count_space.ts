@@ -3,7 +3,7 @@ import { inputsOf } from '../../../services/avalanche/core/conflicts.ts';
 import { resolve } from '../../../services/avalanche/core/resolve.ts';
 import { consensusRules } from '../../../services/avalanche/core/rules.ts';
 import type { ChainSnapshot, Limits, Report, Transaction, Vertex } from '../../../services/avalanche/core/types.ts';
-import type { Space } from '../../exhaustive/space.ts';
+import type { Space } from '../../space.ts';
 import { InvariantError } from '../../types.ts';
 import { LEAST_LIMITS } from '../limits.ts';
 import { SIGNATURE } from '../node.ts';

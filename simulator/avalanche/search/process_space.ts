@@ -9,7 +9,7 @@ import type {
   Transaction,
   Vertex,
 } from '../../../services/avalanche/core/types.ts';
-import type { Space } from '../../exhaustive/space.ts';
+import type { Space } from '../../space.ts';
 import { InvariantError } from '../../types.ts';
 import { areRivals } from '../duties.ts';
 import { SIGNATURE } from '../node.ts';
@@ -24,7 +24,7 @@ const HOSTILE: NodeIndex = 3;
 const NEVER = 1_000_000;
 
 interface State {
-  readonly process: Process;
+  readonly honest: Process;
   ticks: number;
   crashes: number;
   /** The vertices that the core has not taken since its start. They may come again. */
@@ -60,7 +60,7 @@ export class ProcessSpace implements Space<State, Move> {
 
   start(): State {
     return {
-      process: new Process(this.#surroundings),
+      honest: new Process(this.#surroundings),
       ticks: 0,
       crashes: 0,
       leftOut: [],
@@ -74,10 +74,10 @@ export class ProcessSpace implements Space<State, Move> {
   }
 
   moves(state: State): Move[] {
-    const { process, ticks, crashes } = state;
-    const { writing, core } = process;
+    const { honest, ticks, crashes } = state;
+    const { writing, core } = honest;
     const scope = this.#scope;
-    const isEarly = scope.verticesFirst === true && [...process.archive.vertices].length < scope.vertices;
+    const isEarly = scope.verticesFirst === true && [...honest.archive.vertices].length < scope.vertices;
     const mayCrash = crashes < scope.crashes && !isEarly;
     if (writing > 0) {
       const cuts = Array.from({ length: writing }, (_, written): Move => ({ type: 'crash', written, writing }));
@@ -86,30 +86,30 @@ export class ProcessSpace implements Space<State, Move> {
     if (scope.transactions.every((transaction) => core.stateOf(transaction) === 'spent')) return [];
     return [
       ...this.#vertexMoves(state),
-      ...(ticks < scope.ticks && !(scope.others === 'alike' && ownReport(process)) ? [{ type: 'tick' } as const] : []),
+      ...(ticks < scope.ticks && !(scope.others === 'alike' && ownReport(honest)) ? [{ type: 'tick' } as const] : []),
       ...(core.height < scope.checkpoints && !isEarly ? this.#checkpointMoves(state) : []),
       ...(mayCrash ? [{ type: 'crash', written: 0, writing } as const] : []),
     ];
   }
 
   apply(state: State, move: Move): boolean {
-    const { process } = state;
+    const { honest } = state;
     if (move.type === 'vertex') this.#send(state, move.vertex, move.isAsked);
-    else if (move.type === 'sync') process.sync();
+    else if (move.type === 'sync') honest.sync();
     else if (move.type === 'tick') {
       state.ticks += 1;
-      const report = this.#report(1, process.core.height + 1, { tips: [], loose: [] }, 'wish');
-      process.step({ type: 'statement', statement: { type: 'report', report } });
-      process.step({ type: 'tick' });
+      const report = this.#report(1, honest.core.height + 1, { tips: [], loose: [] }, 'wish');
+      honest.step({ type: 'statement', statement: { type: 'report', report } });
+      honest.step({ type: 'tick' });
     } else if (move.type === 'crash') {
       state.crashes += 1;
       state.leftOut = [];
-      process.crash(move.written);
+      honest.crash(move.written);
     } else if (!this.#certify(state, move)) return false;
     this.#observe(state);
     // Where no crash can come any more, the moment of a sync makes no difference.
-    while (state.crashes === this.#scope.crashes && process.writing > 0) {
-      process.sync();
+    while (state.crashes === this.#scope.crashes && honest.writing > 0) {
+      honest.sync();
       this.#observe(state);
     }
     return true;
@@ -117,16 +117,16 @@ export class ProcessSpace implements Space<State, Move> {
 
   /** Lets the votes leave, and checks that nothing accepted is rejected. */
   #observe(state: State): void {
-    const { process } = state;
-    const votes = process.sendVotes();
-    if (state.unstored !== null && process.storedHeight === state.unstored.height) state.unstored = null;
+    const { honest } = state;
+    const votes = honest.sendVotes();
+    if (state.unstored !== null && honest.storedHeight === state.unstored.height) state.unstored = null;
     if (this.#scope.others === 'anything') return;
     const isAccepted = (each: Transaction) =>
       state.accepted.includes(each) || votes.some(({ transaction }) => transaction === each);
     state.accepted = this.#scope.transactions.filter(isAccepted);
   }
 
-  #vertexMoves({ process: { archive }, leftOut }: State): Move[] {
+  #vertexMoves({ honest: { archive }, leftOut }: State): Move[] {
     const { transactions, vertices, vertexHeightMax, hasParents, limits } = this.#scope;
     const stored = [...archive.vertices].filter(({ issuer }) => issuer === HOSTILE);
     const heights = Array.from({ length: vertexHeightMax + 1 }, (_, height) => height);
@@ -147,17 +147,17 @@ export class ProcessSpace implements Space<State, Move> {
     return offered.flatMap((vertex) => ways.map((isAsked) => ({ type: 'vertex', vertex, isAsked }) as const));
   }
 
-  #checkpointMoves({ process, unstored }: State): CheckpointMove[] {
+  #checkpointMoves({ honest, unstored }: State): CheckpointMove[] {
     if (unstored !== null) return [unstored];
-    const ids = [...process.archive.vertices].map(({ id }) => id);
+    const ids = [...honest.archive.vertices].map(({ id }) => id);
     const move = (majority: CheckpointMove['majority'], ...minorities: Id[]) =>
-      this.#intern(`${process.core.height}/${majority}/${minorities}`, {
+      this.#intern(`${honest.core.height}/${majority}/${minorities}`, {
         type: 'checkpoint' as const,
-        height: process.core.height + 1,
+        height: honest.core.height + 1,
         majority,
         minorities,
       });
-    if (this.#scope.others === 'alike') return ownReport(process) === undefined ? [] : [move('as the process')];
+    if (this.#scope.others === 'alike') return ownReport(honest) === undefined ? [] : [move('as the process')];
     return [
       move([]),
       ...ids.map((id) => move([id])),
@@ -167,26 +167,26 @@ export class ProcessSpace implements Space<State, Move> {
   }
 
   #send(state: State, vertex: Vertex, isAsked: boolean): void {
-    const { process } = state;
-    const before = process.core.underWay.vertices;
+    const { honest } = state;
+    const before = honest.core.underWay.vertices;
     // A query about two vertices is answered at once, and leaves nothing behind but the request.
     const query = { type: 'query', poll: 0, vertices: [vertex.id, vertex.id] } as const;
-    if (isAsked) process.step({ type: 'message', from: HOSTILE, message: query });
-    process.take(vertex);
+    if (isAsked) honest.step({ type: 'message', from: HOSTILE, message: query });
+    honest.take(vertex);
     state.leftOut = state.leftOut.filter((other) => other !== vertex);
-    if (process.core.underWay.vertices === before) state.leftOut = [...state.leftOut, vertex];
+    if (honest.core.underWay.vertices === before) state.leftOut = [...state.leftOut, vertex];
   }
 
   /** @returns false if the reports show a vertex that the process cannot have at this height: nobody would certify that */
   #certify(state: State, move: CheckpointMove): boolean {
-    const { process } = state;
+    const { honest } = state;
     const { height, majority, minorities } = move;
-    const most = majority === 'as the process' ? ownReport(process)! : { tips: majority, loose: [] };
+    const most = majority === 'as the process' ? ownReport(honest)! : { tips: majority, loose: [] };
     const [ofHostile, ofSecond] = minorities.map((id) => ({ tips: [id], loose: [] }));
     const contents = [most, ofSecond ?? most, ofHostile ?? { tips: [], loose: [] }];
     const reports = contents.map((content, place) => this.#report(place + 1, height, content, 'report'));
-    process.archive.put({ kind: 'reports', reports });
-    const events = process.stepAndFind({ type: 'certificates', certificates: [this.#certificate(height, reports)] });
+    honest.archive.put({ kind: 'reports', reports });
+    const events = honest.stepAndFind({ type: 'certificates', certificates: [this.#certificate(height, reports)] });
     state.unstored = move;
     for (const { type, transaction: id } of events) {
       const final = type === 'final' && this.#scope.transactions.find((each) => each.id === id);
@@ -194,7 +194,7 @@ export class ProcessSpace implements Space<State, Move> {
       if (lost)
         throw new InvariantError('safety', 'acceptance', `${lost.id} was accepted, and its rival ${id} is final`);
     }
-    return process.core.height === height;
+    return honest.core.height === height;
   }
 
   #vertex(transaction: Transaction, height: Height, parents: readonly Id[]): Vertex {

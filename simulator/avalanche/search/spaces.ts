@@ -1,4 +1,4 @@
-import type { Space } from '../../exhaustive/space.ts';
+import type { Space } from '../../space.ts';
 import type { AvalancheVariation } from '../types.ts';
 import { CountSpace } from './count_space.ts';
 import { ProcessSpace } from './process_space.ts';

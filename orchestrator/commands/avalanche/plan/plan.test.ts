@@ -98,7 +98,7 @@ test('an overload is more than the pods request', () => {
   expect(plan(run(1000, 12_000, 1)).warnings.slice(0, 3)).toEqual([
     'the load reaches 12,000 transactions a second, and this size takes about 10,200: the rest is refused',
     'a pod uses 4 cores, and requests 1',
-    'a pod uses 1.98 GB, and requests 1 GiB',
+    'a pod uses 1.84 GB, and requests 1 GiB',
   ]);
 });
 

@@ -2,15 +2,15 @@
 import { randomBytes } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { freeBytes } from '../../kit/free_bytes.ts';
-import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
-import { Account } from '../../services/avalanche/client/account.ts';
-import { type Id, SEQUENCE_WINDOW, VERTEX_HEIGHTS_MAX, type Vertex } from '../../services/avalanche/core/types.ts';
-import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../services/avalanche/signatures/algorithm.ts';
-import { Archive } from '../../services/avalanche/storage/archive.ts';
-import { type AvalancheProcess, TestCluster } from '../../services/avalanche/testing/cluster.ts';
-import { accountOf, digest, transactionIdOf } from '../../services/avalanche/wire/digest.ts';
-import { alone, type Findings } from '../bench.ts';
+import { freeBytes } from '../../../kit/free_bytes.ts';
+import type { BenchContext } from '../../../orchestrator/model/benchmark.ts';
+import { Account } from '../../../services/avalanche/client/account.ts';
+import { type Id, SEQUENCE_WINDOW, VERTEX_HEIGHTS_MAX, type Vertex } from '../../../services/avalanche/core/types.ts';
+import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../../services/avalanche/signatures/algorithm.ts';
+import { Archive } from '../../../services/avalanche/storage/archive.ts';
+import { type AvalancheProcess, TestCluster } from '../../../services/avalanche/testing/cluster.ts';
+import { accountOf, digest, transactionIdOf } from '../../../services/avalanche/wire/digest.ts';
+import { alone, type Findings } from '../../bench.ts';
 
 export const ARCHIVE_METRICS = ['archive_bytes', 'archive_start_seconds', 'archive_memory_bytes'];
 

@@ -4,9 +4,9 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { until } from '../../kit/until.ts';
-import { Grid } from '../../services/avalanche/transport/tls/grid.ts';
-import { openTlsTransport } from '../../services/avalanche/transport/tls/tls_transport.ts';
+import { until } from '../../../kit/until.ts';
+import { Grid } from '../../../services/avalanche/transport/tls/grid.ts';
+import { openTlsTransport } from '../../../services/avalanche/transport/tls/tls_transport.ts';
 
 const PROCESSES = 1000;
 /** About as long as a report or a ballot. */

@@ -3,10 +3,10 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { programCommand } from '../../kit/node_command.ts';
-import { freePorts } from '../../kit/testing/ports.ts';
-import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
-import { alone, type Findings } from '../bench.ts';
+import { programCommand } from '../../../kit/node_command.ts';
+import { freePorts } from '../../../kit/testing/ports.ts';
+import type { BenchContext } from '../../../orchestrator/model/benchmark.ts';
+import { alone, type Findings } from '../../bench.ts';
 
 export const PEER_METRICS = ['grid_memory_bytes_1000', 'mesh_memory_bytes_1000'];
 
