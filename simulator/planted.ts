@@ -5,7 +5,7 @@ export interface PlantedBug<Variation> {
   readonly mistake: string;
   /** The invariants of which one must be the first to notice. */
   readonly caughtBy: readonly string[];
-  /** From seed 1 on, it is noticed within so many seeds. */
+  /** From seed 1 on, it is noticed within so many seeds. Infinite if only the exhaustive search finds it. */
   readonly seedsMax: number;
   readonly variation: Variation;
 }

@@ -114,7 +114,7 @@ export const plantedAvalancheBugs: readonly Bug[] = [
     name: 'guest-after-start',
     mistake: 'a start makes a guest of a vertex that the node has voted on',
     caughtBy: ['votes', 'reports'],
-    seedsMax: 1000,
+    seedsMax: Number.POSITIVE_INFINITY,
     variation: { rules: { storesLaterPlaces: false } },
   },
 ];

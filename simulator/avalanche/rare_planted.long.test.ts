@@ -6,5 +6,5 @@ import { plantedAvalancheBugs } from './planted.ts';
 
 testPlantedBugs(
   'avalanche',
-  plantedAvalancheBugs.filter((bug) => !isSoonNoticed(bug)),
+  plantedAvalancheBugs.filter((bug) => !isSoonNoticed(bug) && Number.isFinite(bug.seedsMax)),
 );
