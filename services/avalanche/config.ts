@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { type Parsed, parseConfiguration, type Values } from '../../kit/configuration.ts';
 import { NODE_SCHEMA } from './flags.ts';
-import { MESH_MAX_PER_NODE } from './transport/tls/grid.ts';
+import { defaultMeshMax } from './transport/tls/grid.ts';
 
 type NodeValues = Values<typeof NODE_SCHEMA>;
 
@@ -59,7 +59,7 @@ export function parseAvalancheConfig(
   const config: AvalancheConfig = {
     ...others,
     nodeId: process,
-    isGrid: others.transport === 'tls' && addresses.length > (meshMax ?? MESH_MAX_PER_NODE * others.hostNodes),
+    isGrid: others.transport === 'tls' && addresses.length > (meshMax ?? defaultMeshMax(others.hostNodes)),
     processes: Math.max(1, addresses.length),
     peers: addresses.map((address, place) => ({ process: place, address })).filter((peer) => peer.process !== process),
     peerPort: addresses.length < 2 ? null : (peerPort ?? portOf(addresses[process]!)),

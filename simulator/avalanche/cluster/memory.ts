@@ -1,5 +1,5 @@
 /** The memory of a process. `docs/guides/simulation.md` says how each figure was measured on real ones. */
-import { Grid, MESH_MAX_PER_NODE } from '../../../services/avalanche/transport/tls/grid.ts';
+import { defaultMeshMax, Grid } from '../../../services/avalanche/transport/tls/grid.ts';
 import { BYTES } from './costs.ts';
 
 export const MEMORY_BYTES = {
@@ -30,7 +30,7 @@ export interface Holdings {
 
 /** The grid of a network that is too large for connections between all its processes. */
 export function gridOf({ nodes, processes }: Pick<Holdings, 'nodes' | 'processes'>): Grid | null {
-  return processes > (MESH_MAX_PER_NODE * nodes) / processes ? new Grid(processes) : null;
+  return processes > defaultMeshMax(nodes / processes) ? new Grid(processes) : null;
 }
 
 /** An estimate for one process. */

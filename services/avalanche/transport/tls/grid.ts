@@ -1,6 +1,11 @@
 /** Each node may cost its process so many peers, of 0.35 MB each, before connections to all are too dear. */
 export const MESH_MAX_PER_NODE = 256;
 
+/** The most processes that all connect to each other, unless `--mesh-max` says otherwise. */
+export function defaultMeshMax(hostNodes: number): number {
+  return MESH_MAX_PER_NODE * hostNodes;
+}
+
 /**
  * The processes in about √P rows and columns. Those of one row or one column are neighbours. Any two others have one or
  * two neighbours in common. The rows are the groups of `relay/groups.ts`, so a relay and its members are neighbours.
