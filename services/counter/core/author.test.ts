@@ -106,3 +106,13 @@ test('what a server has rejected can be taken back, unless an earlier copy may s
   expect(settled).toEqual(['2 counted']);
   expect(replica.counters.get('c')!.value()).toBe(2n);
 });
+
+test('a request with the key of another one is refused, also if the node learns of it from a snapshot', () => {
+  author.submit({ name: 'c', amount: 1, key: [7, 7, 7, 1] });
+  store(decodeMessage(author.next()!.bytes));
+  author.submit({ name: 'c', amount: 2, key: [7, 7, 7, 2] });
+  author.submit({ name: 'c', amount: 3, key: [8, 8, 8, 3] });
+  replica.apply(replica.sequence + 1, decodeMessage(author.next()!.bytes));
+  author.rebase(replica);
+  expect(settled).toEqual(['1 counted', '2 reused', '3 counted']);
+});

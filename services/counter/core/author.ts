@@ -204,7 +204,7 @@ export class Author<O extends Operation> {
     const member = replica.members.get(node);
     if (member === undefined) return;
     if (this.#flight !== null && member.actor === this.#actor && member.batch === this.#flight.batch)
-      this.#settle(NONE);
+      this.#settle(this.#reusedIn(this.#flight));
     const isOwn = member.life === life;
     if (!isOwn && this.#actor !== 0) this.#isDeposed = true;
     else if (isOwn && this.#actor === 0 && member.index !== undefined) this.#begin(member.actor);
@@ -248,7 +248,7 @@ export class Author<O extends Operation> {
   }
 
   #settle(repeated: ReadonlySet<number>): void {
-    const operations = this.#flight?.operations ?? [];
+    const { operations } = this.#flight!;
     this.#flight = null;
     this.#reply = null;
     let keyed = 0;
@@ -256,6 +256,12 @@ export class Author<O extends Operation> {
       const isRepeated = operation.key !== undefined && repeated.has(keyed++);
       this.#end(operation, isRepeated ? this.#outcomeOf(operation.key!) : 'counted');
     }
+  }
+
+  /** A snapshot does not say which keys of a delta were known before. It does show those that another request has. */
+  #reusedIn({ operations }: Flight<O>): ReadonlySet<number> {
+    const keys = operations.flatMap(({ key }) => (key === undefined ? [] : [key]));
+    return new Set(keys.flatMap((key, place) => (this.#outcomeOf(key) === 'reused' ? [place] : [])));
   }
 
   #end(operation: O, outcome: Outcome): void {
@@ -398,7 +404,6 @@ export class Author<O extends Operation> {
 }
 
 const EMPTY = new PnCounter();
-const NONE: ReadonlySet<number> = new Set();
 
 /** Free of the writer's larger buffer, since it may be sent again. */
 function copy(bytes: Uint8Array): Uint8Array {
