@@ -55,6 +55,24 @@ test('with too few cores a run cannot pass, and fails only by a critical alert t
     expect(conclude(enough, [firing('k6_operations_total > 0')]).result).toBe('fail');
 });
 
+test.each([
+  ['http_req_duration', 'inconclusive'],
+  ['dropped_iterations', 'inconclusive'],
+  ['checks', 'fail'],
+  ['stale_reads', 'fail'],
+])('with too few cores, a crossed threshold on %s makes the run %s', (metric, result) => {
+  const input = inputOf();
+  const { scenario, runtime } = input.record;
+  const record = {
+    ...input.record,
+    backend: 'processes',
+    scenario: { ...scenario, cores: 4 },
+    runtime: { ...runtime, cores: 2 },
+  };
+  const load = { ...input.load!, crossed: [{ metric, expression: 'count<1', value: 3 }] };
+  expect(verdictOf({ ...input, record, load }).result).toBe(result);
+});
+
 test('a missed objective fails the run', () => {
   const scenario = { objectives: { availability: { unit: 'ratio', value: 0.999 } } };
   expect(verdictOf(inputOf({ scenario, requests: [{ all: 72 }, { all: 48, outcome: 'error' }] }))).toMatchObject({

@@ -9,7 +9,7 @@ import { watchesTest } from './evidence/judged.ts';
 import { gatherEvidence } from './evidence/list.ts';
 import { EXIT_CODE_CALLED_FAILED, EXIT_CODE_THRESHOLDS, faultWindows, runReasons } from './facts.ts';
 import { isAboutSpeed } from './machine.ts';
-import { thresholdReasons, withMachine } from './thresholds.ts';
+import { type CrossedThreshold, measuresSpeed, thresholdReasons, withMachine } from './thresholds.ts';
 import { unattendedCriterion, unattendedThreshold } from './unattended.ts';
 
 /**
@@ -35,8 +35,9 @@ export function verdictOf(given: EvidenceInput): Verdict {
   // Two criteria on one alert may fail by the same firing.
   const missed = [...new Set(failing.map(sentenceOf)), ...k6Reasons.failed, ...texts('fail')];
   const lack = lackOfCores(record);
-  // Too few cores excuse what is slow or refused, but no critical alert about anything else.
-  const failed = lack === undefined ? missed : [...new Set(failing.filter(isBroken).map(sentenceOf))];
+  // Too few cores excuse what is slow or refused, but no critical alert, threshold or check about anything else.
+  const broken = [...new Set(failing.filter(isBroken).map(sentenceOf)), ...k6Reasons.broken];
+  const failed = lack === undefined ? missed : broken;
   const excused = lack === undefined ? [] : [lack, ...missed.filter((reason) => !failed.includes(reason))];
   // The run's own reasons come first, because whatever ended the run explains the others.
   const open = [...new Set([...runReasons(record), ...excused, ...texts('inconclusive'), ...k6Reasons.open])];
@@ -63,22 +64,27 @@ function excuseMonitoringGap(result: CriterionResult): CriterionResult {
 
 /**
  * The reasons that come from k6: crossed thresholds and `exec.test.fail()`. A threshold is `open` rather than `failed`
- * if the system did not cause it. There are none where only safety is judged.
+ * if the system did not cause it. `broken` are the failures that slowness does not explain. There are none where only
+ * safety is judged.
  */
 function foundByK6({ record, load, machine }: EvidenceInput, criteria: readonly CriterionResult[]) {
-  if (record.scenario.judge === 'safety') return { failed: [], open: [] };
+  if (record.scenario.judge === 'safety') return { failed: [], broken: [], open: [] };
   const { from = 0, to = from, exitCode, logPath } = record.load ?? {};
   const crossed = withMachine(load?.crossed ?? [], machine, { from, to }, faultWindows(record, to)).map((threshold) =>
     bridgedThreshold(record, unattendedThreshold(record, threshold)),
   );
-  const reasons = (isExcused: boolean) => {
-    const some = crossed.filter(({ because }) => (because !== undefined) === isExcused);
-    return thresholdReasons(some, criteria, record.scenario.notJudged);
-  };
-  const failed = reasons(false);
+  const reasons = (some: readonly CrossedThreshold[]) => thresholdReasons(some, criteria, record.scenario.notJudged);
+  const unexcused = crossed.filter(({ because }) => because === undefined);
+  const failed = reasons(unexcused);
   if (exitCode === EXIT_CODE_THRESHOLDS && crossed.length === 0)
     failed.push(`k6 crossed a threshold that comes from the objectives: see ${logPath}`);
-  if (exitCode === EXIT_CODE_CALLED_FAILED)
-    failed.push(`the load script called the test failed (\`exec.test.fail()\`): see ${logPath}`);
-  return { failed, open: reasons(true) };
+  const called =
+    exitCode === EXIT_CODE_CALLED_FAILED
+      ? [`the load script called the test failed (\`exec.test.fail()\`): see ${logPath}`]
+      : [];
+  return {
+    failed: [...failed, ...called],
+    broken: [...reasons(unexcused.filter((each) => !measuresSpeed(each))), ...called],
+    open: reasons(crossed.filter(({ because }) => because !== undefined)),
+  };
 }
