@@ -1,5 +1,8 @@
 /** Which parts of a core the seeds have run, from V8's coverage of blocks. */
 
+import { readdirSync, readFileSync } from 'node:fs';
+import { whyOutOfReach } from './out_of_reach.ts';
+
 /** By the URL of a file: for each character of its source, 1 if it has run. */
 export type Reached = Readonly<Record<string, Uint8Array>>;
 
@@ -13,14 +16,25 @@ export interface ScriptCoverage {
 
 /** A piece of source that has never run. */
 export interface Unreached {
+  /** From `services/` on. */
+  readonly file: string;
   /** Of its first character, from 1. */
   readonly line: number;
   /** Its first line. */
   readonly text: string;
+  /** Why no seed can reach it, if none can. */
+  readonly reason?: string;
 }
 
 /** The files of the cores, without those that misbehave or test. */
 const CORE = /\/services\/[^/]+\/core\/(?!byzantine\/|(.*\/)?testing\/)/;
+
+/** The URLs of the files of a system's core. */
+export function coreFiles(system: string): string[] {
+  const folder = new URL(`../services/${system}/core/`, import.meta.url);
+  const urls = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => new URL(name, folder).href);
+  return urls.filter((url) => CORE.test(url) && /(?<!\.test|\.d)\.[jt]s$/.test(url));
+}
 
 export function reachedIn(scripts: readonly ScriptCoverage[], system: string): Reached {
   const own = scripts.filter(({ url }) => CORE.test(url) && url.includes(`/services/${system}/core/`));
@@ -48,8 +62,17 @@ const COMMENT = /\/\*[\s\S]*?\*\/|\/\/.*/g;
 /** Closing brackets, and what only throws: no seed is meant to reach a broken assertion. */
 const NO_BRANCH = /^[\s});]*$|^(\?\?\s*|\{\s*|else\s+)?(throw|(return )?fail\(|assert\(\s*false)/;
 
-/** The branches and functions of a file that have never run. */
-export function unreachedIn(source: string, reached: Uint8Array): Unreached[] {
+/** The branches and functions that have never run. */
+export function unreachedBranches(reached: Reached): Unreached[] {
+  return Object.keys(reached)
+    .sort()
+    .flatMap((url) => unreachedIn(url, reached[url]!));
+}
+
+function unreachedIn(url: string, reached: Uint8Array): Unreached[] {
+  const file = url.slice(url.lastIndexOf('services/'));
+  const source = readFileSync(new URL(url), 'utf8');
+  const lines = source.split('\n');
   const found: Unreached[] = [];
   for (let from = reached.indexOf(0); from !== -1 && from < source.length; ) {
     const next = reached.indexOf(1, from);
@@ -57,8 +80,10 @@ export function unreachedIn(source: string, reached: Uint8Array): Unreached[] {
     const piece = source.slice(from, to).replaceAll(COMMENT, (comment) => comment.replaceAll(/[^\n]/g, ' '));
     const start = piece.search(/[^\s});]/);
     const code = piece.slice(Math.max(0, start));
-    if (start !== -1 && !NO_BRANCH.test(code))
-      found.push({ line: source.slice(0, from + start).split('\n').length, text: code.split('\n')[0]!.trim() });
+    if (start !== -1 && !NO_BRANCH.test(code)) {
+      const line = source.slice(0, from + start).split('\n').length;
+      found.push({ file, line, text: code.split('\n')[0]!.trim(), reason: whyOutOfReach(file, lines[line - 1]!) });
+    }
     from = next === -1 ? -1 : reached.indexOf(0, next);
   }
   return found;

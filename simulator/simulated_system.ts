@@ -13,4 +13,6 @@ export interface SimulatedSystem {
   run(plan: Plan, options: RunOptions & { readonly bug: string | null }): Outcome;
   /** What `--exhaustive` searches, if the system has anything. @param bug name of a planted one, or null */
   spaces?(bug: string | null): readonly Space[];
+  /** The parts of the system that no space covers. */
+  readonly notSearched?: string;
 }

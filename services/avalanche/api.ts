@@ -79,7 +79,7 @@ export interface PeerView {
   readonly forwarder?: number;
 }
 
-/** A poll in the terms of Snowflake+: one round that asks all stake. Both thresholds are `alphaAccepted`. */
+/** The parameters of Snowflake+, as avalanchego names them. A node's poll is one round that asks all stake. */
 export interface SnowflakeParameters {
   readonly sampleSize: number;
   readonly alphaPreference: number;

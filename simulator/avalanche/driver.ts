@@ -6,6 +6,7 @@ import type { World } from '../world.ts';
 import { Clients, PATIENCE } from './clients.ts';
 import { Conspiracy, LATE, type Late } from './conspiracy.ts';
 import { simulatedDigest, transactionOf } from './digest.ts';
+import { forgedCertificate } from './forgery.ts';
 import { Invariants } from './invariants.ts';
 import { type NodeParts, SimulatedNode } from './node.ts';
 import { recover } from './recovery.ts';
@@ -73,7 +74,10 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
   }
 
   deliver(to: NodeNumber, letter: Letter): void {
-    this.#node(to).receive(letter);
+    const node = this.#node(to);
+    node.receive(letter);
+    const forged = forgedCertificate(this.#plan.setup.adversary, letter);
+    if (forged !== null) node.receive(forged);
   }
 
   timer(node: NodeNumber, what: number, data: unknown): void {

@@ -98,12 +98,16 @@ export class Hostile implements ConsensusNode {
     return { ...content, id: simulatedDigest.report(content), signature: UNSIGNED };
   }
 
-  /** Proposes just enough reports, preferring those that show the fewest of the adversary's targets. */
+  /**
+   * Proposes just enough reports, preferring those that show the fewest of the adversary's targets. At every third
+   * height it takes a report of several nodes first, so that one of them may count twice.
+   */
   #propose(proposal: Proposal): Proposal {
     const { height, previous } = proposal.checkpoint;
     const byReporter = new Map<NodeIndex, Report>();
     const { targets } = this.#insight;
-    const harm = ({ shows }: SeenReport) => targets.filter((id) => shows.has(id)).length;
+    const harm = ({ shows, report }: SeenReport) =>
+      height % 3 === 0 && signersOf(report).length > 1 ? -1 : targets.filter((id) => shows.has(id)).length;
     let stake = 0;
     for (const { report } of this.#insight.reports(height).toSorted((a, b) => harm(a) - harm(b))) {
       if (byReporter.has(report.reporter) || this.#electorate.isQuorum(stake)) continue;

@@ -35,7 +35,7 @@ export class VertexAttacks {
   tick(mayBurst: boolean): Trouble {
     const transaction = this.#insight.someTransaction(this.#random);
     if (transaction === null || this.#random.integer(0, RARITY) > 0) return NOTHING;
-    switch (this.#random.integer(0, mayBurst ? 7 : 5)) {
+    switch (this.#random.integer(0, mayBurst ? 9 : 5)) {
       case 0:
         return { ...NOTHING, statements: [this.#misdate(transaction)] };
       case 1:
@@ -46,6 +46,10 @@ export class VertexAttacks {
         return { ...NOTHING, statements: this.#buildOnVoid(transaction) };
       case 4:
         return this.#replay();
+      case 5:
+        return { ...NOTHING, statements: this.#diamond(transaction) };
+      case 6:
+        return { ...NOTHING, statements: this.#premature() };
       default:
         return this.#burst(transaction);
     }
@@ -100,6 +104,23 @@ export class VertexAttacks {
       const statement = { type: 'vertex', vertex } as const;
       return i === chain.length - 1 ? { statement, ...this.#audience() } : { statement, to: [] };
     });
+  }
+
+  /** Three vertices that wait for the next checkpoint, because their root does. The last is reached in two ways. */
+  #diamond(transaction: Transaction): Stated[] {
+    const { height } = this.#insight;
+    const root = this.#vertex(height + 1, [], transaction);
+    const side = this.#vertex(height, [root.id], transaction);
+    const parents = [root.id, side.id].slice(0, this.#limits.parents);
+    const tip = this.#vertex(height, parents, transaction);
+    return [root, side, tip].map((vertex) => ({ statement: { type: 'vertex', vertex } }));
+  }
+
+  /** A transaction whose sequence is beyond the window of its account, so that its vertex waits until it is void. */
+  #premature(): Stated[] {
+    if (this.#insight.isHealed) return [];
+    const transaction = transactionOf(OWN_ACCOUNT - 1, [this.#limits.sequenceWindow], 0);
+    return [{ statement: { type: 'vertex', vertex: this.#vertex(this.#insight.height, [], transaction) } }];
   }
 
   /** A vertex that is voted on, with a parent so old that no snapshot needs it. */

@@ -3,7 +3,7 @@ import type { Outcome } from '../../services/counter/core/author.ts';
 import type { KeyWords } from '../../services/counter/core/key_table.ts';
 import { happens } from '../distribution.ts';
 import { StarClients, type StarRequest } from '../star/clients.ts';
-import type { NodeNumber, Target } from '../types.ts';
+import { InvariantError, type NodeNumber, type Target } from '../types.ts';
 import type { World } from '../world.ts';
 import type { SimulatedNode, SimulatedOperation } from './node.ts';
 import type { Reference, Tracked } from './reference.ts';
@@ -21,6 +21,8 @@ export class Clients extends StarClients<Request, SimulatedNode, SimulatedOperat
   readonly #reference: Reference;
   readonly #random;
   #count = 0;
+  /** The key of the last operation that is known to be in the stream. */
+  #counted: KeyWords | undefined;
   readonly counts = { 'clients.answered': 0, 'clients.unknown': 0, 'clients.retries': 0, 'clients.repeated': 0 };
 
   constructor(
@@ -38,12 +40,19 @@ export class Clients extends StarClients<Request, SimulatedNode, SimulatedOperat
 
   begin(operation: CounterOperation): void {
     const { type, counter, digit, idempotent } = operation;
-    const { hi, lo } = hash64(`key ${++this.#count}`);
-    const isKeyed = idempotent && type === 'add';
+    if (type === 'reuse' && this.#counted === undefined) return;
+    const key = type !== 'read' && idempotent ? this.#keyFor(operation) : undefined;
     const tracked = this.#reference.track(counter, type === 'add' ? digit : null);
     const place = this.placeOf(operation.node);
     this.open += 1;
-    this.ask({ operation, tracked, key: isKeyed ? [hi, lo, 0, digit] : undefined, place, attempts: 0, isOpen: true });
+    this.ask({ operation, tracked, key, place, attempts: 0, isOpen: true });
+  }
+
+  /** The last word of a key says what was asked for. */
+  #keyFor({ type, digit }: CounterOperation): KeyWords {
+    if (type === 'reuse') return [this.#counted![0], this.#counted![1], 0, this.#counted![3] + 1];
+    const { hi, lo } = hash64(`key ${++this.#count}`);
+    return [hi, lo, 0, digit];
   }
 
   protected unanswered(request: Request): void {
@@ -68,7 +77,10 @@ export class Clients extends StarClients<Request, SimulatedNode, SimulatedOperat
     tracked.state = 'open';
     const attempt = request.attempts;
     const answer = (outcome: Outcome) => this.#answered(request, attempt, node, outcome);
-    const asked: SimulatedOperation = { name, amount, answer, key };
+    const refuse = () => {
+      if (request.isOpen && request.attempts === attempt) this.again(request);
+    };
+    const asked: SimulatedOperation = { name, amount, answer, refuse, key };
     this.wait(request, node, asked);
     node.add(asked);
   }
@@ -76,7 +88,13 @@ export class Clients extends StarClients<Request, SimulatedNode, SimulatedOperat
   #answered(request: Request, attempt: number, node: SimulatedNode, outcome: Outcome): void {
     if (!request.isOpen || request.attempts !== attempt) return;
     if (happens(this.#random, this.#setup.answerLoss)) return;
-    this.#reference.acknowledged(request.tracked, node.number);
+    const { operation, key, tracked } = request;
+    if ((outcome === 'reused') !== (operation.type === 'reuse'))
+      throw new InvariantError('safety', 'exactly-once', `node ${node.number} answers ${outcome} to ${operation.type}`);
+    if (operation.type === 'add') {
+      this.#reference.acknowledged(tracked, node.number);
+      if (this.#setup.durability === 'stream') this.#counted = key ?? this.#counted;
+    }
     if (outcome === 'repeated') this.counts['clients.repeated'] += 1;
     this.#end(request, 'clients.answered');
   }

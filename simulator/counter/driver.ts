@@ -45,10 +45,13 @@ export class CounterDriver extends StarDriver<CounterMessage, CounterOperation, 
     if (node !== SERVER) this.node(node).start();
   }
 
-  override act({ node }: CounterAction): void {
+  override act({ type, node }: CounterAction): void {
     const target = this.find(node);
+    if (target === null) return;
     const other = this.nodes.find(({ number, isUp, isReady }) => number !== target && isUp && isReady);
-    if (target !== null) other?.retire(target);
+    if (type === 'leave') this.node(target).leave();
+    else if (type === 'twin') other?.joinAs(target);
+    else other?.retire(target);
   }
 
   protected checkFinal(): void {

@@ -1,7 +1,20 @@
+import { assert } from '../../kit/assert.ts';
 import { MalformedError } from '../../kit/binary.ts';
-import { Author, type Operation, type Outcome } from '../../services/counter/core/author.ts';
+import {
+  Author,
+  type Operation,
+  type Outcome,
+  type Publication,
+  type Reply,
+} from '../../services/counter/core/author.ts';
 import { Inbox } from '../../services/counter/core/inbox.ts';
-import { decodeMessage, encodeMessage, type JournalPlace, type Message } from '../../services/counter/core/messages.ts';
+import {
+  decodeMessage,
+  encodeMessage,
+  type JournalPlace,
+  type Message,
+  NewerFormatError,
+} from '../../services/counter/core/messages.ts';
 import { Replica } from '../../services/counter/core/replica.ts';
 import { decodeSnapshot, encodeSnapshot } from '../../services/counter/core/snapshot.ts';
 import { SERVER } from '../star/driver.ts';
@@ -15,6 +28,8 @@ const JOURNAL = 0;
 export interface SimulatedOperation extends Operation {
   /** Called at most once. */
   readonly answer: (outcome: Outcome) => void;
+  /** Called instead of `answer` if the operation will never count. */
+  readonly refuse?: () => void;
 }
 
 /** Told of what must hold at every step. */
@@ -36,7 +51,10 @@ export class SimulatedNode {
   #inbox = new Inbox<Uint8Array>(0);
   #author: Author<SimulatedOperation> | null = null;
   #ticket = 0;
+  #sent: Publication | null = null;
   #sentAt = 0;
+  /** The gap in the inbox that was asked for last. */
+  #gap: number | null = null;
   /** The operations in the journal on disk. No client waits for an answer to them. */
   #journal: Operation[] = [];
   #journaled = 0;
@@ -68,9 +86,7 @@ export class SimulatedNode {
 
   start(): void {
     this.isUp = true;
-    this.isReady = false;
     this.#begin();
-    this.#follow();
     this.#world.timer(this.number, this.#setup.patienceUs, NodeTimer.patience);
   }
 
@@ -125,7 +141,7 @@ export class SimulatedNode {
 
   receive(message: CounterMessage): void {
     if (message.type === 'reply') {
-      if (message.ticket === this.#ticket && this.#sent !== null) this.#author!.answered(this.#sent, message.reply);
+      if (message.ticket === this.#ticket && this.#sent !== null) this.#answered(this.#sent, message.reply);
     } else if (message.type === 'snapshot') {
       const replica = decodeSnapshot(message.bytes, this.#keysMax());
       if (replica.sequence > this.replica.sequence) {
@@ -140,34 +156,59 @@ export class SimulatedNode {
           ? [[message.sequence, message.bytes] as const]
           : this.#inbox.take(message.sequence, message.bytes);
       for (const [sequence, bytes] of turns) this.#apply(sequence, bytes);
+      this.#askForGap();
       this.#arrivedAt(message.last);
     } else if (message.type === 'end') this.#arrivedAt(message.last);
     this.#flush();
   }
 
-  /** Another node says of this one that it is gone. */
+  /** Says of another node that it is gone. */
   retire(node: NodeNumber): void {
     const member = this.replica.members.get(node);
-    if (member?.index === undefined) return;
-    const bytes = new Uint8Array(encodeMessage({ kind: 'retire', node, actor: member.actor }));
+    if (member?.index !== undefined) this.#publishAs({ kind: 'retire', node, actor: member.actor }, member.last);
+  }
+
+  /** Joins under the number of another node, as a second process with a copy of its directory would. */
+  joinAs(node: NodeNumber): void {
+    const after = this.replica.members.get(node)?.last ?? 0;
+    this.#publishAs({ kind: 'join', node, life: `twin ${this.#world.now}` }, after);
+  }
+
+  /** Retires its actor when all its operations are counted, and then starts again. */
+  leave(): void {
+    this.#author!.leave();
+    this.#flush();
+  }
+
+  #publishAs(message: Message, after: number): void {
     this.#world.send(this.number, SERVER, {
       type: 'publish',
       from: this.number,
       ticket: -1,
-      subject: node,
-      after: member.last,
-      id: `retire ${member.actor} by ${this.number} after ${member.last}`,
-      bytes,
+      subject: message.node,
+      after,
+      id: `${message.kind} ${message.node} by ${this.number} after ${after}`,
+      bytes: new Uint8Array(encodeMessage(message)),
     });
   }
 
-  #sent: Parameters<Author<SimulatedOperation>['answered']>[0] | null = null;
+  #answered(publication: Publication, reply: Reply): void {
+    this.#author!.answered(publication, reply);
+    if (reply.kind === 'rejected') for (const { refuse } of this.#author!.withdrawAll()) refuse?.();
+  }
+
+  #askForGap(): void {
+    const { missing } = this.#inbox;
+    if (missing !== null && this.#gap === null) this.#follow();
+    this.#gap = missing;
+  }
 
   #keysMax(): number {
     return this.#variation.keysMax ?? this.#setup.keysMax;
   }
 
   #begin(): void {
+    this.isReady = false;
     this.replica = new Replica(this.#keysMax(), this.#setup.unhashedMax);
     this.#inbox = new Inbox(0);
     this.#author = new Author({
@@ -182,6 +223,7 @@ export class SimulatedNode {
       const journal = isKnown ? operation.journal! : this.#nextPlace();
       this.#author.submit({ ...operation, journal, answer: () => {} });
     }
+    this.#follow();
   }
 
   #arrivedAt(last: number): void {
@@ -195,8 +237,12 @@ export class SimulatedNode {
   /** Only once the stream was read to its end is it known what stands last on the node's subject, and which of its operations were counted. */
   #flush(): void {
     if (!this.isReady) return;
-    const { messageBytes } = this.#setup;
-    const publication = this.#author!.next(messageBytes[this.#ticket % messageBytes.length]);
+    const { messageBytes, delta } = this.#setup;
+    const author = this.#author!;
+    const publication = author.next(messageBytes[this.#ticket % messageBytes.length]);
+    assert(author.underWay.length <= delta.operations, 'a delta has more operations than its limit');
+    // The product ends in both cases, and its supervisor starts it again.
+    if (author.isDeposed || author.isGone) this.#begin();
     if (publication === null) return;
     this.#sent = publication;
     this.#sentAt = this.#world.now;
@@ -215,7 +261,7 @@ export class SimulatedNode {
     try {
       message = decodeMessage(bytes);
     } catch (error) {
-      if (!(error instanceof MalformedError)) throw error;
+      if (!(error instanceof MalformedError || error instanceof NewerFormatError)) throw error;
       this.replica.skip(sequence);
       return;
     }

@@ -4,13 +4,15 @@ import { UNHASHED_MAX } from '../../services/counter/core/replica.ts';
 import { drawLimits } from '../limits.ts';
 import { generateStarPlan, START_US } from '../star/plan.ts';
 import type { Fault, Micros, Target } from '../types.ts';
+import { TOP_DIGIT } from './reference.ts';
 import type { CounterAction, CounterOperation, CounterPlan, CounterSetup } from './types.ts';
 
 const MS = 1000;
 const SPAN_US = 6_000 * MS;
-/** The number of base-4 digits that a double holds exactly. */
-const DIGITS = 26;
 const COUNTERS_MAX = 12;
+/** Operations with the top digit, in the seeds that have any. Two of them take a total beyond 2^53. */
+const LARGE_ADDS = 16;
+const REUSES = 8;
 /** What a NATS server takes by default, and the least that holds any one operation. */
 const MESSAGE_BYTES = { usual: 1024 * 1024, least: 210 };
 
@@ -29,7 +31,9 @@ function generateSetup(random: Prng): CounterSetup {
   const limits = random.fork('limits');
   const setup: CounterSetup = {
     durability: random.pick(['stream', 'stream', 'journal'] as const),
-    keysMax: 1024,
+    // A table that forgets the key of a request which is still repeated counts it twice. So it holds all keys of a run.
+    keysMax: 512,
+    isTableFull: random.fork('table').integer(0, 4) === 0,
     delta: drawLimits(limits, DELTA_LIMITS, { operations: [1, 2], counters: [1, 2] }),
     unhashedMax: UNHASHED_MAX,
     messageBytes: [MESSAGE_BYTES.usual],
@@ -38,7 +42,7 @@ function generateSetup(random: Prng): CounterSetup {
     patienceUs: random.pick([50 * MS, 200 * MS]),
     attemptUs: random.pick([300 * MS, 1000 * MS]),
     answerLoss: random.pick([0, 0.02, 0.1]),
-    unreadable: random.pick([0, 0, 0, 0.01]),
+    unreadable: random.pick([0, 0, 0.01, 0.1]),
     rejected: random.pick([0, 0, 0.05]),
     straggling: random.pick([0, 0, 0.02, 0.5]),
   };
@@ -56,7 +60,7 @@ function generateOperations(random: Prng): CounterOperation[] {
   const isBurst = random.integer(0, 3) === 0;
   const at = () => START_US + (isBurst ? 500 * MS * random.integer(0, 12) : random.integer(0, SPAN_US));
   const node = (): Target => ({ role: 'follower', nth: random.integer(0, 60) });
-  const adds = Array.from({ length: counters * DIGITS }, (_, place): CounterOperation => {
+  const adds = Array.from({ length: counters * TOP_DIGIT }, (_, place): CounterOperation => {
     const counter = place % counters;
     const digit = Math.floor(place / counters);
     return { atUs: at(), type: 'add', counter, digit, node: node(), idempotent: random.integer(0, 4) > 0 };
@@ -71,7 +75,12 @@ function generateOperations(random: Prng): CounterOperation[] {
       idempotent: true,
     }),
   );
-  return [...adds, ...reads].sort((a, b) => a.atUs - b.atUs);
+  const more = (type: 'add' | 'reuse', count: number) =>
+    Array.from({ length: random.pick([0, count]) }, (_, place): CounterOperation => {
+      const counter = place % Math.min(2, counters);
+      return { atUs: at(), type, counter, digit: TOP_DIGIT, node: node(), idempotent: true };
+    });
+  return [...adds, ...reads, ...more('add', LARGE_ADDS), ...more('reuse', REUSES)].sort((a, b) => a.atUs - b.atUs);
 }
 
 function generateFault(random: Prng, atUs: Micros): Fault<CounterAction> {
@@ -80,7 +89,7 @@ function generateFault(random: Prng, atUs: Micros): Fault<CounterAction> {
   const node: Target = { role: 'follower', nth: random.integer(0, 60) };
   const target = random.pick([server, node, node]);
   const about = { atUs, forUs, target };
-  switch (random.integer(0, 8)) {
+  switch (random.integer(0, 9)) {
     case 0:
     case 1:
       return { kind: 'crash', ...about };
@@ -94,6 +103,8 @@ function generateFault(random: Prng, atUs: Micros): Fault<CounterAction> {
       return { kind: 'storm', atUs, forUs, loss: random.pick([0.1, 0.5]), duplication: 0.2, reordering: 0.2 };
     case 6:
       return { kind: 'act', atUs, forUs, action: { type: 'retire', node } };
+    case 7:
+      return { kind: 'act', atUs, forUs, action: { type: random.pick(['leave', 'twin'] as const), node } };
     default:
       return { kind: 'blackout', atUs, forUs };
   }

@@ -1,6 +1,8 @@
 import { InvariantError, type NodeNumber } from '../types.ts';
 
 const BASE = 4n;
+/** The highest base-4 digit of an amount that a double holds exactly. Many operations of a counter may have it. */
+export const TOP_DIGIT = 26;
 
 /** An operation of a client. `new`: no node was asked; `open`: it may have been counted; `acknowledged`: it must have been. */
 export interface Tracked {
@@ -13,7 +15,7 @@ export interface Tracked {
 }
 
 /**
- * The reference model that checks counter values. Each operation has its own base-4 digit, so a value shows how often
+ * The reference model that checks counter values. An operation has its own base-4 digit, so a value shows how often
  * each operation was counted.
  */
 export class Reference {
@@ -82,15 +84,15 @@ export class Reference {
     };
     if (amount < 0n) fail('exactly-once', 'on the wrong side of 0');
     let rest = amount;
-    for (const tracked of this.#of(counter).toSorted((a, b) => a.digit! - b.digit!)) {
-      const { digit, state } = tracked;
-      const times = (amount / BASE ** BigInt(digit!)) % BASE;
-      rest -= times * BASE ** BigInt(digit!);
-      if (times > 1n) fail('exactly-once', `operation ${digit} was counted ${times} times`);
-      if (times === 1n && state === 'new')
-        fail('exactly-once', `operation ${digit} was counted, but no client sent it`);
-      if (times === 0n && state === 'acknowledged' && isSeen(tracked))
-        fail('durability', `operation ${digit} was acknowledged, but is missing`);
+    for (const [digit, operations] of Map.groupBy(this.#of(counter), (each) => each.digit!)) {
+      const unit = BASE ** BigInt(digit);
+      const times = Number(digit === TOP_DIGIT ? amount / unit : (amount / unit) % BASE);
+      rest -= BigInt(times) * unit;
+      const sent = operations.filter(({ state }) => state !== 'new').length;
+      const seen = operations.filter((each) => each.state === 'acknowledged' && isSeen(each)).length;
+      if (times > 0 && sent === 0) fail('exactly-once', `operation ${digit} was counted, but no client sent it`);
+      if (times > sent) fail('exactly-once', `operation ${digit} was counted ${times} times`);
+      if (times < seen) fail('durability', `operation ${digit} was acknowledged, but is missing`);
     }
     if (rest !== 0n) fail('exactly-once', `${rest} of it is of no operation`);
   }

@@ -1,5 +1,7 @@
 import { assert } from '../../kit/assert.ts';
+import { hash64 } from '../../kit/hash.ts';
 import type { PlacedReply } from '../../services/counter/core/author.ts';
+import { encodeMessage, type Message } from '../../services/counter/core/messages.ts';
 import { happens } from '../distribution.ts';
 import { SERVER } from '../star/driver.ts';
 import type { Micros, NodeNumber } from '../types.ts';
@@ -46,6 +48,7 @@ export class SimulatedStream {
     this.#world = world;
     this.#setup = setup;
     this.#variation = variation;
+    if (setup.isTableFull) this.#stored = pastWithKeys(setup.keysMax);
   }
 
   get last(): number {
@@ -112,7 +115,7 @@ export class SimulatedStream {
     const known = this.#stored.find((other) => other.id === id && now - other.atUs < this.#setup.duplicateWindowUs);
     if (known !== undefined) return { kind: 'dropped', sequence: known.sequence };
     const isSpoilt = happens(this.#world.fork(`unreadable ${this.last}`), this.#setup.unreadable);
-    const content = isSpoilt ? bytes.map((byte, place) => (place === bytes.length >> 1 ? byte ^ 1 : byte)) : bytes;
+    const content = isSpoilt ? spoilt(bytes, this.last % 2 === 0) : bytes;
     this.#stored.push({ sequence: this.last + 1, subject, id, atUs: now, bytes: content });
     return { kind: 'stored', sequence: this.last };
   }
@@ -140,4 +143,31 @@ export class SimulatedStream {
     this.#stored = this.#stored.slice(older!.sequence + 1 - this.#first);
     this.#first = older!.sequence + 1;
   }
+}
+
+/** A message that is damaged, or has a format of a later release. Its first byte is the version. */
+function spoilt(bytes: Uint8Array, isNewer: boolean): Uint8Array {
+  const place = isNewer ? 0 : bytes.length >> 1;
+  return bytes.with(place, bytes[place]! ^ 2);
+}
+
+/** The messages of a node that has used this many idempotency keys, and is gone. */
+function pastWithKeys(count: number): Stored[] {
+  const node = 0;
+  const keyed = Array.from({ length: count }, (_, place) => {
+    const { hi, lo } = hash64(`past key ${place}`);
+    return { key: [hi, lo, 0, 0] as const, change: 0, amount: 1 };
+  });
+  const changes = [{ name: 'past', added: { high: 0, low: count }, subtracted: { high: 0, low: 0 } }];
+  const messages: Message[] = [
+    { kind: 'join', node, life: 'past' },
+    { kind: 'delta', node, actor: 1, batch: 1, journal: null, changes, keyed },
+  ];
+  return messages.map((message, place) => ({
+    sequence: place + 1,
+    subject: node,
+    id: `past ${place}`,
+    atUs: 0,
+    bytes: new Uint8Array(encodeMessage(message)),
+  }));
 }

@@ -30,8 +30,9 @@ export const counterSystem: SimulatedSystem = {
       const { type, counter, digit, node, idempotent } = operation as CounterOperation;
       const what =
         type === 'read' ? `read c${counter}` : `${counter % 2 === 0 ? 'add' : 'subtract'} 4^${digit} at c${counter}`;
-      return `client: ${what} at ${describeTarget(node)}${idempotent ? '' : ', once'}`;
+      const how = type === 'reuse' ? ', with a used key' : idempotent ? '' : ', once';
+      return `client: ${what} at ${describeTarget(node)}${how}`;
     },
-    action: (action: unknown) => `retire ${describeTarget((action as CounterAction).node)}`,
+    action: (action: unknown) => `${(action as CounterAction).type} ${describeTarget((action as CounterAction).node)}`,
   },
 };

@@ -7,6 +7,8 @@ export interface CounterSetup {
   readonly durability: 'stream' | 'journal';
   /** Idempotency keys that the replicated table keeps. */
   readonly keysMax: number;
+  /** Whether the stream begins with a full table of keys, so that each new key displaces an old one. */
+  readonly isTableFull: boolean;
   readonly delta: DeltaLimits;
   /** Counters that may wait for their hash. */
   readonly unhashedMax: number;
@@ -32,9 +34,10 @@ export interface CounterSetup {
 
 /** A client adds 4^`digit` to a counter, or subtracts it from one with an odd number: the value tells how often each operation was counted. */
 export interface CounterOperation extends Scheduled {
-  readonly type: 'add' | 'read';
+  /** `reuse` adds with the idempotency key of another operation that was counted, and must be refused. */
+  readonly type: 'add' | 'reuse' | 'read';
   readonly counter: number;
-  /** 0 to 25, each once in a counter; 0 for a read. */
+  /** Each digit below `TOP_DIGIT` is added once to a counter. 0 for a read. */
   readonly digit: number;
   /** The node that is asked first; later attempts go round. */
   readonly node: Target;
@@ -42,8 +45,12 @@ export interface CounterOperation extends Scheduled {
   readonly idempotent: boolean;
 }
 
-/** A node that stands still for long is taken for gone: another one retires its actor. */
-export type CounterAction = { readonly type: 'retire'; readonly node: Target };
+/**
+ * - `retire`: a node is taken for gone, and another one retires its actor.
+ * - `leave`: a node is shut down in good order, and started again.
+ * - `twin`: a second process joins under the number of a node, and ends. The node must start again.
+ */
+export type CounterAction = { readonly type: 'retire' | 'leave' | 'twin'; readonly node: Target };
 
 export type CounterPlan = Plan<CounterSetup, CounterOperation, CounterAction>;
 

@@ -1,10 +1,11 @@
-import type { Action } from '../../services/graph/core/operation.ts';
 import { happens } from '../distribution.ts';
 import { StarClients, type StarRequest } from '../star/clients.ts';
-import type { NodeNumber, Target } from '../types.ts';
+import { InvariantError, type NodeNumber, type Target } from '../types.ts';
 import type { World } from '../world.ts';
-import type { AskedChange, SimulatedNode } from './node.ts';
+import type { Answer, AskedChange, SimulatedNode } from './node.ts';
+import { EPOCH_US } from './past.ts';
 import type { Reference } from './reference.ts';
+import { isTooLarge, requestFor } from './requests.ts';
 import type { GraphMessage, GraphOperation, GraphSetup } from './types.ts';
 
 /** Attempts at nodes that do not answer, or do not have the element yet. */
@@ -14,17 +15,20 @@ interface Request extends StarRequest {
   readonly operation: GraphOperation;
   /** An attempt without an answer may have had an effect, or may yet have. */
   isUncertain: boolean;
+  /** `Graph-Sent`. */
+  sent?: number;
 }
 
 /** The state of a client that runs its operations one at a time. */
 interface Session {
   readonly waiting: GraphOperation[];
   isBusy: boolean;
-  /** `Graph-Time` of its last answer. */
+  /** The latest `Graph-Time` that it has seen, or `Graph-Sent` that it has used. */
   time: number;
 }
 
 export class Clients extends StarClients<Request, SimulatedNode, AskedChange> {
+  readonly #world: World<GraphMessage>;
   readonly #setup: GraphSetup;
   readonly #reference: Reference;
   readonly #random;
@@ -39,6 +43,7 @@ export class Clients extends StarClients<Request, SimulatedNode, AskedChange> {
     find: (target: Target) => NodeNumber | null,
   ) {
     super(world, setup.attemptUs, nodes, find);
+    this.#world = world;
     this.#setup = setup;
     this.#reference = reference;
     this.#random = world.fork('clients');
@@ -90,21 +95,39 @@ export class Clients extends StarClients<Request, SimulatedNode, AskedChange> {
     }
     const attempt = request.attempts;
     const session = operation.session === null ? undefined : this.#sessions.get(operation.session);
+    if (request.sent === undefined) this.#stamp(request, session, 0);
     const asked: AskedChange = {
-      request: { element: operation.element, id: operation.id, action: actionOf(operation) },
+      request: requestFor(operation, request.sent),
       after: session?.time ?? 0,
       answer: (answer, time, entries) => {
+        if (answer === 'changed' && isTooLarge(operation))
+          throw new InvariantError('safety', 'resolution', `node ${node.number} has taken a change beyond the limits`);
         for (const entry of entries) this.#reference.acknowledged(node.number, entry);
         if (!request.isOpen || request.attempts !== attempt || happens(this.#random, this.#setup.answerLoss)) return;
         if (session !== undefined) session.time = Math.max(session.time, time);
-        // Not there yet: another node may have it. An attempt before may have made it what it is.
-        if (answer === 'refused' && operation.type !== 'put' && operation.session !== null) this.again(request);
-        else if (answer === 'changed') this.#end(request, 'clients.answered', operation.value);
-        else this.#end(request, 'clients.refused', request.isUncertain ? null : undefined);
+        if (answer === 'overtaken') this.#stamp(request, session, time);
+        this.#answered(request, answer);
       },
     };
     this.wait(request, node, asked);
     node.change(asked);
+  }
+
+  /** Chooses `Graph-Sent` as the graph's README tells clients to. */
+  #stamp(request: Request, session: Session | undefined, after: number): void {
+    if (!this.#setup.sendsTime) return;
+    request.sent = Math.max(EPOCH_US + Math.floor(this.#world.now), after + 1, (session?.time ?? 0) + 1);
+    if (session !== undefined) session.time = request.sent;
+  }
+
+  #answered(request: Request, answer: Answer): void {
+    const { type, session, value } = request.operation;
+    // The client's own element has not reached this node yet, but another node may have it.
+    const isEarly = answer === 'absent' && session !== null;
+    if (isEarly || answer === 'overtaken' || answer === 'unavailable') this.again(request);
+    else if (answer === 'changed' || (answer === 'repeated' && type === 'change'))
+      this.#end(request, 'clients.answered', value);
+    else this.#end(request, 'clients.refused', request.isUncertain ? null : undefined);
   }
 
   /** @param value that was written; null when nobody knows, undefined when nothing was */
@@ -113,16 +136,11 @@ export class Clients extends StarClients<Request, SimulatedNode, AskedChange> {
     this.close(request);
     this.counts[how] += 1;
     if (number === null) return;
-    // A change without an answer may come after whatever is written next. To make something twice is to make it once.
-    const isUnknown = value === null || (request.isUncertain && request.operation.type === 'change');
-    if (value !== undefined || isUnknown) this.#reference.session(`${element} ${id}`, isUnknown ? null : value!);
+    // Without `Graph-Sent`, an unanswered change may come after whatever is written next.
+    const { sendsTime } = this.#setup;
+    const isUnknown = value === null || (!sendsTime && request.isUncertain && request.operation.type === 'change');
+    if (value !== undefined || isUnknown)
+      this.#reference.session(`${element} ${id}`, isUnknown ? null : value!, sendsTime);
     this.#next(this.#sessions.get(number)!);
   }
-}
-
-function actionOf({ type, element, value }: GraphOperation): Action {
-  if (type === 'remove') return { action: 'remove' };
-  const properties = { value, [`p${value % 3}`]: value };
-  if (type === 'change') return { action: 'change', properties };
-  return { action: 'put', type: 't', properties, ...(element === 'edge' ? { from: 'a', to: 'b' } : {}) };
 }

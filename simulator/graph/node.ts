@@ -1,21 +1,25 @@
-import { hash64, hashToHex } from '../../kit/hash.ts';
-import { type ChangeRequest, propose } from '../../services/graph/core/author.ts';
+import type { Prng } from '../../kit/prng.ts';
+import { type ChangeRequest, propose, type Refusal } from '../../services/graph/core/author.ts';
 import { Exchange, inMessages } from '../../services/graph/core/exchange.ts';
 import { type DiskChange, Ledger } from '../../services/graph/core/ledger.ts';
-import type { Letter, Message } from '../../services/graph/core/messages.ts';
-import { type Entry, unsealReceived } from '../../services/graph/core/operation.ts';
+import { forgettable, type Memory, mayBringBack } from '../../services/graph/core/memory.ts';
+import { type Letter, type Message, readLetter } from '../../services/graph/core/messages.ts';
+import { type Entry, unseal, unsealReceived } from '../../services/graph/core/operation.ts';
+import { happens } from '../distribution.ts';
 import { SERVER } from '../star/driver.ts';
-import type { NodeNumber } from '../types.ts';
+import { InvariantError, type NodeNumber } from '../types.ts';
 import type { World } from '../world.ts';
+import { STRANGER } from './noise.ts';
+import { EPOCH_US, hashText, pastRemovals, RETENTION_US } from './past.ts';
 import type { GraphMessage, GraphSetup, GraphVariation } from './types.ts';
 
 /** The disk's one file: changes of others, and what clients ask for, are written to it in one transaction. */
 const STORE = 0;
-/** The runs begin long after 1970, so that no clock shows a time before it. */
-const EPOCH_US = 1_800_000_000_000_000;
-const MEMORY = { prunedUntil: 0, completeUntil: 0 } as const;
+/** The share of its greetings at which a node looks for removals that it can forget. */
+const FORGETTING_SHARE = 0.05;
 
-export type Answer = 'changed' | 'repeated' | 'refused';
+/** `unavailable`: the disk has refused the change, which has had no effect. */
+export type Answer = 'changed' | 'repeated' | 'unavailable' | Refusal;
 
 export interface AskedChange {
   readonly request: ChangeRequest;
@@ -30,13 +34,10 @@ export interface NodeWatcher {
   knows(entry: Entry): void;
 }
 
-function hashText(text: string): string {
-  return hashToHex(hash64(text, 1)) + hashToHex(hash64(text, 2));
-}
-
 interface Writing {
   readonly own: readonly { readonly asked: AskedChange; readonly entries: readonly Entry[] }[];
   readonly ofOthers: DiskChange | null;
+  readonly prunedUntil: number;
 }
 
 /** A node of the graph: the product's ledger, author and exchange; its connection, timers and disk are simulated. */
@@ -46,8 +47,10 @@ export class SimulatedNode {
   readonly #setup: GraphSetup;
   readonly #variation: GraphVariation;
   readonly #watcher: NodeWatcher;
-  /** Transactions that were written. */
-  readonly #disk = new Map<string, Entry>();
+  readonly #random: Prng;
+  /** The texts of the stored operations, by hash. */
+  readonly #disk = new Map<string, string>();
+  #storedPrunedUntil = 0;
   isUp = false;
   #ledger!: Ledger;
   #exchange!: Exchange;
@@ -67,6 +70,8 @@ export class SimulatedNode {
     this.#setup = setup;
     this.#variation = variation;
     this.#watcher = watcher;
+    this.#random = world.fork(`node ${number}`);
+    if (setup.hasPast) for (const { hash, text } of pastRemovals()) this.#disk.set(hash, text);
   }
 
   get replica() {
@@ -77,6 +82,16 @@ export class SimulatedNode {
     return this.#writing === null && this.#asked.length === 0 && this.#ledger.unsaved === 0;
   }
 
+  /** The number of operations that the node tells its operator are missing. */
+  get missing(): number {
+    return this.#exchange.missing(this.#nowMs()).count;
+  }
+
+  /** An operation that the node has only in memory. */
+  get unstored(): Entry | undefined {
+    return [...this.replica.operations.entries()].find(({ hash }) => !this.#disk.has(hash));
+  }
+
   start(): void {
     this.isUp = true;
     this.#ledger = new Ledger((entry) => {
@@ -84,7 +99,8 @@ export class SimulatedNode {
       if (this.#variation.remembers === false && entry.operation.action === 'remove')
         this.replica.prune(entry.operation.time, true);
     }, this.#setup.limits);
-    this.#ledger.load(this.#disk.values());
+    this.#ledger.prune(this.#storedPrunedUntil, true);
+    this.#ledger.load([...this.#disk.values()].map((text) => unseal(text, hashText)!));
     this.#exchange = new Exchange(`n${this.number}`, this.replica.operations, this.#setup.limits);
     this.timer();
   }
@@ -98,7 +114,11 @@ export class SimulatedNode {
   }
 
   timer(): void {
-    if (this.#variation.compares !== false) this.#send([this.#exchange.hello(MEMORY)]);
+    if (this.#variation.compares !== false) this.#send([this.#exchange.hello(this.#memory())]);
+    if (this.#setup.hasPast && happens(this.#random, FORGETTING_SHARE)) {
+      this.#ledger.prune(forgettable(this.#memory().completeUntil, RETENTION_US));
+      this.#write();
+    }
     this.#world.timer(this.number, this.#setup.helloUs, 0);
   }
 
@@ -115,7 +135,10 @@ export class SimulatedNode {
     return place >= 0;
   }
 
-  receive(letter: Letter): void {
+  receive(text: string): void {
+    const letter = readLetter(text);
+    if (letter === null) return;
+    if (letter.kind === 'hello' && letter.from !== STRANGER && this.#setup.hasPast) this.#meet(letter);
     if (letter.kind !== 'operations') {
       this.#send(this.#exchange.receive(letter, this.#nowMs()));
       return;
@@ -131,9 +154,29 @@ export class SimulatedNode {
     this.#write();
   }
 
+  /** No node is away for as long as the retention, so no two may part. */
+  #meet({ from, memory }: Extract<Letter, { kind: 'hello' }>): void {
+    if (mayBringBack(this.#memory(), memory, RETENTION_US))
+      throw new InvariantError('liveness', 'convergence', `n${this.number} parts from ${from}`);
+    this.#ledger.prune(memory.prunedUntil, true);
+    this.#write();
+  }
+
+  #memory(): Memory {
+    const { completeMs } = this.#exchange;
+    const agoMs = completeMs === null ? RETENTION_US / 2000 : this.#nowMs() - completeMs;
+    return { prunedUntil: this.replica.prunedUntil, completeUntil: Math.floor(this.#wallMs() - agoMs) * 1000 };
+  }
+
   written(): void {
     const writing = this.#writing!;
     this.#writing = null;
+    if (happens(this.#random, this.#setup.refusedWrites)) {
+      if (writing.ofOthers !== null) this.#ledger.giveBack(writing.ofOthers);
+      for (const { asked } of writing.own) asked.answer('unavailable', 0, []);
+      this.#write();
+      return;
+    }
     this.#store(writing);
     const entries = writing.own.flatMap((each) => each.entries);
     this.#ledger.committed(entries);
@@ -174,7 +217,7 @@ export class SimulatedNode {
     this.#asked = later;
     const ofOthers = this.#ledger.nextChange();
     if (own.length === 0 && ofOthers === null) return;
-    this.#writing = { own, ofOthers };
+    this.#writing = { own, ofOthers, prunedUntil: this.replica.prunedUntil };
     if (this.#variation.keeps === false) for (const hash of ofOthers?.remove ?? []) this.#disk.delete(hash);
     this.#world.write(this.number, STORE);
     if (this.#variation.acknowledges === 'begun') this.#answer(this.#writing);
@@ -188,24 +231,27 @@ export class SimulatedNode {
     const proposal = propose(
       this.replica,
       asked.request,
-      { clockMs, written: clockMs, by: `n${this.number}` },
+      { clockMs, written: Math.floor(clockMs), by: `n${this.number}` },
       hashText,
     );
     if (proposal.kind === 'operations') return proposal.entries;
     // The product waits until it is on the disk; here whoever wrote it answers for it.
-    asked.answer(proposal.kind, clock.last, []);
+    asked.answer(proposal.kind === 'refused' ? proposal.reason : proposal.kind, clock.last, []);
     return null;
   }
 
-  #store({ own, ofOthers }: Writing): void {
-    for (const { entries } of own) for (const entry of entries) this.#disk.set(entry.hash, entry);
+  #store({ own, ofOthers, prunedUntil }: Writing): void {
+    this.#storedPrunedUntil = prunedUntil;
+    for (const { entries } of own) for (const entry of entries) this.#disk.set(entry.hash, entry.text);
     for (const hash of ofOthers?.remove ?? []) this.#disk.delete(hash);
-    for (const entry of ofOthers?.add ?? []) this.#disk.set(entry.hash, entry);
+    for (const entry of ofOthers?.add ?? []) this.#disk.set(entry.hash, entry.text);
   }
 
   #send(messages: readonly Message[]): void {
-    for (const message of messages)
-      this.#world.send(this.number, SERVER, { sender: this.number, letter: { from: `n${this.number}`, ...message } });
+    for (const message of messages) {
+      const letter = { from: `n${this.number}`, ...message };
+      this.#world.send(this.number, SERVER, { sender: this.number, letter, text: JSON.stringify(letter) });
+    }
   }
 
   #nowMs(): number {

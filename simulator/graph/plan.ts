@@ -3,6 +3,7 @@ import { CORE_LIMITS, type CoreLimits } from '../../services/graph/core/limits.t
 import { drawLimits, type SmallLimits } from '../limits.ts';
 import { generateStarPlan, START_US } from '../star/plan.ts';
 import type { Fault, Micros, Target } from '../types.ts';
+import { SHARED_IDS } from './requests.ts';
 import type { GraphOperation, GraphPlan, GraphSetup } from './types.ts';
 
 const MS = 1000;
@@ -10,7 +11,7 @@ const SPAN_US = 8_000 * MS;
 const HOUR_US = 3_600_000 * MS;
 const OPERATIONS = 240;
 const SESSIONS = 6;
-const SHARED = 10;
+const EXTRAS = ['list', 'list', 'unset', 'unset', 'created-once', 'created-once', 'many', 'long'] as const;
 const SMALL_LIMITS: SmallLimits<CoreLimits> = {
   listedHashes: [1, 2],
   messageCharacters: [1, 500],
@@ -41,6 +42,10 @@ function generateSetup(random: Prng): GraphSetup {
     helloUs: random.pick([100 * MS, 1000 * MS]),
     attemptUs: random.pick([300 * MS, 1000 * MS]),
     answerLoss: random.pick([0, 0.02, 0.1]),
+    sendsTime: random.pick([false, true]),
+    refusedWrites: random.pick([0, 0, 0.2]),
+    noise: random.pick([0, 0, 0.2]),
+    hasPast: random.pick([false, false, true]),
   };
 }
 
@@ -62,7 +67,8 @@ function generateOperations(random: Prng): GraphOperation[] {
     }
     const type = random.pick(['put', 'put', 'change', 'change', 'remove', 'read'] as const);
     const element = random.pick(['node', 'node', 'edge'] as const);
-    return { atUs, type, element, id: `all${random.integer(0, SHARED)}`, value, session: null, node };
+    const extra = random.integer(0, 4) === 0 ? random.pick(EXTRAS) : undefined;
+    return { atUs, type, element, id: random.pick(SHARED_IDS), value, extra, session: null, node };
   });
 }
 

@@ -2,6 +2,8 @@ import type { Filter } from '../../services/graph/core/element_index.ts';
 import { compare, type ElementKind, type Entry, type PropertyValue } from '../../services/graph/core/operation.ts';
 import type { Replica } from '../../services/graph/core/replica.ts';
 import { InvariantError, type NodeNumber } from '../types.ts';
+import { STRANGER } from './noise.ts';
+import { PAST } from './past.ts';
 
 /**
  * Computes an element's state in the simplest possible way: takes the last creation in a life that nobody has removed,
@@ -44,11 +46,15 @@ export class Reference {
   readonly #acknowledged = new Map<NodeNumber, Entry[]>();
   /** By session: the last value that the client wrote to its own element. */
   readonly #sessions = new Map<string, number | null>();
+  #summary: string | undefined;
   acknowledgements = 0;
   reads = 0;
 
   readonly knows = (entry: Entry): void => {
-    const { element, id } = entry.operation;
+    const { element, id, by } = entry.operation;
+    if (by === STRANGER) throw new InvariantError('safety', 'resolution', `a node has taken ${entry.text}`);
+    // In the end it must be as if the old removals had never been there.
+    if (by === PAST) return;
     const name = `${element} ${id}`;
     const known = this.#known.get(name);
     if (known === undefined) this.#known.set(name, new Map([[entry.hash, entry]]));
@@ -63,9 +69,12 @@ export class Reference {
     else before.push(entry);
   }
 
-  /** @param value that the client wrote last to its own element; null when it does not know, and from then on nothing is expected of it */
-  session(name: string, value: number | null): void {
-    if (this.#sessions.get(name) !== null) this.#sessions.set(name, value);
+  /**
+   * @param value that the client wrote last to its own element; null when it does not know
+   * @param isOrdered whether it has sent `Graph-Sent`. If not, an unanswered change may come after any later one.
+   */
+  session(name: string, value: number | null, isOrdered: boolean): void {
+    if (isOrdered || this.#sessions.get(name) !== null) this.#sessions.set(name, value);
   }
 
   /** After a start, and whenever it is read: a node has everything that it has acknowledged, or something later. */
@@ -90,12 +99,26 @@ export class Reference {
         throw new InvariantError('safety', 'resolution', `node ${node} shows ${shown} for ${name}, not ${expected}`);
     }
     for (const kind of ['node', 'edge'] as const) this.#checkLists(node, replica, kind);
+    this.#checkSummary(node, replica);
     for (const [name, value] of this.#sessions) {
       const [element, id] = name.split(' ') as ['node' | 'edge', string];
       const shown = replica.get(element, id)?.properties.value;
       if (value !== null && shown !== value)
         throw new InvariantError('safety', 'session-order', `${name} is ${shown}, and its client wrote ${value} last`);
     }
+  }
+
+  /** The figures of `/status`: the hash of the graph is that of the other nodes, and missing ends of edges are counted. */
+  #checkSummary(node: NodeNumber, replica: Replica): void {
+    const summary = `${replica.hash()} with ${replica.operations.size} operations`;
+    this.#summary ??= summary;
+    if (summary !== this.#summary)
+      throw new InvariantError('safety', 'resolution', `node ${node} has ${summary}, another ${this.#summary}`);
+    const edges = listAll(replica, 'edge', {}).map((id) => replica.get('edge', id)!);
+    const missing = edges.flatMap(({ from, to }) => [from!, to!]).filter((end) => replica.get('node', end) === null);
+    if (replica.endsMissing === missing.length) return;
+    const message = `node ${node} counts ${replica.endsMissing} missing ends of edges, not ${missing.length}`;
+    throw new InvariantError('safety', 'resolution', message);
   }
 
   /** Pages and counts show exactly the elements that are there, with every filter that one of them matches. */

@@ -9,7 +9,7 @@ import { plantedGraphBugs } from './planted.ts';
 import type { GraphMessage, GraphOperation, GraphPlan, GraphVariation } from './types.ts';
 
 const format: MessageFormat<GraphMessage> = {
-  bytesOf: ({ letter }) => JSON.stringify(letter).length,
+  bytesOf: ({ text }) => text.length,
   digest: ({ letter }) => hash64(letter.kind === 'operations' ? letter.texts.join() : letter.from + letter.kind).lo,
   describe: ({ letter }) => {
     const { from, kind } = letter;
@@ -45,9 +45,10 @@ export const graphSystem: SimulatedSystem = {
     runGraph(plan as GraphPlan, options, plantedGraphBugs.find(({ name }) => name === bug)?.variation),
   describer: {
     operation: (operation: Scheduled) => {
-      const { type, element, id, value, session, node } = operation as GraphOperation;
+      const { type, element, id, value, extra, session, node } = operation as GraphOperation;
       const who = session === null ? 'client' : `client ${session}`;
-      return `${who}: ${type} ${element} ${id}${type === 'read' || type === 'remove' ? '' : ` = ${value}`} at ${describeTarget(node)}`;
+      const written = type === 'read' || type === 'remove' ? '' : ` = ${value}${extra ? ` (${extra})` : ''}`;
+      return `${who}: ${type} ${element} ${id}${written} at ${describeTarget(node)}`;
     },
     action: () => 'nothing',
   },

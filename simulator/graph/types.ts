@@ -12,6 +12,14 @@ export interface GraphSetup {
   readonly attemptUs: Micros;
   /** Share of the nodes' answers that never reach the client. */
   readonly answerLoss: number;
+  /** Whether clients send the header `Graph-Sent`. */
+  readonly sendsTime: boolean;
+  /** Share of the transactions that a disk refuses, as a full one does. */
+  readonly refusedWrites: number;
+  /** Share of the nodes' greetings after which the relay passes on a message that no node may take. */
+  readonly noise: number;
+  /** Whether the disks begin with old removals, which the nodes forget during the run. */
+  readonly hasPast: boolean;
 }
 
 /**
@@ -23,6 +31,8 @@ export interface GraphOperation extends Scheduled {
   readonly element: 'node' | 'edge';
   readonly id: string;
   readonly value: number;
+  /** What a write has beside its value. `many` properties in a change, and a `long` text, must be refused. */
+  readonly extra?: 'list' | 'unset' | 'many' | 'long' | 'created-once';
   /** The client that does it, whose operations come one after the other; null for one that does nothing else. */
   readonly session: number | null;
   /** The node that is asked first; later attempts go round. */
@@ -31,8 +41,8 @@ export interface GraphOperation extends Scheduled {
 
 export type GraphPlan = Plan<GraphSetup, GraphOperation, never>;
 
-/** `to`: a node, or the relay, which tells all others. */
-export type GraphMessage = { readonly letter: Letter; readonly sender: NodeNumber };
+/** A node sends it to the relay, which passes it on to all other nodes. */
+export type GraphMessage = { readonly letter: Letter; readonly text: string; readonly sender: NodeNumber };
 
 /** The changes that plant a bug in a run. */
 export interface GraphVariation {

@@ -1,6 +1,7 @@
 import type { Prng } from '../../kit/prng.ts';
 import type { Message, NodeId } from '../../services/kv/core/raft/types.ts';
-import { encodeCommand } from '../../services/kv/core/store/command.ts';
+import { ByteWriter } from '../../services/kv/core/store/bytes.ts';
+import { type Command, encodeCommand } from '../../services/kv/core/store/command.ts';
 import type { ApplyResult } from '../../services/kv/core/store/types.ts';
 import { happens } from '../distribution.ts';
 import { NO_NODE, type Target } from '../types.ts';
@@ -12,11 +13,13 @@ import type { KvOperation, KvSetup } from './types.ts';
 
 /** A client asks again so long after it was refused. */
 const AGAIN_US = 40_000;
+/** From this attempt on it rests in between. Otherwise the retries could keep a slow cluster overloaded for ever. */
+const BACKOFF_FROM = 20;
 /** A node gives up before its client does: it has this share of the client's patience. */
 const NODE_PATIENCE = 0.8;
 
 /** Timers of clients; they belong to no node. */
-export const ClientTimer = { timeout: 101, again: 102 } as const;
+const ClientTimer = { timeout: 101, again: 102, rested: 103 } as const;
 
 interface Request {
   readonly operation: KvOperation;
@@ -50,7 +53,9 @@ export class Clients {
   readonly #reference: Reference;
   readonly #addresses: Addresses;
   readonly #random: Prng;
+  readonly #writer = new ByteWriter();
   #count = 0;
+  #lastKey: string | undefined;
   open = 0;
   readonly counts = { 'clients.answered': 0, 'clients.unknown': 0, 'clients.retries': 0, 'clients.timeouts': 0 };
 
@@ -65,7 +70,9 @@ export class Clients {
   begin(operation: KvOperation): void {
     const name = `${operation.type} #${++this.#count}`;
     const isWrite = operation.type !== 'read';
-    const key = isWrite && operation.idempotent ? `key-${this.#count}` : undefined;
+    const ownKey = isWrite && operation.idempotent ? `key-${this.#count}` : undefined;
+    const key = operation.reusesKey ? (this.#lastKey ?? ownKey) : ownKey;
+    this.#lastKey = key ?? this.#lastKey;
     const tracked = this.#reference.track(name, key);
     const first = this.#addresses.find(operation.node);
     const place = this.#addresses.serving().findIndex(({ id }) => id === first);
@@ -75,12 +82,16 @@ export class Clients {
 
   timer(what: number, { request, attempt }: Wait): void {
     if (request.state !== 'open' || request.attempts !== attempt) return;
-    if (what === ClientTimer.again) this.#ask(request);
-    else {
-      this.counts['clients.timeouts'] += 1;
-      if (this.#isRepeatable(request)) this.#ask(request);
-      else this.#giveUp(request);
-    }
+    if (what === ClientTimer.timeout) this.counts['clients.timeouts'] += 1;
+    if (what === ClientTimer.timeout && !this.#isRepeatable(request)) this.#giveUp(request);
+    else if (what === ClientTimer.rested || attempt < BACKOFF_FROM) this.#ask(request);
+    else this.#backOff(request);
+  }
+
+  #backOff(request: Request): void {
+    // The step in the attempts cancels the timers of the last one.
+    const wait: Wait = { request, attempt: ++request.attempts };
+    this.#world.timer(NO_NODE, this.#setup.attemptUs, ClientTimer.rested, wait);
   }
 
   #isRepeatable({ operation, tracked }: Request): boolean {
@@ -124,7 +135,7 @@ export class Clients {
     const encode = (id: string) => {
       requestId = id;
       this.#reference.attempted(id, tracked);
-      return encodeCommand(this.#command(operation, id, node, idempotencyKey));
+      return encodeCommand(this.#command(operation, id, node, idempotencyKey), this.#writer);
     };
     const deadlineMs = this.#deadlineMs(node);
     node.write(
@@ -142,17 +153,17 @@ export class Clients {
     );
   }
 
-  #command({ type, register, value }: KvOperation, requestId: string, node: SimulatedNode, key: string | undefined) {
-    const timestampMs = Math.max(0, Math.round(node.machine.clock.wall(this.#world.now) / 1000));
-    const request = {
-      requestId,
-      timestampMs,
-      sourceNode: node.id,
-      idempotencyKey: key,
-    };
-    const id = idOf(register);
-    if (type === 'create') return { ...request, type, id, key: `r${register}`, value: value! };
-    return type === 'update' ? { ...request, type, id, value: value! } : { ...request, type: 'delete' as const, id };
+  #command(
+    operation: KvOperation,
+    requestId: string,
+    node: SimulatedNode,
+    idempotencyKey: string | undefined,
+  ): Command {
+    const { type, register, key, value } = operation;
+    const timestampMs = this.#setup.epochMs + Math.max(0, Math.round(node.machine.clock.wall(this.#world.now) / 1000));
+    const request = { requestId, timestampMs, sourceNode: node.id, idempotencyKey, id: idOf(register) };
+    if (type === 'create') return { ...request, type, key: key ?? `r${register}`, value: value! };
+    return type === 'update' ? { ...request, type, key, value: value ?? undefined } : { ...request, type: 'delete' };
   }
 
   #deadlineMs(node: SimulatedNode): number {

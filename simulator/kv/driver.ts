@@ -15,14 +15,15 @@ import type { Core } from '../../services/kv/driver/engine.ts';
 import { DataDirectoryError, StorageCorruptError } from '../../services/kv/storage/errors.ts';
 import { type Driver, NO_NODE, type NodeNumber, type NodeRole, type Target } from '../types.ts';
 import type { World } from '../world.ts';
-import { Clients, ClientTimer } from './clients.ts';
+import { assertNoBlunderAccepted } from './blunders.ts';
+import { Clients } from './clients.ts';
 import { Coverage } from './coverage.ts';
 import { Invariants } from './invariants.ts';
 import { type Found, type NodeParts, type NodeWatcher, SimulatedNode } from './node.ts';
 import { Operator, OperatorTimer } from './operator.ts';
 import { Reference } from './reference.ts';
 import { whatIsMissing } from './rest.ts';
-import type { KvAction, KvOperation, KvPlan, KvSetup, KvVariation, Store } from './types.ts';
+import type { KvAction, KvOperation, KvPlan, KvSetup, KvVariation } from './types.ts';
 
 /** The registers that are probed when everything is mended: a cluster that is well takes new writes. */
 const PROBE_REGISTER = 0xffff;
@@ -56,7 +57,7 @@ export class KvDriver implements Driver<Message, KvOperation, KvAction>, NodeWat
     const find = (target: Target) => this.#find(target);
     this.clients = new Clients(world, setup, this.reference, { serving, find });
     const cluster = { nodes: this.nodes, leader: () => this.leader(), find, add: (id: NodeId) => this.#add(id) };
-    this.operator = new Operator(world, cluster, plan.nodes);
+    this.operator = new Operator(world, cluster, plan.nodes, setup.blunders);
     this.#parts = this.#nodeParts(setup);
   }
 
@@ -67,10 +68,8 @@ export class KvDriver implements Driver<Message, KvOperation, KvAction>, NodeWat
       variation: this.#variation,
       founders: founders(this.#plan.nodes),
       makeCore: (node, restored) => this.#makeCore(node, restored),
-      makeStore: (chunks): Store => {
-        if (this.#variation.makeStore !== undefined) return this.#variation.makeStore(chunks, options);
-        return chunks === null ? new KvStore(options) : KvStore.restore(chunks, options);
-      },
+      makeStore: (snapshot) =>
+        snapshot === null ? new KvStore(options) : KvStore.restore(inPieces(snapshot, setup.readBytes), options),
     };
   }
 
@@ -102,8 +101,7 @@ export class KvDriver implements Driver<Message, KvOperation, KvAction>, NodeWat
   timer(node: NodeNumber, what: number, data: unknown): void {
     if (node !== NO_NODE) this.nodes.get(node)!.timer(what, data);
     else if (what === OperatorTimer.round) this.operator.round();
-    else if (what === ClientTimer.again || what === ClientTimer.timeout)
-      this.clients.timer(what, data as Parameters<Clients['timer']>[1]);
+    else this.clients.timer(what, data as Parameters<Clients['timer']>[1]);
   }
 
   written(node: NodeNumber, file: number): void {
@@ -174,6 +172,7 @@ export class KvDriver implements Driver<Message, KvOperation, KvAction>, NodeWat
   }
 
   healed(): void {
+    this.operator.healed();
     for (const node of this.nodes.values()) if (!node.isUp && !node.isLost) this.start(node.id);
     const probe = { atUs: this.#world.now, register: PROBE_REGISTER, idempotent: true } as const;
     for (const id of this.inRole('any')) {
@@ -208,6 +207,7 @@ export class KvDriver implements Driver<Message, KvOperation, KvAction>, NodeWat
   stepped(node: SimulatedNode, inputs: readonly Input[], output: Output): void {
     this.coverage.stepped(node, inputs, output);
     this.invariants.stepped(node, inputs, output, this.#world.now);
+    assertNoBlunderAccepted(node.id, output);
   }
 
   applied(node: SimulatedNode, entry: Entry, result: ApplyResult | null): void {
@@ -254,6 +254,10 @@ export class KvDriver implements Driver<Message, KvOperation, KvAction>, NodeWat
     this.nodes.set(id, node);
     node.start();
   }
+}
+
+function* inPieces(bytes: Uint8Array, length: number): Iterable<Uint8Array> {
+  for (let at = 0; at < bytes.length; at += length) yield bytes.subarray(at, at + length);
 }
 
 function isMember({ voters, votersOutgoing, learners }: Membership, id: NodeId): boolean {

@@ -202,6 +202,7 @@ const jointTrouble: Schedule = ({ random, atUs }) => {
 const membership: Schedule = ({ random, atUs }) => {
   const node = random.pick([LEADER, anybody(random)]);
   const actions: readonly KvAction[] = [
+    { type: 'visit' },
     { type: 'grow' },
     { type: 'shrink', node },
     { type: 'replace', node },

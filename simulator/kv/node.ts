@@ -13,16 +13,18 @@ import type {
   SnapshotMeta,
   Term,
 } from '../../services/kv/core/raft/types.ts';
+import type { KvStore } from '../../services/kv/core/store/store.ts';
 import type { ApplyResult, KVEntry } from '../../services/kv/core/store/types.ts';
 import { type Core, Engine, type EngineOutputs } from '../../services/kv/driver/engine.ts';
 import { GroupCommit } from '../../services/kv/driver/group_commit.ts';
 import { Reads } from '../../services/kv/driver/reads.ts';
 import { Writes } from '../../services/kv/driver/writes.ts';
 import type { Machine, World } from '../world.ts';
+import { violated } from './invariants.ts';
 import { LOG_FILE, LogFile, SNAPSHOT_FILE } from './log_file.ts';
 import { StoredLog, type StoredSnapshot } from './stored_log.ts';
 import { TermTable } from './term_table.ts';
-import type { KvSetup, KvVariation, Store } from './types.ts';
+import type { KvSetup, KvVariation } from './types.ts';
 
 /** The timers of a node. */
 export const NodeTimer = { tick: 1, turn: 2, retry: 3, readSnapshot: 4 } as const;
@@ -39,7 +41,7 @@ export interface NodeParts {
   readonly variation: KvVariation;
   readonly founders: Membership;
   makeCore(node: SimulatedNode, restored: Parameters<NonNullable<KvVariation['restored']>>[0]): Core;
-  makeStore(chunks: Iterable<Uint8Array> | null): Store;
+  makeStore(snapshot: Uint8Array | null): KvStore;
 }
 
 /** Told of all that a node does; throws when it must not. */
@@ -74,7 +76,7 @@ export class SimulatedNode {
   incarnation = 0;
   /** Null while the node is down. */
   engine: Engine | null = null;
-  store: Store;
+  store: KvStore;
   appliedIndex: LogIndex = 0;
   /** Role, leader and membership are those after the core's last step, also in the middle of a turn. */
   role: Role = 'follower';
@@ -135,7 +137,7 @@ export class SimulatedNode {
       this.#world.timer(this.id, setup.turnUs, NodeTimer.turn, turn),
     );
     this.engine = engine;
-    this.store = this.#parts.makeStore(found.snapshot === null ? null : [found.snapshot.data]);
+    this.store = this.#parts.makeStore(found.snapshot?.data ?? null);
     this.appliedIndex = found.snapshot?.meta.index ?? 0;
     const { role, leader, membership } = engine.status();
     Object.assign(this, { role, leader, membership, ticks: 0, stuckSinceUs: null });
@@ -262,8 +264,8 @@ export class SimulatedNode {
   /** The core, with the watcher looking at each step. */
   #watched(core: Core): Core {
     return {
-      step: (input) => this.#stepped([input], core.step(input)),
-      stepAll: (inputs) => this.#stepped(inputs, core.stepAll(inputs)),
+      step: (input) => this.#step(core, [input], () => core.step(input)),
+      stepAll: (inputs) => this.#step(core, inputs, () => core.stepAll(inputs)),
       status: () => core.status(),
       termAt: (index) => core.termAt(index),
       snapshotMeta: (index, size) => core.snapshotMeta(index, size),
@@ -271,7 +273,12 @@ export class SimulatedNode {
     };
   }
 
-  #stepped(inputs: readonly Input[], output: Output): Output {
+  #step(core: Core, inputs: readonly Input[], step: () => Output): Output {
+    // A real node sleeps through the ticks at which its core says that nothing is due.
+    const isAsleep = inputs.every(({ type }) => type === 'tick') && inputs.length < core.ticksUntilDue();
+    const output = step();
+    if (isAsleep && output.messages.length + output.events.length > 0)
+      violated('assertion', `node ${this.id} acts at a tick that it would have slept through`);
     for (const { type } of inputs) if (type === 'tick') this.ticks += 1;
     this.#watcher.stepped(this, inputs, output);
     for (const event of output.events) {
@@ -324,13 +331,26 @@ export class SimulatedNode {
   #apply(entries: readonly Entry[]): void {
     for (const entry of entries) {
       this.appliedIndex = entry.index;
-      const result = entry.kind === 'command' ? this.store.apply(entry.index, entry.data) : null;
+      const result = entry.kind === 'command' ? this.#applyCommand(entry) : null;
       this.#watcher.applied(this, entry, result);
       this.#writes.applied(entry.index, entry.term, result?.requestId ?? null, result);
     }
+    this.#assertInLog(entries.at(-1));
     this.#watcher.appliedAll(this);
     this.#entriesSinceSnapshot += entries.length;
     this.#appliedTo(this.appliedIndex);
+  }
+
+  /** The core still knows an entry that it has just committed under the same term, unless a snapshot has replaced it. */
+  #assertInLog(entry: Entry | undefined): void {
+    if (entry === undefined || (this.engine!.termAt(entry.index) ?? entry.term) === entry.term) return;
+    violated('log-matching', `node ${this.id} applies entry ${entry.index}, and has another one in its log`);
+  }
+
+  #applyCommand({ index, data }: Entry): ApplyResult | null {
+    const { setup, variation } = this.#parts;
+    const command = variation.command?.(data) ?? data;
+    return setup.answersAll ? this.store.apply(index, command) : this.store.apply(index, command, this.id);
   }
 
   #appliedTo(index: LogIndex): void {
@@ -343,7 +363,7 @@ export class SimulatedNode {
     this.#writes.restored();
     const found = this.stored.snapshotAt(snapshot.index);
     assert(found !== null, `node ${this.id} is to restore snapshot ${snapshot.index}, which is not on its disk`);
-    this.store = this.#parts.makeStore([found.data]);
+    this.store = this.#parts.makeStore(found.data);
     this.appliedIndex = snapshot.index;
     this.#watcher.restored(this, snapshot);
     this.#appliedTo(snapshot.index);

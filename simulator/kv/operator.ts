@@ -1,8 +1,11 @@
+import type { Prng } from '../../kit/prng.ts';
 import { isJoint, members } from '../../services/kv/core/raft/membership.ts';
 import type { Membership, MembershipChange, Message, NodeId } from '../../services/kv/core/raft/types.ts';
+import { happens } from '../distribution.ts';
 import { NODES_MAX } from '../network.ts';
 import { NO_NODE, type Target } from '../types.ts';
 import type { World } from '../world.ts';
+import { blunders } from './blunders.ts';
 import type { SimulatedNode } from './node.ts';
 import type { KvAction } from './types.ts';
 
@@ -12,6 +15,8 @@ const ROUND_US = 100_000;
 const PROMOTION_LAG_MAX = 64;
 /** Fewer voters are never left. */
 const VOTERS_MIN = 3;
+/** The second address of a visiting learner. */
+const MOVED = 'elsewhere';
 
 export const OperatorTimer = { round: 201 } as const;
 
@@ -19,6 +24,8 @@ export const OperatorTimer = { round: 201 } as const;
 interface Intention {
   readonly promote: readonly NodeId[];
   readonly remove: readonly NodeId[];
+  /** The one node that comes is not promoted: it moves to another address, and goes again. */
+  readonly isVisit?: boolean;
 }
 
 /** The operator's interface to the cluster. */
@@ -40,11 +47,16 @@ export class Operator {
   readonly #intentions: Intention[] = [];
   /** Lost nodes that an intention takes care of. */
   readonly #replaced = new Set<NodeId>();
+  readonly #random: Prng;
+  #blunders: number;
   #nextId: NodeId;
   #changes = 0;
   readonly counts = { 'operator.replaced': 0, 'operator.changes': 0 };
 
-  constructor(world: World<Message>, cluster: Cluster, founders: number) {
+  /** @param blunders see `KvSetup` */
+  constructor(world: World<Message>, cluster: Cluster, founders: number, blunders: number) {
+    this.#random = world.fork('operator');
+    this.#blunders = blunders;
     this.#world = world;
     this.#cluster = cluster;
     this.#nextId = founders + 1;
@@ -62,6 +74,7 @@ export class Operator {
   round(): void {
     this.#world.timer(NO_NODE, ROUND_US, OperatorTimer.round);
     for (const node of this.#cluster.nodes.values()) if (node.isLost) this.#replace(node.id);
+    if (happens(this.#random, this.#blunders)) this.#blunder();
     const intention = this.#intentions[0];
     const leader = this.#cluster.leader();
     if (intention === undefined || leader === null) return;
@@ -70,6 +83,17 @@ export class Operator {
       return;
     }
     this.#pursue(intention, leader);
+  }
+
+  healed(): void {
+    this.#blunders = 0;
+  }
+
+  #blunder(): void {
+    const any = this.#random.pick([...this.#cluster.nodes.values()]);
+    const node = this.#random.pick([any, this.#cluster.leader() ?? any]);
+    if (!node.isUp || node.standsStill) return;
+    for (const input of this.#random.pick(blunders(node.membership))) node.engine!.input(input);
   }
 
   act(action: KvAction): void {
@@ -93,23 +117,23 @@ export class Operator {
   }
 
   #plan(
-    action: Extract<KvAction, { type: 'grow' | 'shrink' | 'replace' | 'replaceAll' }>,
+    action: Extract<KvAction, { type: 'grow' | 'visit' | 'shrink' | 'replace' | 'replaceAll' }>,
     leader: SimulatedNode,
   ): void {
     const voters = leader.membership.voters.filter((id) => !this.#cluster.nodes.get(id)?.isLost);
     const target = 'node' in action ? this.#cluster.find(action.node) : null;
     const one = target !== null && voters.includes(target) ? [target] : [];
-    if (action.type === 'grow') this.#intend(1, []);
+    if (action.type === 'grow' || action.type === 'visit') this.#intend(1, [], action.type === 'visit');
     else if (action.type === 'replaceAll') this.#intend(voters.length, voters);
     else if (action.type === 'replace' && one.length > 0) this.#intend(1, one);
     else if (action.type === 'shrink' && one.length > 0 && voters.length > VOTERS_MIN) this.#intend(0, one);
   }
 
-  #intend(joining: number, remove: readonly NodeId[]): void {
+  #intend(joining: number, remove: readonly NodeId[], isVisit = false): void {
     if (this.#nextId + joining >= NODES_MAX) return;
     const promote = Array.from({ length: joining }, () => this.#nextId++);
     for (const id of promote) this.#cluster.add(id);
-    this.#intentions.push({ promote, remove });
+    this.#intentions.push({ promote, remove, isVisit });
   }
 
   #replace(lost: NodeId): void {
@@ -145,6 +169,12 @@ export class Operator {
       return;
     }
     const promote = living.filter((id) => membership.learners.includes(id));
+    if (intention.isVisit && promote.length > 0) {
+      const [node] = promote as [NodeId];
+      if (membership.addresses[node] === MOVED) this.#intentions[0] = { promote: [], remove: promote };
+      else this.#change(leader, { type: 'addLearner', node, address: MOVED });
+      return;
+    }
     const remove = intention.remove.filter((id) => members(membership).includes(id));
     if (promote.every((id) => this.#hasCaughtUp(leader, id)) && this.#leavesVoters(membership, promote, remove))
       this.#change(leader, { type: 'changeVoters', promote, remove });

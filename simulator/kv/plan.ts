@@ -31,7 +31,10 @@ export function generateKvPlan(seed: number, options: KvPlanOptions = {}): KvPla
     nodes,
     setup,
     weather: generateWeather(random.fork('weather'), nodes),
-    operations: generateOperations(random.fork('operations'), options.operations ?? 300, spanUs),
+    operations: withVariety(
+      random.fork('variety'),
+      generateOperations(random.fork('operations'), options.operations ?? 300, spanUs),
+    ),
     faults: generateFaults(random.fork('faults'), START_US, healAtUs),
     healAtUs,
     recoverWithinUs: RECOVER_WITHIN_US,
@@ -62,6 +65,10 @@ function generateSetup(random: Prng): KvSetup {
     attemptUs: random.pick([300_000, 700_000, 2_000_000]),
     answerLoss: random.pick([0, 0.02]),
     connectionsBreak: random.integer(0, 2) === 0,
+    readBytes: random.pick([7, 100, 1024 * 1024]),
+    answersAll: random.pick([true, true, false]),
+    epochMs: random.pick([0, Date.UTC(2026, 6), Date.UTC(10_000, 0)]),
+    blunders: random.pick([0, 0, 0.2]),
   };
 }
 
@@ -86,6 +93,7 @@ function withSmallLimits(random: Prng, setup: KvSetup): KvSetup {
       segmentBytesMax: [1, 300],
       blockEntries: [1, 2],
       pageBytes: [1, 150],
+      hashBits: [1, 2],
     }),
   };
 }
@@ -105,5 +113,28 @@ function generateOperations(random: Prng, count: number, spanUs: Micros): KvOper
     const node: Target =
       random.integer(0, 4) === 0 ? { role: 'leader', nth: 0 } : { role: 'any', nth: random.integer(0, 60) };
     return { atUs: times[Math.floor(i / burst)]!, type, register, value, node, idempotent: random.integer(0, 4) > 0 };
+  });
+}
+
+/**
+ * In one seed of three, the requests use what the store has beside registers: many entries, keys that several share,
+ * renaming, long and foreign text, and idempotency keys that two requests use.
+ */
+function withVariety(random: Prng, operations: readonly KvOperation[]): readonly KvOperation[] {
+  if (random.integer(0, 3) > 0) return operations;
+  const spread = random.pick([1, 10]);
+  const key = () => random.pick(['a', 'b', 'ключ', 'k'.repeat(200)]);
+  return operations.map((operation): KvOperation => {
+    const register = operation.register * spread + random.integer(0, spread);
+    const { type, value } = operation;
+    if (type === 'read' || type === 'delete') return { ...operation, register };
+    if (type === 'create') return { ...operation, register, key: key() };
+    const changes: readonly Partial<KvOperation>[] = [
+      { key: key() },
+      { key: key(), value: null },
+      { value: `${value} ${'é'.repeat(600)}` },
+      { reusesKey: true, idempotent: true },
+    ];
+    return { ...operation, register, ...(random.integer(0, 4) === 0 ? random.pick(changes) : {}) };
   });
 }

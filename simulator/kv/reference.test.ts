@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { encodeCommand } from '../../services/kv/core/store/command.ts';
-import { KvStore } from '../../services/kv/core/store/store.ts';
+import { type KVEntry, KvStore } from '../../services/kv/core/store/store.ts';
 import { idOf } from './messages.ts';
 import { Reference, type Tracked } from './reference.ts';
 
@@ -10,6 +10,7 @@ const id = idOf(1);
 function history() {
   const reference = new Reference();
   const store = new KvStore();
+  const written = new Map<string, KVEntry>();
   let index = 0;
   let attempts = 0;
   const commit = (request: Tracked, value: string, requestId = `r${++attempts}`) => {
@@ -21,13 +22,14 @@ function history() {
     reference.committed({ index, term: 1, kind: 'command', data });
     const result = store.apply(index, data);
     reference.applied(1, index, result);
+    written.set(value, result.entry!);
     return result;
   };
   const write = (value: string) => {
     const request = reference.track(`write ${value}`, undefined);
     reference.writeAnswered(request, commit(request, value));
   };
-  const entry = (value: string) => ({ ...store.get(id)!, value });
+  const entry = (value: string) => written.get(value) ?? { ...store.get(id)!, value };
   return { reference, store, commit, write, entry, read: () => reference.track('read', undefined) };
 }
 

@@ -3,15 +3,14 @@ import { type Command, decodeCommand } from '../../services/kv/core/store/comman
 import type { ApplyResult, KVEntry, Outcome } from '../../services/kv/core/store/types.ts';
 import { violated } from './invariants.ts';
 
-/** A client's request as the reference tracks it. `index` is the log index of its first effect. */
+/** A client's request as the reference tracks it. */
 export interface Tracked {
   readonly name: string;
   readonly idempotencyKey: string | undefined;
   /** Everything up to here was answered before the request began. */
   readonly after: LogIndex;
-  index: LogIndex;
-  /** Its idempotency key was forgotten, and it has taken effect again. */
-  isRepeated?: true;
+  /** Where it was decided: more than once only if its idempotency key was forgotten, or is another request's. */
+  readonly indices: LogIndex[];
 }
 
 /** An attempt at a request, by the id in its command. */
@@ -26,7 +25,7 @@ interface Attempt {
 interface Expected {
   readonly requestId: string;
   readonly outcome: Outcome;
-  readonly value: string | null;
+  readonly entry: KVEntry | null;
   readonly replayed: boolean;
   readonly attempt: Attempt;
 }
@@ -34,10 +33,10 @@ interface Expected {
 interface Version {
   readonly index: LogIndex;
   /** Null: there is no entry. */
-  readonly value: string | null;
+  readonly entry: KVEntry | null;
 }
 
-const NEVER: readonly Version[] = [{ index: 0, value: null }];
+const NEVER: readonly Version[] = [{ index: 0, entry: null }];
 
 /**
  * The register model that the cluster must behave like: a second, small implementation, fed with the commands in the order in which they
@@ -66,7 +65,7 @@ export class Reference {
 
   /** A request begins. */
   track(name: string, idempotencyKey: string | undefined): Tracked {
-    return { name, idempotencyKey, after: this.#answeredIndex, index: 0 };
+    return { name, idempotencyKey, after: this.#answeredIndex, indices: [] };
   }
 
   /** A node has given a write its id. */
@@ -93,34 +92,42 @@ export class Reference {
     const { name } = attempt.request;
     if (attempt.isRefused) violated('exactly-once', `${name}: committed at ${index}, but was refused`);
     const known = idempotencyKey === undefined ? undefined : this.#remembered.get(idempotencyKey);
-    if (known !== undefined) return { ...known, requestId, replayed: true, attempt };
-    if (idempotencyKey !== undefined && attempt.request.index > 0) attempt.request.isRepeated = true;
-    else if (attempt.index > 0)
+    if (known?.attempt.request === attempt.request) return { ...known, requestId, replayed: true, attempt };
+    attempt.request.indices.push(index);
+    if (known !== undefined) return { requestId, outcome: 'keyReused', entry: null, replayed: false, attempt };
+    if (idempotencyKey === undefined && attempt.index > 0)
       violated(
         'exactly-once',
         `${name}: committed at ${attempt.index} and again at ${index}, without an idempotency key`,
       );
     attempt.index = index;
-    attempt.request.index = index;
     const expected = { requestId, ...this.#change(index, command), replayed: false, attempt };
     if (idempotencyKey !== undefined) this.#remembered.set(idempotencyKey, expected);
     if (this.#remembered.size > this.#rememberedMax) this.#remembered.delete(this.#remembered.keys().next().value!);
     return expected;
   }
 
-  #change(index: LogIndex, command: Command): { readonly outcome: Outcome; readonly value: string | null } {
-    const versions = this.#versions.get(command.id) ?? [...NEVER];
-    this.#versions.set(command.id, versions);
-    const old = versions.at(-1)!.value;
-    if (command.type === 'create') {
-      if (old !== null) return { outcome: 'created', value: old };
-      versions.push({ index, value: command.value });
-      return { outcome: 'created', value: command.value };
+  #change(index: LogIndex, command: Command): Pick<Expected, 'outcome' | 'entry'> {
+    const { id, type } = command;
+    const versions = this.#versions.get(id) ?? [...NEVER];
+    this.#versions.set(id, versions);
+    const old = versions.at(-1)!.entry;
+    if (type === 'create') {
+      if (old !== null) return { outcome: 'created', entry: old };
+      const { key, value, sourceNode, timestampMs } = command;
+      const created = new Date(timestampMs).toISOString();
+      const entry = { id, key, value, seq: index, source_node: sourceNode, created_at: created };
+      versions.push({ index, entry });
+      return { outcome: 'created', entry };
     }
-    if (old === null) return { outcome: 'notFound', value: null };
-    const value = command.type === 'delete' ? null : command.value!;
-    versions.push({ index, value });
-    return command.type === 'delete' ? { outcome: 'deleted', value: old } : { outcome: 'updated', value: value };
+    if (old === null) return { outcome: 'notFound', entry: null };
+    if (type === 'delete') {
+      versions.push({ index, entry: null });
+      return { outcome: 'deleted', entry: old };
+    }
+    const entry = { ...old, key: command.key ?? old.key, value: command.value ?? old.value, seq: index };
+    versions.push({ index, entry });
+    return { outcome: 'updated', entry };
   }
 
   /** A node has applied a command. */
@@ -132,10 +139,10 @@ export class Reference {
         'exactly-once',
         `node ${node} ${replayed ? 'does not apply' : 'applies again'} ${expected.attempt.request.name} at ${index}`,
       );
-    if (requestId !== expected.requestId || outcome !== expected.outcome || (entry?.value ?? null) !== expected.value)
+    if (requestId !== expected.requestId || !isSameResult(result, expected))
       violated(
         'state-machine-safety',
-        `node ${node} has ${outcome} ${entry?.value} at ${index}, expected ${expected.outcome} ${expected.value}`,
+        `node ${node} has ${outcome} ${describeEntry(entry)} at ${index}, expected ${expected.outcome} ${describeEntry(expected.entry)}`,
       );
   }
 
@@ -149,14 +156,12 @@ export class Reference {
 
   /** A client has the answer to a write. */
   writeAnswered(request: Tracked, result: ApplyResult): void {
-    const { name, index, after } = request;
+    const { name, indices, after } = request;
     this.writes += 1;
-    if (index === 0) violated('durability', `${name} was acknowledged, but never committed`);
-    // The answer may be that of any of its effects. Each was checked when it was applied.
-    if (request.isRepeated) return;
-    const expected = this.#expected[index]!;
+    if (indices.length === 0) violated('durability', `${name} was acknowledged, but never committed`);
     if (result.replayed) this.replays += 1;
-    if (result.outcome !== expected.outcome || (result.entry?.value ?? null) !== expected.value)
+    const index = indices.find((each) => isSameResult(result, this.#expected[each]!));
+    if (index === undefined)
       violated(
         'linearizability',
         `${name} is answered with ${result.outcome} ${result.entry?.value}, not with what it did`,
@@ -178,7 +183,7 @@ export class Reference {
     let found = -1;
     for (let i = versions.length - 1; i >= 0; i--) {
       const version = versions[i]!;
-      if (version.value === value) found = Math.max(version.index, after);
+      if (isSameEntry(version.entry, entry ?? null)) found = Math.max(version.index, after);
       if (version.index <= after) break;
     }
     if (found < 0)
@@ -193,12 +198,27 @@ export class Reference {
     const from = versions.findLastIndex((version) => version.index <= after);
     return versions
       .slice(Math.max(0, from))
-      .map(({ index, value }) => `${value} from entry ${index} on`)
+      .map(({ index, entry }) => `${entry?.value ?? null} from entry ${index} on`)
       .join(', ');
   }
 
-  /** The final value of each entry, which every node must hold at the end of the run. */
-  *finalState(): Iterable<readonly [string, string | null]> {
-    for (const [id, versions] of this.#versions) yield [id, versions.at(-1)!.value];
+  /** The entries that every node must hold at the end of the run, ascending by id. */
+  finalState(): KVEntry[] {
+    const entries = [...this.#versions.values()].flatMap((versions) => versions.at(-1)!.entry ?? []);
+    return entries.sort((a, b) => (a.id < b.id ? -1 : 1));
   }
+}
+
+function isSameResult(a: Pick<Expected, 'outcome' | 'entry'>, b: Pick<Expected, 'outcome' | 'entry'>): boolean {
+  return a.outcome === b.outcome && isSameEntry(a.entry, b.entry);
+}
+
+const FIELDS = ['seq', 'value', 'key', 'id', 'source_node', 'created_at'] as const;
+
+export function isSameEntry(a: KVEntry | null, b: KVEntry | null): boolean {
+  return a === null || b === null ? a === b : FIELDS.every((field) => a[field] === b[field]);
+}
+
+function describeEntry(entry: KVEntry | null): string {
+  return JSON.stringify(entry);
 }

@@ -1,6 +1,7 @@
 import { isJoint, members } from '../../services/kv/core/raft/membership.ts';
 import type { NodeId } from '../../services/kv/core/raft/types.ts';
 import type { Clients } from './clients.ts';
+import { wrongInStores } from './final_state.ts';
 import type { SimulatedNode } from './node.ts';
 import type { Operator } from './operator.ts';
 import type { Reference } from './reference.ts';
@@ -31,15 +32,7 @@ export function whatIsMissing(driver: ClusterView): { readonly invariant: string
       .join(', ');
     return { invariant: 'convergence', message: `the log ends at ${status.lastIndex}; ${where}` };
   }
-  return differentState(driver, nodes);
-}
-
-function differentState(driver: ClusterView, nodes: readonly SimulatedNode[]) {
-  const hashes = new Set(nodes.map((node) => node.store.hash()));
-  if (hashes.size !== 1) return { invariant: 'convergence', message: `states differ: ${[...hashes].join(', ')}` };
-  for (const [id, value] of driver.reference.finalState()) {
-    const held = nodes[0]!.store.get(id)?.value ?? null;
-    if (held !== value) return { invariant: 'convergence', message: `${id} is ${held}, expected ${value}` };
-  }
-  return null;
+  const stores = nodes.map(({ store }) => store);
+  const wrong = wrongInStores(stores, driver.reference.finalState());
+  return wrong === null ? null : { invariant: 'convergence', message: wrong };
 }

@@ -2,7 +2,6 @@ import type { Prng } from '../../kit/prng.ts';
 import type { Rules } from '../../services/kv/core/raft/rules.ts';
 import type { NodeId, RaftConfig, Restored } from '../../services/kv/core/raft/types.ts';
 import type { StoreLimits } from '../../services/kv/core/store/limits.ts';
-import type { KvStore, StoreOptions } from '../../services/kv/core/store/store.ts';
 import type { Core } from '../../services/kv/driver/engine.ts';
 import type { Micros, Plan, Scheduled, Target } from '../types.ts';
 
@@ -24,6 +23,14 @@ export interface KvSetup {
   readonly groupBytes: number;
   /** Bytes in one chunk of a snapshot that the store writes. */
   readonly storeChunkBytes: number;
+  /** Bytes of a snapshot that a node reads at once, wherever its rows end. */
+  readonly readBytes: number;
+  /** Whether a node makes the answers to the writes of all nodes, so that each is checked, or only its own, as the product does. */
+  readonly answersAll: boolean;
+  /** The date of the run, in milliseconds since 1970. */
+  readonly epochMs: number;
+  /** The share of the operator's rounds in which it gives an order that must be refused, or must do no harm. */
+  readonly blunders: number;
   /** A client gives up waiting for a node after this long, and asks another one if the request has an idempotency key. */
   readonly attemptUs: Micros;
   /** Share of the nodes' answers that never reach the client. */
@@ -37,8 +44,12 @@ export interface KvOperation extends Scheduled {
   readonly type: 'create' | 'update' | 'delete' | 'read';
   /** Which entry. */
   readonly register: number;
-  /** The value to write; null for `delete` and `read`. */
+  /** The value to write; null for `delete`, `read`, and an update that only renames. */
   readonly value: string | null;
+  /** The key to write. Without it, a create takes the name of its register, and an update keeps the key. */
+  readonly key?: string;
+  /** Whether it takes the idempotency key of the request before it. The one that is committed second must be refused. */
+  readonly reusesKey?: boolean;
   /** The node that is asked first; later attempts go round. */
   readonly node: Target;
   /** With an idempotency key: repeated after a time-out until it succeeds. Reads always are. */
@@ -52,6 +63,8 @@ export type KvAction =
   | { readonly type: 'forceSnapshot'; readonly to: Target }
   /** A new node joins as a learner and becomes a voter. */
   | { readonly type: 'grow' }
+  /** A new node joins as a learner, moves to another address, and is removed again. */
+  | { readonly type: 'visit' }
   /** A voter leaves; never the last three. */
   | { readonly type: 'shrink'; readonly node: Target }
   /** A new node takes the place of a voter, in one change of voters. */
@@ -60,9 +73,6 @@ export type KvAction =
   | { readonly type: 'replaceAll' };
 
 export type KvPlan = Plan<KvSetup, KvOperation, KvAction>;
-
-/** A store under simulation: `KvStore`, or a decorator over it. */
-export type Store = Pick<KvStore, 'apply' | 'get' | 'hash' | 'snapshot'>;
 
 export interface CoreParts {
   readonly config: RaftConfig;
@@ -81,8 +91,8 @@ export interface KvVariation {
   readonly rules?: Partial<Rules>;
   /** Wraps the core of one start of one node; default `new Raft(…)`. */
   readonly makeCore?: (parts: CoreParts) => Core;
-  /** Wraps the store; `chunks` is null for an empty one. Default `new KvStore` and `KvStore.restore`. */
-  readonly makeStore?: (chunks: Iterable<Uint8Array> | null, options: StoreOptions) => Store;
+  /** Changes a command before the store applies it. */
+  readonly command?: (data: Uint8Array) => Uint8Array;
   /** When the outputs that wait for the disk are released: `synced` is correct; `written` is when the write begins. */
   readonly release?: 'synced' | 'written';
   /** Changes what a node finds at a restart. */

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { describe, expect, test } from '@jest/globals';
+import { unreachedBranches } from '../coverage.ts';
 import { EMPTY_TALLY, type Found, runFleet } from '../fleet.ts';
 import { isSoonNoticed, type PlantedBug } from '../planted.ts';
 import { formatRepetition } from '../repetition.ts';
@@ -47,7 +48,15 @@ export function testManySeeds(system: string, means: Means, rare: readonly strin
       'are safe, and well again when everything is mended',
       async () => {
         const workers = availableParallelism();
-        tally = await runFleet({ system, bug: null, keepGoing: false, from: 1, count: MANY_SEEDS, workers });
+        tally = await runFleet({
+          system,
+          bug: null,
+          keepGoing: false,
+          from: 1,
+          count: MANY_SEEDS,
+          workers,
+          coverage: true,
+        });
         for (const { seed, failure } of tally.failures) throw new Error(describeFailure(system, seed, failure));
         expect(tally.seeds).toBe(MANY_SEEDS);
         for (const [stat, least] of Object.entries(means)) {
@@ -56,6 +65,10 @@ export function testManySeeds(system: string, means: Means, rare: readonly strin
       },
       LONG_PATIENCE_MS,
     );
+
+    test('reach every branch of the core that a seed can reach', () => {
+      expect(unreachedBranches(tally.reached!).filter(({ reason }) => reason === undefined)).toEqual([]);
+    });
 
     test.each(rare)('%s is reached', (name) => {
       expect(tally.stats[name]).toBeGreaterThan(0);

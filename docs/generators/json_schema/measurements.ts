@@ -87,7 +87,7 @@ const simulate = z.object({
     ...reproduction,
     shrunk: z.object({ ...reproduction, faults: number, operations: number, runs: number }).nullable(),
   }),
-  unreached: list({ file: text, line: number, text })
+  unreached: list({ file: text, line: number, text, reason: text.describe('Why no seed can reach it.').optional() })
     .describe('With --coverage: the branches that no seed has reached.')
     .optional(),
 });

@@ -107,7 +107,9 @@ describe('--exhaustive', () => {
   test('passes with 0, and states its bounds and the number of states', async () => {
     const { code, stdout } = await simulate(['avalanche', '--exhaustive', 'count']);
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^count {2}safe: [\d,]+ states, [\d,]+ moves \(4 to 7 nodes, .*\)\n\nevery state is safe/);
+    expect(stdout).toMatch(
+      /^count {2}safe: [\d,]+ states, [\d,]+ moves \(4 to 7 nodes, .*\)\n\nevery state within these bounds is safe/,
+    );
   });
 
   test('a search that is not finished does not pass', async () => {

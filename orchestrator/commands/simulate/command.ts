@@ -3,6 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { withTimeLimit } from '../../../kit/time_limit.ts';
+import { unreachedBranches } from '../../../simulator/coverage.ts';
 import { describePlan, milliseconds } from '../../../simulator/describe.ts';
 import { EMPTY_TALLY, type Found, runFleet, type Tally } from '../../../simulator/fleet.ts';
 import { type Reduction, reduce } from '../../../simulator/reduction.ts';
@@ -19,7 +20,7 @@ import { type Context, note, print, printJson, withProgramNames } from '../cli/c
 import { searchExhaustively } from './exhaustive.ts';
 import { SimulationProgress } from './progress.ts';
 import type { SimulateFlags } from './settings.ts';
-import { describeUnreached, unreachedBranches } from './unreached.ts';
+import { describeUnreached } from './unreached.ts';
 
 /** The maximum number of runs for shrinking one failure. */
 const SHRINK_RUNS_MAX = 400;

@@ -62,12 +62,13 @@ export async function searchExhaustively(
   }
   const states = explored.reduce((sum, each) => sum + each.states, 0).toLocaleString('en-US');
   const verdicts = {
-    [EXIT.pass]: colors.green('every state is safe'),
+    [EXIT.pass]: colors.green('every state within these bounds is safe'),
     [EXIT.fail]: colors.red(`${broken.length} of ${spaces.length} searches failed`),
     [EXIT.inconclusive]: colors.yellow(`only ${complete} of ${spaces.length} searches were finished`),
   };
   const advice = concluded === EXIT.inconclusive && !interruption ? '; give it a longer --duration' : '';
   print(context, `\n${verdicts[concluded]}: ${states} states in ${seconds.toFixed(1)} s${advice}`);
+  if (system.notSearched !== undefined) print(context, `not searched, and tested only by seeds: ${system.notSearched}`);
   return exitCode;
 }
 

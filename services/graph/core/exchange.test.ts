@@ -106,8 +106,8 @@ test('what others have and nobody sends is missing, and asked for again', () => 
   const [one, other] = sides;
   const round = (nowMs: number): readonly Message[] => {
     const [ask] = other.exchange.receive({ from: 'one', ...one.exchange.hello(MEMORY) }, nowMs);
-    const [answer] = one.exchange.receive({ from: 'other', ...ask! }, nowMs);
-    return other.exchange.receive({ from: 'one', ...answer! }, nowMs);
+    const [answer] = one.exchange.receive({ from: 'other', ...(ask as Extract<Message, { kind: 'ask' }>) }, nowMs);
+    return other.exchange.receive({ from: 'one', ...(answer as Extract<Message, { kind: 'answer' }>) }, nowMs);
   };
   expect(round(0)).toMatchObject([{ kind: 'want', hashes: [entry('a', 1).hash] }]);
   expect(round(1000)).toEqual([]);

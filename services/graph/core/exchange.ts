@@ -62,7 +62,7 @@ export class Exchange {
     return { count: hashes.size, seconds: (nowMs - since) / 1000 };
   }
 
-  hello(memory: Memory): Message {
+  hello(memory: Memory): Extract<Message, { kind: 'hello' }> {
     return { kind: 'hello', root: this.#operations.root, memory };
   }
 
@@ -70,7 +70,7 @@ export class Exchange {
    * Handles a letter of the exchange and returns the messages to send. The caller passes operations to the replica
    * instead, and then calls `applied`.
    */
-  receive(letter: Letter, nowMs: number): readonly Message[] {
+  receive(letter: Exclude<Letter, { kind: 'operations' }>, nowMs: number): readonly Message[] {
     if ('to' in letter && letter.to !== this.#name) return [];
     switch (letter.kind) {
       case 'hello':
@@ -85,8 +85,6 @@ export class Exchange {
         for (const hash of [...letter.left, ...letter.gone]) this.#wanted.delete(hash);
         for (const hash of letter.gone) this.#peers.get(letter.from)?.lacking.delete(hash);
         return this.#want(nowMs);
-      case 'operations':
-        return [];
     }
   }
 
@@ -218,8 +216,7 @@ export class Exchange {
   }
 
   #putLast(name: string): void {
-    const peer = this.#peers.get(name);
-    if (peer === undefined) return;
+    const peer = this.#peer(name);
     this.#peers.delete(name);
     this.#peers.set(name, peer);
   }

@@ -1,5 +1,4 @@
 import { decodeCommand, encodeCommand } from '../../../services/kv/core/store/command.ts';
-import { KvStore } from '../../../services/kv/core/store/store.ts';
 import type { PlantedBug } from './types.ts';
 
 /**
@@ -13,17 +12,7 @@ export const retryAppliedTwice: PlantedBug = {
   forbiddenBy: '§6.3',
   caughtBy: ['exactly-once'],
   seedsMax: 20,
-  variation: () => ({
-    makeStore: (chunks, options) => {
-      const store = chunks === null ? new KvStore(options) : KvStore.restore(chunks, options);
-      return {
-        apply: (index, data) => store.apply(index, withoutKey(data)),
-        get: (id) => store.get(id),
-        hash: () => store.hash(),
-        snapshot: (chunkBytes) => store.snapshot(chunkBytes),
-      };
-    },
-  }),
+  variation: () => ({ command: withoutKey }),
 };
 
 function withoutKey(data: Uint8Array): Uint8Array {

@@ -50,7 +50,7 @@ export class Leadership {
     this.replication.tick();
     if (this.#transfer !== null) {
       this.#transfer.ticks += 1;
-      if (this.#transfer.ticks >= replica.config.electionTicks) this.#abortTransfer();
+      if (this.#transfer.ticks >= replica.config.electionTicks) this.#abortTransfer(this.#transfer.to);
     }
     if (replica.config.checkQuorum && !isQuorum(replica.memberships.current, this.replication.isActive)) {
       this.#roles.becomeFollower(replica.term, null, 'quorumLost');
@@ -198,9 +198,8 @@ export class Leadership {
     replica.send({ type: 'timeoutNow', from: replica.id, to: follower.node, term: replica.term });
   }
 
-  #abortTransfer(): void {
-    if (this.#transfer === null) return;
-    this.#replica.outbox.event({ type: 'transferAborted', to: this.#transfer.to });
+  #abortTransfer(to: NodeId): void {
+    this.#replica.outbox.event({ type: 'transferAborted', to });
     this.#transfer = null;
   }
 

@@ -84,7 +84,6 @@ export class Log {
     if (entry.term < lastTerm) fail(`term ${entry.term} of entry ${entry.index} after term ${lastTerm}`);
     if (entry.term > lastTerm) this.#runs.push({ term: entry.term, first: entry.index });
     this.#entries.push(entry);
-    if (entry.index < this.#freshFrom) this.#freshFrom = entry.index;
   }
 
   /** Drops the entries from `index` on: they contradict the leader's. The caller guards what is committed. */

@@ -157,7 +157,7 @@ export class ByteReader {
   }
 
   u8(): number {
-    if (this.#at >= this.#bytes.length) this.#endsTooEarly();
+    if (this.#at >= this.#bytes.length) fail(`the record of ${this.#bytes.length} bytes ends too early`);
     return this.#bytes[this.#at++]!;
   }
 
@@ -196,7 +196,7 @@ export class ByteReader {
   }
 
   skip(length: number): void {
-    if (this.#at + length > this.#bytes.length) this.#endsTooEarly();
+    if (this.#at + length > this.#bytes.length) fail(`the record of ${this.#bytes.length} bytes ends too early`);
     this.#at += length;
   }
 
@@ -214,10 +214,5 @@ export class ByteReader {
     const from = this.#at;
     this.skip(length);
     return this.#bytes.subarray(from, this.#at);
-  }
-
-  /** A message is made only when it is needed: this is called for every byte. */
-  #endsTooEarly(): never {
-    assert(false, `the record of ${this.#bytes.length} bytes ends too early`);
   }
 }

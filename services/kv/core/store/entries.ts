@@ -1,5 +1,6 @@
 import { assert } from '../../../../kit/assert.ts';
 import { HashTable } from './hash_table.ts';
+import { STORE_LIMITS } from './limits.ts';
 
 /** In place of an entry's number: there is none. */
 export const NO_ENTRY = 0;
@@ -17,7 +18,11 @@ export class Entries {
   #slots = new Uint32Array(16);
   readonly #numbersFree: number[] = [];
   #numbers = 1;
-  readonly #table = new HashTable();
+  readonly #table: HashTable;
+
+  constructor(limits = STORE_LIMITS) {
+    this.#table = new HashTable(limits);
+  }
 
   get size(): number {
     return this.#table.size;

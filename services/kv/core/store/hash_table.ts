@@ -1,3 +1,5 @@
+import { STORE_LIMITS } from './limits.ts';
+
 const EMPTY = 0;
 const NOWHERE = -1;
 const PLACES_MIN = 16;
@@ -13,6 +15,12 @@ export class HashTable {
   #hashes = new Int32Array(PLACES_MIN);
   #mask = PLACES_MIN - 1;
   #size = 0;
+  /** The bits of a hash that are not used. They count as 1. */
+  readonly #unused: number;
+
+  constructor({ hashBits } = STORE_LIMITS) {
+    this.#unused = ~(2 ** hashBits - 1);
+  }
 
   get size(): number {
     return this.#size;
@@ -20,11 +28,11 @@ export class HashTable {
 
   /** @returns the place of the first number with this hash, −1 when there is none; valid until the next `add` or `remove` */
   find(hash: number): number {
-    return this.#seek(hash & this.#mask, hash | 0);
+    return this.#seek((hash | this.#unused) & this.#mask, hash | this.#unused);
   }
 
   findNext(place: number, hash: number): number {
-    return this.#seek((place + 1) & this.#mask, hash | 0);
+    return this.#seek((place + 1) & this.#mask, hash | this.#unused);
   }
 
   at(place: number): number {
@@ -40,7 +48,7 @@ export class HashTable {
   add(hash: number, value: number): void {
     if ((this.#size + 1) * 4 > this.#values.length * 3) this.#grow();
     this.#size += 1;
-    this.#put(hash | 0, value);
+    this.#put(hash | this.#unused, value);
   }
 
   remove(place: number): void {

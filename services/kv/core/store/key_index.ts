@@ -16,13 +16,14 @@ export class KeyIndex {
   readonly #hash: KeyedHash;
   readonly #limits: StoreLimits;
   /** By hash of the key: the number of its entry, or −1 − the place of a set. */
-  readonly #table = new HashTable();
+  readonly #table: HashTable;
   readonly #sets: (OrderedEntries | null)[] = [];
   readonly #setsFree: number[] = [];
 
   /** @param hash clients choose the keys, so they must not know which ones collide */
   constructor(entries: Entries, rows: RowHeap, hash: KeyedHash, limits: StoreLimits) {
     this.#limits = limits;
+    this.#table = new HashTable(limits);
     this.#entries = entries;
     this.#rows = rows;
     this.#hash = hash;

@@ -7,6 +7,8 @@ export interface StoreLimits {
   readonly blockEntries: number;
   /** A page ends with the entry that makes it longer than this: answering it must not keep a node from its heartbeats. */
   readonly pageBytes: number;
+  /** Bits of a hash that the indexes use. With few, keys collide. */
+  readonly hashBits: number;
 }
 
 export const STORE_LIMITS: StoreLimits = {
@@ -14,4 +16,5 @@ export const STORE_LIMITS: StoreLimits = {
   segmentBytesMax: 1024 * 1024,
   blockEntries: 512,
   pageBytes: 4 * 1024 * 1024,
+  hashBits: 32,
 };

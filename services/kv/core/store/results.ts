@@ -41,7 +41,7 @@ export class Results {
   readonly #rows: RowHeap;
   readonly #hash: KeyedHash;
   /** By hash of the idempotency key: its slot + 1. */
-  readonly #table = new HashTable();
+  readonly #table: HashTable;
   /** Slots in log order, behind those of results that are forgotten. */
   readonly #order: number[] = [];
   #forgotten = 0;
@@ -53,6 +53,7 @@ export class Results {
   /** @param hash clients choose the keys, so they must not know which ones collide */
   constructor(entries: RowHeap, hash: KeyedHash, limits: StoreLimits) {
     this.#rows = new RowHeap(limits);
+    this.#table = new HashTable(limits);
     this.#entries = entries;
     this.#hash = hash;
   }

@@ -51,7 +51,7 @@ export class KvStore {
   readonly #options: StoreOptions;
   readonly #limits: StoreLimits;
   readonly #rows: RowHeap;
-  readonly #entries = new Entries();
+  readonly #entries: Entries;
   readonly #ordered: OrderedEntries;
   readonly #keys: KeyIndex;
   readonly #results: Results;
@@ -65,6 +65,7 @@ export class KvStore {
     this.#options = options;
     this.#limits = limits;
     this.#rows = new RowHeap(limits);
+    this.#entries = new Entries(limits);
     this.#ordered = new OrderedEntries(this.#entries, limits);
     const hash = new KeyedHash(options.hashKey ?? [0, 0]);
     this.#keys = new KeyIndex(this.#entries, this.#rows, hash, limits);
@@ -104,7 +105,7 @@ export class KvStore {
     return this.#hash.toString();
   }
 
-  /** The same as numbers, which cost less. */
+  /** The same hash as two numbers, which is quicker to make than the text. */
   hashValue(): Hash64 {
     return this.#hash.value();
   }

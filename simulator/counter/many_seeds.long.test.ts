@@ -1,0 +1,5 @@
+// @needs time
+
+import { testManySeeds } from '../testing/seeds.ts';
+
+testManySeeds('counter', { 'checked.writes': 80, 'checked.reads': 80 }, ['clients.repeated', 'clients.unknown']);

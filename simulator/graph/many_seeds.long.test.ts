@@ -1,0 +1,5 @@
+// @needs time
+
+import { testManySeeds } from '../testing/seeds.ts';
+
+testManySeeds('graph', { 'checked.writes': 80, 'checked.reads': 20 }, ['clients.refused', 'clients.unknown']);
