@@ -82,7 +82,7 @@ function unreachedIn(url: string, reached: Uint8Array): Unreached[] {
     const code = piece.slice(Math.max(0, start));
     if (start !== -1 && !NO_BRANCH.test(code)) {
       const line = source.slice(0, from + start).split('\n').length;
-      found.push({ file, line, text: code.split('\n')[0]!.trim(), reason: whyOutOfReach(file, lines[line - 1]!) });
+      found.push({ file, line, text: code.split('\n')[0]!.trim(), reason: whyOutOfReach(file, lines, line - 1) });
     }
     from = next === -1 ? -1 : reached.indexOf(0, next);
   }

@@ -1,20 +1,21 @@
-/** The branches of the cores that no seed can reach, each with the reason. All others must be reached. */
+/** The branches of the cores that the seeds are not meant to reach, each with the reason. All others must be reached. */
 
 interface OutOfReach {
   readonly reason: string;
-  /** By file below `services/`: a piece of each line. */
+  /** By file below `services/`: a piece of each line, which may go on into the next one. */
   readonly lines: Readonly<Record<string, readonly string[]>>;
 }
 
-const OUT_OF_REACH: readonly OutOfReach[] = [
+export const OUT_OF_REACH: readonly OutOfReach[] = [
   {
     reason: 'every caller rules the case out',
     lines: {
       'avalanche/core/agreement.ts': ['this.stakes[node] ?? 0', '.ballots ?? []', 'tally.deciding) ?? []'],
       'avalanche/core/queries.ts': ['const held = this.#held.get(id) ?? []'],
+      'avalanche/core/statements.ts': ['digest) : statement'],
       'graph/core/element.ts': ['entry === null ? []', "change.action !== 'change'", "=== 'remove' ? []"],
       'graph/core/hash_tree.ts': ['if (this.#entries.has(hash)) return'],
-      'graph/core/operation.ts': ['a.hash > b.hash ? 1 : 0', 'if (!isRecord(it)) return false'],
+      'graph/core/operation.ts': ['a.hash > b.hash ? 1 : 0'],
       'graph/core/sorted_ids.ts': ['=== id) return', '=== undefined) return', '!== id) return'],
       'kv/core/raft/follower.ts': ['log.termAt(commitIndex) ?? 0'],
       'kv/core/raft/leadership.ts': ['?.readRound ?? 0'],
@@ -25,24 +26,27 @@ const OUT_OF_REACH: readonly OutOfReach[] = [
   {
     reason: 'a node does not start on such a disk',
     lines: {
-      'graph/core/operation.ts': ['return isOperation(operation) ? {'],
+      'graph/core/operation.ts': ['return isOperation(operation) ? {', 'if (!isRecord(it)) return false'],
       'kv/core/store/store.ts': ['if (this.#forgetOldest()) held.clear()'],
     },
   },
   {
     reason: 'only the host of a real node asks for it, to sign, trace or advise',
     lines: {
-      'avalanche/core/statements.ts': ['nodes ?? [index]', 'digest) : statement', "case 'preference'", "case 'vertex'"],
+      'avalanche/core/statements.ts': [
+        "case 'preference': return statement.preference.node",
+        "case 'vertex': return statement.vertex.height",
+      ],
       'kv/core/raft/membership.ts': ['function nextNodeId('],
       'kv/core/store/command.ts': ['function longRequestId('],
     },
   },
   {
-    reason: 'it needs a network of one process',
+    reason: 'no plan has a network of one process',
     lines: { 'avalanche/core/consensus.ts': ['new StakeSampler(others) : null', 'sampler === null ? []'] },
   },
   {
-    reason: 'only the model of `gameday scale` calls it',
+    reason: 'only the scaled mode of runs in virtual time calls it',
     lines: {
       'avalanche/core/agreement.ts': ['get lacking()'],
       'avalanche/core/resolve.ts': ['of this.#last.resolution.final'],
@@ -56,14 +60,21 @@ const OUT_OF_REACH: readonly OutOfReach[] = [
   {
     reason: 'it belongs to the counter as a CRDT, which the benchmark measures; nodes join deltas only',
     lines: {
-      'counter/core/pn_counter.ts': ['merge(other', 'partsBeyond(known', 'function isGreater('],
-      'counter/core/totals.ts': ['get length()', 'merge(other', 'this.#grow(actor)'],
+      'counter/core/pn_counter.ts': ['merge(other:', 'partsBeyond(known', 'function isGreater('],
+      'counter/core/totals.ts': ['get length()', 'merge(other', 'this.#grow(actor); const sum'],
     },
   },
 ];
 
-/** Why no seed can reach a branch in this line; undefined if one should. @param file from `services/` on */
-export function whyOutOfReach(file: string, line: string): string | undefined {
+/** Whether a piece begins in the line at this index. */
+export function beginsIn(lines: readonly string[], index: number, piece: string): boolean {
+  const line = lines[index]!;
+  const at = `${line} ${lines[index + 1]?.trim()}`.indexOf(piece);
+  return at !== -1 && at < line.length;
+}
+
+/** Why no seed reaches a branch in a line of a file; undefined if one should. @param file from `services/` on */
+export function whyOutOfReach(file: string, source: readonly string[], index: number): string | undefined {
   const name = file.replace(/^services\//, '').replace(/\.js$/, '.ts');
-  return OUT_OF_REACH.find(({ lines }) => lines[name]?.some((piece) => line.includes(piece)))?.reason;
+  return OUT_OF_REACH.find(({ lines }) => lines[name]?.some((piece) => beginsIn(source, index, piece)))?.reason;
 }

@@ -57,8 +57,9 @@ test('with too few cores a run cannot pass, and fails only by a critical alert t
 
 test.each([
   ['http_req_duration', 'inconclusive'],
-  ['dropped_iterations', 'inconclusive'],
-  ['checks', 'fail'],
+  ['http_req_failed', 'inconclusive'],
+  ['checks', 'inconclusive'],
+  ['duplicate_writes', 'fail'],
   ['stale_reads', 'fail'],
 ])('with too few cores, a crossed threshold on %s makes the run %s', (metric, result) => {
   const input = inputOf();

@@ -9,7 +9,7 @@ import { watchesTest } from './evidence/judged.ts';
 import { gatherEvidence } from './evidence/list.ts';
 import { EXIT_CODE_CALLED_FAILED, EXIT_CODE_THRESHOLDS, faultWindows, runReasons } from './facts.ts';
 import { isAboutSpeed } from './machine.ts';
-import { type CrossedThreshold, measuresSpeed, thresholdReasons, withMachine } from './thresholds.ts';
+import { type CrossedThreshold, countsWrongAnswers, thresholdReasons, withMachine } from './thresholds.ts';
 import { unattendedCriterion, unattendedThreshold } from './unattended.ts';
 
 /**
@@ -35,7 +35,7 @@ export function verdictOf(given: EvidenceInput): Verdict {
   // Two criteria on one alert may fail by the same firing.
   const missed = [...new Set(failing.map(sentenceOf)), ...k6Reasons.failed, ...texts('fail')];
   const lack = lackOfCores(record);
-  // Too few cores excuse what is slow or refused, but no critical alert, threshold or check about anything else.
+  // Too few cores excuse what is slow or refused, but no wrong answer, and no critical alert about anything else.
   const broken = [...new Set(failing.filter(isBroken).map(sentenceOf)), ...k6Reasons.broken];
   const failed = lack === undefined ? missed : broken;
   const excused = lack === undefined ? [] : [lack, ...missed.filter((reason) => !failed.includes(reason))];
@@ -84,7 +84,7 @@ function foundByK6({ record, load, machine }: EvidenceInput, criteria: readonly 
       : [];
   return {
     failed: [...failed, ...called],
-    broken: [...reasons(unexcused.filter((each) => !measuresSpeed(each))), ...called],
+    broken: [...reasons(unexcused.filter(countsWrongAnswers)), ...called],
     open: reasons(crossed.filter(({ because }) => because !== undefined)),
   };
 }

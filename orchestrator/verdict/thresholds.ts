@@ -54,9 +54,9 @@ const IN_MILLISECONDS =
 /** Matches the metrics that count operations that were not served in time. */
 const ON_DEADLINES = /^(?:operations\b|dropped_iterations$)/;
 
-/** Whether a threshold is on a duration, or on operations that were not served in time. */
-export function measuresSpeed({ metric }: CrossedThreshold): boolean {
-  return ON_DEADLINES.test(metric) || TIME.test(metric);
+/** Whether a threshold counts wrong answers. Any other, a check too, may be crossed because requests timed out. */
+export function countsWrongAnswers({ metric }: CrossedThreshold): boolean {
+  return /^(stale_reads|duplicate_writes)$/.test(metric);
 }
 
 /** Sets `because` on the thresholds that the machine's load explains. */

@@ -17,7 +17,9 @@ export function recover(
 ): Restored | null {
   const restored = archive.restore(restoresParents);
   if (restored === null) return null;
-  const node = new Consensus(config, simulatedDigest, new Prng(0), { ...restored, statements: [] }, rules);
+  // As in the product, the core that replays speaks for one node only.
+  const { nodes: _, ...alone } = config;
+  const node = new Consensus(alone, simulatedDigest, new Prng(0), { ...restored, statements: [] }, rules);
   for (;;) {
     const certificates = archive.certificates(node.height + 1);
     if (certificates.length === 0)

@@ -85,6 +85,7 @@ export class CounterDriver extends StarDriver<CounterMessage, CounterOperation, 
     return {
       'checked.reads': reads,
       'checked.writes': acknowledgements,
+      'rare.deposed': this.nodes.reduce((sum, { depositions }) => sum + depositions, 0),
       'stream.messages': this.#stream.last,
       ...this.clients.counts,
     };

@@ -2,4 +2,8 @@
 
 import { testManySeeds } from '../testing/seeds.ts';
 
-testManySeeds('counter', { 'checked.writes': 80, 'checked.reads': 80 }, ['clients.repeated', 'clients.unknown']);
+testManySeeds('counter', { 'checked.writes': 80, 'checked.reads': 80 }, [
+  'clients.repeated',
+  'clients.unknown',
+  'rare.deposed',
+]);

@@ -47,6 +47,8 @@ export class SimulatedNode {
   isUp = false;
   /** Has read the stream to where it ended once. */
   isReady = false;
+  /** How often a twin has taken its place. */
+  depositions = 0;
   replica = new Replica();
   #inbox = new Inbox<Uint8Array>(0);
   #author: Author<SimulatedOperation> | null = null;
@@ -241,8 +243,9 @@ export class SimulatedNode {
     const author = this.#author!;
     const publication = author.next(messageBytes[this.#ticket % messageBytes.length]);
     assert(author.underWay.length <= delta.operations, 'a delta has more operations than its limit');
-    // The product ends in both cases, and its supervisor starts it again.
-    if (author.isDeposed || author.isGone) this.#begin();
+    if (author.isDeposed) this.depositions += 1;
+    // The product ends here, and its supervisor starts it again.
+    if (author.isGone) this.#begin();
     if (publication === null) return;
     this.#sent = publication;
     this.#sentAt = this.#world.now;

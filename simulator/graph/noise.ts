@@ -9,10 +9,10 @@ const PUT = { ...REMOVAL, action: 'put', type: 't', properties: {} };
 
 const OPERATIONS = [
   'not JSON',
-  'half a character: \ud800',
-  'x'.repeat(2 * LIMITS.textCharacters + 1),
+  JSON.stringify({ ...PUT, type: 'half' }).replace('half', '\ud800'),
   ...[
     [],
+    { ...PUT, properties: { text: 'x'.repeat(2 * LIMITS.textCharacters) } },
     { ...REMOVAL, action: 'change' },
     { ...REMOVAL, written: '1' },
     { ...REMOVAL, id: '' },

@@ -343,8 +343,10 @@ export class SimulatedNode {
 
   /** The core still knows an entry that it has just committed under the same term, unless a snapshot has replaced it. */
   #assertInLog(entry: Entry | undefined): void {
-    if (entry === undefined || (this.engine!.termAt(entry.index) ?? entry.term) === entry.term) return;
-    violated('log-matching', `node ${this.id} applies entry ${entry.index}, and has another one in its log`);
+    if (entry === undefined) return;
+    const term = this.engine!.termAt(entry.index);
+    if (term === null ? entry.index <= this.engine!.status().lastIndex : term === entry.term) return;
+    violated('log-matching', `node ${this.id} applies entry ${entry.index}, which is not in its log`);
   }
 
   #applyCommand({ index, data }: Entry): ApplyResult | null {
