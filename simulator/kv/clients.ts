@@ -15,6 +15,8 @@ import type { KvOperation, KvSetup } from './types.ts';
 const AGAIN_US = 40_000;
 /** From this attempt on it rests in between. Otherwise the retries could keep a slow cluster overloaded for ever. */
 const BACKOFF_FROM = 20;
+/** A rest has a random length, so that the clients do not all come back at once. */
+const REST_US_MAX = 600_000;
 /** A node gives up before its client does: it has this share of the client's patience. */
 const NODE_PATIENCE = 0.8;
 
@@ -91,7 +93,7 @@ export class Clients {
   #backOff(request: Request): void {
     // The step in the attempts cancels the timers of the last one.
     const wait: Wait = { request, attempt: ++request.attempts };
-    this.#world.timer(NO_NODE, this.#setup.attemptUs, ClientTimer.rested, wait);
+    this.#world.timer(NO_NODE, this.#random.integer(0, REST_US_MAX), ClientTimer.rested, wait);
   }
 
   #isRepeatable({ operation, tracked }: Request): boolean {

@@ -76,7 +76,7 @@ function withSmallLimits(random: Prng, setup: KvSetup): KvSetup {
   const small = {
     snapshotEntries: [1, 2],
     segmentRecords: [1, 2],
-    rememberedMax: [1, 2, 8],
+    rememberedMax: [1, 2, 8, 20],
     groupBytes: [1, 150],
     storeChunkBytes: [1, 150],
   };

@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { join } from 'node:path';
+import { counted } from '../../../../kit/counted.ts';
 import { wrap } from '../../../../kit/wrap.ts';
 import { makeFolder } from '../../../files/data_directory.ts';
 import { tidyAway } from '../../../files/housekeeping.ts';
@@ -95,6 +96,13 @@ function partOf({ ci, only }: ScaleFlags): string {
   return words && ` With ${words} this is only a part of the catalogue.`;
 }
 
+function describeComparisons(runs: readonly ScaleRun[]): string {
+  const compared = runs.filter(({ isComparison, result }) => isComparison && result !== 'error');
+  if (compared.length === 0) return '';
+  const failed = compared.filter(({ result }) => result === 'fail').length;
+  return ` Of ${counted(compared.length, 'further run')} on other networks, which are only for comparison, ${failed} failed.`;
+}
+
 function headlineOf(
   runs: readonly ScaleRun[],
   firing: readonly Firing[],
@@ -106,7 +114,7 @@ function headlineOf(
   const hasFailed = firing.length > 0 || open.some(({ result }) => result === 'fail');
   return {
     result: hasFailed && !isInterrupted ? 'fail' : open.length > 0 || isInterrupted ? 'inconclusive' : 'pass',
-    sentence: `${judged.length - open.length} of ${judged.length} runs passed${isInterrupted ? ' before it was interrupted' : ''}.${part}`,
+    sentence: `${judged.length - open.length} of ${judged.length} runs passed${isInterrupted ? ' before it was interrupted' : ''}.${describeComparisons(runs)}${part}`,
     reasons: [
       ...open.flatMap(({ name, reasons: [reason] }) => (reason === 'interrupted' ? [] : [`${name}: ${reason}`])),
       ...firing.map(describeFiring),
