@@ -23,3 +23,7 @@ faults:
     jitter: 5ms
     heal_after: 50s
   - { name: server-dies, at: 15s, kill: nats:1, heal_after: 15s }
+
+criteria:
+  # It rightly fires during an election of more than 5 s. The deadline and the availability limit how long clients wait.
+  - { alert: CounterOperationsWaiting, expect: silent, outside: server-dies }
