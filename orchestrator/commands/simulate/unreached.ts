@@ -5,7 +5,7 @@ import type { Unreached } from '../../../simulator/coverage.ts';
 export function describeUnreached(branches: readonly Unreached[]): string {
   const width = Math.max(0, ...branches.map((branch) => placeOf(branch).length));
   const rows = (some: readonly Unreached[]) => some.map((each) => `  ${placeOf(each).padEnd(width)}  ${each.text}`);
-  const byReason = Map.groupBy(branches, ({ reason }) => reason);
+  const byReason = groupBy(branches, ({ reason }) => reason);
   const explained = [...byReason].flatMap(([reason, some]) =>
     reason === undefined ? [] : [`out of reach, because ${reason}:`, ...rows(some)],
   );
