@@ -203,6 +203,12 @@ const LAYERS: readonly Layer[] = [
     why: 'the registry of simulated systems knows what is simulated only',
   })),
   {
+    files: 'simulator/coverage.ts',
+    may: ['simulator/out_of_reach.ts'],
+    packages: /^node:fs$/,
+    why: 'it reads the source of a core after the seeds have run',
+  },
+  {
     files: 'simulator/',
     may: CORE_BASICS,
     mayNot: ['simulator/<name>/'],

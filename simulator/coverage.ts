@@ -29,13 +29,6 @@ export interface Unreached {
 /** The files of the cores, without those that misbehave or test. */
 const CORE = /\/services\/[^/]+\/core\/(?!byzantine\/|(.*\/)?testing\/)/;
 
-/** The URLs of the files of a system's core. */
-export function coreFiles(system: string): string[] {
-  const folder = new URL(`../services/${system}/core/`, import.meta.url);
-  const urls = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => new URL(name, folder).href);
-  return urls.filter((url) => CORE.test(url) && /(?<!\.test|\.d)\.[jt]s$/.test(url));
-}
-
 export function reachedIn(scripts: readonly ScriptCoverage[], system: string): Reached {
   const own = scripts.filter(({ url }) => CORE.test(url) && url.includes(`/services/${system}/core/`));
   return Object.fromEntries(
@@ -62,16 +55,21 @@ const COMMENT = /\/\*[\s\S]*?\*\/|\/\/.*/g;
 /** Closing brackets, and what only throws: no seed is meant to reach a broken assertion. */
 const NO_BRANCH = /^[\s});]*$|^(\?\?\s*|\{\s*|else\s+)?(throw|(return )?fail\(|assert\(\s*false)/;
 
-/** The branches and functions that have never run. */
-export function unreachedBranches(reached: Reached): Unreached[] {
-  return Object.keys(reached)
+/** The branches and functions of a system's core that have never run, also in files that were never loaded. */
+export function unreachedBranches(system: string, reached: Reached): Unreached[] {
+  const folder = new URL(`../services/${system}/core/`, import.meta.url);
+  const urls = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => new URL(name, folder).href);
+  return urls
+    .filter((url) => CORE.test(url) && /(?<!\.test|\.d)\.[jt]s$/.test(url))
     .sort()
-    .flatMap((url) => unreachedIn(url, reached[url]!));
+    .flatMap((url) => unreachedIn(url, reached[url]));
 }
 
-function unreachedIn(url: string, reached: Uint8Array): Unreached[] {
+function unreachedIn(url: string, reached: Uint8Array | undefined): Unreached[] {
   const file = url.slice(url.lastIndexOf('services/'));
   const source = readFileSync(new URL(url), 'utf8');
+  if (reached === undefined)
+    return /^export (function|class)/m.test(source) ? [{ file, line: 1, text: 'the whole file' }] : [];
   const lines = source.split('\n');
   const found: Unreached[] = [];
   for (let from = reached.indexOf(0); from !== -1 && from < source.length; ) {

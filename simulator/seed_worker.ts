@@ -1,6 +1,6 @@
 /** Entry point of a worker thread: runs batches of seeds, see fleet.ts. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { coreFiles, reachedIn } from './coverage.ts';
+import { reachedIn } from './coverage.ts';
 import { type Assignment, addTallies, type Batch, EMPTY_TALLY, type Tally } from './fleet.ts';
 
 const { system, bug, keepGoing, coverage } = workerData as Assignment;
@@ -13,8 +13,6 @@ async function startCoverage() {
   session.connect();
   await session.post('Profiler.enable');
   await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
-  // A file that the simulator never loads would not be reported at all.
-  for (const url of coreFiles(system)) await import(url);
   return session;
 }
 

@@ -79,7 +79,7 @@ export interface PeerView {
   readonly forwarder?: number;
 }
 
-/** The parameters of Snowflake+, as avalanchego names them. A node's poll is one round that asks all stake. */
+/** A poll in the terms of Snowflake+: one round that asks all stake. Both thresholds are `alphaAccepted`. */
 export interface SnowflakeParameters {
   readonly sampleSize: number;
   readonly alphaPreference: number;

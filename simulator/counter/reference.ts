@@ -84,7 +84,9 @@ export class Reference {
     };
     if (amount < 0n) fail('exactly-once', 'on the wrong side of 0');
     let rest = amount;
-    for (const [digit, operations] of groupBy(this.#of(counter), (each) => each.digit!)) {
+    const all = this.#of(counter);
+    for (const digit of new Set(all.map((each) => each.digit!))) {
+      const operations = all.filter((each) => each.digit === digit);
       const unit = BASE ** BigInt(digit);
       const times = Number(digit === TOP_DIGIT ? amount / unit : (amount / unit) % BASE);
       rest -= BigInt(times) * unit;

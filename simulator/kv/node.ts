@@ -19,8 +19,8 @@ import { type Core, Engine, type EngineOutputs } from '../../services/kv/driver/
 import { GroupCommit } from '../../services/kv/driver/group_commit.ts';
 import { Reads } from '../../services/kv/driver/reads.ts';
 import { Writes } from '../../services/kv/driver/writes.ts';
+import { InvariantError } from '../types.ts';
 import type { Machine, World } from '../world.ts';
-import { violated } from './invariants.ts';
 import { LOG_FILE, LogFile, SNAPSHOT_FILE } from './log_file.ts';
 import { StoredLog, type StoredSnapshot } from './stored_log.ts';
 import { TermTable } from './term_table.ts';
@@ -278,7 +278,11 @@ export class SimulatedNode {
     const isAsleep = inputs.every(({ type }) => type === 'tick') && inputs.length < core.ticksUntilDue();
     const output = step();
     if (isAsleep && output.messages.length + output.events.length > 0)
-      violated('assertion', `node ${this.id} acts at a tick that it would have slept through`);
+      throw new InvariantError(
+        'safety',
+        'assertion',
+        `node ${this.id} acts at a tick that it would have slept through`,
+      );
     for (const { type } of inputs) if (type === 'tick') this.ticks += 1;
     this.#watcher.stepped(this, inputs, output);
     for (const event of output.events) {
@@ -346,7 +350,11 @@ export class SimulatedNode {
     if (entry === undefined) return;
     const term = this.engine!.termAt(entry.index);
     if (term === null ? entry.index <= this.engine!.status().lastIndex : term === entry.term) return;
-    violated('log-matching', `node ${this.id} applies entry ${entry.index}, which is not in its log`);
+    throw new InvariantError(
+      'safety',
+      'log-matching',
+      `node ${this.id} applies entry ${entry.index}, which is not in its log`,
+    );
   }
 
   #applyCommand({ index, data }: Entry): ApplyResult | null {

@@ -67,7 +67,7 @@ export function testManySeeds(system: string, means: Means, rare: readonly strin
     );
 
     test('reach every branch of the core that a seed can reach', () => {
-      expect(unreachedBranches(tally.reached!).filter(({ reason }) => reason === undefined)).toEqual([]);
+      expect(unreachedBranches(system, tally.reached!).filter(({ reason }) => reason === undefined)).toEqual([]);
     });
 
     test.each(rare)('%s is reached', (name) => {

@@ -134,7 +134,7 @@ class Simulation {
     for (const found of tally.failures) findings.push({ found, shrunk: await this.#shrink(found) });
     const concluded = findings.length > 0 ? EXIT.fail : tally.seeds === 0 ? EXIT.inconclusive : EXIT.pass;
     const exitCode = interruption ? EXIT[interruption] : concluded;
-    const unreached = tally.reached && unreachedBranches(tally.reached);
+    const unreached = tally.reached && unreachedBranches(this.#system.name, tally.reached);
     if (this.#flags.json) {
       printJson(this.#context, { exitCode, ...this.#document(tally, elapsedMs, findings, outcome), unreached });
       return exitCode;

@@ -1,5 +1,6 @@
 /** `simulate --coverage`: the branches of a core that no seed has reached. */
 
+import { groupBy } from '../../../kit/group_by.ts';
 import type { Unreached } from '../../../simulator/coverage.ts';
 
 export function describeUnreached(branches: readonly Unreached[]): string {

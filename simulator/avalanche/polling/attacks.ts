@@ -1,7 +1,6 @@
 import type { Prng } from '../../../kit/prng.ts';
-import type { SnowflakeParameters } from '../../../services/avalanche/api.ts';
 import { PollingNetwork } from './network.ts';
-import type { Side } from './snowflake.ts';
+import type { Side, SnowflakeParameters } from './snowflake.ts';
 
 /** Who takes part. */
 export interface Cast {

@@ -1,7 +1,6 @@
 import type { Prng } from '../../../kit/prng.ts';
-import type { SnowflakeParameters } from '../../../services/avalanche/api.ts';
 import { StakeSampler } from '../../../services/avalanche/core/sampler.ts';
-import { type Side, Snowflake } from './snowflake.ts';
+import { type Side, Snowflake, type SnowflakeParameters } from './snowflake.ts';
 
 /**
  * Sampled polls as in Avalanche, in rounds: nodes with one unit of stake each, and two rival transactions. The last

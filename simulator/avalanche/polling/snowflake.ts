@@ -1,7 +1,13 @@
-import type { SnowflakeParameters } from '../../../services/avalanche/api.ts';
-
 /** One of two rivals. */
 export type Side = 0 | 1;
+
+/** The parameters of Snowflake+, as avalanchego names them (`snow/consensus/snowball`). */
+export interface SnowflakeParameters {
+  readonly sampleSize: number;
+  readonly alphaPreference: number;
+  readonly alphaConfidence: number;
+  readonly beta: number;
+}
 
 /** A node of Avalanche's own protocol that decides between two rivals. No node of QR-Avalanche does this. */
 export class Snowflake {

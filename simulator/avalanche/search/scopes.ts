@@ -1,4 +1,3 @@
-import { counted } from '../../../kit/counted.ts';
 import { LIMITS } from '../../../services/avalanche/core/limits.ts';
 import type { Height, Id, Limits, Transaction } from '../../../services/avalanche/core/types.ts';
 import { LEAST_LIMITS } from '../limits.ts';
@@ -87,8 +86,8 @@ export function describeScope(scope: Scope): string {
   return [
     `${transactions.length} transactions`,
     `${vertices} vertices of ${heights}${hasParents ? ' with parents' : ''}${scope.verticesFirst ? ' before all else' : ''}`,
-    counted(checkpoints, 'checkpoint'),
-    counted(ticks, 'tick'),
-    counted(crashes, 'crash', 'crashes'),
+    `${checkpoints} ${checkpoints === 1 ? 'checkpoint' : 'checkpoints'}`,
+    `${ticks} ${ticks === 1 ? 'tick' : 'ticks'}`,
+    `${crashes} ${crashes === 1 ? 'crash' : 'crashes'}`,
   ].join(', ');
 }
