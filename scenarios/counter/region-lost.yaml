@@ -25,5 +25,5 @@ faults:
   - { name: server-dies, at: 15s, kill: nats:1, heal_after: 15s }
 
 criteria:
-  # It rightly fires during an election of more than 5 s. The deadline and the availability limit how long clients wait.
+  # The alert fires during an election of more than 5 s. The deadline and the availability limit how long clients wait.
   - { alert: CounterOperationsWaiting, expect: silent, outside: server-dies }
